@@ -13,8 +13,7 @@ internal static class Chart
         var folder = Directory.CreateTempSubdirectory("chart-");
         try
         {
-            var (exitCode, output) = await Tool.RunAsync(
-                "tests/helm", ["template", "test", Folder, "--output-dir", folder.FullName, .. values]);
+            var (exitCode, output) = await HelmAsync(["template", "test", Folder, "--output-dir", folder.FullName, .. values]);
             Assert.True(exitCode == 0, output);
             return
             [
@@ -27,6 +26,15 @@ internal static class Chart
         {
             folder.Delete(recursive: true);
         }
+    }
+
+    /// <summary>Runs helm; skips the test where there is none and none can be installed.</summary>
+    public static async Task<(int ExitCode, string Output)> HelmAsync(params string[] arguments)
+    {
+        const int NotFound = 127;
+        var (exitCode, output) = await Tool.RunAsync("tests/helm", arguments);
+        Assert.SkipWhen(exitCode == NotFound, output.Trim());
+        return (exitCode, output);
     }
 
     private static IEnumerable<YamlDocument> Load(string path)

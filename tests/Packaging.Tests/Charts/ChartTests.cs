@@ -8,7 +8,7 @@ public sealed class ChartTests
     [Fact]
     public async Task Lint_Strict_FindsNothing()
     {
-        var (exitCode, output) = await Tool.RunAsync("tests/helm", "lint", "--strict", Chart.Folder, "--values", Chart.AllValues);
+        var (exitCode, output) = await Chart.HelmAsync("lint", "--strict", Chart.Folder, "--values", Chart.AllValues);
 
         Assert.True(exitCode == 0, output);
     }
@@ -46,8 +46,8 @@ public sealed class ChartTests
     [InlineData("""nodeGroups={"x":{"drivers":["drdb"]}}""", "'drdb' is not one of drivers")]
     public async Task Template_OfBadValues_IsRefusedAndNamesTheValue(string bad, string told)
     {
-        var (exitCode, output) = await Tool.RunAsync(
-            "tests/helm", "template", "test", Chart.Folder, "--values", Chart.AllValues, "--set-json", bad);
+        var (exitCode, output) = await Chart.HelmAsync(
+            "template", "test", Chart.Folder, "--values", Chart.AllValues, "--set-json", bad);
 
         Assert.NotEqual(0, exitCode);
         Assert.Contains(told, output, StringComparison.Ordinal);
