@@ -1,5 +1,5 @@
 # A cluster file system on the disk of dual-primary.yaml, mounted on both hosts at once. OCFS2 brings its own membership (o2cb), so it
-# needs no other cluster manager beside this one; GFS2 would need corosync and dlm_controld.
+# needs no lock manager beside it; GFS2 does: gfs2.yaml.
 #
 # Each host needs o2cb online, with both hosts in /etc/ocfs2/cluster.conf. Make the file system once, where the disk is promoted:
 # mkfs.ocfs2 -N 2 --cluster-stack=o2cb --cluster-name=NAME /dev/drbd0

@@ -16,6 +16,7 @@ internal sealed class NativeResource
     public const string Bond = "bonding:bond";
     public const string Bridge = "bonding:bridge";
     public const string Vlan = "bonding:vlan";
+    public const string LockManager = "dlm:controld";
 
     private readonly ImportContext _context;
     private V1.Object? _secrets;

@@ -1,6 +1,5 @@
 using Microkernel.Import.Sources;
 using Microkernel.Model;
-using Microkernel.V1;
 using static Microkernel.Import.ImportSeverity;
 
 namespace Microkernel.Import;
@@ -21,7 +20,7 @@ internal static class NetworkStack
             {
                 if (port != name && made.TryGetValue(port, out var below))
                 {
-                    Put(below, resource.Draft, resource.Draft.Source, context);
+                    Foundation.Put(below, resource.Draft, resource.Draft.Source, context);
                     context.Say(
                         Mapped, resource.Draft.Source, $"{resource.Title}",
                         $"{below.Title} is {(resource.Has("link") ? "beneath" : "a port of")} it: an Order and a Colocation say so");
@@ -39,7 +38,7 @@ internal static class NetworkStack
         {
             foreach (var bridge in bridges)
             {
-                Put(bridge, guest, bridge.Draft.Source, context);
+                Foundation.Put(bridge, guest, bridge.Draft.Source, context);
                 context.Say(
                     ChangedMeaning, bridge.Draft.Source, $"{bridge.Title}",
                     $"the boot brought it up before {guest.Object.Title()}: an Order and a Colocation say so now; take"
@@ -47,20 +46,5 @@ internal static class NetworkStack
                     bridge.Draft);
             }
         }
-    }
-
-    // A bridge over a bond: on each node the bond first.
-    private static void Put(NativeResource below, ObjectDraft above, SourceElement from, ImportContext context)
-    {
-        var name = above.Object.Name();
-        Kinds.TryGet("Colocation", out var colocation);
-        context.AddOrder(new OrderSpec { First = below.Name, Then = name }, from);
-        context.Add(
-            new V1.Object
-            {
-                Colocation = new ColocationSpec { Resource = name, With = below.Name, Score = Scores.Infinity },
-            },
-            context.Names.Claim(colocation!, $"{name}-with-{below.Name}"),
-            from);
     }
 }

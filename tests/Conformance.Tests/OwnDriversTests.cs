@@ -67,6 +67,16 @@ public sealed class OwnDriversTests
         notes.Delete(recursive: true);
     }
 
+    /// <summary>Without the kernel's lock manager no lockspace: the rest of the protocol.</summary>
+    [Fact]
+    public async Task Dlm_Verified_KeepsToTheProtocol()
+    {
+        var notes = Directory.CreateTempSubdirectory("mkl");
+        await using var driver = await StartAsync("dlm", "--state-dir", notes.FullName);
+        AssertConforms(await driver.VerifyAsync(), sections: ["Resource orders", "Validation", "Adoption", "Secrets", "Drain"]);
+        notes.Delete(recursive: true);
+    }
+
     /// <summary>Without a hypervisor no guest: the rest of the protocol.</summary>
     [Fact]
     public async Task Xen_Verified_KeepsToTheProtocol()

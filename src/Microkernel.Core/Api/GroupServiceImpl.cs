@@ -9,7 +9,7 @@ namespace Microkernel.Core.Api;
 /// <summary>Lets drivers of this node keep something in common with their peers.</summary>
 internal sealed class GroupServiceImpl(GroupMembers members, GroupStore groups) : GroupService.GroupServiceBase
 {
-    private const int NameMax = 128, DataMax = 1024, PayloadMax = 4096;
+    private const int NameMax = 128, DataMax = 4096, PayloadMax = 4096;
 
     private static readonly SearchValues<char> NameCharacters =
         SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._:+@-");

@@ -30,9 +30,16 @@ internal static class NodeKnowledge
                 foreach (var (attribute, value) in NodeAttributes.Merge(
                     node, told[name].Select(one => (one.Name, one.Record.Value))))
                     facts.Attributes[attribute] = value;
+            if (name == self) facts.Addresses.Add(AddressesOf(snapshot, name));
             yield return facts;
         }
     }
+
+    private static IEnumerable<string> AddressesOf(ClusterSnapshot snapshot, string node) =>
+        from ring in snapshot.OfKind(Object.SpecOneofCase.Ring).OrderBy(ring => ring.Name(), StringComparer.Ordinal)
+        from address in ring.Ring.Addresses
+        where address.Node == node
+        select address.Address;
 
     private static ResourceState StateOf(ResourceRecord record) => record.State switch
     {

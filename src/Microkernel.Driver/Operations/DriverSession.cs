@@ -11,11 +11,15 @@ internal sealed class DriverSession : IDriverSession
     private readonly Lock _lock = new();
     private Activation _activation = Activation.Unspecified;
 
+    public event Action? Activated;
+
     public event Action? Deactivated;
 
     public string Cluster { get; private set; } = "";
 
     public string Node { get; private set; } = "";
+
+    public string CoreSocket { get; private set; } = "";
 
     public ulong CoreEpoch { get; private set; }
 
@@ -54,7 +58,7 @@ internal sealed class DriverSession : IDriverSession
             if (request.CoreEpoch < CoreEpoch)
                 throw DriverErrors.Outdated(
                     $"core_epoch: {request.CoreEpoch} is older than {CoreEpoch}, seen before");
-            (CoreEpoch, Cluster, Node) = (request.CoreEpoch, request.Cluster, request.Node);
+            (CoreEpoch, Cluster, Node, CoreSocket) = (request.CoreEpoch, request.Cluster, request.Node, request.CoreSocket);
         }
         return version;
     }
@@ -80,6 +84,8 @@ internal sealed class DriverSession : IDriverSession
         }
         if (deactivated)
             Deactivated?.Invoke();
+        if (request.Activation == Activation.Active)
+            Activated?.Invoke();
     }
 
     public void RequireActive(ulong generation)

@@ -18,6 +18,12 @@ public interface IDriverSession
     /// <summary>Whether it may change anything; otherwise it only observes.</summary>
     bool IsActive { get; }
 
+    /// <summary>Socket on which the core serves its drivers, as with GroupService; empty before the first handshake.</summary>
+    string CoreSocket { get; }
+
+    /// <summary>This instance acts from now on, or still does: raised at each activation, on the thread of the call.</summary>
+    event Action? Activated;
+
     /// <summary>
     /// This instance acted and from now on only observes: another one took over. It ends what it does by itself, as
     /// heartbeats; resources go on. Raised on the thread of the call, which waits.

@@ -12,12 +12,10 @@ internal static class CibAgents
     private static readonly Dictionary<string, string> Gone = new()
     {
         ["ocf:pacemaker:pingd"] = "ocf:pacemaker:ping does its work today, with the same parameters",
-        ["ocf:lvm2:clvmd"] = "ocf:heartbeat:clvm runs the same daemon; LVM of today shares with ocf:heartbeat:lvmlockd",
         ["ocf:ocfs2:o2cb"] = "ocf:pacemaker:o2cb does its work today",
         ["ocf:heartbeat:drbd"] = "ocf:linbit:drbd, of drbd-utils, does its work today; drbd:resource is the project's own",
         ["ocf:lsb:iscsitarget"] = "iscsi:target is the project's own",
         ["lsb:iscsitarget"] = "the iSCSI Enterprise Target is gone from Debian; iscsi:target exports the disk by LIO or tgt",
-        ["lsb:clvm"] = "ocf:heartbeat:clvm does its work today",
         ["ocf:heartbeat:SysInfo"] = "ocf:pacemaker:SysInfo does its work today",
     };
 
@@ -29,6 +27,20 @@ internal static class CibAgents
         ["ocf:heartbeat:iscsi"] = "iscsi:session",
         ["ocf:heartbeat:Xen"] = "xen:domain, with parameter config in place of xmfile",
         ["ocf:heartbeat:iface-bridge"] = "bonding:bridge",
+    };
+
+    private const string SharedGroups =
+        "dlm:lvmlockd shares volume groups today: convert each once, with `vgchange --lock-type dlm VG`, while nothing uses it";
+
+    // These work with corosync alone.
+    private static readonly Dictionary<string, (string Agent, string Outcome)> WithCorosync = new()
+    {
+        ["ocf:pacemaker:controld"] = (NativeResource.LockManager,
+            "dlm:controld does its work without corosync; its parameter cluster-name is what file systems were made for (`tunegfs2 -l DISK`)"),
+        ["ocf:lvm2:clvmd"] = ("dlm:lvmlockd", SharedGroups),
+        ["ocf:heartbeat:clvm"] = ("dlm:lvmlockd", SharedGroups),
+        ["ocf:heartbeat:lvmlockd"] = ("dlm:lvmlockd", "dlm:lvmlockd runs the same daemon, which the agent starts beside dlm_controld alone"),
+        ["lsb:clvm"] = ("dlm:lvmlockd", SharedGroups),
     };
 
     // Scripts of Heartbeat 1 that an OCF agent of the same name took the place of; parameters by position.
@@ -59,6 +71,16 @@ internal static class CibAgents
                 ChangedMeaning, element, element.Title, $"{substitute} takes the place of {agent}, as was asked for",
                 draft);
             draft.Object.Resource.Agent = substitute;
+            return;
+        }
+
+        if (WithCorosync.TryGetValue(agent, out var own))
+        {
+            draft.Comment("spec.agent", $"was {agent}");
+            cib.Context.Say(ChangedMeaning, element, element.Title, own.Outcome, draft);
+            parameters.ForEach(parameter => cib.Context.Say(NoCounterpart, parameter.Element, $"{own.Agent} does without it"));
+            parameters.Clear();
+            draft.Object.Resource.Agent = own.Agent;
             return;
         }
 

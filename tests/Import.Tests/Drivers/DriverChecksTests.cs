@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Drivers.Bonding;
+using Microkernel.Drivers.Dlm;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Iscsi.Sessions;
 using Microkernel.Drivers.Iscsi.Targets;
@@ -24,6 +25,8 @@ public sealed class DriverChecksTests
         ["bonding:bond"] = (given, _, _) => SettingsReader.Read(InterfaceKind.Bond, given, "bond0"),
         ["bonding:bridge"] = (given, _, _) => SettingsReader.Read(InterfaceKind.Bridge, given, "br0"),
         ["bonding:vlan"] = (given, _, _) => SettingsReader.Read(InterfaceKind.Vlan, given, "vlan"),
+        ["dlm:controld"] = (given, _, _) => ControlAgent.ReadClusterName(given, "shared"),
+        ["dlm:lvmlockd"] = (_, _, _) => { },
     };
 
     private static readonly Dictionary<string, Microkernel.Driver.V1.Agent> Catalogue = new()
@@ -35,6 +38,8 @@ public sealed class DriverChecksTests
         ["bonding:bond"] = BondCatalogue.Agent,
         ["bonding:bridge"] = BridgeCatalogue.Agent,
         ["bonding:vlan"] = VlanCatalogue.Agent,
+        ["dlm:controld"] = ControlAgent.Catalogue,
+        ["dlm:lvmlockd"] = LvmLockdAgent.Catalogue,
     };
 
     public static TheoryData<string> Cases => ImportCases.Names;

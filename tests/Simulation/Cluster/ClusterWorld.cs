@@ -57,6 +57,8 @@ internal sealed class ClusterWorld
     /// <summary>Whether the kernels of the hosts share locks, as with a file system that several mount.</summary>
     public bool SharesLocks { get; }
 
+    public SharedLocks Locks { get; } = new();
+
     public Truth Truth { get; }
 
     public Moods Moods { get; }

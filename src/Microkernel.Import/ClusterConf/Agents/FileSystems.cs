@@ -31,8 +31,7 @@ internal static class FileSystems
         TypeOf(resource);
         resource.Note(
             ChangedMeaning,
-            "a cluster file system needs its lock manager (dlm) on each node, which is not a resource here; and it is"
-                + " mounted where the service runs, not counted over services");
+            "it is mounted where the service runs, not counted over services");
     }
 
     public static void MapNetwork(ResourceBuilder resource)

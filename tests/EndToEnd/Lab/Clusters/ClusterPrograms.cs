@@ -16,6 +16,7 @@ public static class ClusterPrograms
         FencingDriver = "microkernel-driver-fencing",
         OcfDriver = "microkernel-driver-ocf",
         DrbdDriver = "microkernel-driver-drbd",
+        DlmDriver = "microkernel-driver-dlm",
         IscsiDriver = "microkernel-driver-iscsi",
         BondingDriver = "microkernel-driver-bonding",
         MultipathDriver = "microkernel-driver-multipath",

@@ -432,8 +432,7 @@ spec:
 # From cluster.conf:80: <clusterfs name="two" device="/dev/vg0/two" mountpoint="/mnt/two" fstype="gfs2">
 # cluster.conf:80: <clusterfs>: without force_unmount rgmanager failed to stop while processes used it;
 #   Filesystem ends these processes, as the node would be fenced otherwise (parameter force_unmount)
-# cluster.conf:80: <clusterfs>: a cluster file system needs its lock manager (dlm) on each node, which is not a
-#   resource here; and it is mounted where the service runs, not counted over services
+# cluster.conf:80: <clusterfs>: it is mounted where the service runs, not counted over services
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -726,6 +725,22 @@ spec:
   migrationThreshold: 1
   failureTimeout: 1m
 ---
+# From cluster.conf:3: <cluster name="everything" alias="all" config_version="42">
+# cluster.conf:3: Resource/dlm: cman started the lock manager at boot; this Resource, a clone, does, before what
+#   is mounted from shared disks
+apiVersion: microkernel/v1
+kind: Resource
+metadata:
+  name: dlm
+  annotations:
+    imported-from: cluster.conf:3
+spec:
+  agent: dlm:controld
+  parameters:
+    cluster-name: everything # the file systems were made for it
+  clone:
+    interleave: true
+---
 # From cluster.conf:61: <service name="web" domain="ordered" recovery="restart" max_restarts="2"
 #   restart_expire_time="10m" __independent_subtree="1">
 # cluster.conf:61: max_restarts="2": migrationThreshold 3, counted for each resource by itself; rgmanager
@@ -933,6 +948,18 @@ spec:
   with: old
   score: -INFINITY
 ---
+# From cluster.conf:80: <clusterfs name="two" device="/dev/vg0/two" mountpoint="/mnt/two" fstype="gfs2">
+apiVersion: microkernel/v1
+kind: Colocation
+metadata:
+  name: two-with-dlm
+  annotations:
+    imported-from: cluster.conf:80
+spec:
+  resource: two
+  with: dlm
+  score: INFINITY
+---
 # From cluster.conf:73: <service name="nfs" domain="loose" recovery="disable" autostart="0" nfslock="1"
 #   depend="service:web" depend_mode="soft">
 apiVersion: microkernel/v1
@@ -957,3 +984,14 @@ metadata:
 spec:
   first: web
   then: alone
+---
+# From cluster.conf:80: <clusterfs name="two" device="/dev/vg0/two" mountpoint="/mnt/two" fstype="gfs2">
+apiVersion: microkernel/v1
+kind: Order
+metadata:
+  name: dlm-then-two
+  annotations:
+    imported-from: cluster.conf:80
+spec:
+  first: dlm
+  then: two

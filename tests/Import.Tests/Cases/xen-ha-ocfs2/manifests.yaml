@@ -80,6 +80,8 @@ spec:
   - device: stonith-node2
 ---
 # From cluster-ocfs2.crm:5: primitive dlm
+# cluster-ocfs2.crm:5: primitive dlm: dlm:controld does its work without corosync; its parameter cluster-name is
+#   what file systems were made for (`tunegfs2 -l DISK`)
 # cluster-ocfs2.crm:6: it was known as dlm-clone.
 apiVersion: microkernel/v1
 kind: Resource
@@ -88,7 +90,7 @@ metadata:
   annotations:
     imported-from: cluster-ocfs2.crm:5
 spec:
-  agent: ocf:pacemaker:controld
+  agent: dlm:controld # was ocf:pacemaker:controld
   stickiness: 1 # Pacemaker's default for clones
   clone:
     ordered: true

@@ -305,6 +305,8 @@ spec:
     interleave: false # Pacemaker's default
 ---
 # From cluster.crm:8: primitive dlm
+# cluster.crm:8: primitive dlm: dlm:controld does its work without corosync; its parameter cluster-name is what
+#   file systems were made for (`tunegfs2 -l DISK`)
 # cluster.crm:9: it was known as dlm-clone.
 apiVersion: microkernel/v1
 kind: Resource
@@ -313,7 +315,7 @@ metadata:
   annotations:
     imported-from: cluster.crm:8
 spec:
-  agent: ocf:pacemaker:controld
+  agent: dlm:controld # was ocf:pacemaker:controld
   operations:
   - operation: Monitor
     interval: 1m
@@ -321,8 +323,8 @@ spec:
     ordered: true
 ---
 # From cluster.crm:10: primitive clvm
-# cluster.crm:10: primitive clvm: ocf:lvm2:clvmd is kept, and Debian carries it no more: ocf:heartbeat:clvm runs
-#   the same daemon; LVM of today shares with ocf:heartbeat:lvmlockd (--resource-agent ocf:lvm2:clvmd=NEW)
+# cluster.crm:10: primitive clvm: dlm:lvmlockd shares volume groups today: convert each once, with `vgchange
+#   --lock-type dlm VG`, while nothing uses it
 # cluster.crm:11: it was known as clvm-clone.
 apiVersion: microkernel/v1
 kind: Resource
@@ -331,9 +333,7 @@ metadata:
   annotations:
     imported-from: cluster.crm:10
 spec:
-  agent: ocf:lvm2:clvmd
-  parameters:
-    daemon_timeout: "30"
+  agent: dlm:lvmlockd # was ocf:lvm2:clvmd
   clone:
     ordered: true
 ---

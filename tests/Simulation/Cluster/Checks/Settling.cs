@@ -63,9 +63,9 @@ internal sealed class Settling(ClusterWorld world)
             return $"{off.Name} is off";
         }
 
-        if (world.SharesLocks && world.Hosts.FirstOrDefault(host => host.Locks.Epoch == 0) is { } waiting)
+        if (world.SharesLocks && world.Hosts.FirstOrDefault(host => !host.Locks.IsShared) is { } waiting)
         {
-            return $"{waiting.Name} grants no locks";
+            return $"{waiting.Name} does not share its disk with all others";
         }
 
         return world.NowMs - world.Truth.LastChangeMs < RestMs

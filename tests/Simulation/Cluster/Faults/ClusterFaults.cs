@@ -103,7 +103,7 @@ internal sealed class ClusterFaults(ClusterWorld world)
                 world.Operator.ShutDown(host);
                 break;
             case 17 when world.SharesLocks:
-                host.KillLocks();
+                host.TroubleLocks();
                 break;
             case 18:
                 RollOut();

@@ -54,4 +54,10 @@ internal enum PlantedMistake
 
     /// <summary>A driver that comes back is not found.</summary>
     DriverNotFoundAgain,
+
+    /// <summary>The kernel is not told that a host has failed which shared its locks.</summary>
+    FailedPeerKept,
+
+    /// <summary>A lockspace goes on while its members change.</summary>
+    LockspaceNotStopped,
 }

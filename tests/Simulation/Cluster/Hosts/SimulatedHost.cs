@@ -59,7 +59,7 @@ internal sealed class SimulatedHost
         After(boot, 1000 + _world.Random.Next(4000), () =>
         {
             StartDriver();
-            Locks.Start();
+            Locks.Boot();
             After(boot, _world.Random.Next(1000), StartCore);
         });
     }
@@ -114,9 +114,15 @@ internal sealed class SimulatedHost
         After(Boots, _world.Random.Next(2000), StartDriver);
     }
 
-    /// <summary>Ends the driver of the locks; it is started again a moment later.</summary>
-    public void KillLocks()
+    /// <summary>Swaps the driver of the locks, or ends it; it is started again a moment later.</summary>
+    public void TroubleLocks()
     {
+        if (_world.Random.Next(3) == 0)
+        {
+            Locks.Swap();
+            return;
+        }
+
         Locks.Kill();
         After(Boots, _world.Random.Next(20_000), Locks.Start);
     }

@@ -1,136 +1,156 @@
 using Grpc.Core;
+using Microkernel.Dlm.V1;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Dlm.Membership;
 using Simulation.Cluster.Calls;
 
 namespace Simulation.Cluster.Hosts;
 
-/// <summary>
-/// A kernel that shares locks with those of the other hosts, and the driver that tells it with whom. The kernel grants them under one
-/// view of the group at a time, and goes on without the driver.
-/// </summary>
-#pragma warning disable CA1001 // What others registered with a wish is looked at as long as the world is there.
-internal sealed class SimulatedLocks(ClusterWorld world, SimulatedHost host)
-#pragma warning restore CA1001
+/// <summary>Disks that the hosts share: file systems that are mounted and unmounted, and the real driver that tells the kernel with whom.</summary>
+internal sealed class SimulatedLocks : IMembershipObserver
 {
-    private const string Group = "locks";
+    private const string Data = "data", Logs = "logs";
+    private const int UseMs = 300, ChangesMax = 4;
+    private readonly ClusterWorld _world;
+    private readonly SimulatedHost _host;
     private SimulatedProcess? _process;
-    private CancellationTokenSource _wish = new();
+    private int _changes;
 
-    /// <summary>Epoch of the view under which locks are granted; 0 while none are.</summary>
-    public ulong Epoch { get; private set; }
+    /// <summary>What the driver keeps in a file that is gone with the next boot.</summary>
+    private (ulong Epoch, uint Round)? _note;
+    private bool _usesLogs;
 
-    /// <summary>Whether this host shares anything, as a mounted file system.</summary>
-    public bool IsWanted
+    public SimulatedLocks(ClusterWorld world, SimulatedHost host)
     {
-        get;
-        set
+        (_world, _host) = (world, host);
+        Kernel = new SimulatedLockManager(world, host);
+    }
+
+    public SimulatedLockManager Kernel { get; }
+
+    /// <summary>Whether the file system that all hosts have is mounted, and shared with all of them.</summary>
+    public bool IsShared => Kernel.IsShared(Data, _world.Hosts.Count);
+
+    /// <summary>Whether this host shares anything.</summary>
+    public bool IsWanted { get; set; } = true;
+
+    /// <summary>Begins a boot.</summary>
+    public void Boot()
+    {
+        if (_world.SharesLocks)
         {
-            field = value;
-            _wish.Cancel();
-            _wish = new CancellationTokenSource();
+            Start();
+            Use(_host.Boots);
         }
-    } = true;
+    }
 
     /// <summary>Starts the driver.</summary>
     public void Start()
     {
-        if (!world.SharesLocks || _process is { IsAlive: true })
+        if (!_world.SharesLocks || _process is { IsAlive: true })
         {
             return;
         }
 
-        var process = _process = new SimulatedProcess(world, $"{host.Name}'s locks") { DelayMsMax = host.DelayMsMax };
-        process.Do(() => _ = RunAsync(new HostTime(world, host, process), process.Ended));
+        var process = _process = new SimulatedProcess(_world, $"{_host.Name}'s locks") { DelayMsMax = _host.DelayMsMax };
+        process.Do(() => _ = RunAsync(new HostTime(_world, _host, process), process.Ended));
     }
 
     /// <summary>Ends the driver as SIGKILL does.</summary>
     public void Kill()
     {
-        world.Tell(host.Name, "the driver of its locks is killed");
+        _world.Tell(_host.Name, "the driver of its locks is killed");
         _process?.End();
+        Kernel.MonitorClosed();
+    }
+
+    /// <summary>Has another instance take over from the driver: the kernel notices nothing.</summary>
+    public void Swap()
+    {
+        _world.Tell(_host.Name, "the driver of its locks is swapped");
+        _process?.End();
+        Start();
     }
 
     /// <summary>The host has lost its power.</summary>
     public void PowerOff()
     {
         _process?.End();
-        Epoch = 0;
+        Kernel.PowerOff();
+        _note = null;
     }
+
+    void IMembershipObserver.Waiting()
+    {
+        // Whoever waits for ever is found by what is not shared in the end.
+    }
+
+    void IMembershipObserver.Applied(LockspaceKeeper keeper) => _note = (keeper.Applied, keeper.Round);
 
     private async Task RunAsync(HostTime time, CancellationToken ct)
     {
         var core = new GroupService.GroupServiceClient(new SimulatedCalls(
-            world, time, () => host.Core is { } core ? new Endpoint(core.Process, core.Calls) : null, _ => false));
+            _world, time, () => _host.Core is { } core ? new Endpoint(core.Process, core.Calls) : null, _ => false));
+        var self = new Member { Id = _host.Id, Boot = $"{_host.Boots}", Address = $"10.0.0.{_host.Id}" };
+        var name = LockspaceKeeper.PeerName(_host.Name, self);
+        if (!Kernel.Peers.Contains(name))
+        {
+            Kernel.AddPeer(new(name, self.Id, self.Address), isThisNode: true);
+        }
+
+        var reports = new KernelReports(time);
+        var process = _process!;
+        Kernel.Report = (lockspace, joins) => process.Do(() => reports.Take(new Dictionary<string, string>
+        {
+            ["SUBSYSTEM"] = "dlm",
+            ["ACTION"] = joins ? "online" : "offline",
+            ["LOCKSPACE"] = lockspace,
+        }));
+        var keeper = new LockspaceKeeper(Kernel, _host.Name, self, _note, () => (uint)_world.Random.Next());
+        var link = new GroupLink(core, reports, this);
         while (true)
         {
             try
             {
-                if (IsWanted)
-                {
-                    await ShareAsync(core, _wish.Token);
-                }
-                else
-                {
-                    Grant(0);
-                    await core.LeaveGroupAsync(new LeaveGroupRequest { Group = Group }, cancellationToken: ct);
-                }
+                await link.ShareAsync(keeper, ct);
+                await reports.NextAsync(ct);
             }
             catch (RpcException e)
             {
-                world.Tell(host.Name, $"locks: {e.Status.Detail}");
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(500), time, ct);
-        }
-    }
-
-    private async Task ShareAsync(GroupService.GroupServiceClient core, CancellationToken wish)
-    {
-        var joined = await core.JoinGroupAsync(new JoinGroupRequest { Group = Group }, cancellationToken: wish);
-        await FollowAsync(core, joined.View, wish);
-        using var events = core.FollowGroup(new FollowGroupRequest { Group = Group, After = joined.Sequence }, cancellationToken: wish);
-        while (await events.ResponseStream.MoveNext(wish))
-        {
-            if (events.ResponseStream.Current.Event.View is { } view)
-            {
-                await FollowAsync(core, view, wish);
+                _world.Tell(_host.Name, $"locks: {e.Status.Detail}");
+                await Task.Delay(TimeSpan.FromMilliseconds(500), time, ct);
             }
         }
     }
 
-    /// <summary>Has the kernel grant locks under a view once every member has stopped.</summary>
-    private async Task FollowAsync(GroupService.GroupServiceClient core, GroupView view, CancellationToken wish)
+    /// <summary>Mounts and unmounts, for as long as a boot lasts.</summary>
+    private void Use(int boot)
     {
-        if (Epoch == view.Epoch)
+        if (!_host.HasPower || _host.Boots != boot)
         {
             return;
         }
 
-        Grant(0);
-        world.Tell(host.Name, $"sees view {view.Epoch} of its locks: {string.Join(", ", view.Members.Select(member => member.Node))}");
-        try
+        if (_changes < ChangesMax && _world.Random.Next(100) == 0)
         {
-            await core.PassBarrierAsync(
-                new PassBarrierRequest { Group = Group, Epoch = view.Epoch, Barrier = "stopped" }, cancellationToken: wish);
-            Grant(view.Epoch);
+            (_usesLogs, _changes) = (!_usesLogs, _changes + 1);
         }
-        catch (RpcException e) when (e.StatusCode == StatusCode.Aborted)
-        {
-            // The next view is among the events.
-        }
+
+        Use(Data, IsWanted);
+        Use(Logs, IsWanted && _usesLogs);
+        _world.Events.Plan(UseMs, () => Use(boot));
     }
 
-    private void Grant(ulong epoch)
+    private void Use(string lockspace, bool isWanted)
     {
-        if (Epoch == epoch)
+        // Without a driver that manages members the kernel refuses to mount.
+        if (isWanted && Kernel.IsMounted(lockspace) is null && _process is { IsAlive: true } && Kernel.Peers.Count > 0)
         {
-            return;
+            Kernel.Join(lockspace);
         }
-
-        Epoch = epoch;
-        world.Tell(host.Name, epoch == 0 ? "grants no locks" : $"grants locks under view {epoch}");
-        var others = world.Hosts.Where(other => epoch > 0 && other.Locks.Epoch > 0 && other.Locks.Epoch != epoch).Select(other => other.Name).ToList();
-        world.Check(
-            others.Count == 0, "locks are granted under one view", $"{host.Name} grants them under view {epoch}, and {string.Join(", ", others)} under another");
+        else if (!isWanted && Kernel.IsMounted(lockspace) == true)
+        {
+            Kernel.Leave(lockspace);
+        }
     }
 }

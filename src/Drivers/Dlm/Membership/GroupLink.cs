@@ -1,0 +1,116 @@
+using System.Collections.Concurrent;
+using Google.Protobuf;
+using Grpc.Core;
+using Microkernel.Driver.V1;
+
+namespace Microkernel.Drivers.Dlm.Membership;
+
+/// <summary>This node's part in the group "dlm", as long as one core serves it.</summary>
+internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelReports reports, IMembershipObserver observer)
+{
+    private const string Group = "dlm", Stopped = "stopped";
+
+    /// <summary>Follows the group, and has the kernel do what each view asks for, until the node has nothing to share.</summary>
+    /// <exception cref="RpcException">The core is gone, or has no quorum. The node stays a member.</exception>
+    public async Task ShareAsync(LockspaceKeeper keeper, CancellationToken ct)
+    {
+        reports.Give(keeper);
+        if (keeper.Announce() is not { } announced) return;
+        var joined = await JoinAsync(announced, ct);
+        keeper.Begin(joined.View);
+        using var events = new EventReader(core, joined.Sequence, reports, ct);
+        // A view that this node has made is seen before anything older is applied.
+        var atLeast = joined.View.Epoch;
+        while (true)
+        {
+            reports.Give(keeper);
+            foreach (var view in events.Take()) keeper.See(view);
+            if (keeper.Announce() is not { } wanted)
+            {
+                await core.LeaveGroupAsync(new LeaveGroupRequest { Group = Group }, cancellationToken: ct);
+                keeper.Left();
+                observer.Applied(keeper);
+                return;
+            }
+            if (!wanted.Equals(announced))
+            {
+                atLeast = (await JoinAsync(wanted, ct)).View.Epoch;
+                announced = wanted;
+            }
+            else if (keeper.Epoch >= atLeast && keeper.Epoch != keeper.Applied)
+            {
+                keeper.Stop();
+                observer.Waiting();
+                if (await PassAsync(keeper.Epoch, ct))
+                {
+                    keeper.Start();
+                    observer.Applied(keeper);
+                    continue;
+                }
+            }
+            await reports.NextAsync(ct);
+        }
+    }
+
+    private async Task<JoinGroupResponse> JoinAsync(IMessage data, CancellationToken ct) =>
+        await core.JoinGroupAsync(new JoinGroupRequest { Group = Group, Data = data.ToByteString() }, cancellationToken: ct);
+
+    /// <summary>Waits until all members have stopped; false when another view has come first.</summary>
+    private async Task<bool> PassAsync(ulong epoch, CancellationToken ct)
+    {
+        try
+        {
+            await core.PassBarrierAsync(new PassBarrierRequest { Group = Group, Epoch = epoch, Barrier = Stopped }, cancellationToken: ct);
+            return true;
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Aborted)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Reads the group's events while the kernel is told of earlier ones.</summary>
+    private sealed class EventReader : IDisposable
+    {
+        private readonly AsyncServerStreamingCall<FollowGroupResponse> _stream;
+        private readonly KernelReports _reports;
+        private readonly ConcurrentQueue<GroupView> _views = new();
+        private volatile RpcException? _end;
+
+        public EventReader(GroupService.GroupServiceClient core, ulong after, KernelReports reports, CancellationToken ct)
+        {
+            _reports = reports;
+            _stream = core.FollowGroup(new FollowGroupRequest { Group = Group, After = after }, cancellationToken: ct);
+            _ = ReadAsync(ct);
+        }
+
+        /// <summary>The views that have come since the last call.</summary>
+        /// <exception cref="RpcException">No more will come.</exception>
+        public IEnumerable<GroupView> Take()
+        {
+            if (_end is { } end) throw new RpcException(end.Status);
+            while (_views.TryDequeue(out var view)) yield return view;
+        }
+
+        public void Dispose() => _stream.Dispose();
+
+        private async Task ReadAsync(CancellationToken ct)
+        {
+            try
+            {
+                while (await _stream.ResponseStream.MoveNext(ct))
+                    if (_stream.ResponseStream.Current.Event.View is { } view)
+                    {
+                        _views.Enqueue(view);
+                        _reports.Wake();
+                    }
+                _end = new RpcException(new Status(StatusCode.Unavailable, "the core ends"));
+            }
+            catch (RpcException e)
+            {
+                _end = e;
+            }
+            _reports.Wake();
+        }
+    }
+}

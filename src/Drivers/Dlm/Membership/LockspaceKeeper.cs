@@ -1,0 +1,198 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Microkernel.Dlm.V1;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Dlm.Kernel;
+
+namespace Microkernel.Drivers.Dlm.Membership;
+
+/// <summary>
+/// Decides what this node tells the group of its lockspaces, and what the kernel is told of each view of the group. It is given views
+/// and barriers, and waits for nothing.
+/// </summary>
+/// <remarks>
+/// All members stop a lockspace before any starts it with new members: whoever calls this stops, passes the view's barrier, and starts.
+/// The kernel's own tree says what it was told, as the names there have the boot and the instance: a driver that dies at any moment is
+/// followed by one that goes on from there.
+/// </remarks>
+internal sealed class LockspaceKeeper
+{
+    private const int AlreadyExists = 17;
+
+    private readonly ILockManager _kernel;
+    private readonly Member _self;
+    private readonly string _node;
+    private readonly Func<uint> _draw;
+
+    /// <summary>Lockspaces that are being left, until the kernel has none of that name.</summary>
+    private readonly HashSet<string> _leaving = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, uint> _instances = new(StringComparer.Ordinal);
+
+    /// <summary>Those whose members changed since the last start.</summary>
+    private readonly HashSet<string> _changed = new(StringComparer.Ordinal);
+    private Dictionary<string, string> _seen = new(StringComparer.Ordinal);
+    private IReadOnlyList<(string Node, Member Member)> _members = [];
+
+    /// <summary>Begins, or continues what an earlier instance of the driver did.</summary>
+    /// <param name="kernel">The lock manager.</param>
+    /// <param name="node">Name of this node.</param>
+    /// <param name="self">Its number, boot and address.</param>
+    /// <param name="earlier">The last view that the earlier instance applied, and its round; null when none is known.</param>
+    /// <param name="draw">Gives random numbers.</param>
+    public LockspaceKeeper(ILockManager kernel, string node, Member self, (ulong Epoch, uint Round)? earlier, Func<uint> draw)
+    {
+        (_kernel, _node, _self, _draw) = (kernel, node, self.Clone(), draw);
+        // The kernel stops all by itself when the last driver dies. The others have to stop with it then.
+        var runs = kernel.Lockspaces.All(lockspace => lockspace.Id == 0 || !lockspace.IsStopped);
+        (Applied, _self.Round) = earlier is { } known && runs ? known : (0, draw());
+        foreach (var lockspace in kernel.Lockspaces.Where(lockspace => lockspace.Id != 0))
+        {
+            // It may have been left, or joined, while nobody listened. Who waits for nothing is not harmed: its next leave does not wait.
+            kernel.Answer(lockspace.Name);
+            if (OwnInstance(lockspace.Name) is { } instance) _instances[lockspace.Name] = instance;
+        }
+    }
+
+    /// <summary>Epoch of the view that is to be applied, or has been.</summary>
+    public ulong Epoch { get; private set; }
+
+    /// <summary>Epoch of the last view that was applied.</summary>
+    public ulong Applied { get; private set; }
+
+    public uint Round => _self.Round;
+
+    /// <summary>The lockspaces of this node, with the nodes that share them.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> Shared => _self.Lockspaces.ToDictionary(
+        own => own.Name,
+        own => (IReadOnlyList<string>)[.. SharersOf(own.Name).Select(sharer => sharer.Node)],
+        StringComparer.Ordinal);
+
+    /// <summary>Takes what the kernel reported: somebody joins a lockspace, or leaves it, and waits for an answer.</summary>
+    public void Reported(string lockspace, bool joins)
+    {
+        if (joins) _leaving.Remove(lockspace);
+        else _leaving.Add(lockspace);
+    }
+
+    /// <summary>Looks what this node belongs to now; null when it is nothing, and the node need not be in the group.</summary>
+    public Member? Announce()
+    {
+        var there = _kernel.Lockspaces;
+        _leaving.IntersectWith(there.Select(lockspace => lockspace.Name));
+        _self.Lockspaces.Clear();
+        foreach (var lockspace in there.Where(lockspace => !_leaving.Contains(lockspace.Name)).OrderBy(l => l.Name, StringComparer.Ordinal))
+        {
+            if (lockspace.Id == 0 && there.Any(other => other.Id == IdOf(lockspace.Name)))
+            {
+                // Messages would reach the other one.
+                _kernel.Answer(lockspace.Name, AlreadyExists);
+                continue;
+            }
+            // Under a name that was started already, this is another lockspace, which knows nothing of the locks of before.
+            if (!_instances.TryGetValue(lockspace.Name, out var instance) || (lockspace.Id == 0 && OwnInstance(lockspace.Name) == instance))
+                _instances[lockspace.Name] = instance = _draw();
+            _self.Lockspaces.Add(new Lockspace { Name = lockspace.Name, Instance = instance });
+        }
+        return _self.Lockspaces.Count > 0 || there.Count > 0 || _kernel.ConfiguredLockspaces.Count > 0 ? _self.Clone() : null;
+    }
+
+    /// <summary>Takes the view that this node joined with.</summary>
+    public void Begin(GroupView view)
+    {
+        // Whether it was applied whole is not known of any but the last.
+        var isKnown = view.Epoch == Applied;
+        See(view);
+        _changed.Clear();
+        if (isKnown) return;
+        if (Applied != 0) _self.Round = _draw();
+        Applied = 0;
+        _changed.UnionWith(_kernel.ConfiguredLockspaces.Concat(_self.Lockspaces.Select(lockspace => lockspace.Name)));
+    }
+
+    /// <summary>Takes the next view; none may be left out.</summary>
+    public void See(GroupView view)
+    {
+        Epoch = view.Epoch;
+        _members = [.. view.Members.Select(member => (member.Node, Member.Parser.ParseFrom(member.Data)))];
+        var now = _members.SelectMany(member => member.Member.Lockspaces).Select(lockspace => lockspace.Name).Distinct(StringComparer.Ordinal)
+            .ToDictionary(name => name, name => string.Join(' ', SharersOf(name).Select(
+                sharer => $"{PeerName(sharer.Node, sharer.Member)}:{sharer.Instance}:{sharer.Member.Round}")), StringComparer.Ordinal);
+        _changed.UnionWith(now.Keys.Union(_seen.Keys).Where(name => now.GetValueOrDefault(name) != _seen.GetValueOrDefault(name)));
+        _seen = now;
+    }
+
+    /// <summary>Stops the lockspaces whose members change. The view's barrier comes next.</summary>
+    public void Stop()
+    {
+        // Who joins has not begun.
+        foreach (var lockspace in _kernel.Lockspaces.Where(lockspace => lockspace.Id != 0 && _changed.Contains(lockspace.Name)))
+            _kernel.Stop(lockspace.Name);
+    }
+
+    /// <summary>Tells the kernel of the new members and starts the lockspaces: all members have stopped them.</summary>
+    public void Start()
+    {
+        var present = _members.Select(member => PeerName(member.Node, member.Member)).Append(PeerName(_node, _self)).ToHashSet();
+        // First of all: this is how the kernel knows that a member has failed, and that its journal must be replayed.
+        foreach (var gone in _kernel.Peers.Where(peer => !present.Contains(peer))) _kernel.RemovePeer(gone);
+        var there = _kernel.Lockspaces.ToDictionary(lockspace => lockspace.Name, StringComparer.Ordinal);
+        foreach (var name in _changed)
+        {
+            var sharers = SharersOf(name).ToList();
+            var belongs = sharers.Exists(sharer => sharer.Node == _node);
+            if (belongs && there.TryGetValue(name, out var lockspace)) Start(lockspace, sharers);
+            else if (!belongs) Leave(name, there.ContainsKey(name));
+        }
+        _changed.Clear();
+        Applied = Epoch;
+    }
+
+    /// <summary>Forgets the group, which this node has left.</summary>
+    public void Left()
+    {
+        (Epoch, Applied, _members, _seen) = (0, 0, [], new(StringComparer.Ordinal));
+        foreach (var peer in _kernel.Peers.Where(peer => peer != PeerName(_node, _self))) _kernel.RemovePeer(peer);
+    }
+
+    /// <summary>Name of a node for the kernel: of another boot it is another one.</summary>
+    public static string PeerName(string node, Member member) => $"{node}.{member.Boot}";
+
+    private void Start(KernelLockspace lockspace, List<(string Node, Member Member, uint Instance)> sharers)
+    {
+        var wanted = sharers.ToDictionary(sharer => $"{sharer.Node}.{sharer.Instance:x8}", sharer => sharer.Member, StringComparer.Ordinal);
+        foreach (var (node, member, _) in sharers)
+            if (!_kernel.Peers.Contains(PeerName(node, member)))
+                _kernel.AddPeer(new Peer(PeerName(node, member), member.Id, member.Address), isThisNode: false);
+        var told = _kernel.MembersOf(lockspace.Name);
+        // Whoever left and came back holds none of its locks any more: it is taken out and added again.
+        foreach (var gone in told.Where(name => !wanted.ContainsKey(name))) _kernel.RemoveMember(lockspace.Name, gone);
+        foreach (var (name, member) in wanted)
+            if (!told.Contains(name))
+                _kernel.AddMember(lockspace.Name, name, member.Id);
+        if (lockspace.Id == 0) _kernel.SetId(lockspace.Name, IdOf(lockspace.Name));
+        _kernel.Start(lockspace.Name);
+        if (lockspace.Id == 0) _kernel.Answer(lockspace.Name);
+    }
+
+    private void Leave(string lockspace, bool isThere)
+    {
+        _kernel.Forget(lockspace);
+        if (isThere && _leaving.Contains(lockspace)) _kernel.Answer(lockspace);
+    }
+
+    private IEnumerable<(string Node, Member Member, uint Instance)> SharersOf(string lockspace) =>
+        from member in _members
+        from shared in member.Member.Lockspaces
+        where shared.Name == lockspace
+        select (member.Node, member.Member, shared.Instance);
+
+    private uint? OwnInstance(string lockspace)
+    {
+        var own = _kernel.MembersOf(lockspace).FirstOrDefault(name => name[..name.LastIndexOf('.')] == _node);
+        return own is null ? null : uint.Parse(own[(own.LastIndexOf('.') + 1)..], NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>The number of a lockspace, which all nodes come to by themselves.</summary>
+    private static uint IdOf(string lockspace) => BitConverter.ToUInt32(SHA256.HashData(Encoding.UTF8.GetBytes(lockspace))) | 1;
+}

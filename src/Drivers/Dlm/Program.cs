@@ -1,0 +1,15 @@
+using System.CommandLine;
+using Microkernel.Driver;
+using Microkernel.Drivers.Dlm;
+
+var stateDirectory = new Option<string>("--state-dir")
+{
+    Description = "Folder where it is remembered what the kernel was told; it must not outlive a boot.",
+    HelpName = "DIR",
+    DefaultValueFactory = _ => "/run/microkernel/dlm",
+};
+
+var builder = new DriverHostBuilder("dlm", "Tells the kernel's lock manager its members, for GFS2, shared LVM and OCFS2.");
+builder.AddOption(stateDirectory);
+builder.AddResources(setup => DlmAgents.Create(setup, setup.Value(stateDirectory)));
+return await builder.RunAsync(args);
