@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Net;
 using Microkernel.Drivers.Dlm.Kernel;
 
@@ -7,8 +6,6 @@ namespace Microkernel.Drivers.Dlm.Tests;
 /// <summary>What the kernel reads and writes as bytes.</summary>
 public sealed class KernelFormatTests
 {
-    private const int Operation = 12, Flags = 15, Pid = 16, Result = 24;
-
     [Theory]
     [InlineData("10.20.1.2", "0200" + "0000" + "0A140102")]
     [InlineData("fd00::2", "0A00" + "0000" + "00000000" + "FD000000000000000000000000000002")]
@@ -21,29 +18,15 @@ public sealed class KernelFormatTests
     }
 
     [Fact]
-    public void PosixLock_Asked_IsRefusedAndNothingElseOfTheRequestChanges()
+    public void LockRequest_HasTheLayoutOfTheKernelsHeader()
     {
-        var request = Request(operation: 1);
+        var request = new LockRequest(
+            1, 2, 0, LockOperation.Test, Exclusive: true, Waits: false, Flags: 1, Pid: 4, Node: 5, Result: -11, Lockspace: 6,
+            Inode: 7, Start: 8, End: 9, Owner: 10);
 
-        var answer = PosixLocks.Answer(request)!;
-
-        Assert.Equal(-37, BinaryPrimitives.ReadInt32LittleEndian(answer.AsSpan(Result)));
-        answer.AsSpan(Result, 4).Clear();
-        Assert.Equal(request, answer);
-    }
-
-    [Fact]
-    public void PosixLock_LookedFor_IsNotThere() =>
-        Assert.Equal(0, BinaryPrimitives.ReadInt32LittleEndian(PosixLocks.Answer(Request(operation: 3))!.AsSpan(Result)));
-
-    /// <summary>An answer would go to whoever asks next.</summary>
-    [Fact]
-    public void PosixUnlock_OfAFileThatWasClosed_HasNoAnswer() => Assert.Null(PosixLocks.Answer(Request(operation: 2, flags: 1)));
-
-    private static byte[] Request(byte operation, byte flags = 0)
-    {
-        var request = new byte[64];
-        (request[Operation], request[Flags], request[Pid]) = (operation, flags, 77);
-        return request;
+        Assert.Equal(
+            "010000000200000000000000" + "03010001" + "04000000" + "05000000" + "F5FFFFFF" + "06000000"
+                + "0700000000000000" + "0800000000000000" + "0900000000000000" + "0A00000000000000",
+            Convert.ToHexString(request.ToBytes().Span));
     }
 }

@@ -1,4 +1,3 @@
-using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Dlm.Kernel;
@@ -7,14 +6,12 @@ using Microkernel.Drivers.Dlm.Membership;
 namespace Microkernel.Drivers.Dlm;
 
 /// <summary>Starts and stops the management of lockspaces on this node.</summary>
-internal sealed class ControlAgent(DlmModule module, DlmDaemon daemon, IDriverSession session) : IResourceAgent
+internal sealed class ControlAgent(DlmModule module, DlmDaemon daemon, IDriverSession session) : DlmAgent(Catalogue), IResourceAgent
 {
     private const string ClusterName = "cluster-name";
 
     /// <summary>Longest name that the kernel takes.</summary>
     private const int NameMax = 64;
-
-    private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(60), LookTimeout = TimeSpan.FromSeconds(20);
 
     public static Agent Catalogue { get; } = new()
     {
@@ -31,22 +28,10 @@ internal sealed class ControlAgent(DlmModule module, DlmDaemon daemon, IDriverSe
                 Summary = "The cluster that file systems were made for, as in mkfs.gfs2 -t CLUSTER:NAME; default is the name of this one.",
             },
         },
-        Actions =
-        {
-            new AgentAction { Name = "start", Timeout = Duration.FromTimeSpan(ChangeTimeout) },
-            new AgentAction { Name = "stop", Timeout = Duration.FromTimeSpan(ChangeTimeout) },
-            new AgentAction
-            {
-                Name = "monitor", Timeout = Duration.FromTimeSpan(LookTimeout), Interval = Duration.FromTimeSpan(TimeSpan.FromSeconds(10)),
-            },
-        },
+        Actions = { Actions },
     };
 
-    public string Name => Catalogue.Name;
-
     public bool ChecksItself => true;
-
-    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => ValueTask.FromResult(Catalogue);
 
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(AgentParameters parameters, CancellationToken cancellationToken)
     {
@@ -54,32 +39,22 @@ internal sealed class ControlAgent(DlmModule module, DlmDaemon daemon, IDriverSe
         return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
     }
 
-    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    protected override async Task StartAsync(ResourceOperation operation, CancellationToken deadline)
     {
         var cluster = ReadClusterName(new ParameterReader(operation.Parameters, session.Node), session.Cluster);
-        switch (operation.Action)
-        {
-            case ResourceAction.Start:
-                var self = operation.Nodes.FirstOrDefault(node => node.Name == operation.Node);
-                if (self?.Addresses.FirstOrDefault() is not { } address)
-                    throw new ResourceActionException(Outcome.FailedHere, $"{operation.Node} has no address on a ring, or its core is older than this driver");
-                await module.LoadAsync(cancellationToken);
-                daemon.Start(new DlmSettings(cluster, self.Id, address));
-                return Look();
-            case ResourceAction.Stop:
-                await daemon.StopAsync(cancellationToken);
-                return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
-            case ResourceAction.Monitor:
-                return Look();
-            default:
-                return new ResourceResult(
-                    Outcome.FailedEverywhere, ResourceState.Unspecified, $"{Name} has no action {operation.Action}".ToLowerInvariant());
-        }
+        var self = operation.Nodes.FirstOrDefault(node => node.Name == operation.Node);
+        if (self?.Addresses.FirstOrDefault() is not { } address)
+            throw new ResourceActionException(
+                Outcome.FailedHere, $"{operation.Node} has no address on a ring, or its core is older than this driver");
+        await module.LoadAsync(deadline);
+        daemon.Start(new DlmSettings(cluster, self.Id, address));
     }
 
-    private ResourceResult Look() =>
-        daemon.Settings is null ? new ResourceResult(Outcome.NotRunning, ResourceState.Stopped)
-        : KernelLockManager.IsConfigured ? new ResourceResult(Outcome.Ok, ResourceState.Started)
+    protected override Task StopAsync(CancellationToken deadline) => daemon.StopAsync(deadline);
+
+    protected override ResourceResult Monitor() =>
+        daemon.Settings is null ? NotRunning
+        : KernelLockManager.IsConfigured ? Running
         : new ResourceResult(Outcome.Failed, ResourceState.Failed, "the kernel's lock manager was reset by somebody else");
 
     /// <summary>Reads the name that file systems were made for; that of this cluster where none is given.</summary>

@@ -15,10 +15,13 @@ internal static class DlmAgents
     public static IAgentClass<IResourceAgent> Create(DriverSetup setup, string stateDirectory)
     {
         var module = new DlmModule();
-        var daemon = new DlmDaemon(setup, stateDirectory);
+        var kernel = new KernelLockManager(new ResourceNotes(Path.Combine(stateDirectory, "nodes")));
+        var daemon = new DlmDaemon(setup, kernel, stateDirectory);
         // These live as long as the process.
         _ = new DlmMetrics(daemon);
         _ = new HealthWatch(setup.State, LookInterval, () => module.Problem, () => daemon.Problem);
-        return new FixedAgentClass<IResourceAgent>("dlm", new ControlAgent(module, daemon, setup.Session), new LvmLockdAgent());
+        return new FixedAgentClass<IResourceAgent>(
+            "dlm", new ControlAgent(module, daemon, setup.Session), new LvmLockdAgent(kernel, setup.Time),
+            new Ocfs2Agent(new ResourceNotes(stateDirectory)));
     }
 }

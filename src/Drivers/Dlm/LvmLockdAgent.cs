@@ -1,84 +1,90 @@
-using System.Globalization;
-using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Dlm.Kernel;
 
 namespace Microkernel.Drivers.Dlm;
 
 /// <summary>Runs lvmlockd(8), and with it the volume groups that several nodes use.</summary>
-internal sealed class LvmLockdAgent : IResourceAgent
+internal sealed class LvmLockdAgent(ILockManager kernel, TimeProvider time) : DlmAgent(Catalogue)
 {
-    private const string ProcessFile = "/run/lvmlockd.pid";
-    private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(90), LookTimeout = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private const string ProcessFile = "/run/lvmlockd.pid", ActivateVolumes = "activate-volumes", SharedGroups = "vg_lock_type=dlm";
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly HostTool _daemon = new("lvmlockd", "lvm2-lockd", LookTimeout);
+    private readonly HostTool _daemon = new("lvmlockd", "lvm2-lockd", ChangeTimeout);
     private readonly HostTool _control = new("lvmlockctl", "lvm2-lockd", ChangeTimeout);
     private readonly HostTool _groups = new("vgchange", "lvm2", ChangeTimeout);
-    private readonly HostTool _settings = new("lvmconfig", "lvm2", LookTimeout);
+    private readonly HostTool _settings = new("lvmconfig", "lvm2", MonitorTimeout);
 
     public static Agent Catalogue { get; } = new()
     {
         Name = "dlm:lvmlockd",
         Summary = "Shares volume groups of LVM between nodes.",
         Description = "Run it as a clone after dlm:controld, and before what uses the volumes. On each node /etc/lvm/lvm.conf must say "
-            + "use_lvmlockd = 1. All groups that were made with vgcreate --shared are there when it has started.",
-        Actions =
+            + "use_lvmlockd = 1. All groups that were made with vgcreate --shared are there when it has started; "
+            + "it deactivates their volumes when it stops.",
+        Parameters =
         {
-            new AgentAction { Name = "start", Timeout = Duration.FromTimeSpan(ChangeTimeout) },
-            new AgentAction { Name = "stop", Timeout = Duration.FromTimeSpan(ChangeTimeout) },
-            new AgentAction
+            new Parameter
             {
-                Name = "monitor", Timeout = Duration.FromTimeSpan(LookTimeout), Interval = Duration.FromTimeSpan(TimeSpan.FromSeconds(10)),
+                Name = ActivateVolumes,
+                Type = ParameterType.Boolean,
+                DefaultValue = "false",
+                Summary = "Activate all volumes of shared groups on every node, as clvmd did.",
             },
         },
+        Actions = { Actions },
     };
 
-    public string Name => Catalogue.Name;
+    private bool HasLockspaces => kernel.Lockspaces.Any(lockspace => lockspace.Name.StartsWith("lvm_", StringComparison.Ordinal));
 
-    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => ValueTask.FromResult(Catalogue);
-
-    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    protected override async Task StartAsync(ResourceOperation operation, CancellationToken deadline)
     {
-        switch (operation.Action)
+        var setting = await _settings.RunAsync(deadline, "--typeconfig", "full", "global/use_lvmlockd");
+        if (!setting.Contains("=1", StringComparison.Ordinal))
+            throw new ResourceActionException(Outcome.FailedHere, "LVM does not ask lvmlockd: set use_lvmlockd = 1 in /etc/lvm/lvm.conf");
+        await StartDaemonAsync(deadline);
+        await _groups.RunAsync(deadline, "--lock-start");
+        if (new ParameterReader(operation.Parameters, operation.Node).Flag(ActivateVolumes) == true)
+            await _groups.RunAsync(deadline, "--activate", "sy", "--select", SharedGroups);
+    }
+
+    protected override async Task StopAsync(CancellationToken deadline)
+    {
+        if (HasLockspaces)
         {
-            case ResourceAction.Start:
-                if (!(await _settings.RunAsync(cancellationToken, "global/use_lvmlockd")).Contains("=1", StringComparison.Ordinal))
-                    throw new ResourceActionException(Outcome.FailedHere, "LVM does not ask lvmlockd: set use_lvmlockd = 1 in /etc/lvm/lvm.conf");
-                if (FindProcess() is null) await _daemon.RunAsync(cancellationToken, "--gl-type", "dlm");
-                await _groups.RunAsync(cancellationToken, "--lock-start");
-                return new ResourceResult(Outcome.Ok, ResourceState.Started);
-            case ResourceAction.Stop:
-                if (FindProcess() is { } process)
-                {
-                    await _groups.RunAsync(cancellationToken, "--lock-stop");
-                    // The one that all groups have in common is left.
-                    await _control.RunAsync(cancellationToken, "--stop-lockspaces");
-                    process.Kill(entireProcessTree: false);
-                    while (FindProcess() is not null) await Task.Delay(LookInterval, cancellationToken);
-                }
-                return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
-            case ResourceAction.Monitor:
-                return FindProcess() is null
-                    ? new ResourceResult(Outcome.NotRunning, ResourceState.Stopped)
-                    : new ResourceResult(Outcome.Ok, ResourceState.Started);
-            default:
-                return new ResourceResult(
-                    Outcome.FailedEverywhere, ResourceState.Unspecified, $"{Name} has no action {operation.Action}".ToLowerInvariant());
+            // One that died has left its locks, and only another one can release them.
+            await StartDaemonAsync(deadline);
+            await _groups.RunAsync(deadline, "--lock-start");
+            await _groups.RunAsync(deadline, "--activate", "n", "--select", SharedGroups);
+            await _groups.RunAsync(deadline, "--lock-stop");
+        }
+        while (IsRunning())
+        {
+            // It refuses to end before it has left the lockspace that all groups have in common.
+            await _control.TryRunAsync(deadline, HasLockspaces ? "--stop-lockspaces" : "--quit");
+            await Task.Delay(LookInterval, time, deadline);
         }
     }
 
-    private static System.Diagnostics.Process? FindProcess()
+    protected override ResourceResult Monitor() =>
+        IsRunning() ? Running
+        : HasLockspaces ? new ResourceResult(Outcome.Failed, ResourceState.Failed, "lvmlockd has died, and its locks are still held")
+        : NotRunning;
+
+    private async Task StartDaemonAsync(CancellationToken deadline)
+    {
+        if (!IsRunning()) await _daemon.RunAsync(deadline, "--gl-type", "dlm", "--adopt", "1", "--pid-file", ProcessFile);
+    }
+
+    private static bool IsRunning()
     {
         try
         {
-            var process = System.Diagnostics.Process.GetProcessById(
-                int.Parse(File.ReadAllText(ProcessFile).Trim(), CultureInfo.InvariantCulture));
-            return process.ProcessName == "lvmlockd" ? process : null;
+            return File.ReadAllText($"/proc/{File.ReadAllText(ProcessFile).Trim()}/comm").Trim() == "lvmlockd";
         }
-        catch (Exception e) when (e is IOException or FormatException or ArgumentException)
+        catch (IOException)
         {
-            return null;
+            return false;
         }
     }
 }

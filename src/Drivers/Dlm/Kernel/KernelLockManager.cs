@@ -3,11 +3,13 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Dlm.Kernel;
 
 /// <summary>The lock manager of this host's kernel, by its files in configfs and sysfs.</summary>
-internal sealed class KernelLockManager : ILockManager
+/// <param name="names">Keeps the names of peers and members until the next boot.</param>
+internal sealed class KernelLockManager(ResourceNotes names) : ILockManager
 {
     /// <summary>The kernel has one cluster, whatever its name.</summary>
     private const string Cluster = "/sys/kernel/config/dlm/cluster";
@@ -16,6 +18,8 @@ internal sealed class KernelLockManager : ILockManager
 
     /// <summary>Size of a struct sockaddr_storage.</summary>
     private const int AddressBytes = 128;
+
+    private readonly NodeFolders _peers = new($"{Cluster}/comms", names);
 
     /// <summary>Whether somebody has told the kernel of a cluster.</summary>
     public static bool IsConfigured => Directory.Exists(Cluster);
@@ -31,7 +35,7 @@ internal sealed class KernelLockManager : ILockManager
 
     public IReadOnlyList<string> ConfiguredLockspaces => Names($"{Cluster}/spaces");
 
-    public IReadOnlyList<string> Peers => Names($"{Cluster}/comms");
+    public IReadOnlyList<string> Peers => _peers.Names;
 
     /// <summary>Makes the cluster that lockspaces belong to.</summary>
     /// <param name="name">What file systems were made for, as in <c>mkfs.gfs2 -t NAME:DISK</c>.</param>
@@ -51,31 +55,26 @@ internal sealed class KernelLockManager : ILockManager
         if (IsConfigured) Directory.Delete(Cluster);
     }
 
-    public void AddPeer(Peer peer, bool isThisNode)
+    public void AddPeer(Peer peer, bool isThisNode) => _peers.Add(peer.Name, peer.Id, folder =>
     {
-        var folder = $"{Cluster}/comms/{peer.Name}";
-        Directory.CreateDirectory(folder);
         // The address goes to the number that is there.
         Write($"{folder}/nodeid", $"{peer.Id}");
         if (isThisNode) Write($"{folder}/local", "1");
         // It would take a second one, too.
         if (Read($"{folder}/addr_list") is null or "") Write($"{folder}/addr", SocketAddress(IPAddress.Parse(peer.Address)));
-    }
+    });
 
-    public void RemovePeer(string name) => Directory.Delete($"{Cluster}/comms/{name}");
+    public void RemovePeer(string name) => _peers.Remove(name);
 
-    public IReadOnlyList<string> MembersOf(string lockspace) => Names($"{Cluster}/spaces/{lockspace}/nodes");
+    public IReadOnlyList<string> MembersOf(string lockspace) => Members(lockspace).Names;
 
     public void AddMember(string lockspace, string name, uint id)
     {
-        var folder = $"{Cluster}/spaces/{lockspace}/nodes/{name}";
         Directory.CreateDirectory($"{Cluster}/spaces/{lockspace}");
-        Directory.CreateDirectory(folder);
-        Write($"{folder}/nodeid", $"{id}");
+        Members(lockspace).Add(name, id, folder => Write($"{folder}/nodeid", $"{id}"));
     }
 
-    public void RemoveMember(string lockspace, string name) =>
-        Directory.Delete($"{Cluster}/spaces/{lockspace}/nodes/{name}");
+    public void RemoveMember(string lockspace, string name) => Members(lockspace).Remove(name);
 
     public void Forget(string lockspace)
     {
@@ -101,6 +100,8 @@ internal sealed class KernelLockManager : ILockManager
         if (isSix) BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(24), (uint)address.ScopeId);
         return bytes;
     }
+
+    private NodeFolders Members(string lockspace) => new($"{Cluster}/spaces/{lockspace}/nodes", names);
 
     /// <summary>Says something to a lockspace, unless it has gone meanwhile.</summary>
     private static void Tell(string lockspace, string file, string text)

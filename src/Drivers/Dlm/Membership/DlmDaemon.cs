@@ -4,6 +4,7 @@ using Grpc.Core;
 using Microkernel.Dlm.V1;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Dlm.FileLocks;
 using Microkernel.Drivers.Dlm.Kernel;
 using Microsoft.Extensions.Logging;
 
@@ -23,7 +24,8 @@ internal sealed partial class DlmDaemon : IMembershipObserver
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly ResourceNotes _notes;
-    private readonly KernelLockManager _kernel = new();
+    private readonly KernelLockManager _kernel;
+    private readonly string _ledgerFolder;
     private readonly KernelReports _reports;
     private readonly Lock _lock = new();
     private IDisposable? _monitor;
@@ -32,10 +34,10 @@ internal sealed partial class DlmDaemon : IMembershipObserver
     private volatile string? _trouble;
     private long _troubledSince;
 
-    public DlmDaemon(DriverSetup setup, string stateDirectory)
+    public DlmDaemon(DriverSetup setup, KernelLockManager kernel, string stateDirectory)
     {
         (_session, _time, _logger) = (setup.Session, setup.Time, setup.Loggers.CreateLogger<DlmDaemon>());
-        _notes = new ResourceNotes(stateDirectory);
+        (_kernel, _notes, _ledgerFolder) = (kernel, new ResourceNotes(stateDirectory), Path.Combine(stateDirectory, "file-locks"));
         _reports = new KernelReports(_time);
         // What comes while another instance acts is missed by neither.
         KernelEvents.Follow(_reports.Take);
@@ -117,14 +119,15 @@ internal sealed partial class DlmDaemon : IMembershipObserver
     private async Task RunAsync(DlmSettings settings, CancellationToken ct)
     {
         using var channel = DriverSocketChannel.Open(_session.CoreSocket);
-        using var locks = new PosixLocks();
+        using var device = new LockDevice(_reports.Wake);
         var keeper = new LockspaceKeeper(_kernel, _session.Node, SelfOf(settings), Earlier(), Draw);
         var link = new GroupLink(new GroupService.GroupServiceClient(channel), _reports, this);
         while (!ct.IsCancellationRequested)
         {
             try
             {
-                await link.ShareAsync(keeper, ct);
+                using var ledger = new LockLedger(_ledgerFolder, device);
+                await link.ShareAsync(keeper, new FileLockServer(ledger, _session.Node, settings.Id, Random.Shared), ct);
                 await _reports.NextAsync(ct);
             }
             catch (Exception e) when (!ct.IsCancellationRequested)

@@ -12,19 +12,25 @@ internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelRepo
 
     /// <summary>Follows the group, and has the kernel do what each view asks for, until the node has nothing to share.</summary>
     /// <exception cref="RpcException">The core is gone, or has no quorum. The node stays a member.</exception>
-    public async Task ShareAsync(LockspaceKeeper keeper, CancellationToken ct)
+    public async Task ShareAsync(LockspaceKeeper keeper, IGroupProtocol protocol, CancellationToken ct)
     {
         reports.Give(keeper);
         if (keeper.Announce() is not { } announced) return;
         var joined = await JoinAsync(announced, ct);
         keeper.Begin(joined.View);
+        protocol.Begin(joined.View);
+        if (keeper.Epoch == keeper.Applied) observer.Applied(keeper);
         using var events = new EventReader(core, joined.Sequence, reports, ct);
         // A view that this node has made is seen before anything older is applied.
         var atLeast = joined.View.Epoch;
         while (true)
         {
             reports.Give(keeper);
-            foreach (var view in events.Take()) keeper.See(view);
+            foreach (var next in events.Take())
+            {
+                if (next.View is { } view) keeper.See(view);
+                protocol.See(next);
+            }
             if (keeper.Announce() is not { } wanted)
             {
                 await core.LeaveGroupAsync(new LeaveGroupRequest { Group = Group }, cancellationToken: ct);
@@ -48,9 +54,15 @@ internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelRepo
                     continue;
                 }
             }
-            await reports.NextAsync(ct);
+            var hasMore = protocol.Work();
+            while (protocol.NextMessage() is { } message) await SendAsync(message, ct);
+            if (hasMore) ct.ThrowIfCancellationRequested();
+            else await reports.NextAsync(ct);
         }
     }
+
+    private async Task SendAsync(ByteString message, CancellationToken ct) => await core.SendToGroupAsync(
+        new SendToGroupRequest { Group = Group, Id = $"{Guid.NewGuid():N}", Payload = message }, cancellationToken: ct);
 
     private async Task<JoinGroupResponse> JoinAsync(IMessage data, CancellationToken ct) =>
         await core.JoinGroupAsync(new JoinGroupRequest { Group = Group, Data = data.ToByteString() }, cancellationToken: ct);
@@ -74,7 +86,7 @@ internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelRepo
     {
         private readonly AsyncServerStreamingCall<FollowGroupResponse> _stream;
         private readonly KernelReports _reports;
-        private readonly ConcurrentQueue<GroupView> _views = new();
+        private readonly ConcurrentQueue<GroupEvent> _events = new();
         private volatile RpcException? _end;
 
         public EventReader(GroupService.GroupServiceClient core, ulong after, KernelReports reports, CancellationToken ct)
@@ -84,12 +96,12 @@ internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelRepo
             _ = ReadAsync(ct);
         }
 
-        /// <summary>The views that have come since the last call.</summary>
+        /// <summary>The events that have come since the last call.</summary>
         /// <exception cref="RpcException">No more will come.</exception>
-        public IEnumerable<GroupView> Take()
+        public IEnumerable<GroupEvent> Take()
         {
             if (_end is { } end) throw new RpcException(end.Status);
-            while (_views.TryDequeue(out var view)) yield return view;
+            while (_events.TryDequeue(out var next)) yield return next;
         }
 
         public void Dispose() => _stream.Dispose();
@@ -99,11 +111,10 @@ internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelRepo
             try
             {
                 while (await _stream.ResponseStream.MoveNext(ct))
-                    if (_stream.ResponseStream.Current.Event.View is { } view)
-                    {
-                        _views.Enqueue(view);
-                        _reports.Wake();
-                    }
+                {
+                    _events.Enqueue(_stream.ResponseStream.Current.Event);
+                    _reports.Wake();
+                }
                 _end = new RpcException(new Status(StatusCode.Unavailable, "the core ends"));
             }
             catch (RpcException e)

@@ -13,8 +13,8 @@ namespace Microkernel.Drivers.Dlm.Membership;
 /// </summary>
 /// <remarks>
 /// All members stop a lockspace before any starts it with new members: whoever calls this stops, passes the view's barrier, and starts.
-/// The kernel's own tree says what it was told, as the names there have the boot and the instance: a driver that dies at any moment is
-/// followed by one that goes on from there.
+/// The lock manager says what it was told, as the names there have the boot and the instance: a driver that dies at any moment is
+/// followed by one that continues from there.
 /// </remarks>
 internal sealed class LockspaceKeeper
 {

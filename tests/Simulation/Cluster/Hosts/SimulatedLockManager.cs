@@ -228,6 +228,9 @@ internal sealed class SharedLocks
     /// <summary>Journals that were not closed, by lockspace and member.</summary>
     public HashSet<(string Lockspace, string Member)> Unclean { get; } = [];
 
+    /// <summary>The events of the group by their numbers, as the first host saw them.</summary>
+    public Dictionary<ulong, Microkernel.Driver.V1.GroupEvent> Events { get; } = [];
+
     /// <summary>Gives each thing that happens its place in the order.</summary>
     public int Next() => ++_last;
 }

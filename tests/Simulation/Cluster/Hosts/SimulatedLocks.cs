@@ -112,7 +112,7 @@ internal sealed class SimulatedLocks : IMembershipObserver
         {
             try
             {
-                await link.ShareAsync(keeper, ct);
+                await link.ShareAsync(keeper, new GroupChatter(_world, _host.Name), ct);
                 await reports.NextAsync(ct);
             }
             catch (RpcException e)
