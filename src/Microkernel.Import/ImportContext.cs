@@ -43,6 +43,9 @@ internal sealed class ImportContext
     /// <summary>Gets the replicated disks known so far, by the names of their DRBD resources.</summary>
     public Dictionary<string, NativeResource> Disks { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Gets or sets the lock manager that the old hosts started at boot; all that they share depends on it.</summary>
+    public NativeResource? LockManager { get; set; }
+
     /// <summary>Gets everything made so far.</summary>
     public IReadOnlyList<ObjectDraft> Drafts => _drafts;
 

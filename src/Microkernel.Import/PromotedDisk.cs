@@ -1,6 +1,5 @@
 using Microkernel.Import.Sources;
 using Microkernel.Model;
-using Microkernel.V1;
 using static Microkernel.Import.ImportSeverity;
 
 namespace Microkernel.Import;
@@ -16,29 +15,7 @@ internal static class PromotedDisk
         ObjectDraft disk, ObjectDraft group, bool wasLater, SourceElement element, ImportContext context)
     {
         var (name, with) = (group.Object.Name(), disk.Object.Name());
-        Kinds.TryGet("Colocation", out var kind);
-        context.Add(
-            new V1.Object
-            {
-                Colocation = new ColocationSpec
-                {
-                    Resource = name,
-                    With = with,
-                    WithRole = Role.Promoted,
-                    Score = Scores.Infinity,
-                },
-            },
-            context.Names.Claim(kind!, $"{name}-with-{with}"),
-            element);
-        context.AddOrder(
-            new OrderSpec
-            {
-                First = with,
-                FirstAction = OrderAction.Promote,
-                Then = name,
-                ThenAction = OrderAction.Start,
-            },
-            element);
+        Foundation.PutPromoted(disk, group, element, context);
         context.Say(
             ChangedMeaning, element, element.Title,
             $"{with} is no member: Group/{name} is where {with} is promoted (a Colocation), and starts after that (an"

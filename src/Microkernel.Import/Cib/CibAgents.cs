@@ -12,7 +12,6 @@ internal static class CibAgents
     private static readonly Dictionary<string, string> Gone = new()
     {
         ["ocf:pacemaker:pingd"] = "ocf:pacemaker:ping does its work today, with the same parameters",
-        ["ocf:ocfs2:o2cb"] = "ocf:pacemaker:o2cb does its work today",
         ["ocf:heartbeat:drbd"] = "ocf:linbit:drbd, of drbd-utils, does its work today; drbd:resource is the project's own",
         ["ocf:lsb:iscsitarget"] = "iscsi:target is the project's own",
         ["lsb:iscsitarget"] = "the iSCSI Enterprise Target is gone from Debian; iscsi:target exports the disk by LIO or tgt",
@@ -29,18 +28,17 @@ internal static class CibAgents
         ["ocf:heartbeat:iface-bridge"] = "bonding:bridge",
     };
 
-    private const string SharedGroups =
-        "dlm:lvmlockd shares volume groups today: convert each once, with `vgchange --lock-type dlm VG`, while nothing uses it";
-
     // These work with corosync alone.
     private static readonly Dictionary<string, (string Agent, string Outcome)> WithCorosync = new()
     {
         ["ocf:pacemaker:controld"] = (NativeResource.LockManager,
             "dlm:controld does its work without corosync; its parameter cluster-name is what file systems were made for (`tunegfs2 -l DISK`)"),
-        ["ocf:lvm2:clvmd"] = ("dlm:lvmlockd", SharedGroups),
-        ["ocf:heartbeat:clvm"] = ("dlm:lvmlockd", SharedGroups),
-        ["ocf:heartbeat:lvmlockd"] = ("dlm:lvmlockd", "dlm:lvmlockd runs the same daemon, which the agent starts beside dlm_controld alone"),
-        ["lsb:clvm"] = ("dlm:lvmlockd", SharedGroups),
+        ["ocf:lvm2:clvmd"] = (SharedVolumes.Agent, SharedVolumes.Conversion),
+        ["ocf:heartbeat:clvm"] = (SharedVolumes.Agent, SharedVolumes.Conversion),
+        ["ocf:heartbeat:lvmlockd"] = (SharedVolumes.Agent, "dlm:lvmlockd runs the same daemon; the old agent insists on dlm_controld"),
+        ["lsb:clvm"] = (SharedVolumes.Agent, SharedVolumes.Conversion),
+        ["ocf:ocfs2:o2cb"] = ("dlm:ocfs2", "dlm:ocfs2 does its work without corosync"),
+        ["ocf:pacemaker:o2cb"] = ("dlm:ocfs2", "dlm:ocfs2 does its work without corosync"),
     };
 
     // Scripts of Heartbeat 1 that an OCF agent of the same name took the place of; parameters by position.
@@ -78,6 +76,12 @@ internal static class CibAgents
         {
             draft.Comment("spec.agent", $"was {agent}");
             cib.Context.Say(ChangedMeaning, element, element.Title, own.Outcome, draft);
+            if (own.Outcome == SharedVolumes.Conversion)
+            {
+                var activates = parameters.TrueForAll(p => p.Name != "activate_vgs" || ClusterConf.Flags.IsYes(p.Value));
+                draft.Object.Resource.Parameters[SharedVolumes.ActivatesAll] = activates ? "true" : "false";
+            }
+
             parameters.ForEach(parameter => cib.Context.Say(NoCounterpart, parameter.Element, $"{own.Agent} does without it"));
             parameters.Clear();
             draft.Object.Resource.Agent = own.Agent;

@@ -11,6 +11,6 @@ internal static class ClusterConfImporter
         var devices = FenceDeviceSection.Import(root, context);
         var nodes = NodeSection.Import(root, devices, context);
         ServiceSection.Import(root, nodes, context);
-        SharedFileSystems.Import(root, context);
+        new SharedStorage(root, context).Import();
     }
 }

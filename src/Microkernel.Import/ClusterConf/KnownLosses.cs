@@ -24,7 +24,6 @@ internal static class KnownLosses
         ["group"] = "groupd is gone",
         ["logging"] = Logging,
         ["logging_daemon"] = Logging,
-        ["clvmd"] = "dlm:lvmlockd shares volume groups today; each is converted once, with `vgchange --lock-type dlm VG`",
         ["fence_xvmd"] = "the host's side of fence_xvm is fence_virtd, with its own configuration (fence_virt.conf(5))",
         ["uidgid"] = "who may ask the cluster is decided by the permissions of its socket",
         ["gulm"] = "the GULM lock manager is gone",

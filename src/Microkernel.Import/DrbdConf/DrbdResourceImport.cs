@@ -40,6 +40,12 @@ internal sealed class DrbdResourceImport(
 
         hosts.Restrict();
         context.Say(Mapped, section, $"{_resource.Title}, {NativeResource.Drbd}, promotable", _resource.Draft);
+        if (clone.Promotable.Max == 2 && context.LockManager is { } locks)
+        {
+            Foundation.PutPromoted(_resource.Draft, locks.Draft, section, context);
+            context.Say(Mapped, section, section.Title, $"it is promoted before {locks.Title} starts, and so before all that is shared");
+        }
+
         if (_resource.IsNew)
         {
             context.Say(

@@ -50,6 +50,7 @@ internal static class SourceSet
             }
         }
 
+        SharedVolumes.ConvertActivators(context);
         return context.ToResult(roots.Count switch
         {
             0 => ImportFormat.Unknown,

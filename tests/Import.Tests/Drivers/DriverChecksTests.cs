@@ -27,6 +27,7 @@ public sealed class DriverChecksTests
         ["bonding:vlan"] = (given, _, _) => SettingsReader.Read(InterfaceKind.Vlan, given, "vlan"),
         ["dlm:controld"] = (given, _, _) => ControlAgent.ReadClusterName(given, "shared"),
         ["dlm:lvmlockd"] = (_, _, _) => { },
+        ["dlm:ocfs2"] = (_, _, _) => { },
     };
 
     private static readonly Dictionary<string, Microkernel.Driver.V1.Agent> Catalogue = new()
@@ -40,6 +41,7 @@ public sealed class DriverChecksTests
         ["bonding:vlan"] = VlanCatalogue.Agent,
         ["dlm:controld"] = ControlAgent.Catalogue,
         ["dlm:lvmlockd"] = LvmLockdAgent.Catalogue,
+        ["dlm:ocfs2"] = Ocfs2Agent.Catalogue,
     };
 
     public static TheoryData<string> Cases => ImportCases.Names;

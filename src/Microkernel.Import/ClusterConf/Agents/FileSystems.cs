@@ -29,9 +29,6 @@ internal static class FileSystems
     {
         Common(resource).Copy("device", "device").Timeouts(StartTimeout, StopTimeout);
         TypeOf(resource);
-        resource.Note(
-            ChangedMeaning,
-            "it is mounted where the service runs, not counted over services");
     }
 
     public static void MapNetwork(ResourceBuilder resource)

@@ -25,12 +25,26 @@ internal static class VirtualMachines
                 .Note(ChangedMeaning, "the configuration is looked for under this path alone (parameter xmfile)");
         }
 
+        // rgmanager migrated only machines that were services by themselves.
+        if (element.Place.Parent?.Name == "rm")
+        {
+            resource.Draft.Object.Resource.AllowMigrate = true;
+            resource.Same("migrate", "allowMigrate: it migrates live");
+            if (byLibvirt)
+            {
+                resource.Set("migration_transport", "ssh");
+            }
+        }
+        else
+        {
+            resource.Without("migrate", "it is stopped and started with its service");
+        }
+
         resource.Timeouts(StartTimeout, StopTimeout)
             .Same("path", "where the configuration is").Same("use_virsh", "the agent")
-            .Without("migrate", "it is stopped and started, not yet migrated live")
-            .Without("migration_mapping", "it is stopped and started, not yet migrated live")
-            .Without("migration_uri", "it is stopped and started, not yet migrated live")
-            .Without("tunnelled", "it is stopped and started, not yet migrated live")
+            .Without("migration_mapping", "it migrates to the node's own name; VirtualDomain has migration_network_suffix")
+            .Without("migration_uri", "parameter remoteuri of VirtualDomain takes it, with %n for the node")
+            .Without("tunnelled", "parameter migrate_options of VirtualDomain takes --p2p --tunnelled")
             .Without("hardrecovery", "a failed stop fences the node")
             .Without("snapshot", "a machine is not restored from a snapshot")
             .Without("no_kill", "a machine that does not shut down in time is switched off")
