@@ -63,4 +63,20 @@ public sealed class PowerTests : LabTest
             Assert.False(File.Exists(lost), $"{lost} leaked to the machine that runs the test");
         }
     }
+
+    [Fact]
+    public async Task Host_WritesToEtc_TheMachineGetsNothingAndItsClusterSettingsOutliveABoot()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root could write to /etc");
+        await using var lab = await StartLabAsync();
+        var host = lab["vapp1"];
+        await host.TurnOnAsync(Cancellation);
+        string[] files = ["/etc/microkernel/of-the-lab", "/etc/of-the-lab"];
+        (await host.ExecuteAsync(["touch", .. files], null, Cancellation)).EnsureSuccess();
+
+        await lab.Bmc.AskAsync("reboot vapp1", Cancellation);
+
+        Assert.Equal($"{files[0]}\n", (await host.ExecuteAsync(["ls", .. files], null, Cancellation)).Output);
+        Assert.DoesNotContain(files, File.Exists);
+    }
 }
