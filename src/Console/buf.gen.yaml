@@ -5,6 +5,7 @@ inputs:
   - directory: ../..
     paths:
       - ../../proto/microkernel/v1
+      - ../../proto/microkernel/setup/v1
 plugins:
   - local: protoc-gen-es
     out: generated

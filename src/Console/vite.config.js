@@ -33,7 +33,7 @@ export default defineConfig({
   build: {
     outDir: folder,
     emptyOutDir: true,
-    // One folder, and no content in URLs: see ConsoleFiles in the core.
+    // One folder, and no content in URLs: see ConsoleFolder in the core.
     assetsDir: "",
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

@@ -1,7 +1,21 @@
 import { render } from "preact";
 import { begin } from "./api/session";
+import { keepToken } from "./api/token";
 import { App } from "./app/App";
+import { route, to } from "./app/route";
 import "./style.css";
 
-render(<App />, document.getElementById("app")!);
-void begin();
+const root = document.getElementById("app")!;
+const [page, secret = ""] = route.value;
+
+if (page === "setup") {
+  void import("./setup/SetupPage").then(({ SetupPage }) => render(<SetupPage secret={secret} />, root));
+} else {
+  // The link from the page that founded the cluster.
+  if (page === "token") {
+    keepToken(secret);
+    location.replace(to());
+  }
+  render(<App />, root);
+  void begin();
+}

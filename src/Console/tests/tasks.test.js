@@ -1,5 +1,5 @@
 // What people do with the console, on the real cluster that CONSOLE_URL names: the one of `make up`, or of the end-to-end tests.
-// CONSOLE_ADMIN, CONSOLE_OPERATOR and CONSOLE_VIEWER are tokens.
+// CONSOLE_ADMIN, CONSOLE_OPERATOR and CONSOLE_VIEWER are tokens. The guest is that of samples/instances/migration.yaml.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { checkAccess, openBrowser, openPage, picture, signIn } from "./browser.js";
@@ -81,6 +81,16 @@ test("a service is moved by keyboard alone, after a look at what will happen", a
   await page.getByRole("status").getByText(`${group} moves to`).waitFor();
   await page.waitForFunction((old) => !document.querySelector(".state")?.textContent.includes(old), from, patience);
   assert.notEqual(await place(), from);
+});
+
+test("a guest is moved live", async () => {
+  await open("#/resource/counter", "counter");
+  await page.locator(".state").getByText("started").waitFor(patience);
+  const from = await page.locator(".state a").first().innerText();
+  await button(/^Move/).click();
+  await dialog().getByText(new RegExp(`counter .*live from ${from}`)).waitFor();
+  await dialog().getByRole("button", { name: /^Move/ }).click();
+  await page.locator(".state").filter({ hasNotText: from }).getByText("started").waitFor(patience);
 });
 
 test("what if a node were lost: the plan, and nothing happens", async () => {

@@ -21,7 +21,7 @@ internal static partial class ClockCheck
         else if ((BitConverter.ToInt32(timex, StatusOffset) & Unsynchronized) != 0)
         {
             yield return Finding.Warning(
-                "clock", "No time synchronisation is running.", "apt-get install chrony");
+                "clock", "No time synchronisation is running.", "Install and start chrony.");
         }
         else
         {

@@ -7,7 +7,9 @@ namespace Microkernel.Cli.Doctor;
 /// <summary>Ports that a node listens on, and those of the other members.</summary>
 internal static class PortCheck
 {
-    private const int HeartbeatPort = 5405;
+    /// <summary>The port of a ring that names none.</summary>
+    public const int HeartbeatPort = 5405;
+
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Looks whether they are free, or held by Microkernel, and whether the others' can be reached.</summary>

@@ -14,7 +14,7 @@ internal static class HostAddresses
 
     /// <summary>Returns what was asked for, or this host's IPv4 addresses with the default port.</summary>
     /// <exception cref="CommandFailure">An address is malformed, or there is none.</exception>
-    public static IReadOnlyList<string> Of(string? wanted)
+    public static IReadOnlyList<string> Of(string? wanted, string field = "--address")
     {
         if (wanted is null)
         {
@@ -24,15 +24,18 @@ internal static class HostAddresses
         }
 
         string[] addresses = [.. wanted.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Select(WithPort)];
-        return addresses.Length > 0 ? addresses : throw CommandFailure.Usage("--address", wanted, Expected);
+            .Select(address => WithPort(address, field))];
+        return addresses.Length > 0 ? addresses : throw CommandFailure.Usage(field, wanted, Expected);
     }
 
-    private static string WithPort(string address) => ServerAddress.Parse(address, "--address").EndPoint switch
+    /// <summary>Returns the host of <c>host:port</c>.</summary>
+    public static string HostOf(string address) => address[..address.LastIndexOf(':')].Trim('[', ']');
+
+    private static string WithPort(string address, string field) => ServerAddress.Parse(address, field).EndPoint switch
     {
         IPEndPoint ip => ip.ToString(),
         DnsEndPoint dns => $"{dns.Host}:{dns.Port.ToString(CultureInfo.InvariantCulture)}",
-        _ => throw CommandFailure.Usage("--address", address, Expected),
+        _ => throw CommandFailure.Usage(field, address, Expected),
     };
 
     private static IReadOnlyList<string> Own() =>

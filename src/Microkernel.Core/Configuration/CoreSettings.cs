@@ -48,7 +48,7 @@ public static class CoreSettings
             (o, v) => o.Socket = AbsolutePath(v)),
         new("metrics-listen", "Address and port that Prometheus scrapes.", "127.0.0.1:7480",
             (o, v) => o.MetricsListen = EndPoint(v)),
-        new("console-dir", "Directory of the console for browsers; its package puts it there.", "/usr/share/microkernel/console",
+        new("console-dir", "Directory of the console for browsers; its package puts it there.", Microkernel.WebConsole.ConsoleFolder.Default,
             (o, v) => o.ConsoleDirectory = AbsolutePath(v)),
         new("store", "embedded, or an external etcd for this cluster alone: etcd://host[:port],host[:port]...", "embedded",
             (o, v) => o.ExternalStore = ExternalStore(v)),

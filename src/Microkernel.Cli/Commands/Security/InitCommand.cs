@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Connection;
+using Microkernel.Cli.Doctor;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Founding;
 using Microkernel.Cli.Output;
@@ -11,7 +11,17 @@ namespace Microkernel.Cli.Commands;
 /// <summary><c>mkctl init</c>: founds a cluster on this host, or writes the files of all founding nodes.</summary>
 internal sealed class InitCommand : ClusterCommand
 {
-    private readonly Argument<string> _cluster = new("CLUSTER") { Description = "Name of the cluster." };
+    private readonly Argument<string?> _cluster = new("CLUSTER")
+    {
+        Description = "Name of the cluster; with --browser it may be left out.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private readonly Option<bool> _browser = new("--browser")
+    {
+        Description = "Print the address of a page on this host that founds the cluster, and wait until it has.",
+    };
+
     private readonly NodeOptions _node = new();
 
     private readonly Option<string[]> _member = new("--member")
@@ -39,12 +49,14 @@ internal sealed class InitCommand : ClusterCommand
         Add(_member);
         Add(_output);
         Add(_invite);
+        Add(_browser);
     }
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl init office", "On the first node; prints what to run on the others."),
+        ("mkctl init --browser", "The same in the console."),
         ("mkctl init office --address 10.20.1.1,10.20.2.1", "With two networks, tried in turn."),
         ("mkctl init office --member a=1@10.0.0.1:7400 --output-dir /root/office",
             "Files of founding nodes, each to be copied to its /etc/microkernel."),
@@ -53,29 +65,23 @@ internal sealed class InitCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var cluster = session.Value(_cluster);
-        if (!CertificateSubject.IsName(cluster))
+        if (session.Value(_browser))
         {
-            throw CommandFailure.Usage("CLUSTER", cluster, "letters, digits, dots, dashes, at most 63");
-        }
-
-        using var founder = new ClusterFounder(cluster, session.Terminal.Time);
-        if (session.Value(_member) is { Length: > 0 } members)
-        {
-            WriteAll(session, founder, cluster, members);
+            await FoundInBrowserAsync(session, cancellation);
             return ExitCodes.Ok;
         }
 
-        var setup = _node.Setup(session);
-        var name = _node.Name(session);
-        var addresses = _node.Addresses(session);
+        var cluster = NodeOptions.CheckName(
+            "CLUSTER", session.OptionalValue(_cluster) ?? throw CommandFailure.Usage("CLUSTER", null, "name the cluster, or use --browser"));
+        if (session.Value(_member) is { Length: > 0 } members)
+        {
+            WriteAll(session, cluster, members);
+            return ExitCodes.Ok;
+        }
+
+        var (setup, name, addresses) = (_node.Setup(session), _node.Name(session), _node.Addresses(session));
         setup.CheckFree(_node.Force(session));
-        founder.WriteNode(setup.Pki, name, addresses.Select(Host), carriesAuthority: true);
-        founder.WritePerson(setup.Pki.AdminCertificate, setup.Pki.AdminKey, Role.Admin, "admin");
-        var witness = _node.IsWitness(session) ? "!witness" : string.Empty;
-        setup.WriteConfiguration(
-            cluster, name, [$"{name}=1@{string.Join(',', addresses)}{witness}"], joins: false, _node.Listen(session));
-        var context = AdminContext.Write(cluster, addresses, setup.Pki, session.Terminal.Environment);
+        var context = new FirstNode(cluster, name, addresses).Write(session, _node);
         var toDo = await CoreService.StartAsync(setup.ConfigurationFile, _node.Starts(session), cancellation);
         var lines = toDo is null ? await InviteAsync(session, cancellation) : [];
         var answer = Facts.Of(
@@ -94,15 +100,25 @@ internal sealed class InitCommand : ClusterCommand
         session.Remark(toDo is not null
             ? $"{toDo}\nThen 'mkctl node add NAME' prints what to run on each further node."
             : "The core runs. Each line above takes one further host in, within an hour; 'mkctl node add NAME' makes more.");
+        await HostExaminer.RemarkOnNewNodeAsync(session, setup.ConfigurationFile, _node.IsWitness(session) ? null : name, cancellation);
         return ExitCodes.Ok;
+    }
+
+    private Task FoundInBrowserAsync(CommandSession session, CancellationToken cancellation)
+    {
+        if (session.Value(_member) is { Length: > 0 })
+        {
+            throw CommandFailure.Usage("--browser", null, "founds the cluster on this host: leave out --member");
+        }
+
+        _node.Setup(session).CheckFree(_node.Force(session));
+        return SetupServer.RunAsync(session, new BrowserSetup(session, _node, session.OptionalValue(_cluster) ?? string.Empty), cancellation);
     }
 
     /// <summary>Waits until this node alone is the cluster, and makes the lines that others join with.</summary>
     private async Task<List<string>> InviteAsync(CommandSession session, CancellationToken cancellation)
     {
-        session.ConnectTo(ServerAddress.Default);
-        await WaitOption.UntilAsync(
-            session, "Waiting for the core", status => status.Leader.Length > 0 ? null : "it does not lead yet", cancellation);
+        await FirstNode.WaitUntilItLeadsAsync(session, cancellation);
         var lines = new List<string>();
         for (var i = 0; i < (session.Value(_invite) ?? 2); i++)
         {
@@ -112,8 +128,9 @@ internal sealed class InitCommand : ClusterCommand
         return lines;
     }
 
-    private void WriteAll(CommandSession session, ClusterFounder founder, string cluster, string[] members)
+    private void WriteAll(CommandSession session, string cluster, string[] members)
     {
+        using var founder = new ClusterFounder(cluster, session.Terminal.Time);
         var output = session.Value(_output)
             ?? throw new CommandFailure(ExitCodes.Usage, "--member: needs --output-dir DIRECTORY too");
         output = Path.GetFullPath(output);
@@ -146,9 +163,7 @@ internal sealed class InitCommand : ClusterCommand
         var rest = member.Split('=', 2);
         var at = member.IndexOf('@', StringComparison.Ordinal);
         return rest.Length == 2 && at > 0 && CertificateSubject.IsName(rest[0])
-            ? (rest[0], member[(at + 1)..].Split('!')[0].Split(',').Select(Host))
+            ? (rest[0], member[(at + 1)..].Split('!')[0].Split(',').Select(HostAddresses.HostOf))
             : throw CommandFailure.Usage("--member", member, "name=ID@host:port[,host:port][!witness]");
     }
-
-    private static string Host(string address) => address[..address.LastIndexOf(':')].Trim('[', ']');
 }

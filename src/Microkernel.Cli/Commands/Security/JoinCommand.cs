@@ -2,6 +2,7 @@ using System.CommandLine;
 using Google.Protobuf;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Connection;
+using Microkernel.Cli.Doctor;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Founding;
 using Microkernel.Cli.Output;
@@ -66,6 +67,7 @@ internal sealed class JoinCommand : ClusterCommand
             () => session.Out.WriteLine(
                 $"{request.Node} belongs to cluster {answer.Cluster}; it votes once it has caught up."));
         session.Remark(toDo ?? "The core runs: see with 'mkctl status'.");
+        await HostExaminer.RemarkOnNewNodeAsync(session, setup.ConfigurationFile, request.Witness ? null : request.Node, cancellation);
         return ExitCodes.Ok;
     }
 

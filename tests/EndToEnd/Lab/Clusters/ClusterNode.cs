@@ -8,8 +8,8 @@ public sealed class ClusterNode
 {
     private static readonly TimeSpan ClientTimeout = TimeSpan.FromMinutes(2);
 
-    // By a variable, which an earlier core passes over. `make console` makes the folder.
-    private const string ConsoleDirectory = $"MICROKERNEL_CONSOLE_DIR={LabPaths.RepositoryOnHost}/artifacts/console";
+    /// <summary>Names the folder that <c>make console</c> makes; by a variable, which an earlier core passes over.</summary>
+    public const string ConsoleDirectory = $"MICROKERNEL_CONSOLE_DIR={LabPaths.RepositoryOnHost}/artifacts/console";
 
     private readonly string[] _launcher;
 

@@ -9,7 +9,7 @@ using Microkernel.EndToEnd.Topology;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 /// <summary>The console in a real browser: <c>src/Console/tests</c> says what is done there.</summary>
-public sealed class ConsoleTests : ClusterTest
+public sealed class ConsoleTests : InstancesTest
 {
     /// <summary>For packages from a registry, and for a browser on a busy machine.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
@@ -26,6 +26,7 @@ public sealed class ConsoleTests : ClusterTest
     {
         await BuildAsync();
         await using var running = await StartClusterAsync();
+        await ApplyAsync(running, "migration.yaml");
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var port = FreePort();
         var observer = running.Lab.Topology.Network(LabTopology.Service).AddressOf(running.Observer.Host.Spec);
@@ -38,6 +39,34 @@ public sealed class ConsoleTests : ClusterTest
 
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxy);
+    }
+
+    [Fact]
+    public async Task FirstRun_InTheBrowserOfAnEmptyHost_FoundsAClusterThatASecondHostJoins()
+    {
+        await BuildAsync();
+        await using var lab = await StartLabAsync();
+        await lab.TurnOnAsync(Cancellation);
+        var (client, core) = (ClusterPrograms.OnHost(ClusterPrograms.Client), ClusterPrograms.OnHost(ClusterPrograms.Core));
+        var line = Path.Combine(lab["vapp1"].Home, "join");
+
+        var played = lab["vapp1"].ExecuteAsync(
+            [
+                "env", $"PATH={Environment.GetEnvironmentVariable("PATH")}", $"MKCTL={client}", $"CORE={core}",
+                $"SCREENSHOTS={Environment.GetEnvironmentVariable("SCREENSHOTS")}", "JOIN_FILE=/run/host/join", ClusterNode.ConsoleDirectory,
+                "node", "--test", $"{LabPaths.RepositoryOnHost}/src/Console/tests/setup.test.js",
+            ],
+            Timeout, Cancellation);
+        await Eventually.TrueAsync(
+            () => played.IsCompleted || new FileInfo(line) is { Exists: true, Length: > 0 }, "a line to join with", (int)Timeout.TotalSeconds);
+        if (!played.IsCompleted)
+        {
+            var join = $"{Path.GetDirectoryName(client)}/{await File.ReadAllTextAsync(line, Cancellation)}"
+                + $"{core} --config /etc/microkernel/microkerneld.yaml >/dev/null 2>&1 </dev/null &";
+            (await lab["vapp2"].ExecuteAsync(["sh", "-ec", join], Patience, Cancellation)).EnsureSuccess();
+        }
+
+        Assert.True((await played).ExitCode == 0, (await played).Output + (await played).Error);
     }
 
     private static async Task BuildAsync()

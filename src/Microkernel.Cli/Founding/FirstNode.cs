@@ -1,0 +1,34 @@
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands;
+using Microkernel.Cli.Connection;
+using Microkernel.Security;
+
+namespace Microkernel.Cli.Founding;
+
+/// <summary>This host as the only node of a new cluster.</summary>
+/// <param name="Cluster">Name of the cluster.</param>
+/// <param name="Name">Name of the node.</param>
+/// <param name="Addresses">Where it is reached, <c>host:port</c>.</param>
+internal sealed record FirstNode(string Cluster, string Name, IReadOnlyList<string> Addresses)
+{
+    /// <summary>Waits until the core of this host is the leader; the session calls it from then on.</summary>
+    public static Task WaitUntilItLeadsAsync(CommandSession session, CancellationToken cancellation)
+    {
+        session.ConnectTo(ServerAddress.Default);
+        return WaitOption.UntilAsync(
+            session, "Waiting for the core", status => status.Leader.Length > 0 ? null : "it does not lead yet", cancellation);
+    }
+
+    /// <summary>Writes the authority, the certificates and the core's settings; returns the file of the saved connection, if any.</summary>
+    public string? Write(CommandSession session, NodeOptions options)
+    {
+        var setup = options.Setup(session);
+        using var founder = new ClusterFounder(Cluster, session.Terminal.Time);
+        founder.WriteNode(setup.Pki, Name, Addresses.Select(HostAddresses.HostOf), carriesAuthority: true);
+        founder.WritePerson(setup.Pki.AdminCertificate, setup.Pki.AdminKey, Role.Admin, "admin");
+        var witness = options.IsWitness(session) ? "!witness" : string.Empty;
+        setup.WriteConfiguration(
+            Cluster, Name, [$"{Name}=1@{string.Join(',', Addresses)}{witness}"], joins: false, options.Listen(session));
+        return AdminContext.Write(Cluster, Addresses, setup.Pki, session.Terminal.Environment);
+    }
+}
