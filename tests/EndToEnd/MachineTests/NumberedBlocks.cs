@@ -19,10 +19,13 @@ internal static class NumberedBlocks
         """);
 
     /// <summary>Returns how many lines a host has noted as acknowledged.</summary>
-    public static int Acknowledged(Host host)
+    public static int Acknowledged(Host host) => AcknowledgedLines(host).Count();
+
+    /// <summary>Returns those lines.</summary>
+    public static IEnumerable<string> AcknowledgedLines(Host host)
     {
         var log = Path.Combine(host.Home, "log", "acknowledged");
-        return File.Exists(log) ? File.ReadLines(log).Count() : 0;
+        return File.Exists(log) ? File.ReadLines(log) : [];
     }
 
     /// <summary>Checks on a host that every block is there up to a number.</summary>

@@ -9,8 +9,6 @@ namespace Microkernel.EndToEnd.MachineTests.Stacks;
 /// </summary>
 public sealed class ImportedStacksTests : StackTest
 {
-    private static readonly string[] Both = ["n1", "n2"];
-
     [Fact(Explicit = true)]
     public async Task SanOfHeartbeat_LosesPower_InitiatorLosesNothingOfBeforeAndAfter()
     {
@@ -18,7 +16,7 @@ public sealed class ImportedStacksTests : StackTest
         await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
         await ReplicateAsync(cluster, "san", "drbd0");
         await LeaveToDriverAsync(cluster);
-        foreach (var node in Both)
+        foreach (var node in MachineCluster.Both)
         {
             await cluster.RunAsync(node, """
                 printf '%s\n' '<target iqn.2012-03.org.example:san>' 'backing-store /dev/drbd0' '</target>' >/etc/tgt/conf.d/san.conf
@@ -125,9 +123,9 @@ public sealed class ImportedStacksTests : StackTest
     }
 
     /// <summary>Lets DRBD's own tools replicate a disk as the old cluster did, with "before" on it.</summary>
-    private static async Task ReplicateAsync(MachineCluster cluster, string folder, string resource)
+    internal static async Task ReplicateAsync(MachineCluster cluster, string folder, string resource)
     {
-        foreach (var node in Both)
+        foreach (var node in MachineCluster.Both)
         {
             await cluster.RunAsync(node, $"""
                 cp /run/repository/samples/clusters/{folder}/drbd.conf /etc/drbd.conf
@@ -145,11 +143,6 @@ public sealed class ImportedStacksTests : StackTest
     }
 
     /// <summary>Takes the old cluster's disk out of drbdadm's files: the driver writes its own.</summary>
-    private static async Task LeaveToDriverAsync(MachineCluster cluster)
-    {
-        foreach (var node in Both)
-        {
-            await cluster.RunAsync(node, "echo 'include \"drbd.d/*.res\";' >/etc/drbd.conf");
-        }
-    }
+    internal static Task LeaveToDriverAsync(MachineCluster cluster) =>
+        cluster.RunOnBothAsync("echo 'include \"drbd.d/*.res\";' >/etc/drbd.conf");
 }

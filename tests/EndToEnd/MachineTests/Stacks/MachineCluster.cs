@@ -22,6 +22,9 @@ public sealed class MachineCluster : IAsyncDisposable
 
     private MachineCluster(Cluster cluster) => Cluster = cluster;
 
+    /// <summary>Gets the names of the two machines.</summary>
+    public static string[] Both => ["n1", "n2"];
+
     /// <summary>Gets the cluster.</summary>
     public Cluster Cluster { get; }
 
@@ -29,6 +32,9 @@ public sealed class MachineCluster : IAsyncDisposable
     public Lab Lab => Cluster.Lab;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>Returns the other of the two machines.</summary>
+    public static string Other(string node) => Both.Single(other => other != node);
 
     /// <summary>Boots the machines of a lab that is off and waits until the cores have formed a cluster that can fence.</summary>
     public static async Task<MachineCluster> FormAsync(Lab lab, params IReadOnlyList<string> kernelDrivers)
@@ -112,6 +118,35 @@ public sealed class MachineCluster : IAsyncDisposable
         var status = await WaitForAsync(s => Started(s, resource) is { } node && node != notOn, $"{resource} started");
         return Started(status, resource)!;
     }
+
+    /// <summary>Waits until a clone has started on both machines.</summary>
+    public Task OnBothAsync(string resource) => WaitForAsync(
+        s => s.Resources.Single(r => r.Name == resource) is { State: RunState.Started, Nodes.Count: 2 }, $"{resource} on both");
+
+    /// <summary>Waits until the disk r0 is promoted on both machines.</summary>
+    public Task BothPromotedAsync() => WaitForAsync(
+        s => s.Resources.Single(r => r.Name == "r0").Instances.Count(i => i.Promoted) == 2, "the disk promoted on both");
+
+    /// <summary>Lets root of each machine reach the other by ssh, as guests that migrate need it.</summary>
+    public async Task StartSshAsync()
+    {
+        var key = await RunAsync("n1", "ssh-keygen -q -N '' -t ed25519 -f /run/key && cat /run/key");
+        await RunOnBothAsync($"""
+            mkdir -p /run/sshd /root/.ssh
+            (umask 077; printf %s '{key}' >/root/.ssh/id_ed25519)
+            ssh-keygen -y -f /root/.ssh/id_ed25519 >/root/.ssh/authorized_keys
+            echo 'StrictHostKeyChecking no' >/root/.ssh/config
+            ssh-keygen -A
+            /usr/sbin/sshd
+            """);
+    }
+
+    /// <summary>Runs <c>mkctl</c> on the witness; it must succeed.</summary>
+    public async Task MkctlAsync(params string[] arguments) => (await Lab[CoreConfiguration.Witness].ExecuteAsync(
+        [ClusterPrograms.OnHost(ClusterPrograms.Client), .. arguments], Patience, Cancellation)).EnsureSuccess();
+
+    /// <summary>Runs a script on both machines at once; it must succeed.</summary>
+    public Task RunOnBothAsync(string script) => Task.WhenAll(Both.Select(node => RunAsync(node, script)));
 
     /// <summary>Runs a script on a node; it must succeed.</summary>
     public Task<string> RunAsync(string node, string script) => Lab[node].RunAsync(script);

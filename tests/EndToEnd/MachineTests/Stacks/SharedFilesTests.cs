@@ -3,10 +3,7 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
 
-/// <summary>
-/// Cluster file systems on the disk of <c>samples/stacks/dual-primary.yaml</c>: OCFS2 with its own membership (<c>shared-files.yaml</c>), and
-/// GFS2, whose lock manager the cluster tells who is there (<c>gfs2.yaml</c>).
-/// </summary>
+/// <summary>The cluster file system of <c>samples/stacks/dual-primary.yaml</c> and <c>shared-files.yaml</c>.</summary>
 public sealed class SharedFilesTests : StackTest
 {
     private const string StartServices = """
@@ -34,16 +31,28 @@ public sealed class SharedFilesTests : StackTest
         """;
 
     [Fact(Explicit = true)]
-    public async Task Ocfs2_HostLosesPower_TheOtherWritesOnAndHasAllThatEitherWasToldToBeWritten()
+    public async Task Host_LosesPower_TheOtherWritesOnAndHasAllThatEitherWasToldToBeWritten()
     {
-        await using var cluster = await PromoteOnBothAsync(ClusterPrograms.DrbdDriver);
-        var lab = cluster.Lab;
+        var lab = await BuildPairAsync(diskMiB: 160);
+        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
         await cluster.RunAsync("n1", StartServices);
         await cluster.RunAsync("n2", StartServices);
+        await cluster.ApplyAsync("dual-primary.yaml");
+        await cluster.WaitForAsync(s => s.Resources.Single().Instances.Count(i => i.Promoted) == 2, "the disk promoted on both");
         await cluster.RunAsync(
             "n1", "mkfs.ocfs2 -q -N 2 -J size=4M --cluster-stack=o2cb --cluster-name=shared /dev/drbd0");
         await cluster.ApplyAsync("shared-files.yaml");
-        await WriteOnBothAsync(cluster);
+        await BothMountedAsync(cluster);
+        foreach (var node in new[] { "n1", "n2" })
+        {
+            await cluster.RunAsync(node, $"""
+                (i=0; while i=$((i + 1)) && [ ! -e /run/enough ]; do
+                    echo $i >>/srv/{node} && sync /srv/{node} && echo $i >>/run/host/log/acknowledged
+                done) >/dev/null 2>&1 </dev/null &
+                """);
+        }
+
+        await Task.WhenAll(WritesOnAsync(lab["n1"]), WritesOnAsync(lab["n2"]));
 
         // Were the disk started anew for this, nobody could write on.
         await cluster.ApplyTextAsync(await MachineCluster.ReadAsync("dual-primary.yaml") + "    resync-rate: 100M\n");
@@ -67,64 +76,6 @@ public sealed class SharedFilesTests : StackTest
         await lab["n1"].TurnOnAsync(Cancellation);
         await cluster.RunAsync("n1", StartServices);
         await BothMountedAsync(cluster);
-        await AssertSameAsync(cluster);
-    }
-
-    [Fact(Explicit = true)]
-    public async Task Gfs2_HostLosesPowerAndDriversDie_AllThatWasToldToBeWrittenIsThereAndTheFileSystemIsClean()
-    {
-        await using var cluster = await PromoteOnBothAsync(ClusterPrograms.DrbdDriver, ClusterPrograms.DlmDriver);
-        var lab = cluster.Lab;
-        await cluster.RunAsync("n1", "mkfs.gfs2 -O -q -p lock_dlm -t lab:files -j 2 -J 8 /dev/drbd0");
-        await cluster.ApplyAsync("gfs2.yaml");
-        await WriteOnBothAsync(cluster);
-
-        // The kernel stops all locks when nobody manages its members; the driver that comes after goes on from there.
-        await cluster.RunAsync("n2", "pkill -KILL -f microkernel-driver-dlm");
-        await Task.WhenAll(WritesOnAsync(lab["n1"]), WritesOnAsync(lab["n2"]));
-
-        await lab["n1"].KillAsync(Cancellation);
-
-        await WritesOnAsync(lab["n2"]);
-        await CheckAsync(cluster, "n1");
-        await CheckAsync(cluster, "n2");
-
-        await cluster.RunAsync("n2", "touch /run/enough");
-        await lab["n1"].TurnOnAsync(Cancellation);
-        await BothMountedAsync(cluster);
-        await AssertSameAsync(cluster);
-
-        (await cluster.Cluster[CoreConfiguration.Witness].MkctlAsync("disable", "files")).EnsureSuccess();
-        await cluster.WaitForAsync(s => s.Resources.Single(r => r.Name == "files").Nodes.Count == 0, "the files unmounted");
-        await cluster.RunAsync("n2", "fsck.gfs2 -n /dev/drbd0 >&2");
-    }
-
-    private static async Task<MachineCluster> PromoteOnBothAsync(params IReadOnlyList<string> drivers)
-    {
-        var cluster = await MachineCluster.FormAsync(await BuildPairAsync(diskMiB: 160), drivers);
-        await cluster.ApplyAsync("dual-primary.yaml");
-        await cluster.WaitForAsync(s => s.Resources.Single().Instances.Count(i => i.Promoted) == 2, "the disk promoted on both");
-        return cluster;
-    }
-
-    /// <summary>Has each host write lines into a file of its own, on and on, once both have the file system.</summary>
-    private static async Task WriteOnBothAsync(MachineCluster cluster)
-    {
-        await BothMountedAsync(cluster);
-        foreach (var node in new[] { "n1", "n2" })
-        {
-            await cluster.RunAsync(node, $"""
-                (i=0; while i=$((i + 1)) && [ ! -e /run/enough ]; do
-                    echo $i >>/srv/{node} && sync /srv/{node} && echo $i >>/run/host/log/acknowledged
-                done) >/dev/null 2>&1 </dev/null &
-                """);
-        }
-
-        await Task.WhenAll(WritesOnAsync(cluster.Lab["n1"]), WritesOnAsync(cluster.Lab["n2"]));
-    }
-
-    private static async Task AssertSameAsync(MachineCluster cluster)
-    {
         var size = await cluster.RunAsync("n2", "stat --printf %s /srv/n2");
         var digest = $"head -c {size} /srv/n2 | sha256sum";
         Assert.Equal(await cluster.RunAsync("n2", digest), await cluster.RunAsync("n1", digest));

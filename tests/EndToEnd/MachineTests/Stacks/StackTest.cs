@@ -36,9 +36,9 @@ public abstract class StackTest : MachineTest
     protected static int Acknowledged(Host host) => NumberedBlocks.Acknowledged(host);
 
     /// <summary>Waits until a host has been told of more lines.</summary>
-    protected static Task WritesOnAsync(Host host)
+    protected static Task WritesOnAsync(Host host, int lines = Some)
     {
         var before = Acknowledged(host);
-        return EventuallyAsync(() => Task.FromResult(Acknowledged(host) >= before + Some), $"{host.Name} writes on");
+        return EventuallyAsync(() => Task.FromResult(Acknowledged(host) >= before + lines), $"{host.Name} writes on");
     }
 }

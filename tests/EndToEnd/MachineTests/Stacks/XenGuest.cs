@@ -12,19 +12,18 @@ internal sealed class XenGuest(Host client, string address)
 
     /// <summary>Makes n1 and n2 hosts of Xen that know the guest and reach each other by ssh.</summary>
     /// <param name="cluster">The cluster.</param>
-    /// <param name="type">"pvh" or "pv".</param>
+    /// <param name="type">"pvh", "hvm" or "pv".</param>
     /// <param name="address">The guest's.</param>
     /// <param name="disk">Path of its disk on the hosts.</param>
     public static async Task InstallAsync(MachineCluster cluster, string type, string address, string disk)
     {
-        var key = await cluster.RunAsync("n1", "ssh-keygen -q -N '' -t ed25519 -f /run/key && cat /run/key");
-        foreach (var node in new[] { "n1", "n2" })
+        await cluster.StartSshAsync();
+        foreach (var node in MachineCluster.Both)
         {
-            var home = cluster.Lab[node].Home;
-            await File.WriteAllTextAsync(Path.Combine(home, "key"), key, TestContext.Current.CancellationToken);
-            File.Copy(MachineImage.Kernel, Path.Combine(home, "vmlinuz"));
-            await cluster.RunAsync(node, $"{LabPaths.OnHost(LabPaths.Asset("start-xen"))} {type} {address}/24 {disk}");
+            File.Copy(MachineImage.Kernel, Path.Combine(cluster.Lab[node].Home, "vmlinuz"));
         }
+
+        await cluster.RunOnBothAsync($"{LabPaths.OnHost(LabPaths.Asset("start-xen"))} {type} {address}/24 {disk}");
     }
 
     /// <summary>Returns which boot of the guest this is.</summary>

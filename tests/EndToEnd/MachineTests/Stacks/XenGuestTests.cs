@@ -1,7 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Network;
 using Microkernel.EndToEnd.Tests.Monitoring;
-using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
 
@@ -25,6 +24,7 @@ public sealed class XenGuestTests : StackTest
     /// <summary>Debian's Xen cannot copy the memory of a pv guest while it runs: it is saved here and restored there.</summary>
     [Theory(Explicit = true)]
     [InlineData("pvh")]
+    [InlineData("hvm")]
     [InlineData("pv")]
     public async Task Guest_MovesWhenItsHostIsStandby_AndStartsWithItsDiskElsewhereWhenItsHostLosesPower(string type)
     {
@@ -43,7 +43,7 @@ public sealed class XenGuestTests : StackTest
         TestContext.Current.TestOutputHelper?.WriteLine(await ping.StopAsync(Cancellation));
 
         (await witness.MkctlAsync("unstandby", first)).EnsureSuccess();
-        await BothPromotedAsync(cluster);
+        await cluster.BothPromotedAsync();
         var written = await guest.WrittenAsync();
         await cluster.Lab[second].KillAsync(Cancellation);
 
@@ -97,10 +97,7 @@ public sealed class XenGuestTests : StackTest
         await XenGuest.InstallAsync(cluster, type, Address, "/dev/drbd0");
         await cluster.ApplyAsync("dual-primary.yaml");
         await cluster.ApplyAsync("guest.yaml");
-        await BothPromotedAsync(cluster);
+        await cluster.BothPromotedAsync();
         return cluster;
     }
-
-    private static Task<GetStatusResponse> BothPromotedAsync(MachineCluster cluster) => cluster.WaitForAsync(
-        s => s.Resources.Single(r => r.Name == "r0").Instances.Count(i => i.Promoted) == 2, "the disk promoted on both");
 }

@@ -29,16 +29,6 @@ public sealed class XenHostsTests : StackTest
         spec: { heartbeatInterval: 500ms, heartbeatTimeout: 8s, coreTimeout: 60s, quorumLossTimeout: 20s, operationTimeout: 8m }
         """;
 
-    private const string StartSan = """
-        truncate -s 64M /run/disk
-        mkdir -p /run/tgtd
-        tgtd >/dev/null 2>&1 </dev/null
-        until tgtadm --mode sys --op show >/dev/null 2>&1; do sleep 0.1; done
-        tgtadm --lld iscsi --mode target --op new --tid 1 --targetname iqn.2026-01.org.example:san
-        tgtadm --lld iscsi --mode logicalunit --op new --tid 1 --lun 1 --backing-store /run/disk
-        tgtadm --lld iscsi --mode target --op bind --tid 1 --initiator-address ALL
-        """;
-
     /// <summary>Both networks of the hosts' links are plugged into one switch, as an office has it.</summary>
     private const string StartOffice = $"""
         ip link add switch type bridge
@@ -121,7 +111,7 @@ public sealed class XenHostsTests : StackTest
         var cluster = await MachineCluster.FormAsync(
             await BuildLabAsync(Topology),
             ClusterPrograms.IscsiDriver, ClusterPrograms.MultipathDriver, ClusterPrograms.BondingDriver, ClusterPrograms.XenDriver);
-        await cluster.RunAsync(San, StartSan);
+        await cluster.RunAsync(San, SanHost.Start);
         await cluster.RunAsync(Office, StartOffice);
         await cluster.RunAsync("n1", StartServices);
         await cluster.RunAsync("n2", StartServices);
