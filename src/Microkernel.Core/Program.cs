@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Microkernel.Core.Api;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
 using Microkernel.Driver;

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Microkernel.Core.Audit;
 using Microkernel.Core.History;
-using Microkernel.Core.Security;
 using Microkernel.V1;
 using Role = Microkernel.Security.Role;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
-using Microkernel.Core.Membership;
+using Microkernel.Core.Audit;
 using Microkernel.Core.Security;
-using Microkernel.Core.Transitions;
+using Microkernel.Core.State;
 using Microkernel.Security;
 using Microkernel.V1;
 using Role = Microkernel.Security.Role;

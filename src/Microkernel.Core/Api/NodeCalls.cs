@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

@@ -2,7 +2,6 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Swapping;
-using Microkernel.Core.Hosting;
 using Microkernel.Core.Resources;
 using Microkernel.V1;
 

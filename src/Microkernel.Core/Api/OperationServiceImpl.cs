@@ -4,7 +4,6 @@ using Microkernel.Consensus;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;

@@ -3,7 +3,6 @@ using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.History;
-using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Security;

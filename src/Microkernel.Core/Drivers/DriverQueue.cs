@@ -17,6 +17,9 @@ internal sealed class DriverQueue
     private readonly Dictionary<object, TaskCompletionSource> _awaited = [];
     private int _waiting;
 
+    /// <summary>Whether nothing passes.</summary>
+    public bool IsHeld => Volatile.Read(ref _held) is not null;
+
     /// <summary>Calls under way.</summary>
     public int UnderWay
     {

@@ -1,5 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Drivers;

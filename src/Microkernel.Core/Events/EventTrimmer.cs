@@ -1,6 +1,5 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Store;
 

@@ -1,3 +1,4 @@
+using Microkernel.Core.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Events;

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;

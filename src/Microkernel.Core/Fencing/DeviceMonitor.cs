@@ -1,7 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;

@@ -1,8 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using Microkernel.V1;

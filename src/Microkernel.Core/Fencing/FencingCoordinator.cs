@@ -3,7 +3,6 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Events;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Fencing;

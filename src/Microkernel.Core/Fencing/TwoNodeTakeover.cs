@@ -2,9 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Consensus;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
 using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
 

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using Microkernel.V1;

@@ -1,6 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

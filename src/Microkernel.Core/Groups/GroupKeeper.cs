@@ -1,5 +1,4 @@
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.V1;
 

@@ -1,6 +1,5 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;

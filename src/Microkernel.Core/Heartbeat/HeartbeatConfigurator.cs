@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Swapping;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;

@@ -1,7 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Drivers;
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.History;
 using Microkernel.History.Records;

@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Microkernel.Core.Drivers;
-using Microkernel.Core.Events;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.History;
 using Microkernel.History.Records;

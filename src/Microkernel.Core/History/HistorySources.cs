@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
 using Microkernel.Core.Drivers;
-using Microkernel.Core.Membership;
-using Microkernel.Core.Transitions;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.History.Records;
 using Microkernel.V1;

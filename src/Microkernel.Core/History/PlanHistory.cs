@@ -1,5 +1,4 @@
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.History.Records;
 using Microkernel.Scheduling;
 using Microkernel.V1;

@@ -1,5 +1,5 @@
 using Microkernel.Consensus;
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 
 namespace Microkernel.Core.Hosting;
 

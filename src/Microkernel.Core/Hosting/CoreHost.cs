@@ -2,7 +2,6 @@ using Grpc.AspNetCore.Web;
 using Microkernel.Core.Api;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Metrics;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
@@ -12,8 +11,8 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
-using ProcessPriority = Microkernel.Driver.ProcessPriority;
 using SystemdNotice = Microkernel.Driver.SystemdNotice;
+using ProcessPriority = Microkernel.Driver.ProcessPriority;
 
 namespace Microkernel.Core.Hosting;
 

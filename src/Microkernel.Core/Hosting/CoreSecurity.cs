@@ -1,7 +1,8 @@
 using Microkernel.Consensus;
+using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Security;
+using Microkernel.Core.State;
 using Microkernel.Security;
 
 namespace Microkernel.Core.Hosting;

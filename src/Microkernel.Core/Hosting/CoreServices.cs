@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Microkernel.Core.Api;
 using Microkernel.Core.Attributes;
-using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Supervision;

@@ -5,6 +5,7 @@ using Microkernel.Core.Configuration;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Security;
+using Microkernel.Core.State;
 using Microkernel.Driver;
 using Microkernel.Store;
 using Microkernel.Store.Backups;

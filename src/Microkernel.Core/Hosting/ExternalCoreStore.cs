@@ -1,5 +1,4 @@
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Store;
 using Microkernel.Store.Elections;

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Protocol;
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 
 namespace Microkernel.Core.Hosting;
 

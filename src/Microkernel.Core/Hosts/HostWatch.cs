@@ -1,9 +1,7 @@
 using Grpc.Core;
 using Grpc.Health.V1;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Hosts;

@@ -2,7 +2,6 @@ using Microkernel.Core.Attributes;
 using Microkernel.Core.Events;
 using Microkernel.Core.Heartbeat;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Membership;

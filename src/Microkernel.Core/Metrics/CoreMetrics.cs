@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Overview;
 using Microkernel.Core.State;
 

@@ -1,5 +1,4 @@
 using Microkernel.Core.Heartbeat;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;

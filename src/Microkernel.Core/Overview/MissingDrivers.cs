@@ -1,5 +1,4 @@
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Model;
 using Object = Microkernel.V1.Object;
 

@@ -1,6 +1,5 @@
-using Microkernel.Core.Events;
 using Microkernel.Core.History;
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Overview;

@@ -1,4 +1,4 @@
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 
 namespace Microkernel.Core.Overview;
 

@@ -61,7 +61,7 @@ internal sealed class StatusBuilder(
         var name = node.Metadata.Name;
         var member = snapshot.Members.GetValueOrDefault(name);
         var report = snapshot.Reports.GetValueOrDefault(name);
-        IReadOnlyList<string> unprobed = member?.State == MemberState.Online ? [.. SchedulerInputs.Unprobed(snapshot, name)] : [];
+        IReadOnlyList<string> unprobed = member?.State == MemberState.Online ? [.. Discovery.Unprobed(snapshot, name)] : [];
         var status = new NodeStatus
         {
             Name = name,

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 
 namespace Microkernel.Core.Overview;

@@ -3,7 +3,6 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Drivers;
-using Microkernel.Core.History;
 using Microkernel.Core.Load;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;

@@ -1,5 +1,4 @@
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Resources;
@@ -35,7 +34,7 @@ internal sealed partial class FailureCleaner : RetryingService
         var snapshot = _tracker.Current;
         var wanted = snapshot.Cleanups.Keys.Where(at => at.Node == _self.Node).ToList();
         // What an earlier core recorded must not count as seen by this one: it is looked at first.
-        var unseen = wanted.Count == 0 ? [] : SchedulerInputs.Unprobed(snapshot, _self.Node, _self.Incarnation).ToHashSet();
+        var unseen = wanted.Count == 0 ? [] : Discovery.Unprobed(snapshot, _self.Node, _self.Incarnation).ToHashSet();
         foreach (var at in wanted.Where(at => !unseen.Contains(InstanceNames.ResourceOf(at.Resource)))) await CleanAsync(at, ct);
         await _signal.WaitAsync(Timeout.InfiniteTimeSpan, _time, ct);
     }

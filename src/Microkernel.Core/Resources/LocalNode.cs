@@ -2,8 +2,6 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Load;
-using Microkernel.Core.Membership;
-using Microkernel.Core.SelfFencing;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;

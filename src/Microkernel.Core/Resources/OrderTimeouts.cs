@@ -14,18 +14,6 @@ internal static class OrderTimeouts
     {
         var spec = snapshot.DeclarationOf(resource)?.Resource
             ?? new ResourceSpec();
-        return EffectiveOperation.Of(spec, OperationOf(order), snapshot.Cluster).Timeout;
+        return EffectiveOperation.Of(spec, OrderForms.Of(order).Declared, snapshot.Cluster).Timeout;
     }
-
-    private static Operation OperationOf(Order order) => order switch
-    {
-        Order.Start => Operation.Start,
-        Order.Stop => Operation.Stop,
-        Order.Promote => Operation.Promote,
-        Order.Demote => Operation.Demote,
-        Order.MigrateTo => Operation.MigrateTo,
-        Order.MigrateFrom => Operation.MigrateFrom,
-        Order.Notify => Operation.Notify,
-        _ => Operation.Monitor,
-    };
 }

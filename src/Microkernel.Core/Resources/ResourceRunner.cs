@@ -80,7 +80,7 @@ internal sealed partial class ResourceRunner(
     private async Task<ExecuteResponse> CallAsync(
         ResourceDefinition definition, ResourceOrder order, string operationId, OrderAuthority? authority)
     {
-        var call = new AgentCall(ActionOf(order.Order), operationId, TimeoutOf(definition.Name, order.Order))
+        var call = new AgentCall(OrderForms.Of(order.Order).Action, operationId, TimeoutOf(definition.Name, order.Order))
         {
             Token = authority?.Token,
             Peer = order.Peer,
@@ -199,19 +199,4 @@ internal sealed partial class ResourceRunner(
         ?? throw new RpcException(new Status(StatusCode.FailedPrecondition, $"resource {resource} is not declared"));
 
     private TimeSpan TimeoutOf(string resource, Order order) => OrderTimeouts.Of(tracker.Current, resource, order);
-
-    private static ResourceAction ActionOf(Order order) => order switch
-    {
-        Order.Probe => ResourceAction.Monitor,
-        Order.Start => ResourceAction.Start,
-        Order.Stop => ResourceAction.Stop,
-        Order.Promote => ResourceAction.Promote,
-        Order.Demote => ResourceAction.Demote,
-        Order.MigrateTo => ResourceAction.MigrateTo,
-        Order.MigrateFrom => ResourceAction.MigrateFrom,
-        Order.Notify => ResourceAction.Notify,
-        Order.Reload => ResourceAction.Reload,
-        _ => throw new RpcException(new Status(StatusCode.InvalidArgument,
-            $"order: '{order}': expected what can be done with a resource")),
-    };
 }

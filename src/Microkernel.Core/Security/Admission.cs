@@ -7,7 +7,6 @@ using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Security;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Microkernel.Core.Audit;
 using Microkernel.Security;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;

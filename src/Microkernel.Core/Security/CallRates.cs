@@ -1,4 +1,5 @@
 using System.Threading.RateLimiting;
+using Microkernel.Core.Audit;
 using Microkernel.Security;
 
 namespace Microkernel.Core.Security;

@@ -2,7 +2,7 @@ using System.Security.Cryptography.X509Certificates;
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Core.Membership;
+using Microkernel.Core.Audit;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;

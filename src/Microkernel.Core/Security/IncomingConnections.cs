@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Microkernel.Core.Audit;
 using Microkernel.Security;
 using Microsoft.AspNetCore.Connections;
 

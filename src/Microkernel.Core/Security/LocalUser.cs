@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using Microkernel.Core.Audit;
 using Microkernel.Security;
 
 namespace Microkernel.Core.Security;

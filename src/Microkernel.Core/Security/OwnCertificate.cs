@@ -1,5 +1,4 @@
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Security;
 

@@ -1,8 +1,6 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.Security;
 

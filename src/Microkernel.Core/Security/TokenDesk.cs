@@ -2,7 +2,6 @@ using Etcdserverpb;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
 using Microkernel.Security;

@@ -1,4 +1,4 @@
-using Microkernel.Core.Events;
+using Microkernel.Core.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.SelfFencing;

@@ -1,7 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;

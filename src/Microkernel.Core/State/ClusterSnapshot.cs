@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Microkernel.Core.Resources;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;

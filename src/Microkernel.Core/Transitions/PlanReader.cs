@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.History.Records;
 using Microkernel.Scheduling;

@@ -1,5 +1,4 @@
 using System.IO.Enumeration;
-using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;

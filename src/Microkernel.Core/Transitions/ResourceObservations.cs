@@ -47,7 +47,7 @@ internal static class ResourceObservations
             // A cleanup that its node has yet to hear of ends the waiting at once.
             LeftAt = snapshot.Cleanups.ContainsKey(at) ? null : record.LeftAt?.ToDateTimeOffset(),
             Pending = isCurrent && record.Pending != PendingOrder.Unspecified
-                ? PendingOf(record.Pending)
+                ? OrderForms.Of(record.Pending).Planned
                 : PendingAt(at, record, underWay),
         };
 
@@ -68,22 +68,13 @@ internal static class ResourceObservations
         _ => ObservedState.Unknown,
     };
 
-    private static PendingOperation PendingOf(PendingOrder order) => order switch
-    {
-        PendingOrder.Start => PendingOperation.Start,
-        PendingOrder.Promote => PendingOperation.Promote,
-        PendingOrder.MigrateTo => PendingOperation.MigrateTo,
-        PendingOrder.MigrateFrom => PendingOperation.MigrateFrom,
-        _ => PendingOperation.Stop,
-    };
-
-    private static PendingOperation PendingAt(
+    private static ActionKind? PendingAt(
         ResourceOnNode at, ResourceRecord record, IReadOnlyCollection<ActionKey> underWay)
     {
-        foreach (var (kind, pending) in Pending)
+        foreach (var kind in Pending)
             if (underWay.Contains(new ActionKey(kind, at.Node, at.Resource)) && !HasEnded(kind, record))
-                return pending;
-        return PendingOperation.None;
+                return kind;
+        return null;
     }
 
     /// <summary>Whether the record is already that of after an order whose end the leader has yet to take in: until then
@@ -95,15 +86,10 @@ internal static class ResourceObservations
         _ => false,
     };
 
-    private static readonly (ActionKind, PendingOperation)[] Pending =
+    private static readonly ActionKind[] Pending =
     [
-        (ActionKind.Start, PendingOperation.Start),
-        (ActionKind.Stop, PendingOperation.Stop),
-        (ActionKind.Promote, PendingOperation.Promote),
-        (ActionKind.Demote, PendingOperation.Demote),
-        (ActionKind.MigrateTo, PendingOperation.MigrateTo),
-        (ActionKind.MigrateFrom, PendingOperation.MigrateFrom),
-        (ActionKind.Probe, PendingOperation.Probe),
+        ActionKind.Start, ActionKind.Stop, ActionKind.Promote, ActionKind.Demote, ActionKind.MigrateTo, ActionKind.MigrateFrom,
+        ActionKind.Probe,
     ];
 
     private static FailureRecord FailureOf(OperationFailure failure) => new(

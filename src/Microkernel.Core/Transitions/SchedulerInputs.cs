@@ -1,7 +1,5 @@
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Fencing;
-using Microkernel.Core.Membership;
-using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -51,22 +49,6 @@ internal sealed class SchedulerInputs
                     move.Value.To.Length > 0 ? null : move.Value.From)),
             ],
         };
-    }
-
-    /// <summary>Declared resources that the core that acts on a node now has yet to look at there.</summary>
-    public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node) =>
-        Unprobed(snapshot, node, snapshot.Members.GetValueOrDefault(node)?.Incarnation);
-
-    /// <summary>The same of a certain core, which the leader may not have met yet.</summary>
-    public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node, string? incarnation)
-    {
-        if (snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.Role == NodeRole.Witness) return [];
-        var leftOut = Discovery.LeftOut(snapshot, node);
-        return snapshot.OfKind(Object.SpecOneofCase.Resource).Select(resource => resource.Name())
-            .Where(name => !leftOut.Contains(name) && !(snapshot.CloneOf(name) is { GloballyUnique: true }
-                ? snapshot.Resources.Where(pair => pair.Key.Node == node && InstanceNames.ResourceOf(pair.Key.Resource) == name)
-                    .Any(pair => pair.Value.Incarnation == incarnation)
-                : snapshot.Resources.GetValueOrDefault(new ResourceOnNode(node, name))?.Incarnation == incarnation));
     }
 
     /// <summary>

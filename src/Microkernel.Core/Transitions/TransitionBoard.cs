@@ -1,5 +1,4 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Scheduling;
 using Microkernel.V1;

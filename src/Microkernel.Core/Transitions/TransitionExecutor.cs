@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Core.Fencing;
-using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions.Notifications;
@@ -144,7 +143,7 @@ internal sealed partial class TransitionExecutor(
         PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot, LeaderToken leader,
         CancellationToken ct)
     {
-        var order = new ResourceOrder(action.Resource, OrderOf(action.Kind), action.Reason)
+        var order = new ResourceOrder(action.Resource, OrderForms.Of(action.Kind).Order, action.Reason)
         {
             Peer = action.Peer,
             Notification = lists,
@@ -155,19 +154,6 @@ internal sealed partial class TransitionExecutor(
                 action.Peer, order with { Order = Order.Expect, Peer = action.Node }, snapshot, leader, ct);
         await orders.SendAsync(action.Node, order, snapshot, leader, ct);
     }
-
-    private static Order OrderOf(ActionKind kind) => kind switch
-    {
-        ActionKind.Probe => Order.Probe,
-        ActionKind.Start => Order.Start,
-        ActionKind.Stop => Order.Stop,
-        ActionKind.Promote => Order.Promote,
-        ActionKind.Demote => Order.Demote,
-        ActionKind.MigrateTo => Order.MigrateTo,
-        ActionKind.MigrateFrom => Order.MigrateFrom,
-        ActionKind.Reload => Order.Reload,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "expected an action on a resource"),
-    };
 
     /// <summary>Nothing else may happen meanwhile, so the loop is woken when the wait is over.</summary>
     private void WakeAfter(TimeSpan wait, CancellationToken ct)

@@ -1,3 +1,4 @@
+using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Security;
 using Microkernel.WebConsole;

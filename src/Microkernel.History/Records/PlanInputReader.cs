@@ -61,6 +61,6 @@ public static class PlanInputReader
         Utilization = seen.HasUtilizationDigest ? new ToldUtilization(seen.UtilizationDigest, seen.Utilization) : null,
         MigratedTo = seen.HasMigratedTo ? seen.MigratedTo : null,
         LeftAt = seen.LeftAt?.ToDateTimeOffset(),
-        Pending = PlanWords.Read<PendingOperation>(seen.Pending),
+        Pending = seen.Pending == PlanWords.None ? null : PlanWords.Read<ActionKind>(seen.Pending),
     };
 }

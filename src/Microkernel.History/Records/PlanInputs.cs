@@ -53,7 +53,7 @@ public static class PlanInputs
             Doubtful = seen.Doubtful,
             MayBePromoted = seen.MayBePromoted,
             LeftAt = seen.LeftAt?.ToTimestamp(),
-            Pending = PlanWords.Write(seen.Pending),
+            Pending = seen.Pending is { } pending ? PlanWords.Write(pending) : PlanWords.None,
         };
         if (seen.Unfit is { } unfit) written.Unfit = unfit;
         if (seen.PromotionScore is { } score) written.PromotionScore = score;

@@ -3,6 +3,8 @@ namespace Microkernel.History.Records;
 /// <summary>The scheduler's own words, in lower case.</summary>
 internal static class PlanWords
 {
+    public const string None = "none";
+
     public static string Write<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 

@@ -109,7 +109,7 @@ internal sealed class ObservationReader(
         if (seen is not
             {
                 State: ObservedState.Stopped, FailureCount: 0, LastFailure: null, PromotionScore: null, Unfit: null,
-                Pending: PendingOperation.None
+                Pending: null
             })
         {
             _sightings.Add(new Sighting(resource, node, seen, declared));

@@ -32,21 +32,21 @@ internal sealed class Sighting
     public bool IsBroken { get; }
 
     /// <summary>Gets whether something has to be done for what was seen, or is under way.</summary>
-    public bool AsksForAction => IsBroken || Seen.Pending != PendingOperation.None || Seen.MigratedTo is not null;
+    public bool AsksForAction => IsBroken || Seen.Pending is not null || Seen.MigratedTo is not null;
 
     /// <summary>Gets whether it is or may be active there.</summary>
     public bool IsActive => MayBeActive(Seen);
 
     /// <summary>Gets what it is there.</summary>
-    public ResourceRole Role => Seen.State == ObservedState.Promoted || Seen.Pending == PendingOperation.Promote
+    public ResourceRole Role => Seen.State == ObservedState.Promoted || Seen.Pending == ActionKind.Promote
         || (Seen.MayBePromoted && Resource.Top.IsPromotable) ? ResourceRole.Promoted
         : Resource.Top.IsPromotable ? ResourceRole.Unpromoted : ResourceRole.Started;
 
     /// <summary>Tells whether an observation says that something is or may be active.</summary>
     public static bool MayBeActive(ResourceObservation seen) =>
         seen.State is ObservedState.Started or ObservedState.Promoted or ObservedState.Failed or ObservedState.StopFailed
-        || seen.Pending is PendingOperation.Start or PendingOperation.Stop or PendingOperation.Promote
-            or PendingOperation.Demote or PendingOperation.MigrateTo;
+        || seen.Pending is ActionKind.Start or ActionKind.Stop or ActionKind.Promote
+            or ActionKind.Demote or ActionKind.MigrateTo;
 
     /// <summary>Says what failed, as "failed to start (no such file)".</summary>
     public override string ToString()

@@ -105,7 +105,7 @@ internal sealed class SightingJudge(Cluster cluster)
             node.Attributes[$"master-{seen.Resource}"] = Model.Scores.Format(score);
         }
 
-        if (seen.Pending == PendingOperation.MigrateFrom)
+        if (seen.Pending == ActionKind.MigrateFrom)
         {
             _migrations.Arriving(sighting);
         }
@@ -113,7 +113,7 @@ internal sealed class SightingJudge(Cluster cluster)
         {
             TakeActive(sighting);
         }
-        else if (seen.Pending == PendingOperation.Probe)
+        else if (seen.Pending == ActionKind.Probe)
         {
             cluster.Pending.Add(new PendingTask(resource, Tasks.Monitor, node));
         }
@@ -182,7 +182,7 @@ internal sealed class SightingJudge(Cluster cluster)
             resource.Failed = true;
             cluster.Action(resource, Tasks.Demote, node, optional: false);
         }
-        else if (sighting.IsBroken || sighting.Seen.Pending == PendingOperation.Stop)
+        else if (sighting.IsBroken || sighting.Seen.Pending == ActionKind.Stop)
         {
             Recover(resource, node);
             if (sighting.Seen is { State: ObservedState.Failed, LastFailure.Operation: FailedOperation.Demote })
@@ -194,11 +194,11 @@ internal sealed class SightingJudge(Cluster cluster)
 
         var task = sighting.Seen.Pending switch
         {
-            PendingOperation.Start => Tasks.Start,
-            PendingOperation.Stop => Tasks.Stop,
-            PendingOperation.Promote => Tasks.Promote,
-            PendingOperation.Demote => Tasks.Demote,
-            PendingOperation.MigrateTo => Tasks.MigrateTo,
+            ActionKind.Start => Tasks.Start,
+            ActionKind.Stop => Tasks.Stop,
+            ActionKind.Promote => Tasks.Promote,
+            ActionKind.Demote => Tasks.Demote,
+            ActionKind.MigrateTo => Tasks.MigrateTo,
             _ => null,
         };
         if (task is not null)

@@ -46,7 +46,7 @@ public sealed record ResourceObservation
     public DateTimeOffset? LeftAt { get; init; }
 
     /// <summary>Gets the operation that was ordered and has not ended.</summary>
-    public PendingOperation Pending { get; init; }
+    public ActionKind? Pending { get; init; }
 }
 
 /// <summary>What a resource needs of a node, as its agent told.</summary>
@@ -75,32 +75,4 @@ public enum ObservedState
     /// <summary>A stop did not succeed: it may be active, and the resource's on-fail for stop says what
     /// follows.</summary>
     StopFailed,
-}
-
-/// <summary>An operation that was ordered and has not ended.</summary>
-public enum PendingOperation
-{
-    /// <summary>None.</summary>
-    None,
-
-    /// <summary>A look at what it does.</summary>
-    Probe,
-
-    /// <summary>A start.</summary>
-    Start,
-
-    /// <summary>A stop.</summary>
-    Stop,
-
-    /// <summary>A promotion.</summary>
-    Promote,
-
-    /// <summary>A demotion.</summary>
-    Demote,
-
-    /// <summary>The half of a live migration that is done on the node that it leaves.</summary>
-    MigrateTo,
-
-    /// <summary>The half of a live migration that is done on the node that it comes to.</summary>
-    MigrateFrom,
 }

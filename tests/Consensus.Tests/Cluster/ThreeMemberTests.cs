@@ -46,22 +46,14 @@ public sealed class ThreeMemberTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task Propose_Repeatedly_TakesMilliseconds()
+    public async Task Propose_ManyAtOnce_EachIsAppliedOnce()
     {
         await using var cluster = await ClusterHost.StartAsync(3);
         var leader = await cluster.LeaderAsync();
-        var times = new List<double>();
-        for (var i = 0; i < 1000; i++)
-        {
-            var started = Stopwatch.GetTimestamp();
-            await ClusterHost.ProposeAsync(leader, "x");
-            times.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
-        }
+        var values = Enumerable.Range(0, 1000).Select(i => $"{i:0000}").ToList();
 
-        times = [.. times.Skip(200).Order()];
-        output.WriteLine($"p50 {times[times.Count / 2]:F3} ms, p99 {times[times.Count * 99 / 100]:F3} ms");
-        var watch = Stopwatch.StartNew();
-        await Task.WhenAll(Enumerable.Range(0, 5000).Select(i => ClusterHost.ProposeAsync(leader, "y")));
-        output.WriteLine($"{5000 / watch.Elapsed.TotalSeconds:F0} proposals/s in parallel");
+        await Task.WhenAll(values.Select(value => ClusterHost.ProposeAsync(leader, value)));
+
+        Assert.Equal(values, cluster.Machine(leader.Status.Id).Values.Order(StringComparer.Ordinal));
     }
 }

@@ -67,9 +67,9 @@ public sealed class DriverSupervisorTests : IDisposable
         Install("1.1.0");
         await ActsAsync(core, "1.1.0");
         await Eventually.TrueAsync(() => ProcessTable.StartOf(old) is null, "the old process has ended");
+        await Eventually.TrueAsync(() => !core.Host.IsSwapping("test"), "the swap has ended");
         Install("1.0.5");
-        await Task.Delay(500, TestContext.Current.CancellationToken);
-        Assert.Equal("1.1.0", core.Host.Active("test")!.Handshake!.Version);
+        await StaysAsync(core, "1.1.0");
     }
 
     [Fact]
@@ -80,8 +80,7 @@ public sealed class DriverSupervisorTests : IDisposable
         await using var core = await CoreBench.StartAsync(_folder, automatic: false);
         await ActsAsync(core, "1.0.0");
         Install("1.1.0");
-        await Task.Delay(500, TestContext.Current.CancellationToken);
-        Assert.Equal("1.0.0", core.Host.Active("test")!.Handshake!.Version);
+        await StaysAsync(core, "1.0.0");
         foreach (var version in (string[])["1.1.0", "1.0.0"])
         {
             var manifest = core.Supervisor.ManifestOf("test")!;
@@ -179,6 +178,18 @@ public sealed class DriverSupervisorTests : IDisposable
     {
         using var found = Process.GetProcessById(process);
         found.Kill();
+    }
+
+    /// <summary>Checks that no swap begins. A manifest that is refused shows that the supervisor has made another round.</summary>
+    private async Task StaysAsync(CoreBench core, string version)
+    {
+        foreach (var name in (string[])["first", "second", "third"])
+        {
+            File.WriteAllText(Path.Combine(_folder, "drivers.d", $"{name}.yaml"), "nonsense: 1");
+            await Eventually.TrueAsync(() => core.Supervisor.ProblemOf(name).Length > 0, $"a {name} round");
+            Assert.False(core.Host.IsSwapping("test"));
+        }
+        Assert.Equal(version, core.Host.Active("test")!.Handshake!.Version);
     }
 
     private void Install(string version)

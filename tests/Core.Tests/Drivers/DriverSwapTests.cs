@@ -98,14 +98,15 @@ public sealed class DriverSwapTests
         await using var bench = await DriverBench.StartAsync();
         var old = await bench.AddAsync("a");
         var successor = await bench.AddAsync("b");
-        bench.World.Duration = TimeSpan.FromMilliseconds(500);
+        var gate = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        bench.World.Gate = gate.Task;
         var busy = bench.ExecuteAsync("busy", "busy-1", ResourceAction.Start);
         await Eventually.TrueAsync(() => bench.World.Executions.ContainsKey("busy-1"), "the operation began");
         var swap = bench.SwapAsync(old, successor);
-        await Task.Delay(100, TestContext.Current.CancellationToken);
+        await Eventually.TrueAsync(() => bench.Host.QueueOf("world").IsHeld, "the queue is held");
         await bench.RemoveAsync("b");
+        gate.SetResult();
         var result = await swap;
-        bench.World.Duration = TimeSpan.Zero;
         await AssertOldActsAsync(bench, old, result);
         Assert.Equal(Outcome.Ok, (await busy).Outcome);
     }

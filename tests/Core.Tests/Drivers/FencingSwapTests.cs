@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Drivers;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 

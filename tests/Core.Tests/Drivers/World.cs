@@ -23,6 +23,9 @@ internal sealed class World
     /// <summary>Resources on which two operations were ever under way at once.</summary>
     public ConcurrentBag<string> Doubled { get; } = [];
 
+    /// <summary>No start or stop ends before this.</summary>
+    public Task Gate { get; set; } = Task.CompletedTask;
+
     private ConcurrentDictionary<string, int> UnderWay { get; } = new();
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
@@ -34,6 +37,7 @@ internal sealed class World
         if (UnderWay.AddOrUpdate(operation.Resource, 1, (_, count) => count + 1) > 1) Doubled.Add(operation.Resource);
         Executions.AddOrUpdate(operation.OperationId, 1, (_, count) => count + 1);
         await Task.Delay(Duration, cancellationToken);
+        await Gate.WaitAsync(cancellationToken);
         if (operation.Action == ResourceAction.Stop) Stopped.Add(operation.Resource);
         var state = operation.Action == ResourceAction.Stop ? ResourceState.Stopped : ResourceState.Started;
         Resources[operation.Resource] = state;

@@ -3,7 +3,6 @@ using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Core.Heartbeat;
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Core.Tests.Drivers;
 using Microkernel.Core.Tests.State;

@@ -1,4 +1,3 @@
-using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;

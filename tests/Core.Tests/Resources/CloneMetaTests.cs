@@ -1,5 +1,4 @@
 using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;

@@ -1,4 +1,4 @@
-using Microkernel.Core.SelfFencing;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Tests.State;
 using Microkernel.Node.V1;

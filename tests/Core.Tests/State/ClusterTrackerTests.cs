@@ -1,4 +1,3 @@
-using Microkernel.Core.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.State;

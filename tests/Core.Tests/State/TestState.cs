@@ -4,7 +4,6 @@ using Microkernel.Core.Events;
 using Microkernel.Core.History;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.Store;
 using Microkernel.Store.Tests;

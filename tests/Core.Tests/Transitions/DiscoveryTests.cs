@@ -1,5 +1,4 @@
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Transitions;
@@ -34,5 +33,5 @@ public sealed class DiscoveryTests
         .Declare("l", o => o.Location = location);
 
     private static string Unprobed(ClusterSnapshot snapshot, string node) =>
-        string.Join(",", SchedulerInputs.Unprobed(snapshot, node));
+        string.Join(",", Discovery.Unprobed(snapshot, node));
 }

@@ -19,7 +19,7 @@ public class ResourceObservationsTests
         var record = new ResourceRecord { State = RecordedState.Started, Promoted = true, Pending = PendingOrder.Promote };
         var snapshot = Snapshots.Online("a").Record("a", "db", record).Attribute("a", "promotion:db", "10");
         var seen = See(snapshot, "a", "db");
-        Assert.Equal((ObservedState.Started, PendingOperation.Promote, 10), (seen.State, seen.Pending, seen.PromotionScore));
+        Assert.Equal((ObservedState.Started, ActionKind.Promote, 10), (seen.State, seen.Pending, seen.PromotionScore));
 
         record.Pending = PendingOrder.Unspecified;
         Assert.Equal(ObservedState.Promoted, See(snapshot, "a", "db").State);
@@ -30,10 +30,10 @@ public class ResourceObservationsTests
     {
         ActionKey[] underWay = [new(ActionKind.Stop, "a", "vm")];
         var snapshot = Snapshots.Online("a").Record("a", "vm", Vm.Clone());
-        Assert.Equal(PendingOperation.Stop, See(snapshot, "a", "vm", underWay).Pending);
+        Assert.Equal(ActionKind.Stop, See(snapshot, "a", "vm", underWay).Pending);
 
         snapshot = snapshot.Record("a", "vm", new ResourceRecord { State = RecordedState.Stopped });
-        Assert.Equal(PendingOperation.None, See(snapshot, "a", "vm", underWay).Pending);
+        Assert.Null(See(snapshot, "a", "vm", underWay).Pending);
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public class ResourceObservationsTests
         var source = Vm.Clone();
         (source.Pending, source.MigratedTo) = (PendingOrder.MigrateTo, "b");
         var snapshot = Snapshots.Online("a", "b").Record("a", "vm", source).Record("b", "vm", Expected.Clone());
-        Assert.Equal((PendingOperation.MigrateTo, null), (See(snapshot, "a", "vm").Pending, See(snapshot, "a", "vm").MigratedTo));
+        Assert.Equal((ActionKind.MigrateTo, null), (See(snapshot, "a", "vm").Pending, See(snapshot, "a", "vm").MigratedTo));
         Assert.Equal(ObservedState.Stopped, See(snapshot, "b", "vm").State);
 
         source.Pending = PendingOrder.Unspecified;

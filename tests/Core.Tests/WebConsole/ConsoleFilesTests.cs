@@ -1,4 +1,5 @@
 using System.Text;
+using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Security;
 using Microkernel.Core.WebConsole;

@@ -47,7 +47,7 @@ public class PlanInputTests
                     Utilization = new ToldUtilization("d1", new Dictionary<string, int> { ["memory"] = 512 }),
                     MigratedTo = "vapp2",
                     LeftAt = Now.AddMinutes(-2),
-                    Pending = PendingOperation.MigrateTo,
+                    Pending = ActionKind.MigrateTo,
                 },
                 new ResourceObservation { Resource = "db", State = ObservedState.Started },
             ],

@@ -220,11 +220,11 @@ internal static class WorldGenerator
             Digest = World.DigestOf("d1"),
             Pending = tape.OneIn(6) ? state switch
             {
-                ObservedState.Started or ObservedState.Failed => PendingOperation.Stop,
-                ObservedState.Stopped => PendingOperation.Start,
-                ObservedState.Unknown => PendingOperation.Probe,
-                _ => PendingOperation.None,
-            } : PendingOperation.None,
+                ObservedState.Started or ObservedState.Failed => ActionKind.Stop,
+                ObservedState.Stopped => ActionKind.Start,
+                ObservedState.Unknown => ActionKind.Probe,
+                _ => null,
+            } : null,
             FailureCount = failed ? 1 + tape.Below(3) : 0,
             LastFailure = !failed ? null : new FailureRecord(
                 tape.Of(FailedOperation.Monitor, FailedOperation.Start, FailedOperation.Stop),

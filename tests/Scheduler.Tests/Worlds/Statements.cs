@@ -244,7 +244,7 @@ internal sealed class Statements(World world)
                 new Dictionary<string, int> { ["memory"] = Score(memory) })
             : null,
         Pending = options.TryGetValue("pending", out var pending)
-            ? Enum.Parse<PendingOperation>(pending, ignoreCase: true) : PendingOperation.None,
+            ? Enum.Parse<ActionKind>(pending, ignoreCase: true) : null,
         LastFailure = !options.TryGetValue("failed", out var operation) ? null : new FailureRecord(
             Enum.Parse<FailedOperation>(operation, ignoreCase: true),
             world.Now,

@@ -91,14 +91,14 @@ internal sealed class World
     public void Begin(PlannedAction action)
     {
         var key = (action.Node, action.Resource);
-        Seen[key] = At(key) with { Pending = Enum.Parse<PendingOperation>($"{action.Kind}") };
+        Seen[key] = At(key) with { Pending = action.Kind };
     }
 
     /// <summary>Does what an action does when it succeeds.</summary>
     public void Apply(PlannedAction action)
     {
         var key = (action.Node, action.Resource);
-        var done = At(key) with { Pending = PendingOperation.None };
+        var done = At(key) with { Pending = null };
         Seen[key] = action.Kind switch
         {
             ActionKind.Probe => done.State == ObservedState.Unknown ? done with { State = ObservedState.Stopped } : done,
@@ -135,7 +135,7 @@ internal sealed class World
     public bool IsActive((string Node, string Resource) key) =>
         Nodes[key.Node].Condition != NodeCondition.Offline && Seen.TryGetValue(key, out var seen)
         && (seen.State is ObservedState.Started or ObservedState.Promoted or ObservedState.Failed
-                or ObservedState.StopFailed || seen.Pending is not (PendingOperation.None or PendingOperation.Probe));
+                or ObservedState.StopFailed || seen.Pending is not (null or ActionKind.Probe));
 
     public IEnumerable<string> NodesRunning(string resource) => Nodes.Keys.Where(n => IsActive((n, resource)));
 

@@ -1,3 +1,4 @@
+using Microkernel.Core.Audit;
 using Microkernel.Core.Security;
 
 namespace Microkernel.Security.Tests.Authorization;

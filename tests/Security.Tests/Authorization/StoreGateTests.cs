@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Core.Audit;
 using Microkernel.Core.Security;
 using Microsoft.AspNetCore.Http;
 

@@ -1,4 +1,4 @@
-using Microkernel.Core.Membership;
+using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
 using Microkernel.V1;
 using Simulation.Checks;

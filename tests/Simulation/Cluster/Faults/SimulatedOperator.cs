@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Microkernel.Core.Api;
 using Microkernel.Core.Membership;
-using Microkernel.Core.State;
 using Microkernel.V1;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Hosts;

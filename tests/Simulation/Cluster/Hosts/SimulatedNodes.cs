@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.Transitions;
+using Microkernel.Core.State;
 using Simulation.Cluster.Calls;
 
 namespace Simulation.Cluster.Hosts;

@@ -1,10 +1,11 @@
 using Grpc.Core;
-using Microkernel.Core.Api;
+using Microkernel.Core.Audit;
+using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Security;
 using Microsoft.AspNetCore.Http;
 
-namespace Microkernel.Core.Security;
+namespace Microkernel.Core.Api;
 
 /// <summary>
 /// Lets a call pass or refuses it, by <see cref="MethodRules"/>: before its message is read. The caller was found out when

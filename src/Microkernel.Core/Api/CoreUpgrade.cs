@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Membership;
+using Microkernel.Core.Hosting;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
@@ -9,7 +9,7 @@ using Microkernel.Node.V1;
 using Microkernel.V1;
 using DriverHost = Microkernel.Core.Drivers.DriverHost;
 
-namespace Microkernel.Core.Hosting;
+namespace Microkernel.Core.Api;
 
 /// <summary>
 /// Gets this core ready to be replaced by another program, and ends it: orders are finished, leadership is handed over,

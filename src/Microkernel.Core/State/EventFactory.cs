@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microkernel.V1;
 
-namespace Microkernel.Core.Events;
+namespace Microkernel.Core.State;
 
 /// <summary>Makes events; their codes are stable, people and programs look for them.</summary>
 internal static class EventFactory

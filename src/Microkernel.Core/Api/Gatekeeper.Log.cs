@@ -1,4 +1,4 @@
-namespace Microkernel.Core.Security;
+namespace Microkernel.Core.Api;
 
 internal sealed partial class Gatekeeper
 {

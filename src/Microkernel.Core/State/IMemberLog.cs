@@ -1,6 +1,6 @@
 using Microkernel.Consensus;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>Where it is recorded who belongs to the cluster.</summary>
 internal interface IMemberLog

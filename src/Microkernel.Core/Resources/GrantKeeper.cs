@@ -3,7 +3,7 @@ using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
 
-namespace Microkernel.Core.SelfFencing;
+namespace Microkernel.Core.Resources;
 
 /// <summary>
 /// Asks the cluster again and again to let this node go on: a write that succeeds only while a quorum takes it and the

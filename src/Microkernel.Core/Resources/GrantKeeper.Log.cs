@@ -1,4 +1,4 @@
-namespace Microkernel.Core.SelfFencing;
+namespace Microkernel.Core.Resources;
 
 internal sealed partial class GrantKeeper
 {

@@ -1,6 +1,6 @@
 using Microkernel.Node.V1;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>Knows a part of what this node says of itself.</summary>
 internal interface IReportSource

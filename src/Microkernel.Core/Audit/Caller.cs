@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Security;
 
-namespace Microkernel.Core.Security;
+namespace Microkernel.Core.Audit;
 
 /// <summary>Who is at the other end of a connection.</summary>
 /// <param name="Role">What they may do.</param>

@@ -1,8 +1,7 @@
 using Microkernel.Core.Drivers.Supervision;
 using Microkernel.Core.Drivers.Swapping;
-using Microkernel.Core.Events;
 
-namespace Microkernel.Core.Drivers;
+namespace Microkernel.Core.Events;
 
 /// <summary>Records what happens to drivers as events of the cluster.</summary>
 internal sealed class DriverEventReporter(

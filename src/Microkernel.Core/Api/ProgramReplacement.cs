@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Core.Hosting;
+namespace Microkernel.Core.Api;
 
 /// <summary>Replaces the program of this process: same process id, arguments and environment (execve(2)).</summary>
 /// <remarks>

@@ -1,8 +1,7 @@
 using Etcdserverpb;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 
-namespace Microkernel.Core.Transitions;
+namespace Microkernel.Core.State;
 
 /// <summary>One leader's authority for one term: numbers its orders, and guards its writes.</summary>
 internal sealed class LeaderToken(ulong term, long leaderRevision)

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Core.Resources;
+using Microkernel.Core.History;
 using Microkernel.Driver.V1;
 using Microkernel.V1;
 
-namespace Microkernel.Core.History;
+namespace Microkernel.Core.Resources;
 
 /// <summary>Records what agents did: with which outcome, in what time, and in their own words.</summary>
 internal sealed class AgentRuns(HistoryRecorder history)

@@ -1,6 +1,6 @@
 using Grpc.Core;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>Refuses orders of a term lower than this node has seen, by orders or by Raft itself.</summary>
 internal sealed class TermGuard(Func<ulong> raftTerm)

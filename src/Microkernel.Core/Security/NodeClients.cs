@@ -1,23 +1,9 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Grpc.Net.Client;
-using Microkernel.Core.Membership;
-using Microkernel.Core.Security;
-using Microkernel.Node.V1;
+using Microkernel.Core.State;
 
-namespace Microkernel.Core.Transitions;
-
-/// <summary>Clients of the other nodes' cores.</summary>
-internal interface INodeClients
-{
-    /// <summary>The client of a node's core.</summary>
-    /// <exception cref="KeyNotFoundException">The node is not a member.</exception>
-    NodeService.NodeServiceClient For(string node) => new(To(node));
-
-    /// <summary>The way to a node's core.</summary>
-    /// <exception cref="KeyNotFoundException">The node is not a member.</exception>
-    CallInvoker To(string node);
-}
+namespace Microkernel.Core.Security;
 
 /// <summary>Clients over the network; a node's addresses are tried in turn.</summary>
 internal sealed class NodeClients(MemberDirectory members, PeerDialer dialer) : INodeClients, IDisposable

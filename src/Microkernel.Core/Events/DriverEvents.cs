@@ -1,7 +1,7 @@
-using Microkernel.Core.Events;
+using Microkernel.Core.State;
 using Microkernel.V1;
 
-namespace Microkernel.Core.Drivers;
+namespace Microkernel.Core.Events;
 
 /// <summary>Events about drivers.</summary>
 internal static class DriverEvents

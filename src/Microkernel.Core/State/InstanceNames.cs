@@ -1,4 +1,4 @@
-namespace Microkernel.Core.Resources;
+namespace Microkernel.Core.State;
 
 /// <summary>Names of what runs: a resource's own, or "NAME:2" for one instance of a globally unique clone.</summary>
 internal static class InstanceNames

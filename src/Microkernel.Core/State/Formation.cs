@@ -1,10 +1,9 @@
-using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>
 /// Tells a cluster that forms anew, after all its hosts were off, from one that goes on. Only the first waits for all

@@ -1,11 +1,11 @@
-using Microkernel.Core.Resources;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Order = Microkernel.Node.V1.Order;
 
-namespace Microkernel.Core.Events;
+namespace Microkernel.Core.Resources;
 
 /// <summary>Events about operations on resources.</summary>
 internal static class OperationEvents

@@ -1,11 +1,12 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
+using Microkernel.Core.Audit;
 using Microkernel.Core.Security;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Core.Audit;
+namespace Microkernel.Core.Api;
 
 /// <summary>Records every call that changes something, also those that fail.</summary>
 internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor

@@ -1,12 +1,11 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.Api;
 using Microkernel.Core.State;
 using Microkernel.Store;
 using Microkernel.V1;
 
-namespace Microkernel.Core.Audit;
+namespace Microkernel.Core.Api;
 
 /// <summary>Tells who did what, from the store.</summary>
 internal sealed class AuditServiceImpl(IKeyValueStore store) : AuditService.AuditServiceBase

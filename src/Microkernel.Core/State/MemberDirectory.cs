@@ -1,7 +1,7 @@
 using Microkernel.Consensus;
 using Microkernel.Core.Configuration;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>
 /// Who belongs to the cluster, as Raft's log says: hosts may join and leave while it runs. Addresses that this node's

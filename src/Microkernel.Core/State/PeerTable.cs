@@ -1,6 +1,6 @@
 using Microkernel.Driver.V1;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>What this node's heartbeat driver last said of a peer.</summary>
 /// <param name="Change">Its words.</param>

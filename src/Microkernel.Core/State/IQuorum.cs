@@ -1,6 +1,6 @@
 using Microkernel.V1;
 
-namespace Microkernel.Core.Membership;
+namespace Microkernel.Core.State;
 
 /// <summary>What this node knows of the group that decides.</summary>
 internal interface IQuorum

@@ -1,0 +1,42 @@
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Core.State;
+
+/// <summary>Which resources are probed on a node, as locations say (<see cref="ResourceDiscovery"/>).</summary>
+internal static class Discovery
+{
+    /// <summary>Declared resources that the core that acts on a node now has yet to look at there.</summary>
+    public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node) =>
+        Unprobed(snapshot, node, snapshot.Members.GetValueOrDefault(node)?.Incarnation);
+
+    /// <summary>The same of a certain core, which the leader may not have met yet.</summary>
+    public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node, string? incarnation)
+    {
+        if (snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.Role == NodeRole.Witness) return [];
+        var leftOut = LeftOut(snapshot, node);
+        return snapshot.OfKind(Object.SpecOneofCase.Resource).Select(resource => resource.Name())
+            .Where(name => !leftOut.Contains(name) && !(snapshot.CloneOf(name) is { GloballyUnique: true }
+                ? snapshot.Resources.Where(pair => pair.Key.Node == node && InstanceNames.ResourceOf(pair.Key.Resource) == name)
+                    .Any(pair => pair.Value.Incarnation == incarnation)
+                : snapshot.Resources.GetValueOrDefault(new ResourceOnNode(node, name))?.Incarnation == incarnation));
+    }
+
+    /// <summary>Returns those that are not probed there. What rules decide is among them: nobody need wait for it.</summary>
+    public static IReadOnlySet<string> LeftOut(ClusterSnapshot snapshot, string node)
+    {
+        var names = snapshot.OfKind(Object.SpecOneofCase.Location).Select(o => o.Location)
+            .Where(l => l.Discovery is ResourceDiscovery.Never or ResourceDiscovery.Exclusive)
+            .GroupBy(l => l.Resource)
+            .Where(locations => locations.Any(l => l.Rules.Count > 0)
+                || locations.Any(l => l.Discovery == ResourceDiscovery.Never && l.Node == node)
+                || (locations.Any(l => l.Discovery == ResourceDiscovery.Exclusive)
+                    && !locations.Any(l => l.Discovery == ResourceDiscovery.Exclusive && l.Node == node)))
+            .Select(locations => locations.Key).ToHashSet();
+        if (names.Count > 0)
+            names.UnionWith(snapshot.OfKind(Object.SpecOneofCase.Group)
+                .Where(group => names.Contains(group.Name())).SelectMany(group => group.Group.Members).ToList());
+        return names;
+    }
+}
