@@ -147,10 +147,10 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
         }
     }
 
-    /// <summary>The host has lost its power: journals are as they were.</summary>
+    /// <summary>The host has lost its power: journals stay open, except of what it was leaving already.</summary>
     public void PowerOff()
     {
-        foreach (var space in _spaces.Values.Where(space => space.Own(host) is not null))
+        foreach (var space in _spaces.Values.Where(space => space.Own(host) is not null && space.Waits != Wait.ToLeave))
         {
             world.Locks.Unclean.Add((space.Name, space.Own(host)!));
         }
