@@ -64,7 +64,7 @@ groups:
         labels: { severity: critical, code: MK-SCRAPE-FAILED }
         annotations:
           summary: '{{ $labels.instance }} cannot be scraped by Prometheus'
-          description: 'Its core is down, or the network between; no other alert can tell of it.'
+          description: 'Its core is down, or the network between; no other alert can report on it.'
           runbook_url: docs/operator-guide/runbooks.md#mk-scrape-failed
       - alert: MicrokernelNoMetrics
         expr: absent(microkernel_build_info)

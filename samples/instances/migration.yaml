@@ -1,4 +1,4 @@
-# Moved alive: it goes on where it comes to.
+# Migrates live: it keeps running while it changes its node.
 kind: Resource
 metadata:
   name: counter

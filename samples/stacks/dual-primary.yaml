@@ -1,4 +1,4 @@
-# A disk that DRBD replicates between n1 and n2 and that both may write to at once: for guests that move alive (guest.yaml), or for a
+# A disk that DRBD replicates between n1 and n2 and that both may write to at once: for guests that migrate live (guest.yaml), or for a
 # cluster file system (shared-files.yaml). Never put another file system on it.
 kind: Resource
 metadata: { name: r0 }

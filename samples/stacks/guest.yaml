@@ -1,4 +1,4 @@
-# A guest of Xen that moves alive: its disk is that of dual-primary.yaml, and its network is a bridge on each host. /etc/xen/guest
+# A guest of Xen that migrates live: its disk is that of dual-primary.yaml, and its network is a bridge on each host. /etc/xen/guest
 # describes it on each host, with disk = [ "phy:/dev/drbd0,xvda,w" ] and vif = [ "bridge=br0" ].
 kind: Resource
 metadata: { name: br0 }

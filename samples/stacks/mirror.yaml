@@ -27,7 +27,7 @@ kind: Location
 metadata: { name: disk-n2-is-there }
 spec: { resource: disk-n2, node: n2, score: INFINITY, discovery: Exclusive }
 ---
-# A side that is away is not a failure of the hosts that are logged in there: md goes on with the other.
+# A side that is away is not a failure of the hosts that are logged in there: md continues with the other.
 kind: Resource
 metadata: { name: side-n1 }
 spec:

@@ -1,5 +1,5 @@
 # The replicated disk as a SAN: exported over iSCSI at an address that moves with it. Initiators that are logged in there
-# wait while it moves, and go on.
+# wait while it moves, and continue.
 kind: Resource
 metadata: { name: san-address }
 spec:

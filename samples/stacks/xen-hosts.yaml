@@ -1,5 +1,5 @@
 # Two hosts of Xen on a SAN. Guests have volumes of LVM on a disk that both hosts reach by two paths, and a bridge over a bond of two
-# links. A guest moves alive when its host becomes standby or loses its last link to the clients, and starts on the other host when
+# links. A guest migrates live when its host becomes standby or loses its last link to the clients, and starts on the other host when
 # its own is lost.
 #
 # Each host needs iscsid and multipathd, and /etc/xen/guest with disk = [ "phy:/dev/guests/guest,xvda,w" ] and vif = [ "bridge=br0" ].

@@ -118,7 +118,7 @@ tests:
           - exp_labels: { severity: critical, code: MK-SCRAPE-FAILED, job: mk, instance: a }
             exp_annotations:
               summary: 'a cannot be scraped by Prometheus'
-              description: 'Its core is down, or the network between; no other alert can tell of it.'
+              description: 'Its core is down, or the network between; no other alert can report on it.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-scrape-failed'
   - name: MicrokernelNoMetrics
     interval: 15s

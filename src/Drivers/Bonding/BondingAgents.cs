@@ -57,7 +57,7 @@ internal static partial class BondingAgents
     }
 
     [LoggerMessage(1, LogLevel.Error,
-        "The kernel does not tell of changes of links, which are now seen after {Seconds} s only: {Problem}",
+        "The kernel does not report changes of links, which are now seen after {Seconds} s only: {Problem}",
         EventName = "LinkNoticesFailed")]
     private static partial void LogDeaf(ILogger logger, double seconds, string problem);
 }

@@ -4,7 +4,7 @@ using Microkernel.Drivers.Dlm;
 
 var stateDirectory = new Option<string>("--state-dir")
 {
-    Description = "Folder where it is remembered what the kernel was told; it must not outlive a boot.",
+    Description = "Folder for the members and POSIX locks that a restarted driver needs; it must not outlive a boot.",
     HelpName = "DIR",
     DefaultValueFactory = _ => "/run/microkernel/dlm",
 };

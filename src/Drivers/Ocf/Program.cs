@@ -16,7 +16,7 @@ var initDirectory = new Option<string>("--init-dir")
 };
 var stateDirectory = new Option<string>("--state-dir")
 {
-    Description = "Folder for what agents tell and ask of the cluster; it must be emptied when the host boots.",
+    Description = "Folder for what agents report to and ask of the cluster; it must be emptied when the host boots.",
     HelpName = "DIR",
     DefaultValueFactory = _ => "/run/microkernel/ocf",
 };

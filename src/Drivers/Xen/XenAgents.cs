@@ -68,7 +68,7 @@ internal static partial class XenAgents
     }
 
     [LoggerMessage(1, LogLevel.Warning,
-        "Xen does not tell of domains that end, which are now seen after {Seconds} s only: {Problem}",
+        "Xen does not report domains that end, which are now seen after {Seconds} s only: {Problem}",
         EventName = "XenstoreSilent")]
     private static partial void LogDeaf(ILogger logger, double seconds, string problem);
 }

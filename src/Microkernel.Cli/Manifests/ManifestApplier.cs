@@ -34,9 +34,9 @@ internal static class ManifestApplier
 
     /// <summary>Applies all, or none.</summary>
     public static async Task<ApplyResponse> ApplyAsync(
-        CommandSession session, IReadOnlyList<Manifest> manifests, bool dryRun, CancellationToken cancellation)
+        CommandSession session, IReadOnlyList<Manifest> manifests, bool dryRun, CancellationToken cancellation, bool strict = false)
     {
-        var request = new ApplyRequest { DryRun = dryRun };
+        var request = new ApplyRequest { DryRun = dryRun, Strict = strict };
         request.Objects.Add(manifests.Select(m => m.Object));
         try
         {
@@ -49,7 +49,7 @@ internal static class ManifestApplier
         {
             throw new CommandFailure(
                 e.ExitCode, "The cluster refused the manifests; nothing was changed.",
-                "Fix what is named above and apply again.",
+                "Fix what is named above and apply again." + (strict ? " Where the agent's own check is mistaken, add --force." : ""),
                 [.. e.Details.Select(d => ManifestPosition.Of(manifests, d) is { } at ? $"{at}: {d}" : d)]);
         }
     }

@@ -5,7 +5,7 @@ namespace Microkernel.Cli.StatusView;
 /// <summary>Says where a resource is active, and in which role where instances have roles.</summary>
 internal static class Places
 {
-    /// <summary>Names the nodes, as "n1 n2", "n1 promoted, n2" or, while it is moved alive, "n1 to n2".</summary>
+    /// <summary>Names the nodes, as "n1 n2", "n1 promoted, n2" or, while it is migrated live, "n1 to n2".</summary>
     public static string Of(ResourceStatus resource)
     {
         if (resource.Instances.Count == 0)

@@ -25,7 +25,7 @@ internal sealed class AgentChecker(
     /// cannot tell, and says so in a warning. So is an agent that only others have.
     /// </summary>
     public async Task<(IReadOnlyList<FieldProblem> Problems, IReadOnlyList<string> Warnings)> CheckAsync(
-        ClusterSnapshot snapshot, IEnumerable<Object> changed, CancellationToken ct)
+        ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, CancellationToken ct)
     {
         var problems = new List<FieldProblem>();
         var warnings = new List<string>();
@@ -37,14 +37,18 @@ internal sealed class AgentChecker(
                 warnings.Add($"{resource.Title()}: no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked");
                 continue;
             }
-            var found = await AskAsync(driver, resource, snapshot, runAgent: false, ct);
+            var found = await AskAsync(driver, resource, snapshot, ct);
             foreach (var (problem, warning) in found)
                 if (warning) warnings.Add(problem.ToString());
                 else problems.Add(problem);
             if (found.All(one => one.Warning) && IsNew(snapshot, resource)) accepted.Add((driver, resource));
         }
         if (problems.Count == 0 && accepted.Count <= OwnChecksMax)
-            warnings.AddRange(await RunAgentsAsync(accepted, snapshot, ct));
+            foreach (var (resource, objections) in await Task.WhenAll(
+                accepted.Select(async one => (one.Resource, await RunAgentAsync(one.Driver, one.Resource, snapshot, ct)))))
+                foreach (var objection in objections)
+                    if (strict && objection.Everywhere) problems.Add(Field(resource, objection));
+                    else warnings.Add($"{resource.Title()}: {resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}");
         foreach (var device in changed.Where(candidate => candidate.SpecCase == Object.SpecOneofCase.FenceDevice))
             foreach (var (problem, warning) in await AskAsync(
                 device, snapshot, FenceParameters.Given(device, snapshot.Objects.Values.Concat(changed)), ct))
@@ -60,16 +64,21 @@ internal sealed class AgentChecker(
         !before.SecretParameters.Equals(resource.Resource.SecretParameters);
 
     /// <summary>
-    /// Has agents check the parameters themselves ("validate-all"). They look at this node too, and what it lacks another
-    /// one may have, or there may be later: so it is a warning.
+    /// Has an agent check the parameters itself ("validate-all"). It looks at this node too, and what that lacks another
+    /// one may have, or it may be there later.
     /// </summary>
-    private async Task<IEnumerable<string>> RunAgentsAsync(
-        IEnumerable<(DriverConnection Driver, Object Resource)> accepted, ClusterSnapshot snapshot, CancellationToken ct)
+    private async Task<IEnumerable<ParameterProblem>> RunAgentAsync(
+        DriverConnection driver, Object resource, ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var answers = await Task.WhenAll(accepted.Select(async one =>
-            (one.Resource, Found: await AskAsync(one.Driver, one.Resource, snapshot, runAgent: true, ct))));
-        return answers.SelectMany(answer => answer.Found.Where(found => !found.Warning).Select(found =>
-            $"{answer.Resource.Title()}: {answer.Resource.Resource.Agent} would not start it on {self.Node}: {found.Problem.Message}"));
+        try
+        {
+            return (await ValidateAsync(driver, resource, snapshot, runAgent: true, ct)).Problems.Where(problem => !problem.Warning);
+        }
+        catch (RpcException)
+        {
+            // Its description has accepted them, and a slow check is no objection.
+            return [];
+        }
     }
 
     /// <summary>Fence agents differ between hosts less than their parameters do: only a missing agent is an
@@ -114,7 +123,7 @@ internal sealed class AgentChecker(
         }
     }
 
-    private async Task<IReadOnlyList<(FieldProblem Problem, bool Warning)>> AskAsync(
+    private async Task<ValidateResponse> ValidateAsync(
         DriverConnection driver, Object resource, ClusterSnapshot snapshot, bool runAgent, CancellationToken ct)
     {
         var spec = resource.Resource;
@@ -126,10 +135,16 @@ internal sealed class AgentChecker(
         foreach (var name in spec.SecretParameters.Keys)
             if (!request.SecretParameters.ContainsKey(name))
                 request.SecretParameters[name] = "?";
+        return await driver.Resources.ValidateAsync(request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+    }
+
+    private async Task<IReadOnlyList<(FieldProblem Problem, bool Warning)>> AskAsync(
+        DriverConnection driver, Object resource, ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        var spec = resource.Resource;
         try
         {
-            var response = await driver.Resources.ValidateAsync(
-                request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+            var response = await ValidateAsync(driver, resource, snapshot, runAgent: false, ct);
             return [.. response.Problems.Select(problem => (Field(resource, problem), problem.Warning))];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.NotFound)

@@ -19,7 +19,7 @@ internal sealed class ObjectServiceImpl(
             throw new RpcException(new Status(StatusCode.InvalidArgument,
                 $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time"));
         var response = await StoreErrors.TranslateAsync(() => writer.ApplyAsync(
-            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken));
+            request, trail.Begin(context, "", ""), context.CancellationToken));
         AuditInterceptor.MarkWritten(context);
         return response;
     }

@@ -18,10 +18,9 @@ internal sealed class ObjectWriter(
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
 
-    public async Task<ApplyResponse> ApplyAsync(
-        IReadOnlyList<Object> objects, bool dryRun, AuditRecord? audit, CancellationToken ct)
+    public async Task<ApplyResponse> ApplyAsync(ApplyRequest request, AuditRecord? audit, CancellationToken ct)
     {
-        RefuseTwice(objects);
+        RefuseTwice(request.Objects);
         for (var attempt = 0; attempt < TriesMax; attempt++)
         {
             var snapshot = tracker.Current;
@@ -29,7 +28,7 @@ internal sealed class ObjectWriter(
             var changes = new List<RequestOp>();
             var after = snapshot.Objects.ToBuilder();
             var changed = new List<Object>();
-            foreach (var wanted in objects)
+            foreach (var wanted in request.Objects)
             {
                 var (next, change) = Merge(snapshot, wanted);
                 response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
@@ -44,11 +43,11 @@ internal sealed class ObjectWriter(
             }
             var problems = ProblemsOf(snapshot, [.. after.Values], changed);
             if (problems.Count > 0) throw InvalidObjects.Exception(problems);
-            var (refused, doubts) = await agents.CheckAsync(snapshot, changed, ct);
+            var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
             if (refused.Count > 0) throw InvalidObjects.Exception(refused);
             response.Warnings.Add(doubts);
             response.Warnings.Add(Warnings.Find([.. after.Values]));
-            if (dryRun || changes.Count == 0) return response;
+            if (request.DryRun || changes.Count == 0) return response;
             if (await CommitAsync(snapshot, changes, audit, [.. changed.Select(next => new AuditChange
                 {
                     Old = snapshot.Objects.GetValueOrDefault(ObjectCodec.Key(next)),

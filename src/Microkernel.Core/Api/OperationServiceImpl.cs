@@ -220,7 +220,7 @@ internal sealed class OperationServiceImpl(
     private async Task ChangeAsync(Object node, string detail, ServerCallContext context)
     {
         var audit = trail.Begin(context, node.Title(), detail);
-        await StoreErrors.TranslateAsync(() => objects.ApplyAsync([node], dryRun: false, audit, context.CancellationToken));
+        await StoreErrors.TranslateAsync(() => objects.ApplyAsync(new() { Objects = { node } }, audit, context.CancellationToken));
         AuditInterceptor.MarkWritten(context);
     }
 

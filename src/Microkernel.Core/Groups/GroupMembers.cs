@@ -82,5 +82,5 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
     }
 
     private static RpcException Over(ulong epoch, ulong now) =>
-        new(new Status(StatusCode.Aborted, $"view {epoch} is over, view {now} has come: follow the events"));
+        new(new Status(StatusCode.Aborted, $"view {now} has replaced view {epoch}: follow the events"));
 }

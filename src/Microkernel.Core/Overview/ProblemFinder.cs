@@ -2,6 +2,7 @@ using Microkernel.Core.Attributes;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.State;
 using Microkernel.Model;
+using Microkernel.Scheduling;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
 using NodeState = Microkernel.V1.NodeState;
@@ -80,7 +81,7 @@ internal static class ProblemFinder
                 ? " Maintenance holds its fencing back."
                 : "";
             var failure = snapshot.FenceResults.GetValueOrDefault(node.Name) is { Failures: > 0 } result
-                ? $" Fencing failed {result.Failures} times: {result.Reason}."
+                ? $" Fencing failed {Words.Times((int)result.Failures)}: {result.Reason}."
                 : "";
             problems.Add(Make(ProblemKind.NodeUnclean, "Node", node.Name,
                 $"{node.Name} may still run anything: {node.Reason}.{held}{failure} Nothing of it is recovered until it is fenced.",
@@ -161,7 +162,7 @@ internal static class ProblemFinder
             problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
                 string.Join("; ", failures.Select(failure => failure.Operation == "probe"
                     ? $"{resource.Name} cannot run on {failure.Node}: {failure.Reason}"
-                    : $"{failure.Operation} of {resource.Name} failed {failure.Count} times on {failure.Node}: {failure.Reason}")),
+                    : $"{failure.Operation} of {resource.Name} failed {Words.Times((int)failure.Count)} on {failure.Node}: {failure.Reason}")),
                 $"Fix the cause, then: mkctl cleanup {resource.Name}"));
         // Of a node that joins there is only what it ran before it was lost.
         if (resource is { Cloned: false, Nodes.Count: > 1 } && !resource.Instances.Any(one => one.MigratingTo.Length > 0) &&

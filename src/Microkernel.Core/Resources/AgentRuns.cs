@@ -18,8 +18,11 @@ internal sealed class AgentRuns(HistoryRecorder history)
         if (call.Interval > TimeSpan.Zero && IsAsBefore(definition.Name, call, response)) return;
         var run = Describe(definition, call, OutcomeOf(response.Outcome));
         (run.Started, run.Took) = (response.Started, response.Duration);
-        (run.ExitCode, run.Reason) = (response.ExitCode, response.Reason);
-        run.Output = response.WholeOutput.Length > 0 ? response.WholeOutput : response.Output;
+        // The answer to an operator's command has many lines, as the trace of an agent.
+        var reason = response.Reason.Split('\n', 2);
+        var output = response.WholeOutput.Length > 0 ? response.WholeOutput : response.Output;
+        (run.ExitCode, run.Reason) = (response.ExitCode, reason[0]);
+        run.Output = string.Join('\n', reason.Skip(1).Append(output).Where(text => text.Length > 0));
         history.Record(new HistoryRecord { Operation = run });
     }
 
@@ -45,7 +48,7 @@ internal sealed class AgentRuns(HistoryRecorder history)
     {
         Resource = definition.Name,
         Agent = definition.Agent,
-        Operation = NameOf(call.Action),
+        Operation = call.Notification.GetValueOrDefault("command") ?? NameOf(call.Action),
         Timeout = call.Timeout.ToDuration(),
         Outcome = outcome,
         Interval = call.Interval > TimeSpan.Zero ? call.Interval.ToDuration() : null,

@@ -35,9 +35,9 @@ internal static class CibLosses
             ["load-threshold"] = (NoCounterpart, "load does not slow the cluster down"),
             ["remove-after-stop"] = (NoCounterpart, "what stopped is forgotten when it is no longer declared"),
             ["stop-orphan-actions"] = (NoCounterpart, "monitors end with what they watch"),
-            ["pe-error-series-max"] = (NoCounterpart, "events tell what was planned, within their own bound"),
-            ["pe-warn-series-max"] = (NoCounterpart, "events tell what was planned, within their own bound"),
-            ["pe-input-series-max"] = (NoCounterpart, "events tell what was planned, within their own bound"),
+            ["pe-error-series-max"] = (NoCounterpart, "the journal keeps the plans, within its own bound"),
+            ["pe-warn-series-max"] = (NoCounterpart, "the journal keeps the plans, within its own bound"),
+            ["pe-input-series-max"] = (NoCounterpart, "the journal keeps the plans, within its own bound"),
             ["default-resource-failure-stickiness"] = (NoCounterpart, "migrationThreshold counts failures today"),
         }.ToFrozenDictionary();
 

@@ -130,7 +130,7 @@ internal static class FenceDeviceSection
                 ChangedMeaning,
                 attribute,
                 $"each FenceDevice has a delay of {seconds}s, which every failover waits for; one device's delay is"
-                    + " enough against two nodes that shoot each other");
+                    + " enough against two nodes that fence each other");
         }
     }
 }

@@ -119,7 +119,7 @@ internal sealed class DrbdResourceImport(
             context.Say(
                 ChangedMeaning,
                 attribute,
-                "off: the cluster promotes, and whoever opens the disk elsewhere does not; parameter options.auto-promote yes"
+                "off: the cluster promotes, and opening the disk elsewhere does not; parameter options.auto-promote yes"
                     + " brings it back",
                 _resource.Draft);
             return;

@@ -57,7 +57,7 @@ internal sealed class MigrationJudge(Cluster cluster)
         }
 
         // It broke off, so that nobody knows what is where: all is stopped, and one started.
-        resource.Failure = resource.Failure.Length > 0 ? resource.Failure : "was cut off while it was moved alive";
+        resource.Failure = resource.Failure.Length > 0 ? resource.Failure : "was cut off while it was migrated live";
         Activity.Add(resource, from);
         if (to is { Unclean: true })
         {

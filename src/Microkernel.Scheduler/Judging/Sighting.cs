@@ -57,7 +57,7 @@ internal sealed class Sighting
             FailedOperation.Stop => "failed to stop",
             FailedOperation.Promote => "could not be promoted",
             FailedOperation.Demote => "could not be demoted",
-            FailedOperation.MigrateTo or FailedOperation.MigrateFrom => "could not be moved alive",
+            FailedOperation.MigrateTo or FailedOperation.MigrateFrom => "could not be migrated live",
             _ => "failed",
         };
         return Seen.LastFailure is { Reason.Length: > 0 } failure ? $"{what} ({failure.Reason})" : what;

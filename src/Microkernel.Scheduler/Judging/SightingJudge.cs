@@ -137,7 +137,7 @@ internal sealed class SightingJudge(Cluster cluster)
         if (seen.Doubtful && sighting.IsBroken && IsWellElsewhere(sighting))
         {
             // It is stopped where nobody could tell, and runs on where it does.
-            resource.Doubt = "a look there could not tell whether it is active"
+            resource.Doubt = "a probe there could not find out whether it is active"
                 + (seen.LastFailure is { Reason.Length: > 0 } failure ? $" ({failure.Reason})" : "");
             resource.DanglingMigrations.Add(node);
             return;

@@ -25,7 +25,7 @@ public sealed record ResourceObservation
     /// Null when nothing is known to be in the way.</summary>
     public string? Unfit { get; init; }
 
-    /// <summary>Gets whether it counts as failed only because a look there could not tell whether it is active.</summary>
+    /// <summary>Gets whether it counts as failed only because a probe there could not find out whether it is active.</summary>
     public bool Doubtful { get; init; }
 
     /// <summary>Gets whether what failed there had the promoted role and may still have it.</summary>
@@ -37,7 +37,7 @@ public sealed record ResourceObservation
     /// <summary>Gets what it needs of a node, as its agent told there; null when it did not.</summary>
     public ToldUtilization? Utilization { get; init; }
 
-    /// <summary>Gets the node that it was moved to alive, as far as this node knows: until it is stopped here it is a
+    /// <summary>Gets the node that it migrated to, as far as this node knows: until it is stopped here it is a
     /// remainder of the migration; null when there is none.</summary>
     public string? MigratedTo { get; init; }
 

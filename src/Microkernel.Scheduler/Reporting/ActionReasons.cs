@@ -89,7 +89,7 @@ internal static class ActionReasons
 
         if (stop.Dangling || resource.MigrationSource == here || stop.Migratable)
         {
-            return $"it was moved alive to {place.Name}";
+            return $"it was migrated live to {place.Name}";
         }
 
         if (resource.RunningOn.Count > 1)

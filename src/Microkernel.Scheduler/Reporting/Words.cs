@@ -1,7 +1,7 @@
-namespace Microkernel.Scheduling.Internal;
+namespace Microkernel.Scheduling;
 
 /// <summary>Words that several reasons share.</summary>
-internal static class Words
+public static class Words
 {
     /// <summary>Says how often, as "once" or "3 times".</summary>
     public static string Times(int count) => count switch

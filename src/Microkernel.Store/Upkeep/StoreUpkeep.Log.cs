@@ -5,7 +5,7 @@ namespace Microkernel.Store.Upkeep;
 
 internal sealed partial class StoreUpkeep
 {
-    [LoggerMessage(4001, LogLevel.Information, "Lease {LeaseId:x} is over: its keys are deleted.")]
+    [LoggerMessage(4001, LogLevel.Information, "Lease {LeaseId:x} has expired: its keys are deleted.")]
     private partial void LogLeaseExpired(long leaseId);
 
     [LoggerMessage(4002, LogLevel.Warning,

@@ -67,7 +67,7 @@ export const diskName = ({ name, disk }: Values) => disk || `${name}-disk`;
 /** Returns the device that the disk is used by. */
 export const deviceOf = (values: Values) => specOf("resource", values.disk ?? "")?.parameters["volume.0.device"] ?? freeDevice();
 
-/** Whether guests can move alive on it: both nodes may write to it. */
+/** Whether guests can migrate live on it: both nodes may write to it. */
 export const isShared = (values: Values) =>
   isNew(values) ? values.live === "yes" : specOf("resource", values.disk!)?.parameters["dual-primary"] === "true";
 

@@ -150,7 +150,7 @@ internal sealed class Link(
     /// <param name="interval">Time between two beats.</param>
     public bool Works(TimeSpan now, TimeSpan interval)
     {
-        // One beat lost in its turn does not tell of a broken ring.
+        // One beat lost in its turn does not report a broken ring.
         var patience = interval * (2 * peer.Turns + 0.5);
         return Heard && now - LastHeard < patience && SinceEcho(now) < patience * 2;
     }

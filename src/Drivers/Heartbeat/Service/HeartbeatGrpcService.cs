@@ -60,7 +60,7 @@ internal sealed class HeartbeatGrpcService : HeartbeatService.HeartbeatServiceBa
     public override async Task<LeaveResponse> Leave(LeaveRequest request, ServerCallContext context)
     {
         if (!await _engine.LeaveAsync())
-            throw DriverErrors.Precondition("no rings are configured: there is nobody to tell");
+            throw DriverErrors.Precondition("no rings are configured: there is nobody to notify");
         return new LeaveResponse();
     }
 

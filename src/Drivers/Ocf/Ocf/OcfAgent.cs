@@ -78,7 +78,7 @@ internal sealed class OcfAgent(
             // Optional in the specification: an agent that has no such action has nothing to say.
             return result.ExitCode is OcfExitCode.Success or OcfExitCode.Unimplemented && !result.TimedOut
                 ? []
-                : [new ParameterProblem { Message = OcfOutcome.Reason(result) }];
+                : [new ParameterProblem { Message = OcfOutcome.Reason(result), Everywhere = result.ExitCode == OcfExitCode.Configured }];
         }
         catch (ToolStartException e)
         {

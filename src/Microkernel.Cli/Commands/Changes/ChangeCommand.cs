@@ -20,6 +20,11 @@ internal abstract class ChangeCommand : ClusterCommand
         Description = "Check it and show what the cluster would do; nothing is changed.",
     };
 
+    private readonly Option<bool> _force = new("--force")
+    {
+        Description = "Accept parameters that the agent's own check (validate-all) rejects.",
+    };
+
     /// <summary>Creates the command.</summary>
     protected ChangeCommand(string name, string description, CommandEnvironment environment)
         : base(name, description, environment)
@@ -32,6 +37,9 @@ internal abstract class ChangeCommand : ClusterCommand
     /// <summary>Adds the option; last, so that the help shows the command's own options first.</summary>
     protected void AddDryRun() => Add(_dryRun);
 
+    /// <summary>Has parameters refused that their agent rejects, and adds the option that accepts them.</summary>
+    protected void AddAgentCheck() => Add(_force);
+
     /// <summary>Returns the objects as they are to be.</summary>
     protected abstract Task<IReadOnlyList<V1.Object>> ChangeAsync(CommandSession session, CancellationToken cancellation);
 
@@ -43,7 +51,8 @@ internal abstract class ChangeCommand : ClusterCommand
     protected sealed override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var dryRun = session.Value(_dryRun);
-        var (changed, answer) = await ApplyAsync(session, () => ChangeAsync(session, cancellation), cancellation, dryRun);
+        var strict = Options.Contains(_force) && !session.Value(_force);
+        var (changed, answer) = await ApplyAsync(session, () => ChangeAsync(session, cancellation), cancellation, dryRun, strict);
         await ManifestApplier.PrintAsync(session, changed, answer, dryRun, cancellation, Verb);
         if (!dryRun)
         {
@@ -56,7 +65,7 @@ internal abstract class ChangeCommand : ClusterCommand
     /// <summary>Reads, changes and applies, again where somebody else changed an object in between.</summary>
     internal static async Task<(IReadOnlyList<V1.Object> Changed, ApplyResponse Answer)> ApplyAsync(
         CommandSession session, Func<Task<IReadOnlyList<V1.Object>>> change, CancellationToken cancellation,
-        bool dryRun = false)
+        bool dryRun = false, bool strict = false)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -64,7 +73,7 @@ internal abstract class ChangeCommand : ClusterCommand
             try
             {
                 return (objects, await ManifestApplier.ApplyAsync(
-                    session, [.. objects.Select(ToManifest)], dryRun, cancellation));
+                    session, [.. objects.Select(ToManifest)], dryRun, cancellation, strict));
             }
             catch (CommandFailure e) when (e.ExitCode == ExitCodes.Conflict && attempt < TriesMax)
             {

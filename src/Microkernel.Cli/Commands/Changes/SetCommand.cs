@@ -21,6 +21,7 @@ internal sealed class SetCommand : ChangeCommand
         Add(_name);
         _assignments.AddTo(this);
         _operations.AddTo(this);
+        AddAgentCheck();
         AddDryRun();
     }
 

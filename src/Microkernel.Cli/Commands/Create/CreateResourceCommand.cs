@@ -40,6 +40,7 @@ internal sealed class CreateResourceCommand : CreateCommand
         _operations.AddTo(this);
         Add(_disabled);
         _wait.AddTo(this);
+        AddAgentCheck();
         AddDryRun();
     }
 

@@ -17,7 +17,7 @@ internal static class FailureBans
             // Instances that are all the same fail all the same.
             var banned = resource.IsInAnonymousClone ? resource.Top : resource;
             banned.AddScore(node, Score.MinusInfinity);
-            resource.Trace?.Note(resource.Allowed, $"it failed there {count} times");
+            resource.Trace?.Note(resource.Allowed, $"it failed there {Words.Times(count)}");
         }
     }
 }

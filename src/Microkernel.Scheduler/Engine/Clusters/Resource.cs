@@ -153,7 +153,7 @@ internal sealed class Resource(Cluster cluster, string id, ResourceKind kind, Re
     /// <summary>Gets or sets the node that it comes to in a live migration that has begun.</summary>
     public Node? MigrationTarget { get; set; }
 
-    /// <summary>Gets or sets whether it could lately not be moved alive, so that it is stopped and started instead.
+    /// <summary>Gets or sets whether it could lately not be migrated live, so that it is stopped and started instead.
     /// </summary>
     public bool MigrationFailed { get; set; }
 

@@ -39,7 +39,7 @@ internal sealed class ResourceSettings
 
     private static readonly Dictionary<string, int> NoUtilization = [];
 
-    /// <summary>Returns the same for a resource that is stopped and started instead of moved alive.</summary>
+    /// <summary>Returns the same for a resource that is stopped and started instead of migrated live.</summary>
     public ResourceSettings WithoutMigration()
     {
         var copy = (ResourceSettings)MemberwiseClone();

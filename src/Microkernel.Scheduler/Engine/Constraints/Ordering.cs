@@ -48,7 +48,7 @@ internal enum OrderType
     /// <summary>The second makes the first needless.</summary>
     ThenCancelsFirst = 8192,
 
-    /// <summary>Not where the first moves alive.</summary>
+    /// <summary>Not where the first migrates live.</summary>
     FirstNotMigrating = 16384,
 
     /// <summary>Never both at one time.</summary>

@@ -37,7 +37,7 @@ internal static class LiveMigration
             OrderType.Optional | OrderType.ImpliesFirstMigratable | OrderType.PseudoFirst));
     }
 
-    /// <summary>Adds what an order of starts or stops means where one or both move alive.</summary>
+    /// <summary>Adds what an order of starts or stops means where one or both migrate live.</summary>
     public static void AddEquivalents(Cluster cluster, Ordering ordering)
     {
         if (ordering.First is not { } first || ordering.Then is not { } then || first == then
@@ -58,7 +58,7 @@ internal static class LiveMigration
             case (Tasks.Start, Tasks.Start):
                 if (firstMoves)
                 {
-                    // The one that moves alive is there before the other one leaves.
+                    // The one that migrates live is there before the other one leaves.
                     cluster.Orderings.Add(new Ordering(first, Tasks.MigrateFrom, then, Tasks.MigrateTo, type));
                     type |= OrderType.FirstNotMigrating;
                 }

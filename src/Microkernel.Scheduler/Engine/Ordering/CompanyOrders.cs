@@ -38,7 +38,7 @@ internal static class CompanyOrders
                 {
                     if ((node != place) == together && other.Find(Tasks.Stop, node) is { } stop)
                     {
-                        // What moves alive is there before it is stopped where it was; that it does is not
+                        // What migrates live is there before it is stopped where it was; that it does is not
                         // certain yet.
                         var isArrival = together && stop.Migratable;
                         ActionLinks.Link(isArrival ? other.Find(Tasks.MigrateFrom) : null, start, OrderType.Optional);

@@ -28,6 +28,24 @@ public sealed class BadInputTests(SharedCluster cluster) : ClusterTest
         ("not YAML", "kind: [", ["line"]),
     ];
 
+    [Theory]
+    [InlineData("create resource x ocf:heartbeat:IPaddr2")]
+    [InlineData("create resource x ocf:heartbeat:IPaddr2 ip=10.1.4.666")]
+    [InlineData("set ip-10.1.4.150 ip=10.1.4.666")]
+    public async Task Parameters_ThatTheAgentRejects_AreRefusedUnlessForced(string command)
+    {
+        var running = await cluster.GetAsync(() => StartClusterAsync());
+        var before = await StateAsync(running);
+
+        var refused = await running.Observer.MkctlAsync(command.Split(' '));
+        var forced = await running.Observer.MkctlAsync([.. command.Split(' '), "--force", "--dry-run"]);
+
+        Assert.Equal(4, refused.ExitCode);
+        Assert.Contains("OCF_ERR_CONFIGURED", refused.Error, StringComparison.Ordinal);
+        Assert.Contains("would not start it", forced.EnsureSuccess().Error, StringComparison.Ordinal);
+        Assert.Equal(before, await StateAsync(running));
+    }
+
     [Fact]
     public async Task Apply_OfBadInput_TellsTheFieldAndChangesNothing()
     {

@@ -17,7 +17,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
     /// <summary>Declares what the cluster runs, as soon as it takes it.</summary>
     public void Declare() => Ask("declares the cluster", async core =>
     {
-        await core.Get<ObjectWriter>().ApplyAsync(ClusterManifest.Of(world.Hosts), dryRun: false, audit: null, core.Process.Ended);
+        await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { ClusterManifest.Of(world.Hosts) } }, audit: null, core.Process.Ended);
         HasDeclared = true;
     });
 
@@ -121,7 +121,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
             ?? throw new RpcException(new Status(StatusCode.NotFound, name));
         change(found);
         found.Metadata.Revision = 0;
-        await core.Get<ObjectWriter>().ApplyAsync([found], dryRun: false, audit: null, core.Process.Ended);
+        await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended);
     }
 
     /// <summary>Asks the core of some host; what it refuses is told, and the operator lives with it.</summary>
