@@ -49,7 +49,7 @@ history: deps-demo publish ## Torment three real cores for SECONDS=60, and write
 chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn from SEED=1 (docs/reliability.md).
 	@dotnet build -c Release tests/EndToEnd/Chaos -v quiet -nologo
 	@artifacts/bin/Chaos/release/chaos \
-		$(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED)) \
+		$(if $(MINUTES),--minutes $(MINUTES)) $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(SEED),--seed $(SEED)) \
 		$(if $(FIRST),--first $(FIRST)) $(if $(ROUND),--round $(ROUND)) \
 		$(if $(LOAD),--load $(LOAD)) $(if $(FAULTS),--faults "$(FAULTS)") $(if $(OTHER_CORE),--other-core $(OTHER_CORE))
 
@@ -68,14 +68,15 @@ night: deps-demo publish ## Play a night of 20 failures, and find each cause wit
 lab-image: deps ## Build the image of the lab's virtual machines, once; it is kept in ~/.cache/microkernel-lab.
 	@dotnet build tests/EndToEnd/Lab -v quiet -nologo && dotnet artifacts/bin/Lab/debug/lab.dll image
 
-lab-test: deps publish ## Test on virtual machines, for half an hour or more; LAB=short runs what `make test` does, in some minutes.
+lab-test: deps publish ## Test on virtual machines, for hours; ONLY=NAME runs tests of that name, LAB=short what `make test` does.
 	@dotnet build tests/EndToEnd/MachineTests -v quiet -nologo
 ifeq ($(LAB),short)
 	@$(MACHINE_TESTS)
 else
 	@echo "Building the programs of the packages (artifacts/dist), as emulated processors are slow to compile ..."
 	@dotnet msbuild packaging/dist.proj -nologo -maxCpuCount -verbosity:quiet
-	@MICROKERNEL_PROGRAMS="$$(ls -d $(CURDIR)/artifacts/dist/publish/*/* | paste -sd:)" $(MACHINE_TESTS) --explicit on
+	@MICROKERNEL_PROGRAMS="$$(ls -d $(CURDIR)/artifacts/dist/publish/*/* | paste -sd:)" $(MACHINE_TESTS) --explicit on \
+		$(if $(ONLY),--filter-method "*$(ONLY)*")
 endif
 
 released: deps publish ## Upgrade running clusters of released version 9a3c6d8, which is built first; some minutes.

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microkernel.Driver.V1;
@@ -57,7 +56,7 @@ public sealed partial class BridgeTests : IDisposable
         await Eventually.TrueAsync(() => Received() > sofar + 20, "the neighbour still reaches this host");
 
         Assert.Equal(Outcome.Ok, started.Outcome);
-        using var interrupt = Process.Start("/bin/kill", ["-INT", $"{ping.Id}"]);
+        await Subprocess.RunAsync("/bin/kill", "-INT", $"{ping.Id}");
         var report = await ping.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         var counts = Loss().Match(report);
         Assert.True(counts.Success, report);

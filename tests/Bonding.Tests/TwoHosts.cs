@@ -93,11 +93,7 @@ public sealed class TwoHosts : IDisposable
 
     private static (int ExitCode, string Output, string Errors) TryRun(string program, string arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-        var output = process.StandardOutput.ReadToEnd();
-        var errors = process.StandardError.ReadToEnd();
-        process.WaitForExit();
-        return (process.ExitCode, output, errors);
+        var ended = Subprocess.Run(new ProcessStartInfo(program, arguments));
+        return (ended.ExitCode, ended.Output, ended.Error);
     }
 }

@@ -11,16 +11,7 @@ internal static class Shell
     /// <summary>Runs commands in a folder; fails with what they said when one of them fails.</summary>
     public static async Task<string> RunAsync(string folder, string commands)
     {
-        using var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-ec", $"exec 2>&1\n{commands}"])
-        {
-            WorkingDirectory = folder,
-            RedirectStandardOutput = true,
-        })!;
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        deadline.CancelAfter(Timeout);
-        var output = await process.StandardOutput.ReadToEndAsync(deadline.Token);
-        await process.WaitForExitAsync(deadline.Token);
-        Assert.True(process.ExitCode == 0, $"exit code {process.ExitCode} of: {commands}\n{output}");
-        return output;
+        var start = new ProcessStartInfo("/bin/sh", ["-ec", $"exec 2>&1\n{commands}"]) { WorkingDirectory = folder };
+        return (await Subprocess.RunAsync(start, Timeout)).Succeeded();
     }
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Microkernel.Conformance.Tests;
 
 /// <summary>The driver in Python of samples/drivers/python, generated from the protos by Debian's own tools.</summary>
@@ -14,11 +12,7 @@ public sealed class PythonDriverTests
             Directory.Exists("/usr/lib/python3/dist-packages/grpc"),
             "protobuf-compiler, protobuf-compiler-grpc or python3-grpcio is not installed");
         var work = Directory.CreateTempSubdirectory("mkpy").FullName;
-        using (var generate = Process.Start(Path.Combine(sample, "generate.sh"), [work]))
-        {
-            await generate.WaitForExitAsync(TestContext.Current.CancellationToken);
-            Assert.Equal(0, generate.ExitCode);
-        }
+        (await Subprocess.RunAsync(Path.Combine(sample, "generate.sh"), work)).Succeeded();
         await using (var driver = await DriverUnderTest.StartAsync(
             "process", "/usr/bin/env",
             [$"MICROKERNEL_GENERATED={work}", $"PROCESS_PID_DIR={work}/pids", "/usr/bin/python3",

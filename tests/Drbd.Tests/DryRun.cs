@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Drivers.Drbd.Configuration;
 
 namespace Microkernel.Drivers.Drbd.Tests;
@@ -21,18 +20,8 @@ internal static class DryRun
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(
             file, ConfigurationText.Of(spec, isNine, handlers), TestContext.Current.CancellationToken);
-        var start = new ProcessStartInfo(program, ["-c", file, "--dry-run", "adjust", spec.Name])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["__DRBD_NODE__"] = node },
-        };
-        using var drbdadm = Process.Start(start)!;
-        var errors = drbdadm.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        var commands = await drbdadm.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await drbdadm.WaitForExitAsync(TestContext.Current.CancellationToken);
+        var drbdadm = await Subprocess.RunAsync("env", $"__DRBD_NODE__={node}", program, "-c", file, "--dry-run", "adjust", spec.Name);
         File.Delete(file);
-        Assert.True(drbdadm.ExitCode == 0, await errors);
-        return commands;
+        return drbdadm.Succeeded();
     }
 }

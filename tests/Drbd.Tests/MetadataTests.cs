@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd.Configuration;
 
@@ -61,8 +60,7 @@ public sealed class MetadataTests : IAsyncLifetime
     [Fact]
     public async Task Disk_WithAFileSystem_GetsNoMetadata()
     {
-        using (var mkfs = Process.Start("mke2fs", ["-q", "-F", _disk]))
-            await mkfs.WaitForExitAsync(Cancel);
+        (await Subprocess.RunAsync("mke2fs", "-q", "-F", _disk)).Succeeded();
 
         var refusal = await Assert.ThrowsAsync<ResourceActionException>(() => Metadata().CreateAsync("r0", Volume, null, Cancel));
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
@@ -48,8 +47,7 @@ public sealed class ProblemTests : IDisposable
         var splits = new SplitBrains(_folder.File("state"));
         var resource = Resource("StandAlone");
         // As the kernel starts it, through drbdadm.
-        using var handler = Process.Start("/bin/sh", ["-c", splits.HandlerOf("r0", own: "true")]);
-        await handler.WaitForExitAsync(TestContext.Current.CancellationToken);
+        await Subprocess.RunAsync("/bin/sh", "-c", splits.HandlerOf("r0", own: "true"));
 
         resource.SplitFrom = splits.Find("r0", resource.Last!);
         Assert.Contains("split brain: n1 and n2", resource.Problem, StringComparison.Ordinal);

@@ -57,8 +57,7 @@ public sealed partial class OldManagerTests : IDisposable
         var start = new ProcessStartInfo("/bin/sh", ["-c", handler]);
         start.Environment[name] = value;
         if (other.Length > 0) start.Environment[other] = otherValue;
-        using var shell = Process.Start(start)!;
-        shell.WaitForExit();
+        var shell = Subprocess.Run(start);
 
         Assert.Equal(expected, shell.ExitCode);
         Assert.Equal("fence n2 --yes --reason DRBD has lost it", File.ReadAllText(Path.Combine(_folder, "called")).Trim());

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text;
 
 namespace Microkernel.Packaging.Tests;
 
@@ -10,25 +9,8 @@ internal static class Tool
     public static async Task<(int ExitCode, string Output)> RunAsync(string program, params string[] arguments)
     {
         var own = Path.Combine(Repository.Root, program);
-        var start = new ProcessStartInfo(File.Exists(own) ? own : program, arguments)
-        {
-            WorkingDirectory = Repository.Root,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using var process = Process.Start(start)!;
-        var output = new StringBuilder();
-        process.OutputDataReceived += (_, line) => Append(line.Data);
-        process.ErrorDataReceived += (_, line) => Append(line.Data);
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return (process.ExitCode, output.ToString());
-
-        void Append(string? line)
-        {
-            lock (output)
-                if (line is not null) output.Append(line).Append('\n');
-        }
+        var ended = await Subprocess.RunAsync(
+            new ProcessStartInfo(File.Exists(own) ? own : program, arguments) { WorkingDirectory = Repository.Root });
+        return (ended.ExitCode, ended.Output + ended.Error);
     }
 }

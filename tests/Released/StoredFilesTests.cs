@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using Microkernel.Consensus;
 using Microkernel.Model;
@@ -68,10 +67,9 @@ public sealed class StoredFilesTests : IDisposable
 
     private async Task UnpackAsync(params string[] files)
     {
-        using var tar = Process.Start(
+        var tar = await Subprocess.RunAsync(
             "tar", ["--extract", "--zstd", "--same-permissions", "--no-same-owner", "--directory", _folder.FullName,
                 "--file", ReleasedVersion.PathOf(Version, "hosts.tar.zst"), .. files]);
-        await tar.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.Equal(0, tar.ExitCode);
+        tar.Succeeded();
     }
 }

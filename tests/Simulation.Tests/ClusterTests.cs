@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Simulation.Tests;
 
 /// <summary>
@@ -43,14 +41,8 @@ public sealed class ClusterTests(ITestOutputHelper output)
 
     private async Task<int> SimulateAsync(params string[] arguments)
     {
-        var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "simulate"), ["cluster", .. arguments])
-        {
-            RedirectStandardOutput = true,
-        };
-        using var process = Process.Start(start)!;
-        var told = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        output.WriteLine(told.Length > 20_000 ? told[^20_000..] : told);
-        return process.ExitCode;
+        var (_, exitCode, told, errors) = await Subprocess.RunAsync(Path.Combine(AppContext.BaseDirectory, "simulate"), ["cluster", .. arguments]);
+        output.WriteLine((told.Length > 20_000 ? told[^20_000..] : told) + errors);
+        return exitCode;
     }
 }

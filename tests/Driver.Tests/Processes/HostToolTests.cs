@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Driver.Tests.Processes;
@@ -37,9 +36,7 @@ public sealed class HostToolTests
         var result = await FailureAsync(tool, "-c", "sleep 86417 & sleep 86417");
 
         Assert.Contains("was out of time and was killed (300ms)", result.Reason, StringComparison.Ordinal);
-        using var left = Process.Start("pgrep", ["-fx", "sleep 86417"]);
-        await left.WaitForExitAsync(Cancel);
-        Assert.Equal(1, left.ExitCode);
+        Assert.Equal(1, (await Subprocess.RunAsync("pgrep", "-fx", "sleep 86417")).ExitCode);
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 
 namespace Microkernel.Driver.Tests.Watching;
@@ -48,8 +47,7 @@ public sealed class KernelEventsTests
 
     private static async Task LinkAsync(params string[] arguments)
     {
-        using var ip = Process.Start("ip", ["link", .. arguments]);
-        await ip.WaitForExitAsync(CancellationToken.None);
+        var ip = await Subprocess.RunAsync("ip", ["link", .. arguments]);
         Assert.SkipUnless(ip.ExitCode == 0, "this machine cannot make a bridge");
     }
 }

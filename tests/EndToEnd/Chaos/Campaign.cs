@@ -28,7 +28,7 @@ public static class Campaign
             var first = options.OnlyRound ?? options.FirstRound;
             foreach (var round in Round.Deal(options.Seed, faults).Skip(first - 1))
             {
-                if (waited.Elapsed > options.Duration && results.Count > 0)
+                if (waited.Elapsed > options.Duration && results.Count >= options.Rounds)
                 {
                     break;
                 }

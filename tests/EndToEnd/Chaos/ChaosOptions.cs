@@ -6,6 +6,9 @@ public sealed record ChaosOptions
     /// <summary>Gets how long new rounds are begun. Default: three minutes.</summary>
     public TimeSpan Duration { get; init; } = TimeSpan.FromMinutes(3);
 
+    /// <summary>Gets how many rounds are run at least, however long they take. Default: 1.</summary>
+    public int Rounds { get; init; } = 1;
+
     /// <summary>Gets what the rounds are drawn from; their moments still differ from run to run.</summary>
     public int Seed { get; init; } = 1;
 

@@ -5,6 +5,7 @@ using Microkernel.EndToEnd.Chaos.Rounds;
 using Microkernel.EndToEnd.Clusters;
 
 var minutes = new Option<double>("--minutes") { Description = "How long.", DefaultValueFactory = _ => 3 };
+var rounds = new Option<int>("--rounds") { Description = "At least so many rounds.", DefaultValueFactory = _ => 1 };
 var seed = new Option<int>("--seed") { Description = "What rounds are drawn from.", DefaultValueFactory = _ => 1 };
 var first = new Option<int>("--first") { Description = "Round to begin with.", DefaultValueFactory = _ => 1 };
 var round = new Option<int?>("--round") { Description = "Only this round of the seed." };
@@ -28,7 +29,7 @@ var keepLogs = new Option<bool>("--keep-logs")
 };
 var command = new RootCommand("Breaks a cluster of three real nodes in every way, and judges what it promised.")
 {
-    minutes, seed, first, round, faults, other, load, keepLogs,
+    minutes, rounds, seed, first, round, faults, other, load, keepLogs,
 };
 command.SetAction(async (parsed, cancellationToken) =>
 {
@@ -41,6 +42,7 @@ command.SetAction(async (parsed, cancellationToken) =>
     var options = new ChaosOptions
     {
         Duration = TimeSpan.FromMinutes(parsed.GetValue(minutes)),
+        Rounds = Math.Max(1, parsed.GetValue(rounds)),
         Seed = parsed.GetValue(seed),
         FirstRound = parsed.GetValue(first),
         OnlyRound = parsed.GetValue(round),

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Microkernel.Drivers.Fencing.Tests;
 
 /// <summary>
@@ -65,12 +63,7 @@ internal sealed class SharedDisk
 
     private static async Task<(bool Succeeded, string Output)> RunAsync(string script)
     {
-        using var shell = Process.Start(new ProcessStartInfo("sh", ["-c", $"exec 2>&1\n{script}"])
-        {
-            RedirectStandardOutput = true,
-        })!;
-        var output = await shell.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await shell.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return (shell.ExitCode == 0, output);
+        var shell = await Subprocess.RunAsync("sh", "-c", $"exec 2>&1\n{script}");
+        return (shell.ExitCode == 0, shell.Output);
     }
 }

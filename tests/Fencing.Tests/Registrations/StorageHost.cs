@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Fencing.Tests;
@@ -59,12 +58,7 @@ internal sealed class StorageHost : IAsyncDisposable
     }
 
     /// <summary>Writes to a disk; answers whether the disk took it.</summary>
-    public bool TryWrite(string disk)
-    {
-        using var write = Process.Start(ToolIn(Folder), ["write", disk]);
-        write.WaitForExit();
-        return write.ExitCode == 0;
-    }
+    public bool TryWrite(string disk) => Subprocess.Run(ToolIn(Folder), "write", disk).ExitCode == 0;
 
     public ValueTask DisposeAsync() => _driver.DisposeAsync();
 

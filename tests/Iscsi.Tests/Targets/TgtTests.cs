@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Iscsi.Tests.Targets;
@@ -118,13 +117,6 @@ public sealed class TgtTests : IAsyncLifetime
         [("iqn", Iqn), ("implementation", "tgt"), ("lun.1.device", _folder.File("disk")),
             ("portals", $"127.0.0.1:{_daemon.Port}")];
 
-    private async Task<string> ShowAsync(string mode)
-    {
-        using var adm = Process.Start(new ProcessStartInfo(
-            "tgtadm", ["-C", $"{_daemon.Port}", "--lld", "iscsi", "--op", "show", "--mode", mode])
-        {
-            RedirectStandardOutput = true,
-        })!;
-        return await adm.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-    }
+    private async Task<string> ShowAsync(string mode) =>
+        (await Subprocess.RunAsync("tgtadm", "-C", $"{_daemon.Port}", "--lld", "iscsi", "--op", "show", "--mode", mode)).Output;
 }

@@ -169,9 +169,7 @@ public sealed class MapTests : KernelTarget
             ("replacement-timeout", "5s"), ("noop-interval", "2s"), ("noop-timeout", "5s")));
         // A portal that did not answer at once is tried again.
         await Eventually.TrueAsync(() => Disks().Count == 2, "a session at each portal", seconds: 120);
-        using var id = Process.Start(
-            new ProcessStartInfo("/lib/udev/scsi_id", ["-g", "-u", $"/dev/{Paths().First}"]) { RedirectStandardOutput = true })!;
-        _wwid = (await id.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken)).Trim();
+        _wwid = (await Subprocess.RunAsync("/lib/udev/scsi_id", "-g", "-u", $"/dev/{Paths().First}")).Succeeded().Trim();
         var started = await ActAsync(ResourceAction.Start, policy);
         Assert.True(started is { Outcome: Outcome.Ok, Reason: "" }, $"{started.Outcome}: {started.Reason}");
     }

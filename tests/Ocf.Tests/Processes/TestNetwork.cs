@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Microkernel.Drivers.Ocf.Tests.Processes;
 
 /// <summary>A network namespace with one interface in it; gone after the test.</summary>
@@ -23,13 +21,5 @@ public sealed class TestNetwork : IDisposable
 
     public void Dispose() => Run("netns", "del", Name);
 
-    private static string Run(params string[] arguments)
-    {
-        using var ip = Process.Start(
-            new ProcessStartInfo("/usr/sbin/ip", arguments) { RedirectStandardOutput = true })!;
-        var output = ip.StandardOutput.ReadToEnd();
-        ip.WaitForExit();
-        Assert.True(ip.ExitCode == 0, $"ip {string.Join(' ', arguments)}: exit code {ip.ExitCode}");
-        return output;
-    }
+    private static string Run(params string[] arguments) => Subprocess.Run("/usr/sbin/ip", arguments).Succeeded();
 }

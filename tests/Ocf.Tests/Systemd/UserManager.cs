@@ -49,8 +49,7 @@ public sealed class UserManager : IDisposable
     {
         // It stops its units first.
         if (!_process.HasExited)
-            using (var kill = Process.Start("/bin/kill", ["-TERM", $"{_process.Id}"]))
-                kill.WaitForExit();
+            Subprocess.Run("/bin/kill", "-TERM", $"{_process.Id}");
         if (!_process.WaitForExit(TimeSpan.FromSeconds(30)))
             _process.Kill(entireProcessTree: true);
         _process.WaitForExit();

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 
 namespace Microkernel.Scheduling.Tests.Differential;
@@ -18,17 +17,10 @@ internal static partial class CrmSimulate
         try
         {
             File.WriteAllText(file, cib);
-            using var process = Process.Start(new ProcessStartInfo(Program, ["-S", "-x", file, "-O", after])
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            })!;
-            var errors = process.StandardError.ReadToEndAsync();
-            var output = process.StandardOutput.ReadToEnd();
-            process.WaitForExit();
+            var (_, _, output, errors) = Subprocess.Run(Program, "-S", "-x", file, "-O", after);
             var places = new Dictionary<string, string>();
             var revised = output.IndexOf("Revised Cluster Status", StringComparison.Ordinal);
-            Assert.True(revised >= 0, $"crm_simulate did not finish:\n{output}{errors.Result}");
+            Assert.True(revised >= 0, $"crm_simulate did not finish:\n{output}{errors}");
             foreach (Match match in Resource().Matches(output[revised..]))
             {
                 var nodes = Node().Matches(match.Groups[2].Value).Select(m => m.Value);

@@ -62,14 +62,7 @@ public sealed class OwnPkiTests : IAsyncLifetime
             "-CAcreateserial", "-days", "1", "-extfile", File(name + ".ext"), "-out", File(name + ".crt"));
     }
 
-    private static async Task OpenSslAsync(params string[] arguments)
-    {
-        using var process = Process.Start(
-            new ProcessStartInfo("openssl", arguments) { RedirectStandardError = true })!;
-        var error = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, error);
-    }
+    private static async Task OpenSslAsync(params string[] arguments) => (await Subprocess.RunAsync("openssl", arguments)).Succeeded();
 
     private string File(string name) => Path.Combine(_directory.FullName, name);
 }

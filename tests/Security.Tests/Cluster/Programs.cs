@@ -27,20 +27,10 @@ public static class Programs
         string program, IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {
         string[] line = [.. CommandLine(program), .. arguments];
-        var start = new ProcessStartInfo(line[0], line[1..])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            RedirectStandardInput = true,
-        };
+        var start = new ProcessStartInfo(line[0], line[1..]);
         foreach (var (name, value) in variables) start.Environment[name] = value;
-        using var process = Process.Start(start)!;
-        process.StandardInput.Close();
-        using var deadline = new CancellationTokenSource(Timeout);
-        var output = process.StandardOutput.ReadToEndAsync(deadline.Token);
-        var error = process.StandardError.ReadToEndAsync(deadline.Token);
-        await process.WaitForExitAsync(deadline.Token);
-        return new ProgramRun(process.ExitCode, await output, await error);
+        var ended = await Subprocess.RunAsync(start, Timeout);
+        return new ProgramRun(ended.ExitCode, ended.Output, ended.Error);
     }
 
     private static string[] CommandLine(string program) => program == "etcdctl" || Path.IsPathRooted(program)

@@ -17,12 +17,6 @@ internal static class Programs
     }
 
     /// <summary>Runs a program to its end, which must be a good one.</summary>
-    public static async Task RunAsync(string program, params string[] arguments)
-    {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
-        string errors = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {errors}");
-    }
+    public static async Task RunAsync(string program, params string[] arguments) =>
+        (await Subprocess.RunAsync(program, arguments)).Succeeded();
 }

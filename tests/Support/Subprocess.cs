@@ -1,0 +1,48 @@
+using System.Diagnostics;
+
+namespace Microkernel.TestSupport;
+
+/// <summary>Runs programs to their end, without input. One that hangs is killed with all that it started.</summary>
+internal static class Subprocess
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
+
+    public static Task<Ended> RunAsync(string program, params IEnumerable<string> arguments) =>
+        RunAsync(new ProcessStartInfo(program, arguments));
+
+    /// <exception cref="TimeoutException">It did not end in time.</exception>
+    public static async Task<Ended> RunAsync(ProcessStartInfo start, TimeSpan? patience = null)
+    {
+        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
+        var line = string.Join(' ', [start.FileName, .. start.ArgumentList, start.Arguments]).TrimEnd();
+        using var process = Process.Start(start)!;
+        process.StandardInput.Close();
+        var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        try
+        {
+            await Task.WhenAll(output, error, process.WaitForExitAsync()).WaitAsync(patience ?? Patience).ConfigureAwait(false);
+            return new Ended(line, process.ExitCode, await output, await error);
+        }
+        catch (TimeoutException)
+        {
+            process.Kill(entireProcessTree: true);
+            throw new TimeoutException($"'{line}' did not end within {patience ?? Patience}.");
+        }
+    }
+
+    /// <summary>For constructors and others that cannot await.</summary>
+    public static Ended Run(string program, params IEnumerable<string> arguments) => Run(new ProcessStartInfo(program, arguments));
+
+    /// <inheritdoc cref="Run(string, IEnumerable{string})"/>
+    public static Ended Run(ProcessStartInfo start) => RunAsync(start).GetAwaiter().GetResult();
+
+    internal sealed record Ended(string Line, int ExitCode, string Output, string Error)
+    {
+        /// <summary>Fails the test unless the exit code is 0; returns the standard output.</summary>
+        public string Succeeded()
+        {
+            Assert.True(ExitCode == 0, $"'{Line}' ended with {ExitCode}:\n{Output}{Error}");
+            return Output;
+        }
+    }
+}
