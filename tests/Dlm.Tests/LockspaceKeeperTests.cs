@@ -37,6 +37,17 @@ public sealed class LockspaceKeeperTests
     }
 
     [Fact]
+    public void Node_Joins_IsAPeerBeforeAnyNodeCanStart()
+    {
+        var (keeper, own) = Running();
+
+        keeper.See(View(2, ("a", own), ("b", Sharer(2, "b1"))));
+        keeper.Stop();
+
+        Assert.Contains("b.b1", _kernel.Peers);
+    }
+
+    [Fact]
     public void Node_Lost_IsNoPeerBeforeTheLockspaceStarts()
     {
         var (keeper, own) = Running(("b", Sharer(2, "b1")));

@@ -122,20 +122,24 @@ internal sealed class LockspaceKeeper
         _seen = now;
     }
 
-    /// <summary>Stops the lockspaces whose members change. The view's barrier comes next.</summary>
+    /// <summary>Stops the lockspaces whose members change, and updates the peers. The view's barrier comes next.</summary>
     public void Stop()
     {
         // Who joins has not begun.
         foreach (var lockspace in _kernel.Lockspaces.Where(lockspace => lockspace.Id != 0 && _changed.Contains(lockspace.Name)))
             _kernel.Stop(lockspace.Name);
+        var present = _members.Select(member => PeerName(member.Node, member.Member)).Append(PeerName(_node, _self)).ToHashSet();
+        var known = _kernel.Peers;
+        // This is how the kernel knows at the next start that a member has failed, and that its journal must be replayed.
+        foreach (var gone in known.Where(peer => !present.Contains(peer))) _kernel.RemovePeer(gone);
+        // The node that starts first connects at once, and the kernel refuses addresses that it does not know.
+        foreach (var (node, member) in _members.Where(member => !known.Contains(PeerName(member.Node, member.Member))))
+            _kernel.AddPeer(new Peer(PeerName(node, member), member.Id, member.Address), isThisNode: node == _node);
     }
 
     /// <summary>Tells the kernel of the new members and starts the lockspaces: all members have stopped them.</summary>
     public void Start()
     {
-        var present = _members.Select(member => PeerName(member.Node, member.Member)).Append(PeerName(_node, _self)).ToHashSet();
-        // First of all: this is how the kernel knows that a member has failed, and that its journal must be replayed.
-        foreach (var gone in _kernel.Peers.Where(peer => !present.Contains(peer))) _kernel.RemovePeer(gone);
         var there = _kernel.Lockspaces.ToDictionary(lockspace => lockspace.Name, StringComparer.Ordinal);
         foreach (var name in _changed)
         {
@@ -161,9 +165,6 @@ internal sealed class LockspaceKeeper
     private void Start(KernelLockspace lockspace, List<(string Node, Member Member, uint Instance)> sharers)
     {
         var wanted = sharers.ToDictionary(sharer => $"{sharer.Node}.{sharer.Instance:x8}", sharer => sharer.Member, StringComparer.Ordinal);
-        foreach (var (node, member, _) in sharers)
-            if (!_kernel.Peers.Contains(PeerName(node, member)))
-                _kernel.AddPeer(new Peer(PeerName(node, member), member.Id, member.Address), isThisNode: false);
         var told = _kernel.MembersOf(lockspace.Name);
         // Whoever left and came back holds none of its locks any more: it is taken out and added again.
         foreach (var gone in told.Where(name => !wanted.ContainsKey(name))) _kernel.RemoveMember(lockspace.Name, gone);
