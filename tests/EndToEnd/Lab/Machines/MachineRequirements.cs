@@ -4,7 +4,7 @@ namespace Microkernel.EndToEnd.Machines;
 public static class MachineRequirements
 {
     // Of a machine: its memory, and what QEMU takes for itself.
-    private const int MemoryMiB = QemuLine.MemoryMiB + 200;
+    private const int MemoryMiB = QemuLine.MemoryMiB + 500;
 
     private static readonly string[] Tools = [QemuLine.Program, "qemu-img", "ipmi_sim"];
 

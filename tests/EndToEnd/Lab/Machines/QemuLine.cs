@@ -21,26 +21,32 @@ public static class QemuLine
     /// <summary>Name of the program.</summary>
     public const string Program = "qemu-system-x86_64";
 
+    // QEMU emulates these slower than what kernel and libraries do without them: "fast" string copies go byte by byte.
+    private const string Processor = "max,la57=off,-erms,-smap,-smep,-pku,-pks,-mpx,-avx,-avx2,-fma,-f16c,-vaes";
+
+    // At a random address each start of a program would be translated again.
+    private const string Kernel = "net.ifnames=0 panic=-1 quiet norandmaps mitigations=off init_on_alloc=0 cryptomgr.notests";
+
     // Without a size the translated code of each machine takes up to 1 GiB.
     private static string Accelerator =>
         Environment.GetEnvironmentVariable(AcceleratorVariable) is { Length: > 0 } set
             ? set
-            : "tcg,thread=multi,tb-size=256";
+            : "tcg,thread=multi,tb-size=512";
 
     /// <summary>Returns the program and its arguments.</summary>
     /// <param name="home">The machine's folder, as the program sees it: its sockets and its disk are there.</param>
     /// <param name="kernelArguments">More words for the kernel.</param>
     public static IReadOnlyList<string> Of(string home, string kernelArguments = "") => Of(
-        home, MemoryMiB, "max,la57=off",
+        home, MemoryMiB, Processor,
         "-kernel", MachineImage.Kernel, "-initrd", MachineImage.InitialRamDisk,
-        "-append", $"console=ttyS0 net.ifnames=0 panic=-1 quiet {kernelArguments}".Trim());
+        "-append", $"console=ttyS0 {Kernel} {kernelArguments}".Trim());
 
     /// <summary>Returns the same for a machine whose kernel runs on Xen, with the memory that a machine has for itself.</summary>
     /// <remarks>Its processor lacks what Xen cannot carry out there for the kernels above it.</remarks>
     public static IReadOnlyList<string> OfXen(string home) => Of(
-        home, MemoryMiB + XenMemoryMiB, "max,la57=off,-smap,-smep,-rdtscp,-xsave",
+        home, MemoryMiB + XenMemoryMiB, $"{Processor},-rdtscp,-xsave",
         "-kernel", MachineImage.Xen,
-        "-initrd", $"{MachineImage.Kernel} console=hvc0 net.ifnames=0 panic=-1 quiet,{MachineImage.InitialRamDisk}",
+        "-initrd", $"{MachineImage.Kernel} console=hvc0 {Kernel},{MachineImage.InitialRamDisk}",
         "-append", $"com1=115200,8n1 console=com1 dom0_mem={MemoryMiB}M,max:{MemoryMiB}M spec-ctrl=no xpti=no noreboot");
 
     private static IReadOnlyList<string> Of(

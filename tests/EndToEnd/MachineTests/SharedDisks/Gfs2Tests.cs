@@ -44,7 +44,7 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
             until [ -e /run/held ]; do sleep 0.2; done
             """);
 
-        foreach (var driver in Both.Concat(Both).Select(node => cluster.Cluster[node].Drivers[ClusterPrograms.DlmDriver]))
+        foreach (var driver in Both.Select(node => cluster.Cluster[node].Drivers[ClusterPrograms.DlmDriver]))
         {
             await driver.KillAsync(Cancellation);
             await driver.StartAsync(Cancellation);

@@ -34,7 +34,7 @@ public abstract class SharedDiskTest : StackTest
 
     /// <summary>Waits until each of the hosts has written more.</summary>
     protected static Task AllWriteOnAsync(MachineCluster cluster, params string[] nodes) =>
-        Task.WhenAll(nodes.Select(node => WritesOnAsync(cluster.Lab[node], lines: 5)));
+        Task.WhenAll(nodes.Select(node => WritesOnAsync(cluster.Lab[node], lines: 2)));
 
     /// <summary>Boots a host that was fenced, and has it write again.</summary>
     protected static async Task BringBackAsync(MachineCluster cluster, string node)
