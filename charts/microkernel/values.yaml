@@ -32,6 +32,10 @@ drivers:
   drbd:
     securityContext: { privileged: true }
     hostPaths: [/dev, /lib/modules, /etc/drbd.d, /var/lib/drbd]
+  dlm:
+    securityContext: { privileged: true }
+    startsProcesses: true
+    hostPaths: [/dev, /lib/modules, /sys/kernel/config, /etc/lvm, /run/lvm, /run/udev]
   iscsi:
     securityContext: { privileged: true }
     startsProcesses: true

@@ -24,16 +24,17 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--replay", $"{seed}"));
     }
 
-    /// <summary>Each is given the first seed that finds it. Where a change of the simulation moves that, `--mistake NAME` finds another.</summary>
+    /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
     [Fact]
     public async Task Mistakes_Planted_AreAllFound()
     {
         string[] planted =
         [
-            "UnsureLookIsStopped=4", "FailedStopIsStopped=51", "FailedStartNeverBegan=18", "EndsEarly=3",
-            "RestartIsClean=2", "UnverifiedIsOff=18", "RefusedIsOff=29", "SilenceIsDeath=2",
-            "FencingGivenUp=50", "OrderForgotten=1", "ColocationForgotten=2", "GroupForgotten=2",
-            "ChangesMissed=3", "NobodyWatches=4", "PromotedLooksStarted=1", "DriverNotFoundAgain=18",
+            "UnsureLookIsStopped=4", "FailedStopIsStopped=51", "FailedStartNeverBegan=11", "EndsEarly=3",
+            "RestartIsClean=2", "UnverifiedIsOff=12", "RefusedIsOff=36", "SilenceIsDeath=2",
+            "FencingGivenUp=50", "OrderForgotten=2", "ColocationForgotten=2", "GroupForgotten=2",
+            "ChangesMissed=3", "NobodyWatches=4", "PromotedLooksStarted=1", "DriverNotFoundAgain=31",
+            "FailedPeerKept=2", "LockspaceNotStopped=1",
         ];
 
         Assert.Equal(0, await SimulateAsync(["--planted", .. planted]));

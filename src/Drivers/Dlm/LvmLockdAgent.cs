@@ -73,6 +73,8 @@ internal sealed class LvmLockdAgent(ILockManager kernel, TimeProvider time) : Dl
 
     private async Task StartDaemonAsync(CancellationToken deadline)
     {
+        // It does not make the folder of its socket.
+        Directory.CreateDirectory("/run/lvm");
         if (!IsRunning()) await _daemon.RunAsync(deadline, "--gl-type", "dlm", "--adopt", "1", "--pid-file", ProcessFile);
     }
 

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Hosting;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;

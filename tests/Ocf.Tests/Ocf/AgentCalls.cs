@@ -23,7 +23,7 @@ internal static partial class AgentCalls
         foreach (var kept in beginnings)
             code = Regex.Replace(
                 code, $@"""?\$\{{?{kept.Groups["name"].Value}\b\}}?""?(?=\s+-)", kept.Groups["command"].Value.Replace("$", "$$"));
-        code = NodeAsked().Replace(code, "n1");
+        code = DateAsked().Replace(NodeAsked().Replace(code, "n1"), "today");
         return Command().Matches(code).Select(match => Plain($"{match.Groups["tool"]} {match.Groups["rest"]}"));
     }
 
@@ -41,6 +41,7 @@ internal static partial class AgentCalls
         {
             _ when variable.Groups["name"].Value is "OCF_RESKEY_delay" => "-d 5",
             _ when variable.Groups["name"].Value is "OCF_RESOURCE_INSTANCE" => "r1",
+            "$status_delay" => "5s",
             "$@" or "$*" => "-v 1",
             "$XMLOPT" => "--as-xml",
             _ when variable.Groups["name"].Value.Contains("dampen", StringComparison.OrdinalIgnoreCase) => "5s",
@@ -57,6 +58,9 @@ internal static partial class AgentCalls
     [GeneratedRegex("""\$\((crm_node -n|ocf_attribute_target \$\w+)\)""")]
     private static partial Regex NodeAsked();
 
+    [GeneratedRegex("""\$\(date [^()]*\)""")]
+    private static partial Regex DateAsked();
+
     [GeneratedRegex("<longdesc.*?</longdesc>|<shortdesc.*?</shortdesc>", RegexOptions.Singleline)]
     private static partial Regex Metadata();
 
@@ -72,7 +76,7 @@ internal static partial class AgentCalls
     [GeneratedRegex("""_exec\(("[^()]*(?:\([^()]*\))?[^()]*)\)""")]
     private static partial Regex PythonCall();
 
-    [GeneratedRegex("""\$(\{(?<name>\w+)\}|(?<name>\w+)|[@*])""")]
+    [GeneratedRegex("""\$(\{(?<name>\w+)(\[\*\])?\}|(?<name>\w+)|[@*])""")]
     private static partial Regex Variable();
 
     [GeneratedRegex("node|host|uname", RegexOptions.IgnoreCase)]

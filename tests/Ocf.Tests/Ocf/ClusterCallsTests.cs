@@ -17,6 +17,9 @@ public sealed class ClusterCallsTests : IDisposable
         // ClusterMon keeps a page.
         "crm_mon -p x1 -d -i x1 -h x1",
         @"crm_mon -p \""x1\"" -d -i x1 --output-as=html --output-to=\""x1\""",
+        // drbd-attr clears away what an earlier run left, and hastens the failure that its next monitor finds.
+        "cibadmin -Q --xpath \"x1\"",
+        "crm_resource --fail --resource r1",
         // controld serves DLM, which has Pacemaker fence nodes.
         "stonith_admin --reboot=\"n1\" --tag controld",
         "stonith_admin -H '*' --output-as xml",

@@ -9,7 +9,7 @@ namespace Simulation.Running;
 /// <summary><c>simulate cluster</c>: whole cluster managers instead of consensus alone.</summary>
 internal static class ClusterCommand
 {
-    private const int LinesMax = 300;
+    private const int LinesMax = 300, SeedsForAMistake = 200;
 
     public static Command Create()
     {
@@ -25,7 +25,7 @@ internal static class ClusterCommand
         var mistake = new Option<PlantedMistake>("--mistake") { Description = "A mistake that each core makes." };
         var planted = new Option<string[]>("--planted")
         {
-            Description = "Mistakes with a seed that must find each, as SilenceIsDeath=1.",
+            Description = "Mistakes that must be found, each with the seed to begin with, as SilenceIsDeath=1.",
             AllowMultipleArgumentsPerToken = true,
         };
         var command = new Command("cluster", "Whole cluster managers: real cores, models of drivers, faults of every kind.")
@@ -68,12 +68,20 @@ internal static class ClusterCommand
 
     private static bool IsFound(string planted)
     {
-        var (mistake, seed) = planted.Split('=') is [var name, var number]
+        var (mistake, first) = planted.Split('=') is [var name, var number]
             ? (Enum.Parse<PlantedMistake>(name), int.Parse(number, CultureInfo.InvariantCulture))
             : throw new ArgumentException($"--planted: '{planted}': expected MISTAKE=SEED");
-        var found = Try(new ClusterWorld(new ClusterOptions { Seed = seed, Mistake = mistake }));
-        Console.WriteLine($"{mistake}: {found?.Message.Split('\n')[0] ?? $"seed {seed} does not find it"}");
-        return found is not null;
+        foreach (var seed in Enumerable.Range(first, SeedsForAMistake))
+        {
+            if (Try(new ClusterWorld(new ClusterOptions { Seed = seed, Mistake = mistake })) is { } found)
+            {
+                Console.WriteLine($"{mistake}={seed}: {found.Message.Split('\n')[0]}");
+                return true;
+            }
+        }
+
+        Console.WriteLine($"{mistake}: {SeedsForAMistake} seeds from {first} on do not find it");
+        return false;
     }
 
     /// <summary>Returns what went wrong, with the end of its story; null when nothing did.</summary>

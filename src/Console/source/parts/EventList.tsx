@@ -38,7 +38,7 @@ function Time({ happened }: { happened: Happened }) {
   const isToday = date.toDateString() === new Date().toDateString();
   return (
     <time dateTime={date.toISOString()} title={date.toLocaleString()}>
-      {isToday ? clockWords(date) : date.toLocaleDateString()}
+      {isToday ? clockWords(date) : date.toLocaleDateString(undefined, { month: "short", day: "numeric" })}
     </time>
   );
 }

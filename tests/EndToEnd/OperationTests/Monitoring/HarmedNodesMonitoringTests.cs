@@ -39,12 +39,12 @@ public sealed class HarmedNodesMonitoringTests : LabTest
         await prometheus.FiresAsync("LeaderChanges");
         await prometheus.FiresAsync(() => StallAsync(node), "SlowDisk");
 
-        // A driver whose kernel module is not there, which ends again and again.
+        // A driver whose hypervisor is not there, which ends again and again.
         var manifests = Directory.CreateDirectory(Path.Combine(node.Host.Home, "drivers.d")).FullName;
         await File.WriteAllTextAsync(
-            Path.Combine(manifests, "drbd.yaml"), $"program: {ClusterPrograms.OnHost(ClusterPrograms.DrbdDriver)}\n", Cancellation);
+            Path.Combine(manifests, "xen.yaml"), $"program: {ClusterPrograms.OnHost(ClusterPrograms.XenDriver)}\n", Cancellation);
         await prometheus.FiresAsync("DriverUnwell");
-        await prometheus.FiresAsync(() => node.SignalAsync(ClusterPrograms.DrbdDriver, "KILL"), "DriverRestarts");
+        await prometheus.FiresAsync(() => node.SignalAsync(ClusterPrograms.XenDriver, "KILL"), "DriverRestarts");
 
         await StartStuckAsync(site);
         await prometheus.FiresAsync("ResourceFailed");

@@ -432,7 +432,6 @@ spec:
 # From cluster.conf:80: <clusterfs name="two" device="/dev/vg0/two" mountpoint="/mnt/two" fstype="gfs2">
 # cluster.conf:80: <clusterfs>: without force_unmount rgmanager failed to stop while processes used it;
 #   Filesystem ends these processes, as the node would be fenced otherwise (parameter force_unmount)
-# cluster.conf:80: <clusterfs>: it is mounted where the service runs, not counted over services
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -683,7 +682,6 @@ spec:
 # From cluster.conf:97: <vm name="guest" domain="loose" migrate="live" hypervisor="qemu" exclusive="0">
 # cluster.conf:97: <vm>: the machine was found by its name in libvirt; VirtualDomain takes a file, which must be
 #   on each node: parameter config is where libvirt keeps one
-# cluster.conf:97: migrate="live": it is stopped and started, not yet migrated live
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -695,12 +693,14 @@ spec:
   parameters:
     config: /etc/libvirt/qemu/guest.xml
     hypervisor: qemu:///system
+    migration_transport: ssh
   operations:
   - operation: Start
     timeout: 1m30s
   - operation: Stop
     timeout: 1m30s
   stickiness: INFINITY
+  allowMigrate: true
 ---
 # From cluster.conf:98: <vm name="old" path="/etc/xen" recovery="relocate" autostart="0">
 # cluster.conf:98: <vm>: the configuration is looked for under this path alone (parameter xmfile)
@@ -724,6 +724,7 @@ spec:
   targetRole: Stopped
   migrationThreshold: 1
   failureTimeout: 1m
+  allowMigrate: true
 ---
 # From cluster.conf:3: <cluster name="everything" alias="all" config_version="42">
 # cluster.conf:3: Resource/dlm: cman started the lock manager at boot; this Resource, a clone, does, before what

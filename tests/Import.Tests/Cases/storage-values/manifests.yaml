@@ -29,8 +29,8 @@ metadata:
     imported-from: n1/etc/drbd.d/three.res:19
 ---
 # From n1/etc/drbd.d/three.res:2: resource three {}
-# n1/etc/drbd.d/three.res:4: auto-promote yes: off: the cluster promotes, and whoever opens the disk elsewhere
-#   does not; parameter options.auto-promote yes brings it back
+# n1/etc/drbd.d/three.res:4: auto-promote yes: off: the cluster promotes, and opening the disk elsewhere does
+#   not; parameter options.auto-promote yes brings it back
 # Take the init script drbd out of the boot: the cluster brings the disk up.
 # n1/etc/drbd.d/three.res:1 says: DRBD 9: two copies, a node that only votes, a link of their own between the
 #   copies.

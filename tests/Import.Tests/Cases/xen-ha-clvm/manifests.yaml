@@ -234,6 +234,8 @@ spec:
     ordered: true
 ---
 # From cluster.crm:14: primitive LVMforVM1
+# cluster.crm:14: Resource/LVMforVM1: ocf:heartbeat:LVM-activate activates it through lvmlockd; set
+#   vg_access_mode if the group was not clustered. Each other clustered group needs such a Resource too
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -241,10 +243,11 @@ metadata:
   annotations:
     imported-from: cluster.crm:14
 spec:
-  agent: ocf:heartbeat:LVM
+  agent: ocf:heartbeat:LVM-activate # was ocf:heartbeat:LVM
   parameters:
-    exclusive: "yes"
-    volgrpname: /dev/vgvm1
+    activation_mode: exclusive
+    vg_access_mode: lvmlockd
+    vgname: vgvm1
   operations:
   - operation: Monitor
     interval: 1m

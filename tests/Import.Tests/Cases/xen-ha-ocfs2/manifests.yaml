@@ -96,8 +96,7 @@ spec:
     ordered: true
 ---
 # From cluster-ocfs2.crm:7: primitive o2cb
-# cluster-ocfs2.crm:7: primitive o2cb: ocf:ocfs2:o2cb is kept, and Debian carries it no more: ocf:pacemaker:o2cb
-#   does its work today (--resource-agent ocf:ocfs2:o2cb=NEW)
+# cluster-ocfs2.crm:7: primitive o2cb: dlm:ocfs2 does its work without corosync
 # cluster-ocfs2.crm:8: it was known as OCFS2-clone.
 apiVersion: microkernel/v1
 kind: Resource
@@ -106,7 +105,7 @@ metadata:
   annotations:
     imported-from: cluster-ocfs2.crm:7
 spec:
-  agent: ocf:ocfs2:o2cb
+  agent: dlm:ocfs2 # was ocf:ocfs2:o2cb
   operations:
   - operation: Monitor
     interval: 2m

@@ -233,8 +233,7 @@ spec:
   - device: stonith-node2
 ---
 # From cluster-ocfs2.crm:7: primitive o2cb
-# cluster-ocfs2.crm:7: primitive o2cb: ocf:ocfs2:o2cb is kept, and Debian carries it no more: ocf:pacemaker:o2cb
-#   does its work today (--resource-agent ocf:ocfs2:o2cb=NEW)
+# cluster-ocfs2.crm:7: primitive o2cb: dlm:ocfs2 does its work without corosync
 # cluster-ocfs2.crm:8: it was known as OCFS2-clone.
 apiVersion: microkernel/v1
 kind: Resource
@@ -243,7 +242,7 @@ metadata:
   annotations:
     imported-from: cluster-ocfs2.crm:7
 spec:
-  agent: ocf:ocfs2:o2cb
+  agent: dlm:ocfs2 # was ocf:ocfs2:o2cb
   operations:
   - operation: Monitor
     interval: 2m
@@ -338,6 +337,8 @@ spec:
     ordered: true
 ---
 # From cluster.crm:14: primitive LVMforVM1
+# cluster.crm:14: Resource/LVMforVM1: ocf:heartbeat:LVM-activate activates it through lvmlockd; set
+#   vg_access_mode if the group was not clustered. Each other clustered group needs such a Resource too
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -345,10 +346,11 @@ metadata:
   annotations:
     imported-from: cluster.crm:14
 spec:
-  agent: ocf:heartbeat:LVM
+  agent: ocf:heartbeat:LVM-activate # was ocf:heartbeat:LVM
   parameters:
-    exclusive: "yes"
-    volgrpname: /dev/vgvm1
+    activation_mode: exclusive
+    vg_access_mode: lvmlockd
+    vgname: vgvm1
   operations:
   - operation: Monitor
     interval: 1m

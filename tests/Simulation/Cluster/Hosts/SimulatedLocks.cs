@@ -47,7 +47,7 @@ internal sealed class SimulatedLocks : IMembershipObserver
     /// <summary>Starts the driver.</summary>
     public void Start()
     {
-        if (!_world.SharesLocks || _process is { IsAlive: true })
+        if (!_world.SharesLocks || !_host.HasPower || _process is { IsAlive: true })
         {
             return;
         }
