@@ -32,7 +32,7 @@ test("a cluster is founded in the browser, and a second host joins", async (t) =
 
   // These hosts have no systemd that would start it.
   await page.getByRole("status").getByText("Start the core").waitFor();
-  spawn(core, ["--config", "/etc/microkernel/microkerneld.yaml"], { stdio: "ignore" }).unref();
+  spawn(core, ["--config", "/etc/microkernel/microkerneld.yaml"], { stdio: "ignore", detached: true }).unref();
   await page.getByRole("link", { name: "Continue in its console" }).click();
   assert.deepEqual(await ended, [0, null]);
   await page.getByRole("heading", { name: "First steps" }).waitFor();

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
+using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Playground;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
@@ -46,6 +47,11 @@ public sealed class ConsoleTests : InstancesTest
     {
         await BuildAsync();
         await using var lab = await StartLabAsync();
+        foreach (var host in (string[])["vapp1", "vapp2"])
+        {
+            new HostService(lab[host], ClusterPrograms.HeartbeatDriver).Install([ClusterPrograms.OnHost(ClusterPrograms.HeartbeatDriver)]);
+        }
+
         await lab.TurnOnAsync(Cancellation);
         var (client, core) = (ClusterPrograms.OnHost(ClusterPrograms.Client), ClusterPrograms.OnHost(ClusterPrograms.Core));
         var line = Path.Combine(lab["vapp1"].Home, "join");
@@ -62,7 +68,7 @@ public sealed class ConsoleTests : InstancesTest
         if (!played.IsCompleted)
         {
             var join = $"{Path.GetDirectoryName(client)}/{await File.ReadAllTextAsync(line, Cancellation)}"
-                + $"{core} --config /etc/microkernel/microkerneld.yaml >/dev/null 2>&1 </dev/null &";
+                + $"setsid {core} --config /etc/microkernel/microkerneld.yaml >/dev/null 2>&1 </dev/null &";
             (await lab["vapp2"].ExecuteAsync(["sh", "-ec", join], Patience, Cancellation)).EnsureSuccess();
         }
 

@@ -93,7 +93,7 @@ public sealed class PlayedNightTests : ClusterTest
     private async Task MisconfigureAsync(RunningCluster running)
     {
         Note("wrong interface declared", "parameters.nic: - -> nosuch0");
-        (await running.Observer.MkctlAsync("set", "ip-10.1.4.150", "nic=nosuch0")).EnsureSuccess();
+        (await running.Observer.MkctlAsync("set", "ip-10.1.4.150", "nic=nosuch0", "--force")).EnsureSuccess();
         await running.WaitForAsync(s => s.Resources.Any(r => r.Failures.Count > 0), "the address failed");
         (await running.Observer.MkctlAsync("set", "ip-10.1.4.150", "nic=")).EnsureSuccess();
         (await running.Observer.MkctlAsync("cleanup")).EnsureSuccess();
