@@ -115,6 +115,7 @@ deb: deps ## Build the Debian packages: artifacts/deb/*.deb.
 	@packaging/build-deb
 
 deb-test: deb publish ## Install the packages into a clean Debian 12 and 13, check them there, and run the demo from them.
+	@packaging/lint deb
 	@packaging/test-packages deb bookworm
 	@packaging/test-packages deb trixie
 
@@ -122,6 +123,7 @@ rpm: deb ## Build the RPM packages: artifacts/rpm/*.rpm.
 	@packaging/build-rpm
 
 rpm-test: rpm publish ## Install them by rpm into a root with an old C library, check them there, and run the demo from them.
+	@packaging/lint rpm
 	@packaging/test-packages rpm bullseye
 
 repository: rpm ## Lay the packages out for apt and dnf, signed with gpg's KEY=FINGERPRINT: artifacts/repository.
