@@ -54,8 +54,14 @@ internal sealed partial class TransitionExecutor(
     private bool IsHeldUp(PlannedAction action, ClusterSnapshot snapshot) =>
         (action.Kind == ActionKind.Fence &&
             (Maintenance.HoldsFencing(snapshot, action.Node) || fencing.IsShooting(action.Node) ||
-                fencing.Wait(action.Node) > TimeSpan.Zero)) ||
+                fencing.Wait(action.Node) > TimeSpan.Zero || HasDecidingVote(action.Node, snapshot))) ||
         Unfencing.Holds(snapshot, action) || _backOff.Holds(ActionKey.Of(action), snapshot);
+
+    /// <summary>What an operator or a driver asked for is done all the same.</summary>
+    private bool HasDecidingVote(string node, ClusterSnapshot snapshot) => !snapshot.FenceRequests.ContainsKey(node) && DecidingVote.IsOf(
+        node,
+        [.. snapshot.Members.Keys.Where(other => other != self.Node && quorum.SinceAnswer(other) < 2 * snapshot.Cluster.HeartbeatTimeout)],
+        quorum.Voters);
 
     /// <summary>Does with a clone's instances what comes first, at once, and has them told of it.</summary>
     private void Accompany(
