@@ -33,16 +33,28 @@ spec:
   parameters: { device: /dev/guests/files, directory: /srv, fstype: gfs2, options: "noatime,errors=panic" }
 ---
 kind: Group
+metadata: { name: locks }
+spec: { members: [dlm, lvmlockd], clone: { interleave: true } }
+---
+kind: Group
 metadata: { name: shared }
-spec: { members: [dlm, lvmlockd, volumes, files], clone: { interleave: true } }
+spec: { members: [volumes, files], clone: { interleave: true } }
 ---
 kind: Colocation
-metadata: { name: shared-with-disk }
-spec: { resource: shared, with: r0, withRole: Promoted, score: INFINITY }
+metadata: { name: locks-with-disk }
+spec: { resource: locks, with: r0, withRole: Promoted, score: INFINITY }
 ---
 kind: Order
-metadata: { name: disk-then-shared }
-spec: { first: r0, then: shared, firstAction: Promote, thenAction: Start }
+metadata: { name: disk-then-locks }
+spec: { first: r0, then: locks, firstAction: Promote, thenAction: Start }
+---
+kind: Colocation
+metadata: { name: shared-with-locks }
+spec: { resource: shared, with: locks, score: INFINITY }
+---
+kind: Order
+metadata: { name: locks-then-shared }
+spec: { first: locks, then: shared }
 ---
 kind: Resource
 metadata: { name: guest }
