@@ -147,7 +147,8 @@ internal static class ProblemFinder
         var failures = resource.Failures.Where(failure => failure.Operation != "probe" ||
             missingDrivers.GetValueOrDefault(failure.Node)?.Contains(MissingDrivers.ClassOf(resource.Agent)) != true).ToList();
         foreach (var instance in resource.Instances.Where(one => one.NotWatchedSince is not null && status.Quorate &&
-            status.Nodes.Any(node => node.Name == one.Node && node.Drivers.All(driver => driver.State == DriverState.Active))))
+            status.Nodes.Any(node => node.Name == one.Node && node.State is NodeState.Online or NodeState.Joining &&
+                node.Drivers.All(driver => driver.State == DriverState.Active))))
             problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
                 $"{resource.Name} is not watched on {instance.Node}: {resource.Agent} does not answer there.",
                 $"See the log of {instance.Node}; is the agent still installed?"));
