@@ -78,7 +78,7 @@ internal static class TransitionSort
             return 2;
         }
 
-        // One that migrates live goes on running, so that others can follow later.
+        // One that migrates live keeps running, so that others can follow later.
         return then.Task is Tasks.MigrateTo or Tasks.MigrateFrom ? 0 : 1;
     }
 }

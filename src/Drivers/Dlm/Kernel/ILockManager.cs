@@ -1,7 +1,7 @@
 namespace Microkernel.Drivers.Dlm.Kernel;
 
 /// <summary>
-/// The kernel's distributed lock manager, as whoever manages its members steers it. Nothing here waits for other nodes.
+/// The kernel's distributed lock manager, as the driver controls it. Nothing here waits for other nodes.
 /// </summary>
 internal interface ILockManager
 {
@@ -40,7 +40,7 @@ internal interface ILockManager
     /// <summary>Recovers with the members that it was told, and lets locking continue.</summary>
     void Start(string lockspace);
 
-    /// <summary>Lets whoever joins or leaves the lockspace continue.</summary>
+    /// <summary>Lets the process that joins or leaves the lockspace continue.</summary>
     /// <param name="lockspace">Its name.</param>
     /// <param name="error">A number of errno.h refuses a join.</param>
     void Answer(string lockspace, int error = 0);

@@ -12,7 +12,7 @@ namespace Microkernel.Drivers.Dlm.Membership;
 /// and barriers, and waits for nothing.
 /// </summary>
 /// <remarks>
-/// All members stop a lockspace before any starts it with new members: whoever calls this stops, passes the view's barrier, and starts.
+/// All members stop a lockspace before any starts it with new members: the caller stops, passes the view's barrier, and starts.
 /// The lock manager says what it was told, as the names there have the boot and the instance: a driver that dies at any moment is
 /// followed by one that continues from there.
 /// </remarks>
@@ -166,7 +166,7 @@ internal sealed class LockspaceKeeper
     {
         var wanted = sharers.ToDictionary(sharer => $"{sharer.Node}.{sharer.Instance:x8}", sharer => sharer.Member, StringComparer.Ordinal);
         var told = _kernel.MembersOf(lockspace.Name);
-        // Whoever left and came back holds none of its locks any more: it is taken out and added again.
+        // A node that left and came back holds none of its locks any more: it is taken out and added again.
         foreach (var gone in told.Where(name => !wanted.ContainsKey(name))) _kernel.RemoveMember(lockspace.Name, gone);
         foreach (var (name, member) in wanted)
             if (!told.Contains(name))
