@@ -46,7 +46,7 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
         var task = Tasks.BeginOf(action.Task);
         foreach (var member in group.Children)
         {
-            if (Find(member, task, node) is { } found)
+            if (member.Find(task, node) is { } found)
             {
                 var state = OfPart(member, found, node);
                 if (optional && !state.Optional)
@@ -74,7 +74,7 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
         var task = Tasks.BeginOf(action.Task);
         foreach (var child in clone.Children)
         {
-            if (Find(child, task, child.Kind == ResourceKind.Primitive ? node : null) is not { } found)
+            if (child.Find(task, child.Kind == ResourceKind.Primitive ? node : null) is not { } found)
             {
                 continue;
             }
@@ -86,7 +86,8 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
                 optional = action.Optional = false;
             }
 
-            runnable |= state.Runnable;
+            // A group that cannot start whole still begins: only who waits for its end is held up.
+            runnable |= state.Runnable || (action.Task == Tasks.Start && StartsInPart(child, node));
         }
 
         if (!runnable && node is null)
@@ -97,5 +98,6 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
         return new ActionState(optional, runnable);
     }
 
-    private static GraphAction? Find(Resource part, string task, Node? node) => part.Find(task, node);
+    private static bool StartsInPart(Resource instance, Node? node) =>
+        instance.Kind == ResourceKind.Group && instance.Children.Any(member => member.Find(Tasks.Start, node) is { Runnable: true });
 }
