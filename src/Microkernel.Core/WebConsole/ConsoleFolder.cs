@@ -12,7 +12,7 @@ internal sealed class ConsoleFolder(string folder)
     /// <summary>Where the package puts them.</summary>
     public const string Default = "/usr/share/microkernel/console";
 
-    private const string FirstPage = "index.html";
+    private const string FirstPage = "index.html", Licences = "licences.txt";
 
     /// <summary>Nothing but these files runs in the page, nothing is sent elsewhere, and no text becomes markup.</summary>
     private const string Policy =
@@ -25,6 +25,7 @@ internal sealed class ConsoleFolder(string folder)
         [".js"] = "text/javascript; charset=utf-8",
         [".css"] = "text/css; charset=utf-8",
         [".svg"] = "image/svg+xml",
+        [".txt"] = "text/plain; charset=utf-8",
     }.ToFrozenDictionary();
 
     public bool IsInstalled => Find(FirstPage) is not null;
@@ -50,7 +51,7 @@ internal sealed class ConsoleFolder(string folder)
         }
         response.ContentType = type;
         // The names of all others change with their content.
-        response.Headers.CacheControl = name == FirstPage ? "no-cache" : "public, max-age=31536000, immutable";
+        response.Headers.CacheControl = name is FirstPage or Licences ? "no-cache" : "public, max-age=31536000, immutable";
         response.Headers.Vary = "Accept-Encoding";
         // Each file is there as it is, and made small with Brotli.
         if (context.Request.Headers.AcceptEncoding.ToString().Contains("br", StringComparison.Ordinal) &&
