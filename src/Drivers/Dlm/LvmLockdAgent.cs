@@ -39,13 +39,13 @@ internal sealed class LvmLockdAgent(ILockManager kernel, TimeProvider time) : Dl
 
     protected override async Task StartAsync(ResourceOperation operation, CancellationToken deadline)
     {
+        var activates = new ParameterReader(operation.Parameters, operation.Node).Flag(ActivateVolumes) == true;
         var setting = await _settings.RunAsync(deadline, "--typeconfig", "full", "global/use_lvmlockd");
         if (!setting.Contains("=1", StringComparison.Ordinal))
             throw new ResourceActionException(Outcome.FailedHere, "LVM does not ask lvmlockd: set use_lvmlockd = 1 in /etc/lvm/lvm.conf");
         await StartDaemonAsync(deadline);
         await _groups.RunAsync(deadline, "--lock-start");
-        if (new ParameterReader(operation.Parameters, operation.Node).Flag(ActivateVolumes) == true)
-            await _groups.RunAsync(deadline, "--activate", "sy", "--select", SharedGroups);
+        if (activates) await _groups.RunAsync(deadline, "--activate", "sy", "--select", SharedGroups);
     }
 
     protected override async Task StopAsync(CancellationToken deadline)
