@@ -141,12 +141,12 @@ public sealed class RaftMember : IRaftMember, IAsyncDisposable
     private async Task<object?> Propose(PendingProposal proposal, CancellationToken ct)
     {
         ct.ThrowIfCancellationRequested();
-        if (!_runtime.Post(desk => desk.Add(proposal)))
+        if (!_runtime.Propose(proposal))
         {
             throw new RaftUnavailableException("The member has stopped.");
         }
 
-        await using var registration = ct.Register(() => proposal.Cancel(ct));
+        await using var registration = ct.Register(static (waiting, token) => ((PendingProposal)waiting!).Cancel(token), proposal);
         return await proposal.Completion;
     }
 }

@@ -13,7 +13,7 @@ internal sealed class LogWriter
     private readonly WriteAheadLog _log;
     private readonly RaftMetrics _metrics;
     private readonly TimeProvider _time;
-    private readonly Action<ulong, IReadOnlyList<Message>> _onWritten;
+    private readonly Action<ulong, Message[]> _onWritten;
     private readonly Action<Exception> _onFailed;
     private readonly WorkQueue<Job> _queue = new();
     private readonly Thread _thread;
@@ -30,7 +30,7 @@ internal sealed class LogWriter
         WriteAheadLog log,
         RaftMetrics metrics,
         TimeProvider time,
-        Action<ulong, IReadOnlyList<Message>> onWritten,
+        Action<ulong, Message[]> onWritten,
         Action<Exception> onFailed)
     {
         _log = log;
@@ -57,7 +57,7 @@ internal sealed class LogWriter
     }
 
     /// <summary>Queues a write; the frame may be null when only the messages wait for earlier writes.</summary>
-    public void Write(ulong sequence, LogFrame? frame, IReadOnlyList<Message> messages) =>
+    public void Write(ulong sequence, LogFrame? frame, Message[] messages) =>
         _queue.Add(new Job(sequence, frame, messages, 0));
 
     /// <summary>Queues giving up segments that hold only entries up to an index.</summary>
@@ -113,7 +113,7 @@ internal sealed class LogWriter
 
         var sequence = 0UL;
         var compactTo = 0UL;
-        IReadOnlyList<Message> messages = jobs.Count == 1 ? jobs[0].Messages : [.. jobs.SelectMany(job => job.Messages)];
+        var messages = jobs.Count == 1 ? jobs[0].Messages : [.. jobs.SelectMany(job => job.Messages)];
         foreach (var job in jobs)
         {
             sequence = Math.Max(sequence, job.Sequence);
@@ -156,5 +156,5 @@ internal sealed class LogWriter
         return merged;
     }
 
-    private readonly record struct Job(ulong Sequence, LogFrame? Frame, IReadOnlyList<Message> Messages, ulong CompactTo);
+    private readonly record struct Job(ulong Sequence, LogFrame? Frame, Message[] Messages, ulong CompactTo);
 }

@@ -52,11 +52,11 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
             options.Id, BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
         _desk = new RequestDesk(table, _applied, options, time);
         Status = new StatusBoard(options.Id, options.TickInterval, exception => LogListenerFailed(_logger, exception));
-        _writer = new LogWriter(_storage.Log, _metrics, time, OnWritten, Fail);
+        _writer = new LogWriter(_storage.Log, _metrics, time, (sequence, messages) => _loop!.Written(sequence, messages), Fail);
         var snapshots = new SnapshotTaker(_storage.Snapshots, options, OnSnapshotTaken, Fail);
         var callbacks = new ApplierCallbacks(
             term => _loop!.Post(() => _desk.TermBegan(term)),
-            ready => _loop!.Post(() => _loop.Applied(ready)),
+            ready => _loop!.Applied(ready),
             Fail);
         _applier = new Applier(
             stateMachine, restored.Snapshot, table, _applied, _storage.Snapshots, snapshots, _metrics, time, callbacks);
@@ -102,7 +102,10 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
     /// <summary>Runs an action with the request desk on the loop's thread; false when the member has stopped.</summary>
     public bool Post(Action<RequestDesk> action) => _loop.Post(() => action(_desk));
 
-    public void Receive(Message message) => _loop.Post(() => _node.Step(message));
+    /// <summary>Takes a proposal; false when the member has stopped.</summary>
+    public bool Propose(PendingProposal proposal) => _loop.Propose(proposal);
+
+    public void Receive(Message message) => _loop.Receive(message);
 
     public string? RefusalOf(ulong memberId, ulong storageId) => _storages.RefusalOf(memberId, storageId);
 
@@ -154,16 +157,6 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
         using var data = snapshot.OpenData();
         stateMachine.Restore(data);
     }
-
-    private void OnWritten(ulong sequence, IReadOnlyList<Message> messages) => _loop.Post(() =>
-    {
-        foreach (var message in messages)
-        {
-            Send(message);
-        }
-
-        _node.Written(sequence);
-    });
 
     private void OnSnapshotTaken(SnapshotMetadata metadata)
     {
@@ -240,7 +233,7 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
     {
         if (message.BodyCase == Message.BodyOneofCase.InstallSnapshot)
         {
-            _ = Task.Run(() => SendSnapshotAsync(message));
+            _ = SendSnapshotAsync(message);
         }
         else
         {
@@ -265,6 +258,8 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
 
     private async Task SendSnapshotAsync(Message notice)
     {
+        // The loop's thread must not read the disk.
+        await Task.Yield();
         var delivered = false;
         try
         {

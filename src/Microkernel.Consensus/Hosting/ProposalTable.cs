@@ -9,7 +9,8 @@ namespace Microkernel.Consensus.Hosting;
 /// </summary>
 internal sealed class ProposalTable(ulong memberId, ulong incarnation)
 {
-    private readonly ConcurrentDictionary<ulong, PendingProposal> _pending = new();
+    // Each round counts them, which takes all locks: by default there is one for each processor, and more as it grows.
+    private readonly ConcurrentDictionary<ulong, PendingProposal> _pending = new(concurrencyLevel: 1, capacity: 64);
     private ulong _lastSequence;
     private ulong _settledBelow = 1;
 

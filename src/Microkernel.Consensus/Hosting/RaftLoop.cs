@@ -15,7 +15,7 @@ internal sealed class RaftLoop
     private readonly TimeProvider _time;
     private readonly TickClock _clock;
     private readonly Action? _threadStarted;
-    private readonly WorkQueue<Action> _queue = new();
+    private readonly WorkQueue<object> _queue = new();
     private readonly Thread _thread;
     private long _applyBacklogBytes;
 
@@ -35,6 +35,18 @@ internal sealed class RaftLoop
     /// <summary>Runs an action on the loop's thread; false when the loop has ended.</summary>
     public bool Post(Action action) => _queue.Add(action);
 
+    /// <summary>Hands the state machine a message. What comes with each entry needs no action made for it.</summary>
+    public void Receive(Message message) => _queue.Add(message);
+
+    /// <summary>Hands the desk a proposal; false when the loop has ended.</summary>
+    public bool Propose(PendingProposal proposal) => _queue.Add(proposal);
+
+    /// <summary>Notes that all writes up to one are durable, and has the messages sent that waited for it.</summary>
+    public void Written(ulong sequence, Message[] messages) => _queue.Add(new DurableWrite(sequence, messages));
+
+    /// <summary>Notes that a batch was applied.</summary>
+    public void Applied(Ready ready) => _queue.Add(ready);
+
     /// <summary>Actions that wait.</summary>
     public int QueueLength => _queue.Count;
 
@@ -50,22 +62,19 @@ internal sealed class RaftLoop
         _thread.Join(timeout);
     }
 
-    /// <summary>Notes that a batch was applied; called on the loop's thread.</summary>
-    public void Applied(Ready ready) => _applyBacklogBytes -= SizeOf(ready);
-
     private void Run()
     {
         try
         {
             _threadStarted?.Invoke();
-            while (_queue.TakeAll(_clock.MillisecondsToNext(_time.GetTimestamp())) is { } actions)
+            while (_queue.TakeAll(_clock.MillisecondsToNext(_time.GetTimestamp())) is { } waiting)
             {
                 // What had arrived by now is processed before this moment is judged.
                 var now = _time.GetTimestamp();
                 _node.Clock = now;
-                foreach (var action in actions)
+                foreach (var work in waiting)
                 {
-                    action();
+                    Do(work);
                 }
 
                 PassTime(now);
@@ -84,16 +93,39 @@ internal sealed class RaftLoop
         }
     }
 
+    private void Do(object work)
+    {
+        switch (work)
+        {
+            case Message message:
+                _node.Step(message);
+                break;
+            case PendingProposal proposal:
+                _parts.Requests.Add(proposal);
+                break;
+            case DurableWrite write:
+                Array.ForEach(write.Messages, _parts.Send);
+                _node.Written(write.Sequence);
+                break;
+            case Ready applied:
+                _applyBacklogBytes -= SizeOf(applied);
+                break;
+            default:
+                ((Action)work)();
+                break;
+        }
+    }
+
     /// <summary>
     /// Lets requests reach the desk, where they are failed; nothing that the state machine does goes out.
     /// </summary>
     private void AcceptRemainingRequests()
     {
-        foreach (var action in _queue.TakeAll() ?? [])
+        foreach (var work in _queue.TakeAll() ?? [])
         {
             try
             {
-                action();
+                Do(work);
             }
             catch (RaftInvariantException)
             {
@@ -147,7 +179,7 @@ internal sealed class RaftLoop
             _parts.Writer.Write(ready.WriteSequence, ready.Write, ready.MessagesAfterWrite);
         }
 
-        if (ready.Snapshot is not null || ready.Committed.Count > 0)
+        if (ready.Snapshot is not null || ready.Committed.Length > 0)
         {
             _applyBacklogBytes += SizeOf(ready);
             _parts.Applier.Enqueue(ready);
@@ -162,6 +194,8 @@ internal sealed class RaftLoop
     }
 
     private static long SizeOf(Ready ready) => RaftLog.SizeOf(ready.Committed);
+
+    private sealed record DurableWrite(ulong Sequence, Message[] Messages);
 }
 
 /// <summary>What a <see cref="RaftLoop"/> hands its work to.</summary>

@@ -94,13 +94,14 @@ internal sealed class RequestDesk(
     /// <summary>Gives up and repeats what has waited too long.</summary>
     public void Tick(RaftNode node)
     {
-        var now = time.GetTimestamp();
-        if (table.Count > 0)
+        if (table.Count + _waiting.Count + _newReads.Count + _reads.Count + _applyingReads.Count == 0)
         {
-            table.TakeExpired(now).ForEach(proposal => proposal.Fail(new ProposalOutcomeUnknownException(
-                $"The proposal was not applied within {options.RequestTimeout}; it may still be.")));
+            return;
         }
 
+        var now = time.GetTimestamp();
+        table.TakeExpired(now).ForEach(proposal => proposal.Fail(new ProposalOutcomeUnknownException(
+            $"The proposal was not applied within {options.RequestTimeout}; it may still be.")));
         RepeatProposals(node);
         FailExpired(_waiting, now);
         RepeatReads(batch => node.Now - batch.AskedTick >= RetryTicks);
@@ -180,10 +181,14 @@ internal sealed class RequestDesk(
 
         var proposals = _waiting.ToArray();
         _waiting.Clear();
-        var commands = new List<Entry>();
-        var sent = new List<PendingProposal>();
-        foreach (var proposal in proposals.Where(proposal => !proposal.Completion.IsCompleted))
+        var commands = new List<Entry>(proposals.Length);
+        foreach (var proposal in proposals)
         {
+            if (proposal.Completion.IsCompleted)
+            {
+                continue;
+            }
+
             if (proposal.Transition is not null)
             {
                 ProposeTransition(node, proposal);
@@ -191,7 +196,6 @@ internal sealed class RequestDesk(
             }
 
             commands.Add(new Entry { Command = proposal.Command, Proposal = table.Enter(proposal, node.Term) });
-            sent.Add(proposal);
         }
 
         if (commands.Count == 0)
@@ -200,15 +204,13 @@ internal sealed class RequestDesk(
         }
 
         var fate = node.Propose(commands, table.SettledBelow);
-        sent.ForEach(proposal => proposal.SentTick = fate == ProposalFate.Forwarded ? node.Now : null);
-        if (fate is ProposalFate.NoLeader or ProposalFate.Overloaded)
+        foreach (var entry in commands)
         {
-            foreach (var entry in commands)
+            table.Find(entry.Proposal)?.SentTick = fate == ProposalFate.Forwarded ? node.Now : null;
+            if (fate is ProposalFate.NoLeader or ProposalFate.Overloaded && table.Take(entry.Proposal) is { } again)
             {
-                _ = table.Take(entry.Proposal);
+                _waiting.Add(again);
             }
-
-            _waiting.AddRange(sent);
         }
     }
 

@@ -163,21 +163,22 @@ internal sealed class RaftLog
     /// <summary>
     /// Takes entries in memory from an index on: at least one if there is one, at most about so many bytes.
     /// </summary>
-    public List<Entry> Slice(ulong from, ulong through, int bytesMax)
+    public Entry[] Slice(ulong from, ulong through, int bytesMax)
     {
-        var last = Math.Min(through, LastIndex);
-        var slice = new List<Entry>(last < from ? 0 : (int)Math.Min(last - from + 1, 64));
-        var bytes = 0;
-        for (var index = from; index <= last; index++)
+        var (count, bytes) = (0, 0);
+        for (var index = from; index <= Math.Min(through, LastIndex); index++, count++)
         {
-            var entry = this[index];
-            bytes += SizeOf(entry);
-            if (slice.Count > 0 && bytes > bytesMax)
+            bytes += SizeOf(this[index]);
+            if (count > 0 && bytes > bytesMax)
             {
                 break;
             }
+        }
 
-            slice.Add(entry);
+        var slice = count == 0 ? [] : new Entry[count];
+        for (var i = 0; i < count; i++)
+        {
+            slice[i] = this[from + (ulong)i];
         }
 
         return slice;

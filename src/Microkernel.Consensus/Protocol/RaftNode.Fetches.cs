@@ -8,7 +8,7 @@ namespace Microkernel.Consensus.Protocol;
 /// </summary>
 internal sealed partial class RaftNode
 {
-    private List<LogFetch> _fetches = [];
+    private readonly List<LogFetch> _fetches = [];
 
     private void Fetch(ulong id, Progress progress)
     {

@@ -117,7 +117,7 @@ internal sealed partial class RaftNode
 
         // Where the logs agree can be found out without entries.
         var entries = isOnDiskOnly ? [] : _log.Slice(progress.Next, _log.LastIndex, _options.AppendBytesMax);
-        if (entries.Count == 0 && !evenIfNone && !isOnDiskOnly)
+        if (entries.Length == 0 && !evenIfNone && !isOnDiskOnly)
         {
             return false;
         }
@@ -126,19 +126,20 @@ internal sealed partial class RaftNode
         return true;
     }
 
-    private void SendAppend(ulong id, Progress progress, Position previous, List<Entry> entries)
+    private void SendAppend(ulong id, Progress progress, Position previous, Entry[] entries)
     {
         var request = new AppendRequest
         {
             Previous = previous.ToMessage(),
             Commit = _log.Committed,
-            IsNotice = entries.Count == 0 && progress.Mode == ProgressMode.Replicate
+            IsNotice = entries.Length == 0 && progress.Mode == ProgressMode.Replicate
                 && progress.Match >= previous.Index,
         };
+        request.Entries.Capacity = entries.Length;
         request.Entries.AddRange(entries);
         Send(id, new Message { AppendRequest = request });
         progress.SentCommit = _log.Committed;
-        progress.Sent(previous.Index + (ulong)entries.Count, RaftLog.SizeOf(entries), entries.Count > 0);
+        progress.Sent(previous.Index + (ulong)entries.Length, RaftLog.SizeOf(entries), entries.Length > 0);
     }
 
     private bool SendSnapshot(ulong id, Progress progress)

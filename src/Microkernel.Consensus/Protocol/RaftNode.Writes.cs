@@ -6,11 +6,11 @@ namespace Microkernel.Consensus.Protocol;
 internal sealed partial class RaftNode
 {
     private readonly Queue<PendingWrite> _pendingWrites = new();
-    private List<Message> _messages = [];
-    private List<Message> _messagesAfterWrite = [];
-    private List<ReadAnswer> _readAnswers = [];
-    private List<ProposalId> _acceptedProposals = [];
-    private List<ProposalId> _refusedProposals = [];
+    private readonly List<Message> _messages = [];
+    private readonly List<Message> _messagesAfterWrite = [];
+    private readonly List<ReadAnswer> _readAnswers = [];
+    private readonly List<ProposalId> _acceptedProposals = [];
+    private readonly List<ProposalId> _refusedProposals = [];
     private SnapshotMetadata? _snapshotToWrite;
     private ulong _nextToWrite;
     private ulong _writeSequence;
@@ -54,43 +54,17 @@ internal sealed partial class RaftNode
             _pendingWrites.Enqueue(new PendingWrite(_writeSequence, _now, _term, _log.LastIndex));
         }
 
-        // Most of it is empty most of the time, and stays as it was made.
-        if (_messages.Count > 0)
-        {
-            ready.Messages = Exchange(ref _messages);
-        }
-
-        if (_messagesAfterWrite.Count > 0)
-        {
-            ready.MessagesAfterWrite = Exchange(ref _messagesAfterWrite);
-        }
-
         if (ready.WriteSequence == 0 || IsDefective(PlantedDefects.AnswerBeforeWrite))
         {
-            ready.Messages = Joined(ready.Messages, ready.MessagesAfterWrite);
-            ready.MessagesAfterWrite = [];
+            _messages.AddRange(Drain(_messagesAfterWrite));
         }
 
-        if (_fetches.Count > 0)
-        {
-            ready.Fetches = Exchange(ref _fetches);
-        }
-
-        if (_readAnswers.Count > 0)
-        {
-            ready.Reads = Exchange(ref _readAnswers);
-        }
-
-        if (_acceptedProposals.Count > 0)
-        {
-            ready.AcceptedProposals = Exchange(ref _acceptedProposals);
-        }
-
-        if (_refusedProposals.Count > 0)
-        {
-            ready.RefusedProposals = Exchange(ref _refusedProposals);
-        }
-
+        ready.Messages = Drain(_messages);
+        ready.MessagesAfterWrite = Drain(_messagesAfterWrite);
+        ready.Fetches = Drain(_fetches);
+        ready.Reads = Drain(_readAnswers);
+        ready.AcceptedProposals = Drain(_acceptedProposals);
+        ready.RefusedProposals = Drain(_refusedProposals);
         _log.Evict(_options.CacheBytesMax, Math.Min(_stable, _handedOut));
         return ready;
     }
@@ -112,6 +86,7 @@ internal sealed partial class RaftNode
             _snapshotToWrite = null;
         }
 
+        frame.Entries.Capacity = (int)(_log.LastIndex + 1 - _nextToWrite);
         for (var index = _nextToWrite; index <= _log.LastIndex; index++)
         {
             frame.Entries.Add(_log[index]);
@@ -202,13 +177,10 @@ internal sealed partial class RaftNode
         queue.Add(message);
     }
 
-    private static IReadOnlyList<T> Joined<T>(IReadOnlyList<T> first, IReadOnlyList<T> second) =>
-        first.Count == 0 ? second : second.Count == 0 ? first : [.. first, .. second];
-
-    private static List<T> Exchange<T>(ref List<T> list)
+    private static T[] Drain<T>(List<T> list)
     {
-        var taken = list;
-        list = [];
+        var taken = list.ToArray();
+        list.Clear();
         return taken;
     }
 

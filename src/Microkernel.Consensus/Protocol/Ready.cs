@@ -16,16 +16,16 @@ internal sealed class Ready
     public LogFrame? Write { get; set; }
 
     /// <summary>Messages to send at once.</summary>
-    public IReadOnlyList<Message> Messages { get; set; } = [];
+    public Message[] Messages { get; set; } = [];
 
     /// <summary>Messages to send when this write is durable.</summary>
-    public IReadOnlyList<Message> MessagesAfterWrite { get; set; } = [];
+    public Message[] MessagesAfterWrite { get; set; } = [];
 
     /// <summary>A received snapshot that replaces the state, before <see cref="Committed"/> is applied.</summary>
     public SnapshotMetadata? Snapshot { get; set; }
 
     /// <summary>Committed and durable entries to apply, in order.</summary>
-    public IReadOnlyList<Entry> Committed { get; set; } = [];
+    public Entry[] Committed { get; set; } = [];
 
     /// <summary>When the caller took it up, by its own clock.</summary>
     public long TakenAt { get; set; }
@@ -34,16 +34,16 @@ internal sealed class Ready
     public IReadOnlyList<(ulong Index, Configuration Configuration)> Configurations { get; set; } = [];
 
     /// <summary>Entries to be read from disk.</summary>
-    public IReadOnlyList<LogFetch> Fetches { get; set; } = [];
+    public LogFetch[] Fetches { get; set; } = [];
 
     /// <summary>Answers to <see cref="RaftNode.ReadIndex"/>.</summary>
-    public IReadOnlyList<ReadAnswer> Reads { get; set; } = [];
+    public ReadAnswer[] Reads { get; set; } = [];
 
     /// <summary>Own proposals that the leader has appended.</summary>
-    public IReadOnlyList<ProposalId> AcceptedProposals { get; set; } = [];
+    public ProposalId[] AcceptedProposals { get; set; } = [];
 
     /// <summary>Own proposals that surely will not be applied.</summary>
-    public IReadOnlyList<ProposalId> RefusedProposals { get; set; } = [];
+    public ProposalId[] RefusedProposals { get; set; } = [];
 }
 
 /// <summary>Answers a read: the index to wait for, or null when it must be asked again.</summary>

@@ -118,7 +118,7 @@ internal sealed class SegmentPool(IFileSystem files, string directory, WriteAhea
 
     private static void Fill(IStorageFile file, int bytes)
     {
-        var zeros = new byte[256 * 1024];
+        var zeros = new byte[Math.Min(bytes, 256 * 1024)];
         for (var offset = 0; offset < bytes; offset += zeros.Length)
         {
             file.Write(offset, zeros.AsSpan(0, Math.Min(zeros.Length, bytes - offset)));

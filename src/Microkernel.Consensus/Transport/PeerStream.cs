@@ -38,11 +38,15 @@ internal sealed class PeerStream(
         try
         {
             await call.RequestStream.WriteAsync(new DeliverRequest { Hello = hello }, attempt.Token);
+
+            // A write has ended when its message is serialized, so one serves for all. The call ends with the attempt.
+            var request = new DeliverRequest { Batch = new MessageBatch() };
             while (await queue.WaitToReadAsync(attempt.Token))
             {
-                var batch = Take(queue, batchMessagesMax, batchBytesMax);
+                Fill(request.Batch, queue, batchMessagesMax, batchBytesMax);
                 Interlocked.Increment(ref _sent);
-                await call.RequestStream.WriteAsync(new DeliverRequest { Batch = batch }, attempt.Token);
+                await call.RequestStream.WriteAsync(request);
+                request.Batch.Messages.Clear();
             }
 
             await call.RequestStream.CompleteAsync();
@@ -63,17 +67,14 @@ internal sealed class PeerStream(
         }
     }
 
-    private static MessageBatch Take(ChannelReader<Message> queue, int messagesMax, int bytesMax)
+    private static void Fill(MessageBatch batch, ChannelReader<Message> queue, int messagesMax, int bytesMax)
     {
-        var batch = new MessageBatch();
-        var bytes = 0;
+        var bytes = 0L;
         while (batch.Messages.Count < messagesMax && bytes < bytesMax && queue.TryRead(out var message))
         {
             batch.Messages.Add(message);
-            bytes += message.AppendRequest?.Entries.Sum(Protocol.RaftLog.SizeOf) ?? 64;
+            bytes += message.AppendRequest is { } append ? Protocol.RaftLog.SizeOf(append.Entries) : 64;
         }
-
-        return batch;
     }
 
     private async Task ReadConfirmationsAsync(IAsyncStreamReader<DeliverResponse> responses)

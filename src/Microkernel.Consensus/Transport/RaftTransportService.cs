@@ -142,8 +142,9 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
             throw Error(StatusCode.InvalidArgument, "Elements after the first must be batches.");
         }
 
-        foreach (var message in batch.Messages)
+        for (var i = 0; i < batch.Messages.Count; i++)
         {
+            var message = batch.Messages[i];
             if (message.From != hello.From || message.To != hello.To)
             {
                 throw Error(
