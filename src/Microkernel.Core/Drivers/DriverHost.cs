@@ -20,6 +20,7 @@ internal sealed partial class DriverHost : BackgroundService, IDriverObserver
     private readonly Dictionary<string, DriverConnection> _drivers = [];
     private readonly ConcurrentDictionary<string, DriverQueue> _queues = new();
     private readonly ConcurrentDictionary<string, byte> _swapping = new();
+    private DriverConnection[] _sorted = [];
     private ulong _lastGeneration;
 
     public DriverHost(IDriverSockets sockets, DriverIdentity core, Random random, TimeProvider time, ILogger<DriverHost> logger)
@@ -54,7 +55,7 @@ internal sealed partial class DriverHost : BackgroundService, IDriverObserver
         get
         {
             lock (_lock)
-                return [.. _drivers.Values.OrderBy(driver => driver.Name).ThenBy(driver => driver.SocketPath)];
+                return _sorted;
         }
     }
 
@@ -162,12 +163,18 @@ internal sealed partial class DriverHost : BackgroundService, IDriverObserver
         foreach (var driver in Drivers) await driver.DisposeAsync();
     }
 
-    // State and generation of one moment: an instance that just became an observer has the highest generation of all.
-    private DriverConnection? Newest(Func<DriverConnection, bool> fits) => Drivers
-        .Select(driver => (Driver: driver, driver.Standing))
-        .Where(one => one.Standing.State == DriverState.Active && fits(one.Driver))
-        .OrderByDescending(one => one.Standing.Generation)
-        .FirstOrDefault().Driver;
+    private DriverConnection? Newest(Func<DriverConnection, bool> fits)
+    {
+        (DriverConnection? Driver, ulong Generation) newest = default;
+        foreach (var driver in Drivers)
+        {
+            // State and generation of one moment: an instance that just became an observer has the highest generation of all.
+            var standing = driver.Standing;
+            if (standing.State == DriverState.Active && fits(driver) && (newest.Driver is null || standing.Generation > newest.Generation))
+                newest = (driver, standing.Generation);
+        }
+        return newest.Driver;
+    }
 
     /// <summary>
     /// Whether a greeted instance shall act. A restarted core finds several: the one that acts already goes on, so one
@@ -199,6 +206,7 @@ internal sealed partial class DriverHost : BackgroundService, IDriverObserver
                 (driver.IsAbandoned || !sockets.Contains(driver.SocketPath)) &&
                 _drivers.Values.Any(other => other.Name == driver.Name && other.State == DriverState.Active))];
             foreach (var driver in gone) _drivers.Remove(driver.SocketPath);
+            _sorted = [.. _drivers.Values.OrderBy(driver => driver.Name).ThenBy(driver => driver.SocketPath)];
         }
         foreach (var driver in gone)
         {

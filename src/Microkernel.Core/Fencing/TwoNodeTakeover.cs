@@ -15,6 +15,10 @@ namespace Microkernel.Core.Fencing;
 internal sealed partial class TwoNodeTakeover : BackgroundService
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Where the voters are not two, all that is looked for is that they become two.</summary>
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(1);
+
     private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
@@ -44,6 +48,8 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
         {
             while (await timer.WaitForNextTickAsync(stoppingToken))
             {
+                var period = TakeoverPolicy.Other(_raft.Status) is null ? IdleInterval : LookInterval;
+                if (timer.Period != period) timer.Period = period;
                 if (Objection() is not null) continue;
                 var node = NameOf(TakeoverPolicy.Other(_raft.Status)!.Value);
                 if (await TryAsync(node, stoppingToken) is not { } problem)

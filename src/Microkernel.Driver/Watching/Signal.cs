@@ -18,30 +18,12 @@ public sealed class Signal(TimeSpan rest = default)
     public async Task WaitAsync(TimeSpan atMost, TimeProvider time, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(time);
-        await WaitForSetAsync(atMost, time, ct);
+        // The end of the time is a set like any other: to cancel the wait would cost each turn of an idle loop an exception.
+        using (atMost == Timeout.InfiniteTimeSpan ? null : time.CreateTimer(
+            static signal => ((Signal)signal!).Set(), this, atMost > TimeSpan.Zero ? atMost : TimeSpan.Zero, Timeout.InfiniteTimeSpan))
+            await _set.Reader.ReadAsync(ct);
         if (rest == default) return;
         if (_wokeAt is { } last && rest - time.GetElapsedTime(last) is { Ticks: > 0 } left) await Task.Delay(left, time, ct);
         _wokeAt = time.GetTimestamp();
-    }
-
-    private async Task WaitForSetAsync(TimeSpan atMost, TimeProvider time, CancellationToken ct)
-    {
-        if (atMost == Timeout.InfiniteTimeSpan)
-        {
-            await _set.Reader.ReadAsync(ct);
-            return;
-        }
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        await using var timer = time.CreateTimer(
-            static state => ((CancellationTokenSource)state!).Cancel(), over,
-            atMost > TimeSpan.Zero ? atMost : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
-        try
-        {
-            await _set.Reader.ReadAsync(over.Token);
-        }
-        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
-        {
-            // The time is over.
-        }
     }
 }
