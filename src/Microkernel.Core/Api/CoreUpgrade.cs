@@ -2,7 +2,6 @@ using Grpc.Core;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
 using Microkernel.Driver;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -15,7 +14,7 @@ namespace Microkernel.Core.Api;
 /// resources and drivers are left as they are.
 /// </summary>
 internal sealed partial class CoreUpgrade(
-    LocalNode local, DriverHost drivers, IQuorum quorum, TransitionExecutor executor, ClusterTracker tracker,
+    LocalNode local, DriverHost drivers, IQuorum quorum, ClusterTracker tracker,
     NodeIdentity self, TimeProvider time, IHostApplicationLifetime lifetime, ILogger<CoreUpgrade> logger)
 {
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(20);
@@ -124,11 +123,12 @@ internal sealed partial class CoreUpgrade(
     private async Task HandLeadershipOverAsync(CancellationToken ct)
     {
         if (!quorum.IsLeader || quorum.Voters < 2) return;
+        if (Succession.Heirs(tracker.Current, self.Node, quorum).FirstOrDefault() is not { } heir) return;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(HandoverTimeout);
         try
         {
-            await executor.HandOverAsync(tracker.Current, limit.Token);
+            await quorum.HandOverAsync(heir.Metadata.Name, limit.Token);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {

@@ -37,6 +37,8 @@ internal sealed class RaftQuorum : IQuorum, IDisposable
     public bool IsNeeded(string node) =>
         Voters == 2 && _members.Find(node) is { } found && _raft.Status.Voters.Contains(found.Id);
 
+    public bool WitnessesHandBack => true;
+
     public async Task HandOverAsync(string node, CancellationToken ct)
     {
         try

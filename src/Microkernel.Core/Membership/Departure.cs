@@ -3,7 +3,6 @@ using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
-using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.Membership;
@@ -94,7 +93,8 @@ internal sealed partial class Departure : BackgroundService, IReportSource
         Become(left: false);
         try
         {
-            if (Successor(_tracker.Current) is { } successor) await _quorum.HandOverAsync(successor, ct);
+            if (Succession.Heirs(_tracker.Current, _self.Node, _quorum).FirstOrDefault() is { Node.Leave: false } heir)
+                await _quorum.HandOverAsync(heir.Name(), ct);
         }
         catch (RpcException e)
         {
@@ -102,12 +102,6 @@ internal sealed partial class Departure : BackgroundService, IReportSource
         }
         return false;
     }
-
-    private string? Successor(ClusterSnapshot snapshot) => snapshot.OfKind(Object.SpecOneofCase.Node)
-        .Where(node => node.Name() != _self.Node && !node.Node.Leave &&
-            snapshot.Members.GetValueOrDefault(node.Name())?.State == MemberState.Online)
-        .OrderBy(node => node.Node.EffectiveRole() == NodeRole.Witness)
-        .FirstOrDefault()?.Name();
 
     private void Become(bool left)
     {

@@ -17,12 +17,8 @@ internal static class PowerOff
         if (!Departure.IsWantedOf(snapshot, node)) return false;
         if (snapshot.ResourcesByNode[node].Any(pair => LocalResources.IsMaybeActive(pair.Value))) return false;
         if (!quorum.HasQuorum) return node == self;
-        return StateOf(snapshot, node) == MemberState.Offline
+        return snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Offline
             ? !quorum.IsNeeded(node)
-            : quorum.Leader == node && !snapshot.Members.Keys.Any(other =>
-                other != node && StateOf(snapshot, other) == MemberState.Online);
+            : quorum.Leader == node && !Succession.Heirs(snapshot, node, quorum).Any();
     }
-
-    private static MemberState StateOf(ClusterSnapshot snapshot, string node) =>
-        snapshot.Members.GetValueOrDefault(node)?.State ?? MemberState.Unspecified;
 }

@@ -26,6 +26,9 @@ internal interface IQuorum
     /// <summary>Has another node lead instead of this one.</summary>
     Task HandOverAsync(string node, CancellationToken ct);
 
+    /// <summary>Whether a witness that is made leader hands over again at once, even to the node that it came from.</summary>
+    bool WitnessesHandBack => false;
+
     /// <summary>How many vote.</summary>
     int Voters { get; }
 

@@ -6,8 +6,6 @@ using Microkernel.Core.Transitions.Notifications;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling;
-using Microkernel.V1;
-using Object = Microkernel.V1.Object;
 using Order = Microkernel.Node.V1.Order;
 using PlannedAction = Microkernel.Scheduling.PlannedAction;
 
@@ -129,11 +127,7 @@ internal sealed partial class TransitionExecutor(
     /// <exception cref="RpcException">Nobody else is online, or did not take over.</exception>
     public async Task HandOverAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var successor = snapshot.OfKind(Object.SpecOneofCase.Node)
-            .Where(node => node.Name() != self.Node &&
-                snapshot.Members.GetValueOrDefault(node.Name())?.State == MemberState.Online)
-            .OrderBy(node => node.Node.EffectiveRole() == NodeRole.Witness)
-            .FirstOrDefault()?.Name()
+        var successor = Succession.Heirs(snapshot, self.Node, quorum).FirstOrDefault()?.Name()
             ?? throw new RpcException(new Status(
                 StatusCode.FailedPrecondition, $"{self.Node} is to be fenced, but no other node is online to lead"));
         LogHandOver(logger, successor);
