@@ -77,6 +77,15 @@ public sealed class OffTests
     }
 
     [Fact]
+    public async Task Off_PythonWarnsOfTheAgentsSource_ThatIsNotGivenAsTheReason()
+    {
+        using var agent = new ScriptedAgent(
+            "off) echo 'no route'; printf '%s\\n' '/usr/sbin/fence_x:5: DeprecationWarning: old' '  from pipes import quote' >&2; exit 1;;");
+
+        Assert.EndsWith("no route", (await OffAsync(agent)).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Off_AgentHangs_IsKilledAndNotVerified()
     {
         using var agent = new ScriptedAgent("off) sleep 600 & echo $! > $here/pid; sleep 600;; status) exit 2;;");

@@ -61,11 +61,15 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
     /// <summary>Says in one sentence how an action of the agent failed.</summary>
     public string Reason(string action)
     {
-        var said = Output.Split('\n').LastOrDefault(line => line.Trim().Length > 0) ?? "";
+        var said = PythonWarning().Replace(Output, "").Split('\n').LastOrDefault(line => line.Trim().Length > 0) ?? "";
         if (said.Length > ReasonLengthMax)
             said = string.Concat(said.AsSpan(0, ReasonLengthMax), "…");
         return $"{action} {result.Ending}" + (said.Length == 0 ? "" : $": {said}");
     }
+
+    /// <summary>What Python prints about an agent's source at each start, and the line of source that follows.</summary>
+    [GeneratedRegex(@"^\S+:\d+: \w+Warning: .*(\n  .*)?", RegexOptions.Multiline)]
+    private static partial Regex PythonWarning();
 
     [GeneratedRegex(@"\boff\b", RegexOptions.IgnoreCase)]
     private static partial Regex Off();
