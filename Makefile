@@ -39,7 +39,7 @@ simulate-cluster: ## Simulate whole cluster managers: SEEDS=100000 of them, or R
 	@dotnet build -c Release tests/Simulation -v quiet -nologo
 	@artifacts/bin/Simulation/release/simulate cluster \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(FIRST),--first $(FIRST)) $(if $(REPLAY),--replay $(REPLAY)) \
-		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(MISTAKE),--mistake $(MISTAKE))
+		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(MISTAKE),--mistake $(MISTAKE)) $(if $(KEEP_GOING),--keep-going)
 
 history: deps-demo publish ## Torment three real cores for SECONDS=60, and write what clients saw to HISTORY=FILE.
 	@dotnet build -c Release tests/EndToEnd/Torture -v quiet -nologo
@@ -68,8 +68,7 @@ night: deps-demo publish ## Play a night of 20 failures, and find each cause wit
 lab-image: deps ## Build the image of the lab's virtual machines, once; it is kept in ~/.cache/microkernel-lab.
 	@dotnet build tests/EndToEnd/Lab -v quiet -nologo && dotnet artifacts/bin/Lab/debug/lab.dll image
 
-lab-test: deps publish ## Test on virtual machines, for hours; ONLY=NAME runs tests of that name, LAB=short what `make test` does.
-	@dotnet build tests/EndToEnd/MachineTests -v quiet -nologo
+lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME runs tests of that name, LAB=short what `make test` does.
 ifeq ($(LAB),short)
 	@$(MACHINE_TESTS)
 else

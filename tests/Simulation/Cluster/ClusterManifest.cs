@@ -80,7 +80,7 @@ internal static class ClusterManifest
             text.Append($"---\nkind: Resource\nmetadata: {{ name: {resource} }}\nspec: {{ agent: 'model:{resource}'{clone} }}\n");
         }
 
-        foreach (var host in hosts)
+        foreach (var host in hosts.Where(host => !host.IsWitness))
         {
             text.Append(
                 $"---\nkind: FencingLevel\nmetadata: {{ name: {host.Name} }}\n"

@@ -19,6 +19,7 @@ internal sealed class ClusterWorld
     private const int StoryLinesMax = 4000;
     private readonly ClusterOptions _options;
     private readonly Queue<string> _story = new();
+    private readonly Elections _elections = new();
     private ViolationException? _violation;
 
     public ClusterWorld(ClusterOptions options)
@@ -30,12 +31,13 @@ internal sealed class ClusterWorld
         {
             Seed = options.Seed,
             Voters = count,
+            Witness = count == 3 && options.Seed % 3 == 0 ? 3UL : 0,
             WildClocks = false,
             Leases = false,
             TickFactor = RaftTickMs / 10,
             Machine = _ => NextStore!,
         });
-        SharesLocks = Random.Next(3) == 0;
+        SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0;
         Hosts = [.. Enumerable.Range(1, count).Select(id => new SimulatedHost(this, (uint)id))];
         Truth = new Truth(this);
         Moods = new Moods(this);
@@ -71,6 +73,11 @@ internal sealed class ClusterWorld
     /// <summary>What the member that starts next replicates.</summary>
     public StoreMachine? NextStore { get; set; }
 
+    /// <summary>The runtime keeps each meter until it is disposed, and with it this whole world.</summary>
+    public List<IDisposable> Meters { get; } = [];
+
+    public bool HasEnded { get; private set; }
+
     /// <summary>What happened, in words; only where it is wanted.</summary>
     public IEnumerable<string> Story => _story;
 
@@ -92,6 +99,13 @@ internal sealed class ClusterWorld
         new Settling(this).Run(_options.SettleMs);
     }
 
+    /// <summary>Lets go of all that would keep the world in memory.</summary>
+    public void End()
+    {
+        HasEnded = true;
+        Meters.ForEach(meter => meter.Dispose());
+    }
+
     /// <summary>Lets time pass, up to a moment or until something is so.</summary>
     public void RunUntil(long untilMs, Func<bool>? isDone)
     {
@@ -110,6 +124,7 @@ internal sealed class ClusterWorld
 
             next = NowMs + 100;
             CheckLoops();
+            _elections.Check(this);
             return isDone?.Invoke() ?? false;
         });
     }

@@ -33,7 +33,7 @@ internal sealed class MemberRequests(SimulatedMember member, ClientHistory histo
     /// <summary>Answers clients as a member does, right after a round.</summary>
     public void Answer()
     {
-        foreach (var pending in _pending.Where(pending => pending.Task.IsCompleted).ToList())
+        while (_pending.Find(pending => pending.Task.IsCompleted) is { } pending)
         {
             _pending.Remove(pending);
             End(pending, StatusOf(pending));

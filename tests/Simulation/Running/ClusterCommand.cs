@@ -22,15 +22,16 @@ internal static class ClusterCommand
         };
         var replay = new Option<int?>("--replay") { Description = "Run one seed and tell its story." };
         var hosts = new Option<int?>("--hosts") { Description = "Hosts, 2 to 7; drawn unless given." };
-        var mistake = new Option<PlantedMistake>("--mistake") { Description = "A mistake that each core makes." };
+        var mistake = new Option<PlantedMistake>("--mistake") { Description = "A mistake that each core makes.", HelpName = "name" };
         var planted = new Option<string[]>("--planted")
         {
             Description = "Mistakes that must be found, each with the seed to begin with, as SilenceIsDeath=1.",
             AllowMultipleArgumentsPerToken = true,
         };
+        var keepGoing = new Option<bool>("--keep-going") { Description = "Name each seed that fails, and do not stop at the first." };
         var command = new Command("cluster", "Whole cluster managers: real cores, models of drivers, faults of every kind.")
         {
-            seeds, first, threads, replay, hosts, mistake, planted,
+            seeds, first, threads, replay, hosts, mistake, planted, keepGoing,
         };
         command.SetAction((parsed, ct) =>
         {
@@ -53,8 +54,12 @@ internal static class ClusterCommand
                 return Task.FromResult(found is null ? 0 : 1);
             }
 
+            Func<ClusterOptions, string?> play = parsed.GetValue(keepGoing) ? InOneLine : Run;
             var run = new ManySeeds(
-                seed => Run(options with { Seed = seed }), options.Seed, parsed.GetValue(seeds), parsed.GetValue(threads), Console.Out);
+                seed => play(options with { Seed = seed }), options.Seed, parsed.GetValue(seeds), parsed.GetValue(threads), Console.Out)
+            {
+                KeepsGoing = parsed.GetValue(keepGoing),
+            };
             var failure = run.Run(ct);
             if (failure is not null)
             {
@@ -83,6 +88,9 @@ internal static class ClusterCommand
         Console.WriteLine($"{mistake}: {SeedsForAMistake} seeds from {first} on do not find it");
         return false;
     }
+
+    private static string? InOneLine(ClusterOptions options) =>
+        Try(new ClusterWorld(options)) is { } found ? $"Seed {options.Seed}: {found.Message.Split('\n')[0]}" : null;
 
     /// <summary>Returns what went wrong, with the end of its story; null when nothing did.</summary>
     private static string? Run(ClusterOptions options)
@@ -118,6 +126,10 @@ internal static class ClusterCommand
 #pragma warning restore CA1031
         {
             return exception;
+        }
+        finally
+        {
+            world.End();
         }
     }
 }

@@ -15,8 +15,12 @@ internal sealed class ManySeeds(Func<int, string?> run, int first, long count, i
     private readonly Lock _lock = new();
     private long _next;
     private long _done;
+    private long _failed;
     private TimeSpan _told;
     private string? _failure;
+
+    /// <summary>Whether failures are printed as they come, and do not end the run.</summary>
+    public bool KeepsGoing { get; init; }
 
     /// <summary>Runs until all are done or one fails; returns what the failure was.</summary>
     public string? Run(CancellationToken cancellationToken)
@@ -26,7 +30,7 @@ internal sealed class ManySeeds(Func<int, string?> run, int first, long count, i
         workers.ForEach(worker => worker.Start());
         workers.ForEach(worker => worker.Join());
         Tell();
-        return _failure;
+        return _failed > 0 ? $"{_failed} failed; --replay SEED prints the story of one." : _failure;
     }
 
     private void Work(CancellationToken cancellationToken)
@@ -43,7 +47,16 @@ internal sealed class ManySeeds(Func<int, string?> run, int first, long count, i
             lock (_lock)
             {
                 _done++;
-                _failure ??= failure;
+                if (failure is not null && KeepsGoing)
+                {
+                    _failed++;
+                    output.WriteLine(failure);
+                }
+                else
+                {
+                    _failure ??= failure;
+                }
+
                 if (_watch.Elapsed - _told > Period)
                 {
                     _told = _watch.Elapsed;

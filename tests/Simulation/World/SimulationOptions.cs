@@ -11,6 +11,9 @@ internal sealed record SimulationOptions
     /// <summary>The voters at the start, 1 to 7; null: drawn.</summary>
     public int? Voters { get; init; }
 
+    /// <summary>The voter that is a witness; 0: none.</summary>
+    public ulong Witness { get; init; }
+
     /// <summary>The longest pause between faults, in simulated milliseconds; null: drawn.</summary>
     public int? PauseMsMax { get; init; }
 

@@ -40,7 +40,7 @@ internal sealed class SimulationWorld
 
         foreach (var member in _members.Take(voters))
         {
-            _initial.Members.Add(new Member { Id = member.Id, Name = $"n{member.Id}" });
+            _initial.Members.Add(new Member { Id = member.Id, Name = $"n{member.Id}", Witness = member.Id == options.Witness });
             _initial.Voters.Add(member.Id);
         }
 
@@ -77,7 +77,7 @@ internal sealed class SimulationWorld
 
     public bool ClientsMayAsk => Time.NowMs < Options.FaultsMs + 1500;
 
-    public SimulatedMember? Member(ulong id) => _members.FirstOrDefault(member => member.Id == id);
+    public SimulatedMember? Member(ulong id) => _members.Find(member => member.Id == id);
 
     /// <summary>Runs faults and clients, then heals and waits until the cluster serves again.</summary>
     public void Run()

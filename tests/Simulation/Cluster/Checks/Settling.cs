@@ -39,7 +39,7 @@ internal sealed class Settling(ClusterWorld world)
 
     private string? Objection()
     {
-        if (world.Hosts.FirstOrDefault(host => !host.Active.Contains(ClusterManifest.Replica)) is { } without)
+        if (world.Hosts.FirstOrDefault(host => !host.IsWitness && !host.Active.Contains(ClusterManifest.Replica)) is { } without)
         {
             return $"{ClusterManifest.Replica} is not active on {without.Name}";
         }

@@ -22,6 +22,7 @@ internal sealed class Truth(ClusterWorld world)
 
         host.Active.Add(resource);
         world.Tell(host.Name, $"{resource} is active");
+        world.Check(!host.IsWitness, "a witness runs nothing", $"{resource} starts on {host.Name}");
         var others = world.Hosts.Where(other => other != host && other.Active.Contains(resource) && resource != ClusterManifest.Replica)
             .Select(other => other.Name).ToList();
         world.Check(

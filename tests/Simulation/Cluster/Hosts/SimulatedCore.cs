@@ -11,6 +11,7 @@ using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.Groups;
 using Microkernel.Core.Heartbeat;
+using Microkernel.Core.History;
 using Microkernel.Core.Hosting;
 using Microkernel.Core.Load;
 using Microkernel.Core.Membership;
@@ -51,7 +52,7 @@ internal sealed class SimulatedCore
             Cluster = "simulated",
             Insecure = true,
             SwapsDriversByItself = true,
-            InitialCluster = [.. world.Hosts.Select(other => new ClusterMember(other.Name, other.Id, [$"{other.Name}:7400"], false))],
+            InitialCluster = [.. world.Hosts.Select(other => new ClusterMember(other.Name, other.Id, [$"{other.Name}:7400"], other.IsWitness))],
         };
         var answers = new AnswerTimes(time);
         host.Member.Heard = answers.Note;
@@ -73,6 +74,7 @@ internal sealed class SimulatedCore
         NodeService.BindService(Calls, ActivatorUtilities.CreateInstance<NodeServiceImpl>(_services));
         GroupService.BindService(Calls, ActivatorUtilities.CreateInstance<GroupServiceImpl>(_services));
         Operations = ActivatorUtilities.CreateInstance<OperationServiceImpl>(_services, Get<TwoNodeTakeover>());
+        world.Meters.AddRange([Get<DriverMetrics>(), Get<FencingMetrics>(), Get<HistoryMetrics>()]);
         Start(world);
     }
 

@@ -19,6 +19,9 @@ internal sealed class SimulatedHost
 
     public string Name => $"n{Id}";
 
+    /// <summary>Whether it votes and runs nothing.</summary>
+    public bool IsWitness => Id == _world.Consensus.Options.Witness;
+
     /// <summary>How often it was switched on.</summary>
     public int Boots { get; private set; }
 

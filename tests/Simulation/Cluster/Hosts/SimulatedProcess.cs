@@ -29,18 +29,21 @@ internal sealed class SimulatedProcess(ClusterWorld world, string name) : Synchr
 
     public override void Post(SendOrPostCallback d, object? state)
     {
+        // The finalizers of timers wake loops that nobody will run again.
+        if (!IsAlive || world.HasEnded)
+        {
+            return;
+        }
+
         CheckThread();
         if (world.Events.AtOnce >= EventsAtOnceMax)
         {
             throw new ViolationException("loops wait", $"{name} goes round without an end:\n{Environment.StackTrace}");
         }
 
-        if (IsAlive)
-        {
-            // Threads of a pool go on in any order.
-            var delay = DelayMsMax > 0 ? world.Random.Next(DelayMsMax) : world.Random.Next(16) == 0 ? 1 : 0;
-            world.Events.Plan(delay, () => Run(d, state));
-        }
+        // Threads of a pool go on in any order.
+        var delay = DelayMsMax > 0 ? world.Random.Next(DelayMsMax) : world.Random.Next(16) == 0 ? 1 : 0;
+        world.Events.Plan(delay, () => Run(d, state));
     }
 
     /// <summary>Runs an action as part of the process, now or when it is no longer paused.</summary>
