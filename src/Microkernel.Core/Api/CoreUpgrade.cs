@@ -112,17 +112,20 @@ internal sealed partial class CoreUpgrade(
         if (swap is not null)
             throw Refuse(StatusCode.FailedPrecondition,
                 $"driver {swap} of {self.Node} is being replaced: wait for its end");
-        var members = tracker.Current.Members;
-        var others = members.Count(member => member.Key != self.Node && member.Value.State == MemberState.Online);
+        var others = OthersOnline();
         if (quorum.Voters > 2 && others < quorum.Voters / 2 + 1)
             throw Refuse(StatusCode.FailedPrecondition,
                 $"without {self.Node} the group would lose its quorum: only {others} of {quorum.Voters - 1} others "
                     + $"are online");
     }
 
+    private int OthersOnline() =>
+        tracker.Current.Members.Count(member => member.Key != self.Node && member.Value.State == MemberState.Online);
+
     private async Task HandLeadershipOverAsync(CancellationToken ct)
     {
         if (!quorum.IsLeader || quorum.Voters < 2) return;
+        if (OthersOnline() == 0) throw Refuse(StatusCode.FailedPrecondition, $"{self.Node} leads, and no other node is online to lead");
         if (Succession.Heirs(tracker.Current, self.Node, quorum).FirstOrDefault() is not { } heir) return;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(HandoverTimeout);
