@@ -16,6 +16,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData(276, "a heartbeat driver that outlived a core had to repeat what it had said, or a node was never met again")]
+    [InlineData(31, "two hosts that were both to be fenced passed the leadership back and forth")]
     [InlineData(36, "a cleanup signed what an earlier core had recorded, and nobody looked at the resource any more")]
     public async Task Seed_ThatFoundSomethingOnce_FindsItNoMore(int seed, string what)
     {
@@ -23,6 +24,12 @@ public sealed class ClusterTests(ITestOutputHelper output)
 
         Assert.Equal(0, await SimulateAsync("--replay", $"{seed}"));
     }
+
+    [Theory]
+    [InlineData(27)]
+    [InlineData(60)]
+    public async Task LastHostBesideAWitness_DoesNotPassTheLeadershipBackAndForth(int seed) =>
+        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", "3"));
 
     /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
     [Fact]

@@ -22,6 +22,7 @@ internal sealed partial class TransitionExecutor(
     private static readonly Dictionary<string, string> NoLists = [];
 
     private readonly OrderBackOff _backOff = new(time);
+    private IReadOnlyList<PlannedAction> _planned = [];
 
     /// <summary>An action ended, or may be tried again.</summary>
     public event Action? Progressed;
@@ -29,6 +30,7 @@ internal sealed partial class TransitionExecutor(
     /// <summary>Orders what can be ordered now and what its node has room for.</summary>
     public void Dispatch(Plan plan, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
     {
+        _planned = plan.Actions;
         var underWay = board.UnderWayKeys;
         var ready = plan.Actions.Where(action =>
             !action.UnderWay && action.After.Count == 0 && !underWay.Contains(ActionKey.Of(action)) && !IsHeldUp(action, snapshot));
@@ -127,7 +129,9 @@ internal sealed partial class TransitionExecutor(
     /// <exception cref="RpcException">Nobody else is online, or did not take over.</exception>
     public async Task HandOverAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var successor = Succession.Heirs(snapshot, self.Node, quorum).FirstOrDefault()?.Name()
+        // One that is to be fenced too would hand it back.
+        var successor = Succession.Heirs(snapshot, self.Node, quorum).Select(node => node.Name()).FirstOrDefault(node =>
+                !snapshot.FenceRequests.ContainsKey(node) && !_planned.Any(action => action.Kind == ActionKind.Fence && action.Node == node))
             ?? throw new RpcException(new Status(
                 StatusCode.FailedPrecondition, $"{self.Node} is to be fenced, but no other node is online to lead"));
         LogHandOver(logger, successor);
