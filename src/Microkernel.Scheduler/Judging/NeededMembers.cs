@@ -42,9 +42,6 @@ internal static class NeededMembers
             else if (alone is not null && !IsBusy(member))
             {
                 Leave(member, alone, "needs it");
-
-                // What has failed cannot be recovered meanwhile, and nothing may start on it.
-                member.Blocked |= member.Failed;
             }
         }
 

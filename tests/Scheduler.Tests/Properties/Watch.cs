@@ -129,7 +129,7 @@ internal sealed class Watch
     {
         foreach (var (first, then, _, eachNode) in _orders)
         {
-            if (then == resource && !Running(first).Any(n => !eachNode || n == start.Node))
+            if (then == resource && !Well(first).Any(n => !eachNode || n == start.Node))
             {
                 return $"{first} does not run";
             }
@@ -244,6 +244,9 @@ internal sealed class Watch
     private bool IsFree(string resource) => !_leftAlone.Contains(resource);
 
     private IEnumerable<string> Running(string resource) => _world.NamesOf(resource).SelectMany(_world.NodesRunning);
+
+    private IEnumerable<string> Well(string resource) => _world.NamesOf(resource).SelectMany(name => _world.NodesRunning(name)
+        .Where(node => _world.At((node, name)).State is not (ObservedState.Failed or ObservedState.StopFailed) || Runs(node, name)));
 
     private bool IsLast(PlannedAction stop, bool onNode) => _world.NamesOf(Bare(stop.Resource)).All(name => _world
         .NodesRunning(name).All(n => (n, name) == (stop.Node, stop.Resource) || (onNode && n != stop.Node)));

@@ -34,7 +34,7 @@ internal static class LinkEffects
                 : ApplyTo(by, first, then, node, one == OrderType.ImpliesFirst ? thenState : firstState, one);
         }
 
-        return changed | StuckStops.HoldUp(first, then, type);
+        return changed | StuckStops.HoldUp(first, then, type) | UnrecoveredFailures.HoldUp(first, then, type);
     }
 
     /// <summary>Lets one meaning of an order take effect on a resource's action.</summary>
