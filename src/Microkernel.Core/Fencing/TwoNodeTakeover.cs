@@ -1,6 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Consensus;
-using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
 using Microkernel.Core.State;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
@@ -23,7 +22,8 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
     private readonly IRaftMember _raft;
-    private readonly CoreOptions _options;
+    private readonly NodeIdentity _self;
+    private readonly MemberDirectory _members;
     private readonly IQuorum _quorum;
     private readonly PeerTable _peers;
     private readonly ClusterTracker _tracker;
@@ -33,25 +33,30 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
     private readonly ILogger<TwoNodeTakeover> _logger;
 
     public TwoNodeTakeover(
-        IRaftMember raft, CoreOptions options, IQuorum quorum, PeerTable peers, ClusterTracker tracker,
+        IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers, ClusterTracker tracker,
         FencingCoordinator fencing, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
     {
-        (_raft, _options, _quorum, _peers, _tracker) = (raft, options, quorum, peers, tracker);
+        (_raft, _self, _members, _quorum, _peers, _tracker) = (raft, self, members, quorum, peers, tracker);
         (_fencing, _events, _time, _logger) = (fencing, events, time, logger);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(LookInterval, _time);
-        var failures = 0;
+        var (failures, wasReady) = (0, false);
         try
         {
             while (await timer.WaitForNextTickAsync(stoppingToken))
             {
-                var period = TakeoverPolicy.Other(_raft.Status) is null ? IdleInterval : LookInterval;
+                var status = _raft.Status;
+                var other = TakeoverPolicy.Other(status);
+                var period = other is null ? IdleInterval : LookInterval;
                 if (timer.Period != period) timer.Period = period;
-                if (Objection() is not null) continue;
-                var node = NameOf(TakeoverPolicy.Other(_raft.Status)!.Value);
+                var isReady = other is not null && status.MayTakeOver;
+                if (isReady && !wasReady) LogReady(_logger);
+                wasReady = isReady;
+                if (other is null || status.HasQuorum || Objection() is not null) continue;
+                var node = NameOf(other.Value);
                 if (await TryAsync(node, stoppingToken) is not { } problem)
                 {
                     failures = 0;
@@ -84,7 +89,7 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
             throw new InvalidMembershipChangeException($"heartbeats of {node} arrive: it is not off");
         await TakeOverAsync(node, FenceProofKind.OperatorConfirmed, "an operator", ct);
         await _fencing.RecordConfirmedAsync(node, ct);
-        _events.Record(MembershipEvents.Recovered(_options.Node, node));
+        _events.Record(MembershipEvents.Recovered(_self.Node, node));
         return node;
     }
 
@@ -110,8 +115,8 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
             ConfirmedBy = by,
             ConfirmedAt = _time.GetUtcNow().ToTimestamp(),
         };
-        await _raft.TakeOverAsync(_options.InitialCluster.Single(member => member.Name == node).Id, proof, ct);
-        _events.Record(MembershipEvents.TookOver(_options.Node, node, by));
+        await _raft.TakeOverAsync(_members.Get(node).Id, proof, ct);
+        _events.Record(MembershipEvents.TookOver(_self.Node, node, by));
     }
 
     private string? Objection()
@@ -129,5 +134,5 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
             cluster.FencingEnabled));
     }
 
-    private string NameOf(ulong id) => _options.InitialCluster.FirstOrDefault(member => member.Id == id)?.Name ?? "";
+    private string NameOf(ulong id) => _members.Find(id)?.Name ?? "";
 }

@@ -74,6 +74,24 @@ public sealed partial class MembershipTests
             "three nodes again");
     }
 
+    /// <summary>The founder's settings name only itself.</summary>
+    [Fact]
+    public async Task Founder_TheNodeThatJoinedIsOff_GoesOnAlone()
+    {
+        await using var cluster = new SecureCluster();
+        await cluster.FoundAsync();
+        await cluster.JoinAsync("n2");
+        await SecureCluster.WaitAsync(
+            async () => (await ReadAsync(cluster.First.Log)).Contains("Both voters have met", StringComparison.Ordinal), "two votes");
+
+        cluster.Nodes[1].Dispose();
+        await SecureCluster.WaitAsync(
+            async () => !(await cluster.StatusAsync(cluster.First)).Contains("Quorum   yes", StringComparison.Ordinal), "no quorum");
+        (await cluster.MkctlAsync("recover", "--i-know-the-others-are-off", "--server", "unix:" + cluster.First.Socket)).Succeeded();
+
+        Assert.Contains("Quorum   yes", await cluster.StatusAsync(cluster.First), StringComparison.Ordinal);
+    }
+
     private static async Task DeclareRackAsync(SecureCluster cluster, string node)
     {
         var manifest = Path.Combine(cluster.Directory, $"{node}.yaml");

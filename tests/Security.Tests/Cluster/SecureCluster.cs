@@ -28,7 +28,8 @@ public sealed class SecureCluster : IAsyncLifetime
     /// <summary>The token that the second node joined with.</summary>
     public string UsedToken { get; private set; } = "";
 
-    public async ValueTask InitializeAsync()
+    /// <summary>Makes a cluster of one node.</summary>
+    public async Task FoundAsync()
     {
         var first = Add("n1");
         (await MkctlAsync(["init", "Main_Office", .. first.Options])).Succeeded();
@@ -36,10 +37,15 @@ public sealed class SecureCluster : IAsyncLifetime
         await WaitAsync(async () => (await StatusAsync(first)).Contains("Quorum   yes", StringComparison.Ordinal), "a quorum of one");
         // The authority goes into the store when the core has started.
         await WaitAsync(async () => (await AsAdminAsync("cert", "list")).Output.Contains("issues", StringComparison.Ordinal), "an authority");
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        await FoundAsync();
         UsedToken = await JoinAsync("n2");
         await JoinAsync("n3", "--witness");
         await WaitAsync(
-            async () => (await StatusAsync(first)).Contains("yes (2 of 3 votes needed), 3 of 3 nodes online", StringComparison.Ordinal),
+            async () => (await StatusAsync(First)).Contains("yes (2 of 3 votes needed), 3 of 3 nodes online", StringComparison.Ordinal),
             "three votes");
     }
 

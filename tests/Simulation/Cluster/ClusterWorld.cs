@@ -21,6 +21,7 @@ internal sealed class ClusterWorld
     private readonly Queue<string> _story = new();
     private readonly Elections _elections = new();
     private ViolationException? _violation;
+    private long _lookedAtSecond;
 
     public ClusterWorld(ClusterOptions options)
     {
@@ -158,7 +159,9 @@ internal sealed class ClusterWorld
 
     private bool DeclareIfLed()
     {
-        if (NowMs % 1000 < 100 && Hosts.All(host => host.Core is { Raft.Status.HasQuorum: true }))
+        var isNewSecond = _lookedAtSecond < NowMs / 1000;
+        _lookedAtSecond = NowMs / 1000;
+        if (isNewSecond && Hosts.All(host => host.Core is { Raft.Status.HasQuorum: true }))
         {
             Operator.Declare();
         }

@@ -27,10 +27,14 @@ public sealed class TwoNodeTests : ClusterTest
         Assert.True(fenced.Time.ToDateTimeOffset() <= tookOver.Time.ToDateTimeOffset(), $"{fenced} {tookOver}");
         Assert.Single(events, e => e.Code == "FencingStarted" && e.About?.Name == active);
 
+        var logged = LogOf(lab, active).Length;
         await lab[active].TurnOnAsync(Cancellation);
         await cluster.WaitForAsync(
             survivor, s => s.Voters == 2 && s.Nodes.All(n => n.State == NodeState.Online), "both vote again",
             Scenario.Patience);
+        await Eventually.TrueAsync(
+            () => Task.FromResult(LogOf(lab, active)[logged..].Contains("Both voters have met", StringComparison.Ordinal)),
+            $"{active} to know that it votes");
 
         await lab[survivor].KillAsync(Cancellation);
         await cluster.WaitForAsync(

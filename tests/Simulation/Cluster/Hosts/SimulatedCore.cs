@@ -52,7 +52,8 @@ internal sealed class SimulatedCore
             Cluster = "simulated",
             Insecure = true,
             SwapsDriversByItself = true,
-            InitialCluster = [.. world.Hosts.Select(other => new ClusterMember(other.Name, other.Id, [$"{other.Name}:7400"], other.IsWitness))],
+            // As "mkctl join" writes it: without those that join later.
+            InitialCluster = [.. world.Hosts.Take((int)host.Id).Select(other => new ClusterMember(other.Name, other.Id, [$"{other.Name}:7400"], other.IsWitness))],
         };
         var answers = new AnswerTimes(time);
         host.Member.Heard = answers.Note;
