@@ -27,7 +27,7 @@ internal sealed partial class CoreSecurity : IDisposable
                 (incoming, refusal, subject) => LogRefused(logger, incoming ? "incoming" : "outgoing", refusal, subject));
             CheckOwn(options, Tls.Identity);
         }
-        Dialer = new PeerDialer(Tls);
+        Dialer = new PeerDialer(Tls, TimeProvider.System);
     }
 
     /// <summary>How connections are made secure; null where the cluster is insecure.</summary>

@@ -8,17 +8,21 @@ namespace Microkernel.Core.Security;
 
 /// <summary>Makes connections to other cores: over TLS, unless the cluster is insecure.</summary>
 /// <param name="tls">How connections are made secure; null for not at all.</param>
-internal sealed class PeerDialer(TlsEnds? tls)
+/// <param name="time">The clock.</param>
+internal sealed class PeerDialer(TlsEnds? tls, TimeProvider time)
 {
-    /// <summary>How long one address may take, before the next is tried.</summary>
+    /// <summary>How long the other host's kernel may take to accept, before the next address is tried.</summary>
     private static readonly TimeSpan AddressTimeout = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>The handshake is work of the other core, which on a busy host waits for a processor.</summary>
+    private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Gets the scheme of addresses.</summary>
     public string Scheme => tls is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
 
     /// <summary>Makes a handler connect so.</summary>
-    public void Configure(SocketsHttpHandler handler) => handler.ConnectCallback =
-        async (context, ct) => await ConnectAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, ct);
+    public void Configure(SocketsHttpHandler handler) => handler.ConnectCallback = async (context, ct) =>
+        await SecureAsync(await OpenAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, ct), context.DnsEndPoint.Host, ct);
 
     /// <summary>Connects to the first address of a member that answers.</summary>
     /// <exception cref="IOException">None does.</exception>
@@ -29,10 +33,12 @@ internal sealed class PeerDialer(TlsEnds? tls)
         {
             try
             {
-                using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-                deadline.CancelAfter(AddressTimeout);
+                using var timeout = new CancellationTokenSource(AddressTimeout, time);
+                using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
                 var (host, port) = Split(address);
-                return await ConnectAsync(host, port, deadline.Token);
+                var stream = await OpenAsync(host, port, deadline.Token);
+                timeout.CancelAfter(HandshakeTimeout);
+                return await SecureAsync(stream, host, deadline.Token);
             }
             catch (Exception e) when (e is SocketException or IOException or AuthenticationException ||
                 (e is OperationCanceledException && !ct.IsCancellationRequested))
@@ -50,7 +56,10 @@ internal sealed class PeerDialer(TlsEnds? tls)
         return (address[..colon].Trim('[', ']'), ushort.Parse(address[(colon + 1)..], CultureInfo.InvariantCulture));
     }
 
-    private async Task<Stream> ConnectAsync(string host, int port, CancellationToken ct)
+    private async Task<Stream> SecureAsync(Stream stream, string host, CancellationToken ct) =>
+        tls is null ? stream : await tls.DialAsync(stream, host, ct);
+
+    private static async Task<Stream> OpenAsync(string host, int port, CancellationToken ct)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
@@ -62,7 +71,6 @@ internal sealed class PeerDialer(TlsEnds? tls)
             socket.Dispose();
             throw;
         }
-        var stream = new NetworkStream(socket, ownsSocket: true);
-        return tls is null ? stream : await tls.DialAsync(stream, host, ct);
+        return new NetworkStream(socket, ownsSocket: true);
     }
 }

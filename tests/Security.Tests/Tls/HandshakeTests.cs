@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Microkernel.Core.Configuration;
+using Microkernel.Core.Security;
 
 namespace Microkernel.Security.Tests.Tls;
 
@@ -25,6 +27,25 @@ public sealed class HandshakeTests : IDisposable
         using var dialled = await DialAsync(_pki.Identity(Role.Node, "n1"), _pki.Identity(Role.Node, "n2"));
         Assert.Equal(SslProtocols.Tls13, dialled.SslProtocol);
         Assert.Empty(_refused);
+    }
+
+    [Fact]
+    public async Task Dial_CoreOfABusyHostTakesSecondsToShakeHands_IsWaitedFor()
+    {
+        var time = new ManualTime();
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var dialling = new PeerDialer(Ends(_pki.Identity(Role.Node, "n2")), time)
+            .ConnectAsync(new ClusterMember("n1", 1, [$"{listener.LocalEndpoint}"], false), Cancellation);
+        using var accepted = await listener.AcceptTcpClientAsync(Cancellation);
+        await accepted.Client.ReceiveAsync(new byte[1], SocketFlags.Peek, Cancellation);
+
+        time.Advance(TimeSpan.FromSeconds(3));
+        await using var server = new SslStream(accepted.GetStream());
+        await server.AuthenticateAsServerAsync(Ends(_pki.Identity(Role.Node, "n1")).Incoming(), Cancellation);
+
+        await using var dialled = await dialling;
+        Assert.True(Assert.IsType<SslStream>(dialled).IsMutuallyAuthenticated);
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-namespace Microkernel.Core.Tests;
+namespace Microkernel.TestSupport;
 
 /// <summary>Clocks that only a test moves, each by itself.</summary>
 internal sealed class ManualTime : TimeProvider
