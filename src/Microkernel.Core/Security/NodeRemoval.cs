@@ -109,9 +109,9 @@ internal sealed class NodeRemoval(
 
     private async Task HandOverAsync(string node, CancellationToken ct)
     {
-        var heir = members.All.Where(other => other.Name != node)
-            .OrderBy(other => other.IsWitness).ThenBy(other => quorum.SinceAnswer(other.Name) ?? TimeSpan.MaxValue).First();
-        await quorum.HandOverAsync(heir.Name, ct);
+        var heir = Succession.Heirs(tracker.Current, node, quorum).FirstOrDefault()
+            ?? throw SecurityErrors.Precondition($"{node} leads, and no other node that can lead is online: start one first");
+        await quorum.HandOverAsync(heir.Metadata.Name, ct);
         throw new RpcException(new Status(StatusCode.Unavailable, $"{node} led; it has handed over: ask again"));
     }
 
