@@ -28,11 +28,12 @@ public sealed class WatchedMapTests
     }
 
     [Fact]
-    public void Map_WithoutPaths_FailsAfterTheSetTime()
+    public void Map_WithoutPaths_FailsAfterTheSetTimeHoweverTheClockIsSet()
     {
         var map = Map();
         Assert.Equal(Outcome.Ok, map.Judge(Paths(("sda", false))).Outcome);
         _time.Advance(TimeSpan.FromSeconds(19));
+        _time.Wall += TimeSpan.FromHours(1);
         Assert.Equal(Outcome.Ok, map.Judge(Paths(("sda", false))).Outcome);
         _time.Advance(TimeSpan.FromSeconds(1));
 
@@ -109,13 +110,4 @@ public sealed class WatchedMapTests
 
     private WatchedMap Map(TimeSpan? lostAfter) =>
         new(new MapSpec("3600", new Dictionary<string, string>(), PathsMin: 2, lostAfter, []), _time);
-
-    private sealed class ManualTime : TimeProvider
-    {
-        private DateTimeOffset _now = DateTimeOffset.UnixEpoch;
-
-        public void Advance(TimeSpan time) => _now += time;
-
-        public override DateTimeOffset GetUtcNow() => _now;
-    }
 }

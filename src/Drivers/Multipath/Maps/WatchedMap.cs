@@ -13,7 +13,7 @@ internal sealed class WatchedMap(MapSpec spec, TimeProvider time)
     /// <summary>The same for one that waits without end: the longest wait that multipath-tools configure for any array.</summary>
     private static readonly TimeSpan LostAfterMax = TimeSpan.FromMinutes(5);
 
-    private DateTimeOffset? _lostSince;
+    private long? _lostSince;
 
     public MapSpec Spec => spec;
 
@@ -23,7 +23,7 @@ internal sealed class WatchedMap(MapSpec spec, TimeProvider time)
     /// <summary>Whether it has had no path for longer than is allowed.</summary>
     public bool IsLost => LostFor >= LostAfter;
 
-    private TimeSpan? LostFor => time.GetUtcNow() - _lostSince;
+    private TimeSpan? LostFor => _lostSince is { } since ? time.GetElapsedTime(since) : null;
 
     /// <summary>
     /// How long it may be without a path. An array may need minutes to change its controllers, and is configured so.
@@ -45,7 +45,7 @@ internal sealed class WatchedMap(MapSpec spec, TimeProvider time)
         if (Seen is null)
             return new ResourceResult(Outcome.NotRunning, ResourceState.Stopped, $"there is no map of {spec.Wwid}");
         var active = Seen.Paths.Count(path => path.IsActive);
-        _lostSince = active > 0 ? null : _lostSince ?? time.GetUtcNow();
+        _lostSince = active > 0 ? null : _lostSince ?? time.GetTimestamp();
         if (active >= spec.PathsMin)
             return new ResourceResult(Outcome.Ok, ResourceState.Started);
         if (active > 0)
