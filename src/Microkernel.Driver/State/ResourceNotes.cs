@@ -21,9 +21,7 @@ public sealed class ResourceNotes(string folder)
     public void Write(string resource, string text)
     {
         Directory.CreateDirectory(folder);
-        var path = PathOf(resource);
-        File.WriteAllText(path + ".new", text);
-        File.Move(path + ".new", path, overwrite: true);
+        WholeFile.Write(PathOf(resource), text);
     }
 
     /// <summary>Removes the note of a resource, if it has one.</summary>

@@ -15,9 +15,7 @@ internal sealed class MapConfiguration(string folder)
         if (File.Exists(path) && File.ReadAllText(path) == text)
             return false;
         Directory.CreateDirectory(folder);
-        // Not under the name that multipathd reads (*.conf) until it is whole.
-        File.WriteAllText(path + ".new", text);
-        File.Move(path + ".new", path, overwrite: true);
+        WholeFile.Write(path, text);
         return true;
     });
 

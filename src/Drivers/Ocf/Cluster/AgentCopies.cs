@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
+using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Ocf;
 
@@ -33,8 +34,7 @@ internal sealed partial class AgentCopies(string folder)
         // Agents find out their own names from their path.
         var copy = Path.Combine(folder, Path.GetFileName(Path.GetDirectoryName(agent))!, Path.GetFileName(agent));
         Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-        File.WriteAllText(copy + ".new", AbsolutePath().Replace(text, match => $"{ClusterFolder.Tools}/{match.Groups[1]}"));
-        File.Move(copy + ".new", copy, overwrite: true);
+        WholeFile.Write(copy, AbsolutePath().Replace(text, match => $"{ClusterFolder.Tools}/{match.Groups[1]}"));
         // Nothing can be executed from /run itself where that is mounted so, as by Debian.
         return [.. text[2..text.IndexOf('\n', StringComparison.Ordinal)].Trim().Split(' ', 2), copy];
     }

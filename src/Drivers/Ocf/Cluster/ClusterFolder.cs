@@ -62,9 +62,7 @@ internal sealed class ClusterFolder : IDisposable
                 if (!value.Contains('\n', StringComparison.Ordinal))
                     text.Append($"attribute {node.Name} {name} {value}\n");
         }
-        var path = FactsOf(operation.Resource);
-        File.WriteAllText(path + ".new", text.ToString());
-        File.Move(path + ".new", path, overwrite: true);
+        WholeFile.Write(FactsOf(operation.Resource), text.ToString());
     }
 
     /// <summary>

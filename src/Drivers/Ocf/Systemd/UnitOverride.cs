@@ -1,3 +1,5 @@
+using Microkernel.Driver;
+
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
@@ -17,8 +19,7 @@ internal sealed class UnitOverride(string folder)
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         var text = "[Unit]\nBefore=microkerneld.service microkernel-node.service\n";
         if (unit.EndsWith(UnitFiles.Service, StringComparison.Ordinal)) text += "\n[Service]\nRestart=no\n";
-        File.WriteAllText(path + ".new", text);
-        File.Move(path + ".new", path, overwrite: true);
+        WholeFile.Write(path, text);
         return true;
     }
 
