@@ -31,6 +31,15 @@ public sealed class ProblemTests : IDisposable
     }
 
     [Fact]
+    public void Side_ThatReturnsAlone_SaysWhomItWaitsFor()
+    {
+        var resource = Resource("Connecting");
+        resource.Last = resource.Last! with { Role = "Secondary", Disks = [new DrbdDisk(0, "Consistent", 1000)] };
+
+        Assert.StartsWith("r0: n1 is not promoted until it has met n2", resource.Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Disconnect_ByAnOperator_IsNoSplitBrain()
     {
         var resource = Resource("StandAlone");

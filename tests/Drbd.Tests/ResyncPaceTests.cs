@@ -1,4 +1,3 @@
-using Microkernel.Core.Tests;
 using Microkernel.Drivers.Drbd.Kernel;
 
 namespace Microkernel.Drivers.Drbd.Tests;

@@ -9,7 +9,7 @@ public sealed class StateTests
     [InlineData("Secondary", "UpToDate", "Connected", 10000)]
     [InlineData("Secondary", "UpToDate", "Connecting", 1000)]
     [InlineData("Primary", "UpToDate", "Connecting", 10000)]
-    [InlineData("Secondary", "Consistent", "Connecting", 10)]
+    [InlineData("Secondary", "Consistent", "Connecting", null)]
     [InlineData("Secondary", "Inconsistent", "Connected", null)]
     [InlineData("Secondary", "Outdated", "Connecting", null)]
     [InlineData("Secondary", "Diskless", "Connected", null)]

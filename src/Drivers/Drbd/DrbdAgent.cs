@@ -65,7 +65,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
                 await side.DemoteAsync(cancellationToken);
                 break;
             case ResourceAction.Notify:
-                await side.ObeyAsync(operation.Meta, cancellationToken);
+                await side.ObeyAsync(operation, cancellationToken);
                 break;
             default:
                 return new ResourceResult(

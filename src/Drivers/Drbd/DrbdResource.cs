@@ -51,6 +51,9 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         if (state.IsNewEverywhere && spec.InitialSource is null)
             return "all disks are new and none counts yet: name the node whose disk does as initial-source";
         var missing = state.Connections.Where(connection => !connection.IsConnected).ToList();
+        if (state.MayBeOld && missing.Count > 0)
+            return $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer. Only if that is lost"
+                + $" for good: mkctl drbd resolve {name.Split(':')[0]} --keep {node}";
         return Suspension.Describe(
                 state.SuspendedFor, spec.Name, [.. missing.Select(peer => PeerName(peer.Peer))],
                 [.. missing.Select(peer => HostOf(peer.Peer)).Where(host => host is { HasDisk: true }).Select(host => host!.Node)])

@@ -72,6 +72,8 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     /// <summary>Makes this node's side the one that is written to.</summary>
     public async Task PromoteAsync(CancellationToken deadline)
     {
+        if (await module.LookAsync(Name, deadline) is { MayBeOld: true })
+            throw new ResourceActionException($"{resource.Node} has not met a peer since its start: its data may be old");
         string[] primary = ["primary", Name];
         var result = await PersistAsync(_drbdadm, primary, deadline);
         // DRBD 8.4 asks for the fencing of a primary that has just died with the last of its tries, and does not look at the
@@ -84,7 +86,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
 
     public Task DemoteAsync(CancellationToken deadline) => EndAsync(_drbdadm, "secondary", deadline);
 
-    /// <summary>Makes this node's disk the one that counts, when no side has any data yet.</summary>
+    /// <summary>Makes this node's disk the one that counts, when no side has any data yet or the others are lost.</summary>
     public async Task DeclareNewestAsync(CancellationToken deadline)
     {
         await _drbdadm.RunAsync(deadline, "primary", "--force", Name);
@@ -92,9 +94,9 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     }
 
     /// <summary>Does what an operator has ordered: to verify, to resize, to resolve a split brain.</summary>
-    public async Task ObeyAsync(IReadOnlyDictionary<string, string> order, CancellationToken deadline)
+    public async Task ObeyAsync(ResourceOperation order, CancellationToken deadline)
     {
-        switch (order.GetValueOrDefault("command"))
+        switch (order.Meta.GetValueOrDefault("command"))
         {
             case "verify":
                 await VerifyAsync(deadline);
@@ -103,7 +105,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
                 await _drbdadm.RunAsync(deadline, "resize", Name);
                 break;
             case "resolve":
-                await ResolveAsync(order.GetValueOrDefault("keep", ""), deadline);
+                await ResolveAsync(order.Meta.GetValueOrDefault("keep", ""), order.Nodes, deadline);
                 break;
             default:
                 // What happens to other resources' peers is nothing to DRBD.
@@ -111,7 +113,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
         }
     }
 
-    private async Task ResolveAsync(string keep, CancellationToken deadline)
+    private async Task ResolveAsync(string keep, IEnumerable<NodeFacts> nodes, CancellationToken deadline)
     {
         if (resource.Spec.Hosts.All(host => host.Node != keep))
             throw new AgentArgumentException("meta[\"keep\"]", $"{keep} has no side of {resource.Name}");
@@ -119,7 +121,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
             ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
         if (keep == resource.Node)
         {
-            if (state.IsNewEverywhere)
+            if (state.IsNewEverywhere || (state.MayBeOld && !nodes.Any(node => node.Online && HasCopy(node.Name))))
                 await DeclareNewestAsync(deadline);
             foreach (var connection in state.StandingAlone)
                 await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
@@ -132,6 +134,8 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
         foreach (var connection in state.StandingAlone.Where(peer => peer != kept))
             await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
     }
+
+    private bool HasCopy(string peer) => resource.Spec.PeersOf(resource.Node).Any(host => host.Node == peer && host.HasDisk);
 
     private async Task GiveInAsync(DrbdState state, DrbdConnection kept, CancellationToken deadline)
     {

@@ -17,7 +17,7 @@ internal sealed record DrbdState(
     /// Scores for promotion: data that is surely the newest; that may be, once the peer is fenced; a primary that is better
     /// elsewhere, but no reason to interrupt it where that cannot be.
     /// </summary>
-    private const int Newest = 10000, NewestAlone = 1000, Consistent = 10, LastResort = 1;
+    private const int Newest = 10000, NewestAlone = 1000, LastResort = 1;
 
     public bool IsPrimary => Role == "Primary";
 
@@ -28,6 +28,12 @@ internal sealed record DrbdState(
     public bool IsNewEverywhere => Disks.Count > 0 && Replications.Any(peer => !peer.IsClient)
         && Disks.All(disk => disk.State == "Inconsistent")
         && Replications.All(peer => peer.State == "Established" && (peer.IsClient || peer.PeerDisk == "Inconsistent"));
+
+    /// <summary>
+    /// Whether it has met no peer since its start, and one may have written on without it. Promoted, it would have that peer
+    /// fenced and go on with old data.
+    /// </summary>
+    public bool MayBeOld => !IsPrimary && Disks.Any(disk => disk.State == "Consistent");
 
     public ResourceState ResourceState => IsPrimary ? ResourceState.Promoted : ResourceState.Started;
 
@@ -43,8 +49,6 @@ internal sealed record DrbdState(
                 return IsPrimary ? LastResort : null;
             if (Disks.All(disk => disk.State == "UpToDate"))
                 return IsConnected || IsPrimary ? Newest : NewestAlone;
-            if (Disks.All(disk => disk.State is "UpToDate" or "Consistent"))
-                return Consistent;
             // It works by way of a peer's disk.
             return IsPrimary && Replications.Any(peer => peer.PeerDisk == "UpToDate") ? LastResort : null;
         }

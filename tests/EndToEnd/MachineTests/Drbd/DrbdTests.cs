@@ -44,6 +44,28 @@ public sealed class DrbdTests : MachineTest
     }
 
     [Fact(Explicit = true)]
+    public async Task Sides_ReturnAlone_TheLastWriterIsPromotedAndTheFencedOneOnlyOnAnOperatorsWord()
+    {
+        await using var pair = await StartPairAsync();
+        await pair.Lab["n2"].KillAsync(Cancellation);
+        await pair.DoAsync("n1", ResourceAction.Promote);
+        await pair.RunAsync("n1", $"echo new | dd of={DrbdPair.Device} conv=sync,fsync,nocreat bs=4096");
+        await pair.Lab["n1"].KillAsync(Cancellation);
+        await pair.Lab.Links.CutAsync("n1", "n2", "hb0");
+
+        await pair.Lab.TurnOnAsync(Cancellation);
+        await Task.WhenAll(pair.JoinAsync("n1"), pair.JoinAsync("n2"));
+
+        Assert.Contains("its data may be old", (await pair.TryAsync("n2", ResourceAction.Promote)).Reason, StringComparison.Ordinal);
+        await pair.DoAsync("n1", ResourceAction.Promote);
+        await pair.RunAsync("n1", $"[ \"$(head -c3 {DrbdPair.Device})\" = new ]");
+
+        await pair.Lab["n1"].KillAsync(Cancellation);
+        await pair.DoAsync("n2", ResourceAction.Notify, ("command", "resolve"), ("keep", "n2"));
+        Assert.Equal(ResourceState.Promoted, (await pair.DoAsync("n2", ResourceAction.Promote)).State);
+    }
+
+    [Fact(Explicit = true)]
     public async Task SplitBrain_Forced_IsToldAndResolvedByAnOperator()
     {
         await using var pair = await StartPairAsync(("fencing", "dont-care"));
