@@ -4,7 +4,7 @@ namespace Microkernel.Core.State;
 
 /// <summary>What this node's heartbeat driver last said of a peer.</summary>
 /// <param name="Change">Its words.</param>
-/// <param name="CoreDetachedSince">Monotonic time since which the peer's core is missing; null while it is there.</param>
+/// <param name="CoreDetachedSince">Monotonic time since which its heartbeats come without its core; else null.</param>
 /// <param name="HeardAt">Monotonic time at which it was last heard on any ring; null when it never was.</param>
 internal sealed record PeerView(PeerChange Change, long? CoreDetachedSince, long? HeardAt);
 
@@ -83,9 +83,9 @@ internal sealed class PeerTable(TimeProvider time)
                 matters |= before is null || before.Change.State != change.State ||
                     before.Change.CoreAttached != change.CoreAttached || before.Change.Deaf != change.Deaf ||
                     before.Change.CoreEpoch != change.CoreEpoch;
+                var isDetached = change is { State: PeerState.Heard, CoreAttached: false };
                 _peers[change.Node] = new PeerView(
-                    change, change.CoreAttached ? null : before?.CoreDetachedSince ?? time.GetTimestamp(),
-                    HeardAt(change));
+                    change, isDetached ? before?.CoreDetachedSince ?? time.GetTimestamp() : null, HeardAt(change));
             }
         }
         if (matters) Changed?.Invoke();

@@ -251,14 +251,14 @@ internal sealed partial class LeaderController : RetryingService
 
     private void Tell(MemberChange change)
     {
-        var heard = _peers.Find(change.Node)?.HeardAt;
         switch (change.After.State)
         {
             case MemberState.Online:
                 _events.Record(MembershipEvents.Joined(change.Node, change.After.Reason));
                 break;
             case MemberState.Unclean:
-                if (heard is { } last) _events.Record(MembershipEvents.Silent(change.Node, _time.GetElapsedTime(last)));
+                if (_peers.Find(change.Node) is { Change.State: not Microkernel.Driver.V1.PeerState.Heard, HeardAt: { } last })
+                    _events.Record(MembershipEvents.Silent(change.Node, _time.GetElapsedTime(last)));
                 _events.Record(MembershipEvents.Lost(change.Node, change.After.Reason));
                 break;
             case MemberState.Offline:

@@ -109,7 +109,7 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
         {
             Node = other.Name,
             State = peer.SaidGoodbye ? PeerState.Left : isHeard ? PeerState.Heard : silence is null ? PeerState.Unspecified : PeerState.Silent,
-            CoreAttached = peer.CoreAttached,
+            CoreAttached = peer.CoreAttached && isHeard,
             CoreEpoch = peer.CoreEpoch,
             Deaf = isHeard && !peer.HearsUs,
             Rings =
