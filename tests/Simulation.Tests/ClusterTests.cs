@@ -31,6 +31,16 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task LastHostBesideAWitness_DoesNotPassTheLeadershipBackAndForth(int seed) =>
         Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", "3"));
 
+    [Theory]
+    [InlineData(3, 64, "a member of a group started on one that had failed and was left alone")]
+    [InlineData(2, 326, "the join of a driver that had died replaced that of its successor, and with it the owner of the locks")]
+    public async Task SeedOfSoManyHosts_ThatFoundSomethingOnce_FindsItNoMore(int hosts, int seed, string what)
+    {
+        output.WriteLine(what);
+
+        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", $"{hosts}"));
+    }
+
     /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
     [Fact]
     public async Task Mistakes_Planted_AreAllFound()

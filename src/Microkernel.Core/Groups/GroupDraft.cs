@@ -13,6 +13,9 @@ internal sealed class GroupDraft(GroupRecord before)
 
     public IReadOnlyList<GroupEvent> Events => _events;
 
+    /// <summary>Whether it is written even where nothing changed, so that no earlier write that is still under way can follow.</summary>
+    public bool Supersedes { get; set; }
+
     public GroupMemberRecord? Find(string node) => Record.Members.FirstOrDefault(member => member.Node == node);
 
     /// <summary>The view of now, as somebody gets it who joins.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Core.State;
@@ -12,13 +13,14 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
     private const int GroupsMax = 1000, BarriersMax = 16;
 
     private readonly string _boot = Formation.BootOf(new NodeReport { BootId = self.BootId, Incarnation = self.Incarnation });
+    private readonly ConcurrentDictionary<string, long> _joinsAndLeaves = new();
 
     public async Task<JoinGroupResponse> JoinAsync(string group, ByteString data, CancellationToken ct)
     {
         if (!tracker.Current.Groups.ContainsKey(group) && tracker.Current.Groups.Count >= GroupsMax)
             throw new RpcException(new Status(StatusCode.ResourceExhausted, $"there are {GroupsMax} groups: use fewer names"));
         // Who is being judged lost does not slip in meanwhile.
-        var draft = await groups.ChangeAsync(group, draft => draft.Join(self.Node, _boot, data), () =>
+        var draft = await groups.ChangeAsync(group, Latest(group, draft => draft.Join(self.Node, _boot, data)), () =>
         {
             var snapshot = tracker.Current;
             if (snapshot.Members.GetValueOrDefault(self.Node) is not { State: MemberState.Online } member ||
@@ -30,7 +32,7 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
     }
 
     public Task LeaveAsync(string group, CancellationToken ct) =>
-        groups.ChangeAsync(group, draft => draft.Leave(self.Node), ct);
+        groups.ChangeAsync(group, Latest(group, draft => draft.Leave(self.Node)), ct);
 
     public async Task<ulong> SendAsync(string group, string id, ByteString payload, CancellationToken ct)
     {
@@ -73,6 +75,19 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
         {
             tracker.Changed -= signal.Set;
         }
+    }
+
+    /// <summary>Of a node's joins and leaves the last counts: an earlier one may be of a driver that has died, or has given it up.</summary>
+    private Action<GroupDraft> Latest(string group, Action<GroupDraft> change)
+    {
+        var number = _joinsAndLeaves.AddOrUpdate(group, 1, (_, before) => before + 1);
+        return draft =>
+        {
+            if (_joinsAndLeaves[group] != number)
+                throw new RpcException(new Status(StatusCode.Unavailable, $"{self.Node} has joined or left {group} since this was asked"));
+            change(draft);
+            draft.Supersedes = true;
+        };
     }
 
     private void Require(GroupDraft draft, string group)

@@ -36,7 +36,7 @@ internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, Clust
             var before = found is null ? new GroupRecord { Oldest = 1 } : GroupRecord.Parser.ParseFrom(found.Value);
             var draft = new GroupDraft(before);
             change(draft);
-            if (draft.Record.Equals(before)) return draft;
+            if (draft.Record.Equals(before) && (found is null || !draft.Supersedes)) return draft;
             var changes = draft.Events.Select(added => StateWriter.Put(StateKeys.GroupEvent(group, added.Sequence), added))
                 .Concat(Trim(group, draft.Record)).Append(StateWriter.Put(key, draft.Record));
             var revision = await writer.TryAsync(

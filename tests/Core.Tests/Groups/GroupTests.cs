@@ -45,6 +45,19 @@ public sealed class GroupTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Join_ThatChangesNothing_VoidsWritesThatAreStillUnderWay()
+    {
+        var a = await NodeAsync("a");
+        await a.JoinAsync(Group, ByteString.Empty, Cancel);
+        var key = StateKeys.Group(Group);
+        var read = await _state.Store.RangeAsync(new Etcdserverpb.RangeRequest { Key = ByteString.CopyFromUtf8(key) }, Cancel);
+
+        await a.JoinAsync(Group, ByteString.Empty, Cancel);
+
+        Assert.Null(await _state.Writer.TryAsync([StateWriter.AtRevision(key, read.Kvs[0].ModRevision)], [StateWriter.Delete(key)], Cancel));
+    }
+
+    [Fact]
     public async Task Join_AgainAfterTheDriverDied_GetsTheViewThatThereIs()
     {
         var a = await NodeAsync("a");

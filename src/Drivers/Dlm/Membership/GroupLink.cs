@@ -38,7 +38,8 @@ internal sealed class GroupLink(GroupService.GroupServiceClient core, KernelRepo
                 observer.Applied(keeper);
                 return;
             }
-            if (!wanted.Equals(announced))
+            // What the instance before this one asked for may reach the core late.
+            if (!wanted.Equals(announced) || (keeper.Epoch >= atLeast && !wanted.Equals(keeper.InView)))
             {
                 atLeast = (await JoinAsync(wanted, ct)).View.Epoch;
                 announced = wanted;

@@ -60,6 +60,9 @@ internal sealed class LockspaceKeeper
     /// <summary>Epoch of the last view that was applied.</summary>
     public ulong Applied { get; private set; }
 
+    /// <summary>What the view that was seen last has of this node; null when nothing.</summary>
+    public Member? InView => _members.FirstOrDefault(member => member.Node == _node).Member;
+
     public uint Round => _self.Round;
 
     /// <summary>The lockspaces of this node, with the nodes that share them.</summary>
