@@ -25,6 +25,10 @@ internal sealed class FakeLockManager : ILockManager
         if (members.Length > 0) _members[lockspace] = [.. members];
     }
 
+    public int Waiters { get; set; }
+
+    public int CountWaiters() => Waiters;
+
     public void AddPeer(Peer peer, bool isThisNode) => Note($"peer {peer.Name}={peer.Id}", () => _peers.Add(peer.Name));
 
     public void RemovePeer(string name) => Note($"no peer {name}", () => _peers.Remove(name));

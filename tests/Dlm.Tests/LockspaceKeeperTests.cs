@@ -101,7 +101,6 @@ public sealed class LockspaceKeeperTests
     {
         _kernel.Add("data", id: 5, isStopped: false, "a.00000002");
         var keeper = new LockspaceKeeper(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
-        _kernel.Told.Clear();
 
         keeper.Begin(View(4, ("a", keeper.Announce()!)));
 
@@ -119,6 +118,23 @@ public sealed class LockspaceKeeperTests
         var keeper = new LockspaceKeeper(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
 
         Assert.NotEqual(9u, keeper.Announce()!.Round);
+    }
+
+    /// <summary>To stop a lockspace whose leave was answered would hang the driver in the kernel.</summary>
+    [Fact]
+    public void Unmount_BeganWhileNoDriverListened_AllAreAnsweredAndNoneIsStoppedOnceItLeaves()
+    {
+        _kernel.Add("data", id: 5, isStopped: false, "a.00000002");
+        _kernel.Add("logs", id: 7, isStopped: false, "a.00000003");
+        _kernel.Waiters = 1;
+        var keeper = new LockspaceKeeper(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
+        keeper.Begin(View(4, ("a", keeper.Announce()!)));
+
+        keeper.Reported("data", joins: false);
+        keeper.See(View(5, ("a", keeper.Announce()!)));
+        keeper.Stop();
+
+        Assert.Equal(["answer data", "answer logs", "peer a.a1=1"], _kernel.Told);
     }
 
     private LockspaceKeeper Begin()

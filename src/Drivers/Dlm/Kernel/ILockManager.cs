@@ -14,6 +14,9 @@ internal interface ILockManager
     /// <summary>Names of the nodes, this one included, that the kernel knows how to reach.</summary>
     IReadOnlyList<string> Peers { get; }
 
+    /// <summary>How many processes wait for an answer; the kernel does not say for which lockspaces.</summary>
+    int CountWaiters();
+
     /// <summary>Tells how to reach a node.</summary>
     void AddPeer(Peer peer, bool isThisNode);
 
@@ -34,7 +37,7 @@ internal interface ILockManager
     /// <summary>Gives a lockspace the number that it has on all nodes.</summary>
     void SetId(string lockspace, uint id);
 
-    /// <summary>Stops locking; returns when nobody is within it.</summary>
+    /// <summary>Stops locking; returns when nobody is within it, and never where a leave was answered while it ran.</summary>
     void Stop(string lockspace);
 
     /// <summary>Recovers with the members that it was told, and lets locking continue.</summary>

@@ -55,6 +55,10 @@ internal sealed class KernelLockManager(ResourceNotes names) : ILockManager
         if (IsConfigured) Directory.Delete(Cluster);
     }
 
+    public int CountWaiters() => Names("/proc").Where(name => char.IsAsciiDigit(name[0]))
+        .SelectMany(process => Names($"/proc/{process}/task"))
+        .Count(thread => Read($"/proc/{thread}/wchan")?.StartsWith("do_uevent", StringComparison.Ordinal) == true);
+
     public void AddPeer(Peer peer, bool isThisNode) => _peers.Add(peer.Name, peer.Id, folder =>
     {
         // The address goes to the number that is there.
@@ -116,8 +120,17 @@ internal sealed class KernelLockManager(ResourceNotes names) : ILockManager
         }
     }
 
-    private static IReadOnlyList<string> Names(string folder) =>
-        Directory.Exists(folder) ? [.. Directory.EnumerateDirectories(folder).Select(path => Path.GetFileName(path)!)] : [];
+    private static IReadOnlyList<string> Names(string folder)
+    {
+        try
+        {
+            return [.. Directory.EnumerateDirectories(folder).Select(path => Path.GetFileName(path)!)];
+        }
+        catch (IOException) when (!Directory.Exists(folder))
+        {
+            return [];
+        }
+    }
 
     private static string? Read(string file)
     {
@@ -125,7 +138,7 @@ internal sealed class KernelLockManager(ResourceNotes names) : ILockManager
         {
             return File.ReadAllText(file).Trim();
         }
-        catch (IOException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             return null;
         }

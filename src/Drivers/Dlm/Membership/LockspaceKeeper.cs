@@ -34,6 +34,9 @@ internal sealed class LockspaceKeeper
     private Dictionary<string, string> _seen = new(StringComparer.Ordinal);
     private IReadOnlyList<(string Node, Member Member)> _members = [];
 
+    /// <summary>Those that were answered in case that they waited: their next leave waits for nobody.</summary>
+    private HashSet<string>? _answered;
+
     /// <summary>Begins, or continues what an earlier instance of the driver did.</summary>
     /// <param name="kernel">The lock manager.</param>
     /// <param name="node">Name of this node.</param>
@@ -47,11 +50,8 @@ internal sealed class LockspaceKeeper
         var runs = kernel.Lockspaces.All(lockspace => lockspace.Id == 0 || !lockspace.IsStopped);
         (Applied, _self.Round) = earlier is { } known && runs ? known : (0, draw());
         foreach (var lockspace in kernel.Lockspaces.Where(lockspace => lockspace.Id != 0))
-        {
-            // It may have been left, or joined, while nobody listened. Who waits for nothing is not harmed: its next leave does not wait.
-            kernel.Answer(lockspace.Name);
-            if (OwnInstance(lockspace.Name) is { } instance) _instances[lockspace.Name] = instance;
-        }
+            if (OwnInstance(lockspace.Name) is { } instance)
+                _instances[lockspace.Name] = instance;
     }
 
     /// <summary>Epoch of the view that is to be applied, or has been.</summary>
@@ -81,8 +81,10 @@ internal sealed class LockspaceKeeper
     /// <summary>Looks what this node belongs to now; null when it is nothing, and the node need not be in the group.</summary>
     public Member? Announce()
     {
+        _answered ??= AnswerMissed(_kernel.Lockspaces);
         var there = _kernel.Lockspaces;
         _leaving.IntersectWith(there.Select(lockspace => lockspace.Name));
+        _answered.IntersectWith(there.Where(lockspace => lockspace.Id != 0).Select(lockspace => lockspace.Name));
         _self.Lockspaces.Clear();
         foreach (var lockspace in there.Where(lockspace => !_leaving.Contains(lockspace.Name)).OrderBy(l => l.Name, StringComparer.Ordinal))
         {
@@ -130,7 +132,8 @@ internal sealed class LockspaceKeeper
     {
         // Who joins has not begun.
         foreach (var lockspace in _kernel.Lockspaces.Where(lockspace => lockspace.Id != 0 && _changed.Contains(lockspace.Name)))
-            _kernel.Stop(lockspace.Name);
+            if (!HasLeft(lockspace.Name))
+                _kernel.Stop(lockspace.Name);
         var present = _members.Select(member => PeerName(member.Node, member.Member)).Append(PeerName(_node, _self)).ToHashSet();
         var known = _kernel.Peers;
         // This is how the kernel knows at the next start that a member has failed, and that its journal must be replayed.
@@ -164,6 +167,17 @@ internal sealed class LockspaceKeeper
 
     /// <summary>Name of a node for the kernel: of another boot it is another one.</summary>
     public static string PeerName(string node, Member member) => $"{node}.{member.Boot}";
+
+    /// <summary>Frees whoever began to wait while no driver listened.</summary>
+    private HashSet<string> AnswerMissed(IReadOnlyList<KernelLockspace> there)
+    {
+        var unexplained = there.Where(lockspace => lockspace.Id != 0).Select(lockspace => lockspace.Name).Except(_leaving).ToHashSet();
+        if (unexplained.Count == 0 || _kernel.CountWaiters() <= there.Count - unexplained.Count) return [];
+        foreach (var lockspace in unexplained) _kernel.Answer(lockspace);
+        return unexplained;
+    }
+
+    private bool HasLeft(string lockspace) => _leaving.Contains(lockspace) && _answered?.Contains(lockspace) == true;
 
     private void Start(KernelLockspace lockspace, List<(string Node, Member Member, uint Instance)> sharers)
     {

@@ -51,6 +51,7 @@ public sealed class DrbdTests : MachineTest
         await pair.DoAsync("n1", ResourceAction.Promote);
         await pair.RunAsync("n1", $"echo new | dd of={DrbdPair.Device} conv=sync,fsync,nocreat bs=4096");
         await pair.Lab["n1"].KillAsync(Cancellation);
+        await EventuallyAsync(async () => !await pair.Lab["n1"].IsOnAsync(Cancellation), "n1 off");
         await pair.Lab.Links.CutAsync("n1", "n2", "hb0");
 
         await pair.Lab.TurnOnAsync(Cancellation);

@@ -69,7 +69,8 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
 
         await cluster.RunAsync("n1", """
             before=$(stat -f -c %b /srv)
-            gfs2_grow -K /srv && gfs2_jadd -j 1 -J 8 /srv
+            gfs2_grow /srv
+            gfs2_jadd -j 1 -J 32 /srv
             [ $(stat -f -c %b /srv) -gt $before ]
             """);
         await AllWriteOnAsync(cluster, Both);

@@ -23,6 +23,8 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
 
     public IReadOnlyList<string> Peers => [.. _peers.Keys];
 
+    public int CountWaiters() => _spaces.Values.Count(space => space.Waits != Wait.None);
+
     public void AddPeer(Peer peer, bool isThisNode)
     {
         world.Check(_peers.Values.All(other => other.Id != peer.Id), "peers have numbers of their own", $"{host.Name} adds {peer.Name} as {peer.Id}");
