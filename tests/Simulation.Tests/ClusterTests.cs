@@ -33,6 +33,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData(3, 64, "a member of a group started on one that had failed and was left alone")]
+    [InlineData(3, 43, "a disk was demoted under a guest that was left alone")]
     [InlineData(2, 326, "the join of a driver that had died replaced that of its successor, and with it the owner of the locks")]
     public async Task SeedOfSoManyHosts_ThatFoundSomethingOnce_FindsItNoMore(int hosts, int seed, string what)
     {

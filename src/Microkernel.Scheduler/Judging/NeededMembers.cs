@@ -23,6 +23,9 @@ internal static class NeededMembers
         }
     }
 
+    /// <summary>Tells whether something is under way that changes what a resource is.</summary>
+    public static bool IsBusy(Resource member) => member.Cluster.Pending.Exists(p => p.Resource == member);
+
     private static void Leave(Resource group)
     {
         Resource? alone = null;
@@ -51,9 +54,6 @@ internal static class NeededMembers
             group.Children.FindAll(m => !m.IsActive).ForEach(m => Leave(m, alone, "it must be with"));
         }
     }
-
-    // What is under way changes what it is.
-    private static bool IsBusy(Resource member) => member.Cluster.Pending.Exists(p => p.Resource == member);
 
     private static void Leave(Resource member, Resource alone, string why) =>
         SightingJudge.Leave(member, new Pin(PinKind.Needed,

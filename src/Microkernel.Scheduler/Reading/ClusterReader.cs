@@ -27,6 +27,7 @@ internal static class ClusterReader
         LocationReader.Read(cluster, configuration);
         ColocationReader.Read(cluster, configuration.Colocations);
         OrderReader.Read(cluster, configuration.Orders);
+        NeededBases.Leave(cluster);
         foreach (var restriction in restrictions)
         {
             restriction.Apply(cluster);
