@@ -33,7 +33,7 @@ public sealed class XenGuestTests : StackTest
         var guest = new XenGuest(witness.Host, Address);
         var first = await cluster.WhereAsync("guest");
         var boot = await guest.BootAsync();
-        var ping = new PingLog(witness.Host, Address);
+        var ping = new PingLog(witness.Host, Address, intervalMs: 500);
         await ping.StartAsync();
 
         (await witness.MkctlAsync("standby", first)).EnsureSuccess();
@@ -95,6 +95,7 @@ public sealed class XenGuestTests : StackTest
             await BuildPairAsync(withXen: true),
             ClusterPrograms.DrbdDriver, ClusterPrograms.BondingDriver, ClusterPrograms.XenDriver);
         await XenGuest.InstallAsync(cluster, type, Address, "/dev/drbd0");
+        await cluster.MkctlAsync("set", "cluster", "spec.operationTimeout=8m");
         await cluster.ApplyAsync("dual-primary.yaml");
         await cluster.ApplyAsync("guest.yaml");
         await cluster.BothPromotedAsync();
