@@ -42,9 +42,10 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
                     throw Copied(hello);
                 }
 
+                // A stream may have been opened before this member knew who belongs to the cluster.
+                CheckStorage(hello, Accept(hello));
                 Take(requestStream.Current.Batch, hello, receiver);
                 received.Increment();
-                _ = Accept(hello);
             }
 
             isComplete = true;
@@ -135,6 +136,14 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
         $"hello.instance: another process speaks for member {hello.From} now: two machines have the same identity, one is "
         + "a copy of the other; switch the copy off, empty its data directory and its certificates, and let it join.");
 
+    private static void CheckStorage(Hello hello, IRaftReceiver receiver)
+    {
+        if (receiver.RefusalOf(hello.From, hello.StorageId) is { } refusal)
+        {
+            throw Error(StatusCode.FailedPrecondition, $"hello.storage_id: {refusal}");
+        }
+    }
+
     private static void Take(MessageBatch? batch, Hello hello, IRaftReceiver receiver)
     {
         if (batch is null)
@@ -204,11 +213,7 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
                 $"hello.from: {hello!.From} is not who the caller's certificate names.");
         }
 
-        if (receiver.RefusalOf(hello!.From, hello.StorageId) is { } refusal)
-        {
-            throw Error(StatusCode.FailedPrecondition, $"hello.storage_id: {refusal}");
-        }
-
+        CheckStorage(hello!, receiver);
         return receiver;
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Microkernel.Consensus;
 using Microkernel.Raft.V1;
 
 namespace Consensus.Tests.Cluster;
@@ -28,6 +29,29 @@ public sealed class TransportTests
         var leader = await cluster.LeaderAsync();
         await ClusterHost.ProposeAsync(leader, "x");
         Assert.True(silent.Pending());
+    }
+
+    [Fact]
+    public async Task Member_ConnectedBeforeItWasKnown_HasItsDataDirectoryRecorded()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var host = await ClusterHost.StartAsync(1);
+        using var channel = GrpcChannel.ForAddress($"http://{host.Peers[0].Addresses[0]}");
+        using var call = new RaftService.RaftServiceClient(channel).Deliver(cancellationToken: cancellation);
+        var hello = new Hello { ClusterId = "microkernel", From = 2, To = 1, StorageId = 7 };
+        await call.RequestStream.WriteAsync(new DeliverRequest { Hello = hello }, cancellation);
+        await call.RequestStream.WriteAsync(new DeliverRequest { Batch = new() }, cancellation);
+        Assert.True(await call.ResponseStream.MoveNext(cancellation));
+
+        await host.ChangeAsync(_ => new MembershipChange().AddLearner(new RaftPeer(2, "node2", [$"127.0.0.1:{ClusterHost.FreePort()}"])));
+
+        await Eventually.TrueAsync(
+            async () =>
+            {
+                await call.RequestStream.WriteAsync(new DeliverRequest { Batch = new() }, cancellation);
+                return host.Member(1).Status.Members.Any(member => member is { Id: 2, StorageId: 7 });
+            },
+            "its data directory is recorded");
     }
 
     [Theory]
