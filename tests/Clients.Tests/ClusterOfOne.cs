@@ -20,7 +20,7 @@ public sealed class ClusterOfOne : IAsyncLifetime
         var node = _cluster.Add("n1");
         (await _cluster.MkctlAsync(["init", "Main_Office", .. node.Options])).Succeeded();
         node.Start();
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await AsAdminAsync("cert", "list")).Output.Contains("issues", StringComparison.Ordinal), "an authority");
         Token = (await AsAdminAsync("token", "create", "--role", "admin", "--name", "robot", "--lifetime", "1h", "-o", "name"))
             .Succeeded().Output.Trim();

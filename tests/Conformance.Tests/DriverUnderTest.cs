@@ -22,13 +22,8 @@ internal sealed class DriverUnderTest : IAsyncDisposable
             start.ArgumentList.Add(argument);
         var process = Process.Start(start)!;
         var socket = Path.Combine(folder, name, "a.sock");
-        var waited = Stopwatch.StartNew();
-        while (!File.Exists(socket))
-        {
-            Assert.False(process.HasExited, $"{program} has ended with {(process.HasExited ? process.ExitCode : 0)}");
-            Assert.True(waited.Elapsed < TimeSpan.FromSeconds(60), $"{program} does not serve on {socket}");
-            await Task.Delay(20, TestContext.Current.CancellationToken);
-        }
+        await Eventually.TrueAsync(() => File.Exists(socket) || process.HasExited, $"{program} serves on {socket}");
+        Assert.False(process.HasExited, $"{program} has ended with {(process.HasExited ? process.ExitCode : 0)}");
         return new DriverUnderTest(process, folder, socket);
     }
 

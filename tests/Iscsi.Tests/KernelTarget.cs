@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 
@@ -74,18 +73,8 @@ public abstract class KernelTarget : IAsyncLifetime
     }
 
     /// <summary>Runs a program and gives its exit code, 127 as a shell does when there is none.</summary>
-    protected static int Run(string program, params string[] arguments)
-    {
-        if (ToolEnvironment.Find(program) is null)
-            return 127;
-        using var process = Process.Start(new ProcessStartInfo(program, arguments)
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
-        process.WaitForExit();
-        return process.ExitCode;
-    }
+    protected static int Run(string program, params string[] arguments) =>
+        ToolEnvironment.Find(program) is null ? 127 : Subprocess.Run(program, arguments).ExitCode;
 
     private static IEnumerable<(string, string)> With(
         IEnumerable<(string Name, string)> basis, IReadOnlyList<(string Name, string)> more) =>

@@ -42,11 +42,8 @@ internal sealed class JournalProcess : IAsyncDisposable
         var process = Process.Start(
             program, ["--driver-dir", folder.FullName, "--instance", "a", "--directory", directory, .. arguments]);
         var socket = Path.Combine(folder.FullName, "journal", "a.sock");
-        while (!File.Exists(socket))
-        {
-            Assert.False(process.HasExited, "the journal has ended");
-            await Task.Delay(20, Cancel);
-        }
+        await Eventually.TrueAsync(() => File.Exists(socket) || process.HasExited, $"the journal serves on {socket}");
+        Assert.False(process.HasExited, "the journal has ended");
         var journal = new JournalProcess(process, folder, socket);
         var driver = new DriverService.DriverServiceClient(journal._channel);
         await driver.HandshakeAsync(

@@ -6,8 +6,6 @@ namespace Microkernel.Cli.Tests.Completion;
 /// <summary>A shell on a terminal, at which somebody types.</summary>
 internal sealed class Shell : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-
     private readonly Process _process;
     private readonly StringBuilder _screen = new();
     private readonly Task _reading;
@@ -43,20 +41,16 @@ internal sealed class Shell : IAsyncDisposable
 
         await _process.StandardInput.WriteAsync(keys);
         await _process.StandardInput.FlushAsync(TestContext.Current.CancellationToken);
-        for (var waited = Stopwatch.StartNew(); ; await Task.Delay(20, TestContext.Current.CancellationToken))
+        await Eventually.TrueAsync(
+            () => Shown().Contains(expected, StringComparison.Ordinal),
+            () => $"after '{keys}': expected '{expected}' on the screen, which shows: {Shown()}");
+
+        string Shown()
         {
-            string shown;
             lock (_screen)
             {
-                shown = _screen.ToString(begun, _screen.Length - begun);
+                return _screen.ToString(begun, _screen.Length - begun);
             }
-
-            if (shown.Contains(expected, StringComparison.Ordinal))
-            {
-                return;
-            }
-
-            Assert.True(waited.Elapsed < Patience, $"after '{keys}': expected '{expected}' on the screen, which shows: {shown}");
         }
     }
 

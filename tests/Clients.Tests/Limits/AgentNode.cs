@@ -23,7 +23,7 @@ public sealed class AgentNode : IAsyncLifetime
         File.SetUnixFileMode(agent, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         node.Start();
         StartDriver("one");
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await AsAdminAsync("driver", "list")).Output.Contains("ocf", StringComparison.Ordinal), "a driver");
     }
 
@@ -49,7 +49,7 @@ public sealed class AgentNode : IAsyncLifetime
     public async Task<int> BytesOfAsync(string resource)
     {
         var note = Path.Combine(Running, resource);
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             () => Task.FromResult(File.Exists(note) && new FileInfo(note).Length > 0), $"{resource} runs");
         return int.Parse(await File.ReadAllTextAsync(note), System.Globalization.CultureInfo.InvariantCulture);
     }

@@ -104,7 +104,7 @@ public sealed class LimitsTests(AgentNode node) : IClassFixture<AgentNode>
             Assert.Equal(
                 Microkernel.Limits.ParametersBytes, await node.BytesOfAsync(string.Create(CultureInfo.InvariantCulture, $"many-{i}")));
         node.StartDriver("two");
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await node.AsAdminAsync("driver", "show", "n1", "ocf")).Output.Contains("two", StringComparison.Ordinal), "another instance");
         (await node.AsAdminAsync("driver", "swap", "n1", "ocf", "--to", "two")).Succeeded();
     }

@@ -60,7 +60,7 @@ internal sealed record Sample(IReadOnlyList<string> Command, IReadOnlyDictionary
         using var process = Programs.Start(Command[0], log, Merge(connection), [.. Command.Skip(1), .. arguments]);
         try
         {
-            await SecureCluster.WaitAsync(
+            await Eventually.TrueAsync(
                 async () => (await File.ReadAllTextAsync(log)).Contains('\n', StringComparison.Ordinal) || process.HasExited,
                 "a line of the client");
             return await File.ReadAllTextAsync(log);

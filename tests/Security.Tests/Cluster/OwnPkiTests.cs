@@ -38,7 +38,7 @@ public sealed class OwnPkiTests : IAsyncLifetime
     [Fact]
     public async Task Certificates_OfOpenSsl_SayWhoMayDoWhat()
     {
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await MkctlAsync("anna", "status")).Output.Contains("Quorum   yes", StringComparison.Ordinal),
             "a core that serves with the site's certificates; its log: " + File("log"));
         (await MkctlAsync("anna", "standby", "n1")).Succeeded();

@@ -8,8 +8,6 @@ namespace Microkernel.Security.Tests.Cluster;
 /// <summary>A cluster as an operator makes it: <c>mkctl init</c>, and <c>mkctl join</c> for each further node.</summary>
 public sealed class SecureCluster : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60), PollInterval = TimeSpan.FromMilliseconds(300);
-
     private readonly DirectoryInfo _directory = System.IO.Directory.CreateTempSubdirectory("secure");
     private readonly Dictionary<string, string> _variables;
 
@@ -34,9 +32,9 @@ public sealed class SecureCluster : IAsyncLifetime
         var first = Add("n1");
         (await MkctlAsync(["init", "Main_Office", .. first.Options])).Succeeded();
         first.Start();
-        await WaitAsync(async () => (await StatusAsync(first)).Contains("Quorum   yes", StringComparison.Ordinal), "a quorum of one");
+        await Eventually.TrueAsync(async () => (await StatusAsync(first)).Contains("Quorum   yes", StringComparison.Ordinal), "a quorum of one");
         // The authority goes into the store when the core has started.
-        await WaitAsync(async () => (await AsAdminAsync("cert", "list")).Output.Contains("issues", StringComparison.Ordinal), "an authority");
+        await Eventually.TrueAsync(async () => (await AsAdminAsync("cert", "list")).Output.Contains("issues", StringComparison.Ordinal), "an authority");
     }
 
     public async ValueTask InitializeAsync()
@@ -44,7 +42,7 @@ public sealed class SecureCluster : IAsyncLifetime
         await FoundAsync();
         UsedToken = await JoinAsync("n2");
         await JoinAsync("n3", "--witness");
-        await WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await StatusAsync(First)).Contains("yes (2 of 3 votes needed), 3 of 3 nodes online", StringComparison.Ordinal),
             "three votes");
     }
@@ -116,14 +114,6 @@ public sealed class SecureCluster : IAsyncLifetime
 
     public async Task<string> StatusAsync(SecureNode node) =>
         (await MkctlAsync("status", "--server", "unix:" + node.Socket)).Output;
-
-    public static async Task WaitAsync(Func<Task<bool>> condition, string expected)
-    {
-        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Patience; await Task.Delay(PollInterval))
-            if (await condition())
-                return;
-        throw new TimeoutException($"Expected within {Patience}: {expected}");
-    }
 
     /// <summary>Finds a port that nobody uses.</summary>
     public static int FreePort()

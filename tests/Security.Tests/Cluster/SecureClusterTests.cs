@@ -73,7 +73,7 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
         Process Join(int node) => Programs.Start(
             "/usr/bin/python3", logs[node], new Dictionary<string, string> { ["MICROKERNEL_GENERATED"] = generated },
             Path.Combine(sample, "group_member.py"), "locks", "--core-socket", cluster.Nodes[node].Socket);
-        Task GoesOnAsync(int node, int times) => SecureCluster.WaitAsync(
+        Task GoesOnAsync(int node, int times) => Eventually.TrueAsync(
             async () => File.Exists(logs[node]) && (await File.ReadAllLinesAsync(logs[node], Cancellation)).Count(line => line == "continues with n1, n2") == times,
             $"n{node + 1} to go on with both, {times} times so far");
 
@@ -117,7 +117,7 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
         Assert.DoesNotContain(token.Output.Trim(), id, StringComparison.Ordinal);
         foreach (var listed in (await cluster.AsAdminAsync("token", "list", "-o", "name")).Output.Trim().Split('\n'))
             (await cluster.AsAdminAsync("token", "delete", listed)).Succeeded();
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await AsGrafana("get", "node")).ExitCode != 0, "a token that was deleted and is refused");
     }
 
@@ -133,7 +133,7 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
         Assert.Equal(4, refused.ExitCode);
         Assert.Contains("your certificate was revoked", refused.Error, StringComparison.Ordinal);
         Assert.Contains("mkctl cert issue", refused.Error, StringComparison.Ordinal);
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await MetricsAsync(cluster.Nodes[1])).Contains(
                 "microkernel_tls_refused_total{direction=\"in\",reason=\"revoked\"}", StringComparison.Ordinal),
             "a refusal that is counted");
@@ -144,7 +144,7 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
     {
         await cluster.IssueAsync("olga", "viewer");
         (await cluster.AsAdminAsync("cert", "revoke", "olga", "--reason", "test")).Succeeded();
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await cluster.AsAsync("olga", cluster.Nodes[1], "get", "node")).ExitCode == 4, "a refused certificate");
         var connections = 0;
         using var client = new HttpClient(new SocketsHttpHandler
@@ -163,7 +163,7 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
             },
         });
 
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () =>
             {
                 using var call = new HttpRequestMessage(
