@@ -88,8 +88,8 @@ internal sealed class Admission(
             throw SecurityErrors.Invalid("addresses", request.Addresses.Count.ToString(System.Globalization.CultureInfo.InvariantCulture), $"1 to {AddressesMax}");
         var used = tracker.Current.OfKind(Object.SpecOneofCase.Node).Select(node => node.Node.Id)
             .Concat(members.All.Select(member => member.Id)).ToHashSet();
-        // Numbers of nodes that have left come last: old logs may still name them.
-        var next = used.Max() + 1;
+        // Numbers of nodes that have left come last: old logs and snapshots name them, with another data directory.
+        var next = Math.Max(used.Max(), tracker.Current.HighestRemovedId) + 1;
         if (next > IdMax) next = Enumerable.Range(1, (int)IdMax).Select(id => (uint)id).FirstOrDefault(id => !used.Contains(id));
         if (next == 0) throw SecurityErrors.Precondition($"the cluster has {IdMax} nodes, which is all that it can have");
         ClusterMember member;

@@ -87,6 +87,8 @@ internal sealed class NodeRemoval(
         var problems = ObjectValidator.ValidateSet([.. after.Values]);
         if (problems.Count > 0) throw SecurityErrors.Precondition($"something else refers to {node}: {problems[0]}");
         changes.Add(StateWriter.Delete(key));
+        if (snapshot.Objects.GetValueOrDefault(key)?.Node.Id is { } id && id > snapshot.HighestRemovedId)
+            changes.Add(StateWriter.Put(StateKeys.HighestRemovedId, new UInt32Value { Value = id }));
         changes.Add(StateWriter.Delete(StateKeys.Report(node)));
         changes.Add(StateWriter.Delete(StateKeys.Member(node)));
         changes.Add(StateWriter.Delete(StateKeys.FenceRequest(node)));

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
@@ -80,6 +81,7 @@ internal static class ClusterSnapshotChanges
                 AuthorityRevision = value is null ? 0 : revision,
             },
             StateKeys.ObjectsGuard => current with { ObjectsGuardRevision = value is null ? 0 : revision },
+            StateKeys.HighestRemovedId => current with { HighestRemovedId = value is null ? 0 : UInt32Value.Parser.ParseFrom(value).Value },
             StateKeys.Formation => current with
             {
                 Formation = value is null ? null : FormationRecord.Parser.ParseFrom(value),

@@ -44,6 +44,9 @@ internal sealed record ClusterSnapshot
 
     public FormationRecord? Formation { get; init; }
 
+    /// <summary>The highest number that a removed node had; 0 when none was removed.</summary>
+    public uint HighestRemovedId { get; init; }
+
     /// <summary>The cluster's own authorities; null where the operator's PKI is used.</summary>
     public AuthorityRecord? Authority { get; init; }
 

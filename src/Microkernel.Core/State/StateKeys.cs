@@ -31,6 +31,7 @@ internal static class StateKeys
 
     public const string HeartbeatKey = Root + "heartbeat/keys";
     public const string Formation = Root + "formation";
+    public const string HighestRemovedId = Root + "highest-removed-id";
     public const string Authority = Root + "security/authority";
     public const string Tokens = Root + "security/tokens/";
     public const string Issued = Root + "security/issued/";

@@ -16,7 +16,7 @@ public sealed partial class MembershipTests
         (await cluster.AsAdminAsync("cert", "rotate-ca")).Succeeded();
         var tooEarly = await cluster.AsAdminAsync("cert", "rotate-ca");
         Assert.Equal(4, tooEarly.ExitCode);
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await cluster.AsAdminAsync("cert", "renew")).ExitCode == 0 &&
                 (await cluster.AsAdminAsync("cert", "rotate-ca", "--finish")).ExitCode == 0,
             "every node has a certificate of the new authority, without a restart");
@@ -25,15 +25,15 @@ public sealed partial class MembershipTests
         Assert.Single(authorities);
 
         (await cluster.AsAdminAsync("leave", "n2")).Succeeded();
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await cluster.StatusAsync(cluster.First)).Contains("2 of 2 nodes online", StringComparison.Ordinal),
             "two nodes");
         cluster.Nodes[1].Dispose();
         await cluster.JoinAsync("n4");
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await cluster.StatusAsync(cluster.First)).Contains("(2 of 3 votes needed), 3 of 3 nodes online", StringComparison.Ordinal),
             "three votes again");
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await cluster.StatusAsync(cluster.Nodes[3])).Contains("Quorum   yes", StringComparison.Ordinal),
             "the new node sees a quorum");
     }
@@ -56,7 +56,7 @@ public sealed partial class MembershipTests
     }
 
     [Fact]
-    public async Task Node_DeclaredThenAddedThenRemoved_IsAsDeclaredAndVotesAndIsForgotten()
+    public async Task Node_DeclaredThenAddedThenRemoved_IsAsDeclaredAndVotesAndItsNumberIsNotGivenAgain()
     {
         await using var cluster = new SecureCluster();
         await cluster.InitializeAsync();
@@ -69,9 +69,12 @@ public sealed partial class MembershipTests
 
         (await cluster.AsAdminAsync("node", "down", "n4", "--wait")).Succeeded();
         (await cluster.AsAdminAsync("node", "remove", "n4")).Succeeded();
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await cluster.StatusAsync(cluster.First)).Contains("3 of 3 nodes online", StringComparison.Ordinal),
             "three nodes again");
+
+        await cluster.JoinAsync("n5");
+        Assert.Contains("id: 5", (await cluster.AsAdminAsync("get", "node", "n5", "-o", "yaml")).Output, StringComparison.Ordinal);
     }
 
     /// <summary>The founder's settings name only itself.</summary>
@@ -81,11 +84,11 @@ public sealed partial class MembershipTests
         await using var cluster = new SecureCluster();
         await cluster.FoundAsync();
         await cluster.JoinAsync("n2");
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (await ReadAsync(cluster.First.Log)).Contains("Both voters have met", StringComparison.Ordinal), "two votes");
 
         cluster.Nodes[1].Dispose();
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => !(await cluster.StatusAsync(cluster.First)).Contains("Quorum   yes", StringComparison.Ordinal), "no quorum");
         (await cluster.MkctlAsync("recover", "--i-know-the-others-are-off", "--server", "unix:" + cluster.First.Socket)).Succeeded();
 
@@ -109,7 +112,7 @@ public sealed partial class MembershipTests
         var log = Path.Combine(cluster.Directory, $"{node}.log");
         using var inviting = cluster.StartAsAdmin(log, command);
         var invitation = "";
-        await SecureCluster.WaitAsync(
+        await Eventually.TrueAsync(
             async () => (invitation = Invitation().Match(await ReadAsync(log)).Value).Length > 0, "the command to run");
         var machine = cluster.Add(node);
         (await cluster.MkctlAsync(["join", invitation, .. machine.Options])).Succeeded();
