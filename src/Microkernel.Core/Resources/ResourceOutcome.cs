@@ -137,13 +137,20 @@ internal static class ResourceOutcome
     }
 
     /// <summary>The record after a recurring monitor found a started resource broken, gone or in another role.</summary>
+    /// <remarks>
+    /// Agents report "not running" when a pid file is gone or a main process has left its workers behind. So what is gone is stopped
+    /// like any other failure, as in Pacemaker. What is not managed may have been stopped by hand: it is probed instead.
+    /// </remarks>
     public static (ResourceRecord Record, OperationFailure Failure) ApplyMonitor(
-        ResourceRecord before, ExecuteResponse response, DateTimeOffset now)
+        ResourceRecord before, ExecuteResponse response, bool isManaged, DateTimeOffset now)
     {
         var next = before.Clone();
-        if (response.Outcome == Outcome.Ok) next.Promoted = response.State == ResourceState.Promoted;
-        else next.State = response.Outcome == Outcome.NotRunning ? RecordedState.Stopped : RecordedState.Failed;
-        if (next.State == RecordedState.Stopped) next.Promoted = false;
+        (next.State, next.Promoted) = response.Outcome switch
+        {
+            Outcome.Ok => (next.State, response.State == ResourceState.Promoted),
+            Outcome.NotRunning => (isManaged ? RecordedState.Failed : RecordedState.Unspecified, false),
+            _ => (RecordedState.Failed, next.Promoted),
+        };
         next.Since = now.ToTimestamp();
         var (record, failure) = Failed(next, "monitor", response, now);
         if (response.Outcome == Outcome.Ok)

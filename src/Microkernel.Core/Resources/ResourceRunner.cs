@@ -175,7 +175,9 @@ internal sealed partial class ResourceRunner(
             var hasItsRole = definition.Cloned?.Promotable is null ||
                 response.State == ResourceState.Promoted == record.Promoted;
             if (response.Outcome == Outcome.Ok && hasItsRole) return true;
-            var (next, failure) = ResourceOutcome.ApplyMonitor(record, response, time.GetUtcNow());
+            var snapshot = tracker.Current;
+            var isManaged = snapshot.DeclarationOf(resource) is not { } declared || snapshot.IsManagedOn(declared, self.Node);
+            var (next, failure) = ResourceOutcome.ApplyMonitor(record, response, isManaged, time.GetUtcNow());
             local.Set(resource, next);
             events.Record(OperationEvents.MonitorFailed(resource, failure));
             return true;

@@ -119,7 +119,15 @@ internal sealed record ClusterSnapshot
 
     /// <summary>How a resource is cloned, by itself or with its group; null when it is not.</summary>
     public Microkernel.V1.CloneSpec? CloneOf(string resource) =>
-        Find(Object.SpecOneofCase.Resource, resource)?.Resource.Clone_ ?? Index.ClonesOfMembers.GetValueOrDefault(resource);
+        Find(Object.SpecOneofCase.Resource, resource)?.Resource.Clone_ ?? Index.GroupsOfMembers.GetValueOrDefault(resource)?.Clone_;
+
+    /// <summary>Whether the cluster acts on a resource on a node: nothing around it is unmanaged or in maintenance.</summary>
+    public bool IsManagedOn(Object resource, string node)
+    {
+        var group = Index.GroupsOfMembers.GetValueOrDefault(resource.Name());
+        return EffectiveResource.Of(resource.Resource, group, Cluster).Managed && !resource.Resource.Maintenance &&
+            group is not { Maintenance: true } && Find(Object.SpecOneofCase.Node, node) is not { Node.Maintenance: true };
+    }
 
     /// <summary>Digest of the definition of a declared resource.</summary>
     public string DigestOf(Object resource) => Index.DigestOf(resource);

@@ -17,16 +17,15 @@ internal sealed class ObjectIndex
         Cluster = EffectiveCluster.Of(ByKind[Object.SpecOneofCase.Cluster]
             .FirstOrDefault(found => found.Metadata.Name == Defaults.ClusterName)?.Cluster);
         foreach (var group in ByKind[Object.SpecOneofCase.Group])
-            if (group.Group.Clone_ is { } clone)
-                foreach (var member in group.Group.Members)
-                    ClonesOfMembers.TryAdd(member, clone);
+            foreach (var member in group.Group.Members)
+                GroupsOfMembers.TryAdd(member, group.Group);
     }
 
     /// <summary>Objects by kind, sorted by name.</summary>
     public ILookup<Object.SpecOneofCase, Object> ByKind { get; }
 
-    /// <summary>How members of cloned groups are cloned.</summary>
-    public Dictionary<string, CloneSpec> ClonesOfMembers { get; } = [];
+    /// <summary>The group of each resource that is in one.</summary>
+    public Dictionary<string, GroupSpec> GroupsOfMembers { get; } = [];
 
     /// <summary>What holds for the cluster as a whole, defaults filled in.</summary>
     public EffectiveCluster Cluster { get; }

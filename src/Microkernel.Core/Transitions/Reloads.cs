@@ -1,11 +1,7 @@
 using System.IO.Enumeration;
 using Microkernel.Core.State;
-using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling;
-using Microkernel.V1;
-using Object = Microkernel.V1.Object;
-using PlannedAction = Microkernel.Scheduling.PlannedAction;
 
 namespace Microkernel.Core.Transitions;
 
@@ -13,11 +9,11 @@ namespace Microkernel.Core.Transitions;
 internal static class Reloads
 {
     /// <summary>Whether what runs differs from what is declared, and only in what its agent can reload.</summary>
-    public static bool IsDue(ClusterSnapshot snapshot, string instance, ResourceRecord record)
+    public static bool IsDue(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record)
     {
         if (record.State != RecordedState.Started || record.Reloadable.Count == 0 || record.MigratedTo.Length > 0 ||
-            snapshot.DeclarationOf(instance) is not { } declared ||
-            !IsManaged(snapshot, declared.Resource) || snapshot.DigestOf(declared) == record.Digest)
+            snapshot.DeclarationOf(at.Resource) is not { } declared ||
+            snapshot.DigestOf(declared) == record.Digest || !snapshot.IsManagedOn(declared, at.Node))
             return false;
         var asBefore = declared.Resource.Clone();
         foreach (var parameter in record.Parameters.Keys.Union(declared.Resource.Parameters.Keys)
@@ -32,7 +28,7 @@ internal static class Reloads
     {
         var first = plan.Actions.Count == 0 ? 0 : plan.Actions.Max(action => action.Id) + 1;
         var due = snapshot.ResourcesByNode.SelectMany(records => records)
-            .Where(pair => IsDue(snapshot, pair.Key.Resource, pair.Value) &&
+            .Where(pair => IsDue(snapshot, pair.Key, pair.Value) &&
                 snapshot.Members.GetValueOrDefault(pair.Key.Node) is { State: MemberState.Online } member &&
                 member.Incarnation == pair.Value.Incarnation && pair.Value.Pending == PendingOrder.Unspecified)
             .Select((pair, index) => new PlannedAction
@@ -46,7 +42,4 @@ internal static class Reloads
             }).ToList();
         return due.Count == 0 ? plan : plan with { Actions = [.. plan.Actions, .. due] };
     }
-
-    private static bool IsManaged(ClusterSnapshot snapshot, ResourceSpec resource) =>
-        EffectiveResource.Of(resource, group: null, snapshot.Cluster).Managed && !resource.Maintenance;
 }

@@ -30,7 +30,7 @@ internal static class ResourceObservations
                 ? StateOf(record)
                 : ObservedState.Unknown,
             // What is reloaded next is not to be restarted.
-            Digest = Reloads.IsDue(snapshot, at.Resource, record)
+            Digest = Reloads.IsDue(snapshot, at, record)
                 ? DefinitionDigest.Of(snapshot.DeclarationOf(at.Resource)!.Resource)
                 : record.Digest,
             FailureCount = unfit is null ? (int)record.Failures : 0,

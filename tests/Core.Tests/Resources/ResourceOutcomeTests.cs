@@ -119,9 +119,20 @@ public class ResourceOutcomeTests
     public void Monitor_FindsAnotherRole_CountsAsAFailure(bool promoted, ResourceState seen, string reason)
     {
         var (record, failure) = ResourceOutcome.ApplyMonitor(
-            Started(promoted), new ExecuteResponse { Outcome = Outcome.Ok, State = seen }, Now);
+            Started(promoted), new ExecuteResponse { Outcome = Outcome.Ok, State = seen }, isManaged: true, Now);
 
         Assert.Equal((RecordedState.Started, !promoted, reason), (record.State, record.Promoted, failure.Reason));
+    }
+
+    [Theory]
+    [InlineData(true, RecordedState.Failed)]
+    [InlineData(false, RecordedState.Unspecified)]
+    public void Monitor_FindsNothingRunning_IsNoProofThatNothingIsLeft(bool isManaged, RecordedState state)
+    {
+        var (record, _) = ResourceOutcome.ApplyMonitor(
+            Started(promoted: true), new ExecuteResponse { Outcome = Outcome.NotRunning }, isManaged, Now);
+
+        Assert.Equal((state, false, 1u), (record.State, record.Promoted, record.Failures));
     }
 
     [Fact]

@@ -100,6 +100,14 @@ public class ResourceObservationsTests
         var plan = Reloads.AddTo(Nothing, snapshot, []);
         Assert.Equal((ActionKind.Reload, "a", "db"), (plan.Actions[0].Kind, plan.Actions[0].Node, plan.Actions[0].Resource));
 
+        Assert.All(
+            [
+                snapshot.Declare("a", o => o.Node = new NodeSpec { Maintenance = true }),
+                snapshot.Declare("all", o => o.Group = new GroupSpec { Members = { "db" }, Maintenance = true }),
+                snapshot.Declare("all", o => o.Group = new GroupSpec { Members = { "db" }, Managed = false }),
+            ],
+            leftAlone => Assert.Empty(Reloads.AddTo(Nothing, leftAlone, []).Actions));
+
         after.Parameters["port"] = "2";
         Assert.Equal(record.Digest, See(snapshot, "a", "db").Digest);
         Assert.Empty(Reloads.AddTo(Nothing, snapshot, []).Actions);
