@@ -39,7 +39,8 @@ simulate-cluster: ## Simulate whole cluster managers: SEEDS=100000 of them, or R
 	@dotnet build -c Release tests/Simulation -v quiet -nologo
 	@artifacts/bin/Simulation/release/simulate cluster \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(FIRST),--first $(FIRST)) $(if $(REPLAY),--replay $(REPLAY)) \
-		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(MISTAKE),--mistake $(MISTAKE)) $(if $(KEEP_GOING),--keep-going)
+		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(HAZARDS),--hazards $(HAZARDS)) \
+		$(if $(MISTAKE),--mistake $(MISTAKE)) $(if $(KEEP_GOING),--keep-going)
 
 history: deps-demo publish ## Torment three real cores for SECONDS=60, and write what clients saw to HISTORY=FILE.
 	@dotnet build -c Release tests/EndToEnd/Torture -v quiet -nologo

@@ -22,24 +22,25 @@ public sealed class ClusterTests(ITestOutputHelper output)
     {
         output.WriteLine(what);
 
-        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}"));
+        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hazards", "None"));
     }
 
     [Theory]
     [InlineData(27)]
     [InlineData(60)]
     public async Task LastHostBesideAWitness_DoesNotPassTheLeadershipBackAndForth(int seed) =>
-        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", "3"));
+        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", "3", "--hazards", "None"));
 
     [Theory]
     [InlineData(3, 64, "a member of a group started on one that had failed and was left alone")]
     [InlineData(3, 43, "a disk was demoted under a guest that was left alone")]
     [InlineData(2, 326, "the join of a driver that had died replaced that of its successor, and with it the owner of the locks")]
-    public async Task SeedOfSoManyHosts_ThatFoundSomethingOnce_FindsItNoMore(int hosts, int seed, string what)
+    [InlineData(2, 11, "what a monitor had reported gone was started elsewhere without a stop", "Lies,StaleData")]
+    public async Task SeedOfSoManyHosts_ThatFoundSomethingOnce_FindsItNoMore(int hosts, int seed, string what, string hazards = "None")
     {
         output.WriteLine(what);
 
-        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", $"{hosts}"));
+        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", $"{hosts}", "--hazards", hazards));
     }
 
     /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
@@ -48,15 +49,19 @@ public sealed class ClusterTests(ITestOutputHelper output)
     {
         string[] planted =
         [
-            "UnsureLookIsStopped=4", "FailedStopIsStopped=51", "FailedStartNeverBegan=11", "EndsEarly=3",
-            "RestartIsClean=2", "UnverifiedIsOff=12", "RefusedIsOff=36", "SilenceIsDeath=2",
-            "FencingGivenUp=50", "OrderForgotten=2", "ColocationForgotten=2", "GroupForgotten=2",
-            "ChangesMissed=3", "NobodyWatches=4", "PromotedLooksStarted=1", "DriverNotFoundAgain=31",
-            "FailedPeerKept=2", "LockspaceNotStopped=1",
+            "UnsureLookIsStopped=8", "FailedStopIsStopped=127", "FailedStartNeverBegan=20", "EndsEarly=3",
+            "RestartIsClean=2", "UnverifiedIsOff=14", "RefusedIsOff=42", "SilenceIsDeath=6",
+            "FencingGivenUp=88", "OrderForgotten=2", "ColocationForgotten=2", "GroupForgotten=2",
+            "ChangesMissed=3", "NobodyWatches=4", "PromotedLooksStarted=1", "DriverNotFoundAgain=95",
+            "FailedPeerKept=2", "LockspaceNotStopped=1", "ChangeDropped=1",
         ];
 
-        Assert.Equal(0, await SimulateAsync(["--planted", .. planted]));
+        Assert.Equal(0, await SimulateAsync(["--hazards", "None", "--planted", .. planted]));
     }
+
+    [Fact]
+    public async Task ScoreOfAStaleReplica_Kept_IsFound() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "StaleData", "--planted", "ScoreKept=5"));
 
     private async Task<int> SimulateAsync(params string[] arguments)
     {

@@ -10,6 +10,9 @@ internal sealed record ClusterOptions
     /// <summary>Hosts, 2 to 7; null: drawn.</summary>
     public int? Hosts { get; init; }
 
+    /// <summary>What the world has beside the faults of all worlds; null: drawn.</summary>
+    public Hazards? Hazards { get; init; }
+
     /// <summary>How long faults go on, in simulated milliseconds.</summary>
     public int FaultsMs { get; init; } = 120_000;
 

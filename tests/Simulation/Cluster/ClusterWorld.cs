@@ -18,6 +18,7 @@ internal sealed class ClusterWorld
 
     private const int StoryLinesMax = 4000;
     private readonly ClusterOptions _options;
+    private readonly Hazards _hazards;
     private readonly Queue<string> _story = new();
     private readonly Elections _elections = new();
     private ViolationException? _violation;
@@ -27,7 +28,10 @@ internal sealed class ClusterWorld
     {
         _options = options;
         Random = new Random(options.Seed);
-        var count = options.Hosts ?? (Random.Next(2) == 0 ? 2 : 3 + Random.Next(2));
+        HazardRandom = new Random(HashCode.Combine(options.Seed));
+        var drawn = (Hazards)HazardRandom.Next(2 * (int)Hazards.ManyHosts);
+        _hazards = options.Hazards ?? drawn;
+        var count = options.Hosts ?? DrawHosts();
         Consensus = new SimulationWorld(new SimulationOptions
         {
             Seed = options.Seed,
@@ -47,6 +51,9 @@ internal sealed class ClusterWorld
     }
 
     public Random Random { get; }
+
+    /// <summary>What hazards draw from, so that a seed without them plays as it did before there were any.</summary>
+    public Random HazardRandom { get; }
 
     /// <summary>Clock, network, disks and members of consensus.</summary>
     public SimulationWorld Consensus { get; }
@@ -82,9 +89,12 @@ internal sealed class ClusterWorld
     /// <summary>What happened, in words; only where it is wanted.</summary>
     public IEnumerable<string> Story => _story;
 
+    public bool Has(Hazards hazard) => _hazards.HasFlag(hazard);
+
     /// <summary>Lets the cluster form, be troubled and come to rest.</summary>
     public void Run()
     {
+        Tell("world", $"{Hosts.Count} hosts; hazards: {_hazards}");
         foreach (var host in Hosts)
         {
             host.PowerOn();
@@ -98,6 +108,7 @@ internal sealed class ClusterWorld
         Tell("world", "all faults end");
         faults.End();
         new Settling(this).Run(_options.SettleMs);
+        Operator.CheckNothingIsLost();
     }
 
     /// <summary>Lets go of all that would keep the world in memory.</summary>
@@ -156,6 +167,10 @@ internal sealed class ClusterWorld
     }
 
     public ILoggerFactory Loggers(string who) => _options.IsTold ? new StoryLoggers(this, who) : NullLoggerFactory.Instance;
+
+    private int DrawHosts() => Random.Next(2) == 0 ? 2
+        : Random.Next(2) == 0 ? 3
+        : Has(Hazards.ManyHosts) ? 5 + HazardRandom.Next(3) : 4;
 
     private bool DeclareIfLed()
     {

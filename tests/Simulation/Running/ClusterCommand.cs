@@ -22,6 +22,7 @@ internal static class ClusterCommand
         };
         var replay = new Option<int?>("--replay") { Description = "Run one seed and tell its story." };
         var hosts = new Option<int?>("--hosts") { Description = "Hosts, 2 to 7; drawn unless given." };
+        var hazards = new Option<Hazards?>("--hazards") { Description = "What the worlds have beside the usual faults; drawn unless given." };
         var mistake = new Option<PlantedMistake>("--mistake") { Description = "A mistake that each core makes.", HelpName = "name" };
         var planted = new Option<string[]>("--planted")
         {
@@ -31,7 +32,7 @@ internal static class ClusterCommand
         var keepGoing = new Option<bool>("--keep-going") { Description = "Name each seed that fails, and do not stop at the first." };
         var command = new Command("cluster", "Whole cluster managers: real cores, models of drivers, faults of every kind.")
         {
-            seeds, first, threads, replay, hosts, mistake, planted, keepGoing,
+            seeds, first, threads, replay, hosts, hazards, mistake, planted, keepGoing,
         };
         command.SetAction((parsed, ct) =>
         {
@@ -39,11 +40,12 @@ internal static class ClusterCommand
             {
                 Seed = parsed.GetValue(replay) ?? parsed.GetValue(first),
                 Hosts = parsed.GetValue(hosts),
+                Hazards = parsed.GetValue(hazards),
                 Mistake = parsed.GetValue(mistake),
             };
             if (parsed.GetValue(planted) is { Length: > 0 } mistakes)
             {
-                return Task.FromResult(mistakes.Count(one => !IsFound(one)));
+                return Task.FromResult(mistakes.Count(one => !IsFound(one, options)));
             }
 
             if (parsed.GetValue(replay) is not null)
@@ -71,14 +73,14 @@ internal static class ClusterCommand
         return command;
     }
 
-    private static bool IsFound(string planted)
+    private static bool IsFound(string planted, ClusterOptions options)
     {
         var (mistake, first) = planted.Split('=') is [var name, var number]
             ? (Enum.Parse<PlantedMistake>(name), int.Parse(number, CultureInfo.InvariantCulture))
             : throw new ArgumentException($"--planted: '{planted}': expected MISTAKE=SEED");
         foreach (var seed in Enumerable.Range(first, SeedsForAMistake))
         {
-            if (Try(new ClusterWorld(new ClusterOptions { Seed = seed, Mistake = mistake })) is { } found)
+            if (Try(new ClusterWorld(options with { Seed = seed, Mistake = mistake })) is { } found)
             {
                 Console.WriteLine($"{mistake}={seed}: {found.Message.Split('\n')[0]}");
                 return true;
@@ -104,6 +106,7 @@ internal static class ClusterCommand
         return $"Seed {options.Seed}: {(found is ViolationException ? found.Message : found)}\n{string.Join('\n', story.TakeLast(LinesMax))}\n"
             + (again?.Message == found.Message ? "It replays exactly" : $"It does NOT replay: {again?.Message}")
             + $": simulate cluster --replay {options.Seed}{(options.Hosts is { } hosts ? $" --hosts {hosts}" : "")}"
+            + (options.Hazards is { } hazards ? $" --hazards '{hazards}'" : "")
             + (options.Mistake == PlantedMistake.None ? "" : $" --mistake {options.Mistake}");
     }
 

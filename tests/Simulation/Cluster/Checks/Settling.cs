@@ -11,7 +11,7 @@ namespace Simulation.Cluster.Checks;
 /// </summary>
 internal sealed class Settling(ClusterWorld world)
 {
-    /// <summary>Nothing but looks happens for so long.</summary>
+    /// <summary>Nothing but recurring looks happens for so long.</summary>
     private const int RestMs = 20_000;
 
     public void Run(int limitMs)
@@ -68,7 +68,6 @@ internal sealed class Settling(ClusterWorld world)
             return $"{waiting.Name} does not share its disk with all others";
         }
 
-        return world.NowMs - world.Truth.LastChangeMs < RestMs
-            ? "the cluster still starts and stops" : null;
+        return world.NowMs - world.Truth.LastOrderMs < RestMs ? "the cluster still gives orders" : null;
     }
 }

@@ -13,7 +13,16 @@ internal sealed class ClusterFaults(ClusterWorld world)
     public void Begin()
     {
         world.Moods.TroublePercent = _random.Next(3) == 0 ? _random.Next(10) : 0;
-        PlanNext();
+        Repeat(_random, _pauseMsMax, Act);
+        if (world.Has(Hazards.Lies))
+        {
+            Repeat(world.HazardRandom, 6000, Lie);
+        }
+
+        if (world.Has(Hazards.PowerStrip))
+        {
+            Repeat(world.HazardRandom, 180_000, _ => FailStrip());
+        }
     }
 
     /// <summary>Mends all; who has no power gets it back, again and again.</summary>
@@ -42,12 +51,12 @@ internal sealed class ClusterFaults(ClusterWorld world)
         world.Events.Plan(10_000, KeepPowered);
     }
 
-    private void PlanNext() => world.Events.Plan(_random.Next(_pauseMsMax), () =>
+    private void Repeat(Random random, int pauseMsMax, Action<SimulatedHost> fault) => world.Events.Plan(random.Next(pauseMsMax), () =>
     {
         if (!_hasEnded)
         {
-            PlanNext();
-            Act(world.Hosts[_random.Next(world.Hosts.Count)]);
+            Repeat(random, pauseMsMax, fault);
+            fault(world.Hosts[random.Next(world.Hosts.Count)]);
         }
     });
 
@@ -80,13 +89,13 @@ internal sealed class ClusterFaults(ClusterWorld world)
                 world.Tell(host.Name, $"its clock is {host.ClockOffset} off");
                 break;
             case 9 or 10:
-                Spoil(host);
+                Spoil(host, _random, () => (AgentMood)(1 + _random.Next(3)));
                 break;
             case 11 when host.Active.Count > 0:
                 world.Truth.Ended(host, host.Active[_random.Next(host.Active.Count)]);
                 break;
             case 12:
-                Remove(host, "model:" + Resource());
+                Remove(host, "model:" + Resource(_random));
                 break;
             case 13:
                 world.Moods.Power = (PowerMood)(1 + _random.Next(3));
@@ -132,7 +141,7 @@ internal sealed class ClusterFaults(ClusterWorld world)
 
     private void Later(Action action) => world.Events.Plan(1000 + _random.Next(30_000), action);
 
-    private string Resource() => ClusterManifest.Resources[_random.Next(ClusterManifest.Resources.Count)];
+    private static string Resource(Random random) => ClusterManifest.Resources[random.Next(ClusterManifest.Resources.Count)];
 
     private void Cut(SimulatedHost host, bool isOneWay)
     {
@@ -165,17 +174,31 @@ internal sealed class ClusterFaults(ClusterWorld world)
         Later(() => host.Member.Disk.IsFull = false);
     }
 
-    private void Spoil(SimulatedHost host)
+    /// <summary>Two hosts and the fence device lose their power together.</summary>
+    private void FailStrip()
+    {
+        world.Moods.Power = PowerMood.Hangs;
+        Later(() => world.Moods.Power = PowerMood.Well);
+        foreach (var host in world.Hosts[0].Outlet)
+        {
+            host.PowerOff("its power strip fails");
+            Later(host.PowerOn);
+        }
+    }
+
+    private void Lie(SimulatedHost host) => Spoil(host, world.HazardRandom, () => AgentMood.Lies);
+
+    private void Spoil(SimulatedHost host, Random random, Func<AgentMood> draw)
     {
         ResourceAction[] actions = [ResourceAction.Start, ResourceAction.Stop, ResourceAction.Monitor];
-        var resource = Resource();
+        var resource = Resource(random);
         if (resource == ClusterManifest.Replica)
         {
             actions = [.. actions, ResourceAction.Promote, ResourceAction.Demote];
         }
 
-        var action = actions[_random.Next(actions.Length)];
-        var mood = (AgentMood)(1 + _random.Next(3));
+        var action = actions[random.Next(actions.Length)];
+        var mood = draw();
         world.Tell(host.Name, $"the next {action} of {resource}: {mood}");
         world.Moods.Set(host, resource, action, mood);
     }

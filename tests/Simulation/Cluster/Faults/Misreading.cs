@@ -24,6 +24,9 @@ internal sealed class Misreading(PlantedMistake mistake)
             case PlantedMistake.PromotedLooksStarted when response.State == ResourceState.Promoted:
                 response.State = ResourceState.Started;
                 return response;
+            case PlantedMistake.ScoreKept when response.Attributes is [{ Value: "" }]:
+                response.Attributes.Clear();
+                return response;
             default:
                 return response;
         }

@@ -54,6 +54,13 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
             }
         }
 
+        // The first declaration has many.
+        if (mistake == PlantedMistake.ChangeDropped && request.Success is [{ RequestPut: { } change }, _]
+            && change.Key.ToStringUtf8().Contains("/objects/Resource/", StringComparison.Ordinal) && random.Next(4) == 0)
+        {
+            request.Success.RemoveAt(0);
+        }
+
         return store.TxnAsync(request, cancellationToken);
     }
 

@@ -10,6 +10,9 @@ internal sealed class Moods(ClusterWorld world)
 
     public PowerMood Power { get; set; }
 
+    /// <summary>Whether the first two hosts hang on one outlet. It ends with the faults: who fences the other goes off with it.</summary>
+    public bool SharesOutlet { get; private set; } = world.Has(Hazards.PowerStrip);
+
     /// <summary>How often an agent is in some mood without any reason, in percent.</summary>
     public int TroublePercent { get; set; }
 
@@ -27,6 +30,6 @@ internal sealed class Moods(ClusterWorld world)
     public void Mend()
     {
         _once.Clear();
-        (Power, TroublePercent) = (PowerMood.Well, 0);
+        (Power, SharesOutlet, TroublePercent) = (PowerMood.Well, false, 0);
     }
 }

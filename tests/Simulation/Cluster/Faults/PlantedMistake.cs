@@ -60,4 +60,10 @@ internal enum PlantedMistake
 
     /// <summary>A lockspace goes on while its members change.</summary>
     LockspaceNotStopped,
+
+    /// <summary>A promotion score that its agent takes back stays.</summary>
+    ScoreKept,
+
+    /// <summary>Some changes of resources are acknowledged and not stored.</summary>
+    ChangeDropped,
 }

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Core.Api;
 using Microkernel.Core.Membership;
 using Microkernel.V1;
+using Simulation.Checks;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Hosts;
 using Object = Microkernel.V1.Object;
@@ -11,6 +12,9 @@ namespace Simulation.Cluster.Faults;
 /// <summary>An operator who changes things at any moment, and sets all right in the end.</summary>
 internal sealed class SimulatedOperator(ClusterWorld world)
 {
+    /// <summary>For each object, how many changes of it were acknowledged.</summary>
+    private readonly Dictionary<(Object.SpecOneofCase Kind, string Name), ulong> _acknowledged = [];
+
     /// <summary>Whether the cluster has been told what to run.</summary>
     public bool HasDeclared { get; private set; }
 
@@ -106,6 +110,19 @@ internal sealed class SimulatedOperator(ClusterWorld world)
         }
     });
 
+    /// <summary>Each change of an object counts its generation up, so every core must be at least that far.</summary>
+    public void CheckNothingIsLost()
+    {
+        foreach (var host in world.Hosts.Where(host => host.Core is not null))
+        {
+            foreach (var ((kind, name), changes) in _acknowledged)
+            {
+                var kept = host.Core!.Snapshot.Find(kind, name)?.Metadata.Generation - 1;
+                SafetyOracle.Check(kept >= changes, "nothing acknowledged is lost", $"{host.Name} has {kept} of {changes} changes of {name}");
+            }
+        }
+    }
+
     private void SetLeave(SimulatedHost host, bool leave)
     {
         host.Locks.IsWanted = !leave;
@@ -115,13 +132,17 @@ internal sealed class SimulatedOperator(ClusterWorld world)
                 new SetLeaveRequest { Node = host.Name, Leave = leave }, new CallContext("operator", CancellationToken.None)));
     }
 
-    private static async Task ChangeAsync(SimulatedCore core, Object.SpecOneofCase kind, string name, Action<Object> change)
+    private async Task ChangeAsync(SimulatedCore core, Object.SpecOneofCase kind, string name, Action<Object> change)
     {
         var found = core.Snapshot.Find(kind, name)?.Clone()
             ?? throw new RpcException(new Status(StatusCode.NotFound, name));
         change(found);
         found.Metadata.Revision = 0;
-        await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended);
+        var applied = await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended);
+        if (applied.Revision > 0)
+        {
+            _acknowledged[(kind, name)] = _acknowledged.GetValueOrDefault((kind, name)) + 1;
+        }
     }
 
     /// <summary>Asks the core of some host; what it refuses is told, and the operator lives with it.</summary>

@@ -70,6 +70,13 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
     private static ExecuteResponse Ended(Outcome outcome, ResourceState state, string reason = "", int exitCode = 0) =>
         new() { Outcome = outcome, State = state, Reason = reason, ExitCode = exitCode };
 
+    private static bool Recurs(ExecuteRequest request) => request.Meta.ContainsKey("interval");
+
+    /// <summary>A failure with an exit code, which means what it does to the OCF driver.</summary>
+    private static ExecuteResponse Failed(int code, string reason) => Ended(
+        code switch { 2 or 6 => Outcome.FailedEverywhere, 3 or 4 or 5 => Outcome.FailedHere, _ => Outcome.Failed },
+        ResourceState.Unspecified, reason, code);
+
     private void Admit(ExecuteRequest request)
     {
         if (request.Action != ResourceAction.Monitor)
@@ -93,6 +100,11 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
         try
         {
             Admit(request);
+            if (!Recurs(request))
+            {
+                world.Truth.Ordered();
+            }
+
             if (host.Missing.Contains(request.Agent))
             {
                 throw new RpcException(new Status(StatusCode.NotFound, $"no agent {request.Agent}"));
@@ -137,19 +149,32 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
             _ => Ended(Outcome.Ok, ResourceState.Unspecified),
         };
         await Task.Delay(duration / 2, time);
-        return response;
+        return mood == AgentMood.Lies ? Lie(request, response) : response;
+    }
+
+    /// <summary>Not among the lies, as nobody could do anything about it: that a probe or a stop has left nothing running.</summary>
+    private ExecuteResponse Lie(ExecuteRequest request, ExecuteResponse truth)
+    {
+        var lie = (Recurs(request), truth.State) switch
+        {
+            (true, ResourceState.Started) => Ended(Outcome.NotRunning, ResourceState.Stopped, "its pid file is gone", 7),
+            (true, ResourceState.Stopped) => Ended(Outcome.Ok, ResourceState.Started),
+            _ => Failed(1 + world.HazardRandom.Next(6), "it says so"),
+        };
+        world.Tell(host.Name, $"the {request.Action} of {request.Resource} reports {lie.Outcome} for {truth.Outcome}");
+        return lie;
     }
 
     private ExecuteResponse Start(string resource, AgentMood mood)
     {
         if (mood == AgentMood.Fails && world.Random.Next(2) == 0)
         {
-            return Ended(Outcome.Failed, ResourceState.Unspecified, "it does not start", 1);
+            return Failed(1, "it does not start");
         }
 
         world.Truth.Started(host, resource);
         return mood == AgentMood.Fails
-            ? Ended(Outcome.Failed, ResourceState.Unspecified, "it started in part", 1)
+            ? Failed(1, "it started in part")
             : Active(resource);
     }
 
@@ -160,7 +185,8 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
         var response = Ended(Outcome.Ok, isPromoted ? ResourceState.Promoted : ResourceState.Started);
         if (resource == ClusterManifest.Replica)
         {
-            response.Attributes.Add(new AttributeChange { Name = $"promotion:{resource}", Value = $"{10 + host.Id}" });
+            var score = world.Truth.Data.IsCurrent(host) ? $"{10 + host.Id}" : "";
+            response.Attributes.Add(new AttributeChange { Name = $"promotion:{resource}", Value = score });
         }
 
         return response;
@@ -183,7 +209,7 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
 
         if (mood == AgentMood.Fails)
         {
-            return Ended(Outcome.Failed, ResourceState.Unspecified, "it does not stop", 1);
+            return Failed(1, "it does not stop");
         }
 
         world.Truth.Stopped(host, resource);
@@ -196,17 +222,19 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
         if (mood == AgentMood.Fails)
         {
             int[] codes = [1, 2, 3, 4, 6, 127];
-            var code = codes[world.Random.Next(codes.Length)];
-            return code switch
-            {
-                2 or 6 => Ended(Outcome.FailedEverywhere, ResourceState.Unspecified, "it cannot tell", code),
-                3 or 4 => Ended(Outcome.FailedHere, ResourceState.Unspecified, "it cannot tell", code),
-                _ => Ended(Outcome.Failed, ResourceState.Unspecified, "it cannot tell", code),
-            };
+            return Failed(codes[world.Random.Next(codes.Length)], "it cannot tell");
         }
 
-        return host.Active.Contains(resource)
-            ? Active(resource)
-            : Ended(Outcome.NotRunning, ResourceState.Stopped, "it does not run", 7);
+        if (!host.Active.Contains(resource))
+        {
+            return Ended(Outcome.NotRunning, ResourceState.Stopped, "it does not run", 7);
+        }
+
+        if (resource == ClusterManifest.Replica)
+        {
+            world.Truth.Data.Synchronize(host);
+        }
+
+        return Active(resource);
     }
 }

@@ -39,6 +39,9 @@ internal sealed class SimulatedHost
     /// <summary>Agents that are not installed.</summary>
     public HashSet<string> Missing { get; } = [];
 
+    /// <summary>The hosts that lose their power when this one is switched off, itself among them.</summary>
+    public IEnumerable<SimulatedHost> Outlet => _world.Moods.SharesOutlet && Id <= 2 ? _world.Hosts.Take(2) : [this];
+
     public SimulatedLocks Locks { get; }
 
     public SimulatedCore? Core { get; private set; }
@@ -77,7 +80,7 @@ internal sealed class SimulatedHost
 
         _world.Tell(Name, $"loses its power: {why}");
         HasPower = false;
-        Active.Clear();
+        _world.Truth.PoweredOff(this);
         Locks.PowerOff();
         Drivers.ForEach(driver => driver.Process.End());
         Drivers.Clear();
@@ -238,6 +241,7 @@ internal sealed class SimulatedHost
         }
 
         _world.Tell(Name, "its core starts");
+        _world.Truth.Proven(this);
         process.Do(() => Core = new SimulatedCore(_world, this, process, time, store.Store, ++_starts, Boots));
     }
 }

@@ -40,10 +40,11 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
         {
             case FenceAction.Off when mood == PowerMood.Late:
                 // The caller is told nothing good, and some time later the power goes all the same.
-                world.Events.Plan(world.Random.Next(5000), () => target!.PowerOff("a slow switch"));
+                world.Events.Plan(world.Random.Next(5000), () => SwitchOff(target!, "a slow switch"));
                 return NotVerified("it still has power");
             case FenceAction.Off:
-                target!.PowerOff("it is fenced");
+                SwitchOff(target!, $"{target!.Name} is fenced");
+                world.Truth.Proven(target);
                 return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.VerifiedOff };
             case FenceAction.On:
                 target!.PowerOn();
@@ -52,6 +53,19 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
                 return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target!.HasPower };
             default:
                 return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };
+        }
+    }
+
+    /// <summary>Whoever shares its outlet goes with it, and is found off by somebody later.</summary>
+    private void SwitchOff(SimulatedHost target, string why)
+    {
+        foreach (var host in target.Outlet)
+        {
+            host.PowerOff(why);
+            if (host != target)
+            {
+                world.Events.Plan(1000 + world.HazardRandom.Next(30_000), host.PowerOn);
+            }
         }
     }
 
