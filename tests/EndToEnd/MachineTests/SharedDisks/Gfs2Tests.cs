@@ -19,12 +19,13 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
         {
             var (lost, survivor) = (Both[cut % 2], Other(Both[cut % 2]));
             var since = Stopwatch.StartNew();
+            using var writer = new WriterWatch(cluster.Lab[survivor], since);
 
             await fenced.AfterAsync(() => cluster.Lab[lost].KillAsync(Cancellation));
 
             var fencing = since.Elapsed;
-            await WritesOnAsync(cluster.Lab[survivor], lines: 1);
-            var pause = since.Elapsed - fencing;
+            await AllWriteOnAsync(cluster, survivor);
+            var pause = writer.Resumed - fencing;
             var lines = await AssertNothingLostAsync(cluster, survivor);
             output.WriteLine(
                 $"cut {cut}: {lost} fenced after {fencing.TotalSeconds:0.0} s, {survivor} writes {pause.TotalSeconds:0.00} s later; {lines} lines");
