@@ -29,6 +29,8 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
 
     private string Name => resource.Spec.Name;
 
+    private DrbdHost Own => resource.Spec.Hosts.First(host => host.Node == resource.Node);
+
     /// <summary>Loads the module and writes the configuration.</summary>
     public async Task ConfigureAsync(string folder, string client, CancellationToken deadline)
     {
@@ -93,7 +95,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
         await _drbdadm.RunAsync(deadline, "secondary", Name);
     }
 
-    /// <summary>Does what an operator has ordered: to verify, to resize, to resolve a split brain.</summary>
+    /// <summary>Does what an operator has ordered (to verify, to resize, to resolve a split brain), or what news of peers asks for.</summary>
     public async Task ObeyAsync(ResourceOperation order, CancellationToken deadline)
     {
         switch (order.Meta.GetValueOrDefault("command"))
@@ -108,7 +110,8 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
                 await ResolveAsync(order.Meta.GetValueOrDefault("keep", ""), order.Nodes, deadline);
                 break;
             default:
-                // What happens to other resources' peers is nothing to DRBD.
+                foreach (var peer in FencedPeers.In(order.Meta, order.Nodes, resource))
+                    await FencedPeers.CutAsync(Own, peer, deadline);
                 break;
         }
     }
@@ -170,8 +173,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     private async Task PrepareDisksAsync(CancellationToken deadline)
     {
         var metadata = new Metadata(_drbdadm, _drbdmeta);
-        var own = resource.Spec.Hosts.First(host => host.Node == resource.Node);
-        foreach (var volume in own.Volumes.Where(volume => volume.HasDisk))
+        foreach (var volume in Own.Volumes.Where(volume => volume.HasDisk))
         {
             if (DrbdModule.IsNine)
                 await metadata.ConvertAsync(Name, volume, deadline);

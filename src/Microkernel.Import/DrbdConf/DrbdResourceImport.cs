@@ -33,6 +33,8 @@ internal sealed class DrbdResourceImport(
 
         var clone = _resource.Clone;
         clone.Promotable ??= new PromotableSpec();
+        // So the driver learns of a fenced peer, long before DRBD does.
+        clone.Notify = true;
         if (_isDual && !clone.Promotable.HasMax)
         {
             clone.Promotable.Max = 2;

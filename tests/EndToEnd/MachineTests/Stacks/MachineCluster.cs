@@ -74,11 +74,12 @@ public sealed class MachineCluster : IAsyncDisposable
     }
 
     /// <summary>Replicates a disk between the machines, and waits until both sides are in sync and one is promoted.</summary>
+    /// <param name="parameters">Lines that follow those of the sample.</param>
     /// <returns>The node where it is.</returns>
-    public async Task<string> ReplicateDiskAsync()
+    public async Task<string> ReplicateDiskAsync(string parameters = "")
     {
         const int InSync = 10_000;
-        await ApplyAsync("replicated-disk.yaml");
+        await ApplyTextAsync(await ReadAsync("replicated-disk.yaml") + parameters);
         var status = await WaitForAsync(
             s => s.Resources.Single().Instances is [{ PromotionScore: InSync }, { PromotionScore: InSync }] both && both.Any(i => i.Promoted),
             "both sides in sync, and one promoted");

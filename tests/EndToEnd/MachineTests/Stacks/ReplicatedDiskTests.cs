@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Microkernel.EndToEnd.Clusters;
 
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
@@ -27,5 +28,26 @@ public sealed class ReplicatedDiskTests : StackTest
         await cluster.RunAsync(other, $"[ \"$(head -n {acknowledged} /srv/numbers)\" = \"$(seq {acknowledged})\" ]");
         var events = await cluster.Cluster.EventsAsync(CoreConfiguration.Witness);
         Assert.Contains(events, e => e.Code == "FencingSucceeded" && e.About?.Name == active);
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Secondary_LosesPower_PrimaryWritesOnOnceItIsFenced()
+    {
+        const int PingSeconds = 120;
+        var lab = await BuildPairAsync();
+        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
+        var primary = await cluster.ReplicateDiskAsync($"    net.ping-int: \"{PingSeconds}\"\n    net.ko-count: \"0\"\n");
+        var fenced = await FencingFeed.StartAsync(cluster);
+        await NumberedBlocks.WriteAsync(lab[primary], "/dev/drbd0");
+        await WritesOnAsync(lab[primary]);
+        var since = Stopwatch.StartNew();
+        using var writer = new WriterWatch(lab[primary], since);
+
+        await fenced.AfterAsync(() => lab[MachineCluster.Other(primary)].KillAsync(Cancellation));
+
+        var fencing = since.Elapsed;
+        await WritesOnAsync(lab[primary]);
+        TestContext.Current.TestOutputHelper?.WriteLine($"fenced after {fencing.TotalSeconds:0.0} s, writes after {writer.Resumed.TotalSeconds:0.0} s");
+        Assert.True(writer.Resumed.TotalSeconds < PingSeconds, "DRBD had to notice the loss by itself");
     }
 }

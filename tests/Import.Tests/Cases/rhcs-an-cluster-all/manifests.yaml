@@ -120,5 +120,6 @@ spec:
     volume.0.disk: /dev/an-lvm01/lv02
     volume.0.meta-disk: internal
   clone:
+    notify: true
     promotable:
       max: 2

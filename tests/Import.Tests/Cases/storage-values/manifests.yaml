@@ -62,6 +62,7 @@ spec:
     volume.0.disk: /dev/vg0/three
     volume.0.meta-disk: "/dev/sdc1 [0]"
   clone:
+    notify: true
     promotable: {}
 ---
 # From n1/etc/sysconfig/network-scripts/ifcfg-bond0:1: ifcfg-bond0

@@ -133,6 +133,7 @@ spec:
       secret: db
       key: shared-secret
   clone:
+    notify: true
     promotable: {}
 ---
 # From alpha/etc/drbd.d/web.res:2: resource web {}
@@ -174,6 +175,7 @@ spec:
       secret: web
       key: shared-secret
   clone:
+    notify: true
     promotable: {}
 ---
 # From alpha/etc/sysconfig/network-scripts/ifcfg-bond0:1: ifcfg-bond0

@@ -53,6 +53,7 @@ spec:
     volume.0.disk: /dev/system/DRBD
     volume.0.meta-disk: internal
   clone:
+    notify: true
     promotable: {}
 ---
 # From cluster.crm:2: primitive iSCSI_IP_Address

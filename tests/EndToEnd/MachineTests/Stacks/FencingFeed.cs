@@ -1,7 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
-using Microkernel.EndToEnd.MachineTests.Stacks;
 
-namespace Microkernel.EndToEnd.MachineTests.SharedDisks;
+namespace Microkernel.EndToEnd.MachineTests.Stacks;
 
 /// <summary>Follows the events on the witness, to know a fencing at once and by the test's clock: those of machines differ.</summary>
 internal sealed class FencingFeed(string log)

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microkernel.EndToEnd.Hosts;
 
-namespace Microkernel.EndToEnd.MachineTests.SharedDisks;
+namespace Microkernel.EndToEnd.MachineTests.Stacks;
 
 /// <summary>Records by the test's clock when a host's writer is told that a line is written.</summary>
 internal sealed class WriterWatch : IDisposable
