@@ -11,7 +11,10 @@ internal static class BootRecords
     /// as running.
     /// </summary>
     public static bool IsOfEarlierBoot(ClusterSnapshot snapshot, string node, ResourceRecord record) =>
-        record.BootId.Length > 0 &&
         snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online &&
-        snapshot.Reports.GetValueOrDefault(node) is { BootId.Length: > 0 } report && report.BootId != record.BootId;
+        snapshot.Reports.GetValueOrDefault(node) is { } report && IsOfOtherBoot(record, report.BootId);
+
+    /// <summary>Where either boot is not known, nothing is concluded.</summary>
+    public static bool IsOfOtherBoot(ResourceRecord record, string bootId) =>
+        record.BootId.Length > 0 && bootId.Length > 0 && record.BootId != bootId;
 }

@@ -45,7 +45,7 @@ internal sealed partial class LocalResources : RetryingService
         return _tracker.Current.Resources.GetValueOrDefault(new ResourceOnNode(_self.Node, resource));
     }
 
-    /// <summary>All resources that may be active here, the last started first.</summary>
+    /// <summary>All resources that may be active here, the last started first. Those of an earlier boot ended with it.</summary>
     public IReadOnlyList<(string Resource, ResourceRecord Record)> MaybeActive()
     {
         var all = new Dictionary<string, ResourceRecord>();
@@ -53,7 +53,7 @@ internal sealed partial class LocalResources : RetryingService
         lock (_lock)
             foreach (var (resource, record) in _records)
                 all[resource] = record;
-        return [.. all.Where(pair => IsMaybeActive(pair.Value))
+        return [.. all.Where(pair => IsMaybeActive(pair.Value) && !BootRecords.IsOfOtherBoot(pair.Value, _self.BootId))
             .OrderByDescending(pair => pair.Value.StartSequence)
             .Select(pair => (pair.Key, pair.Value))];
     }
