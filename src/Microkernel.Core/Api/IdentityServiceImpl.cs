@@ -82,7 +82,7 @@ internal sealed class IdentityServiceImpl(
 
     public override Task<RotateAuthorityResponse> RotateAuthority(
         RotateAuthorityRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(() => certificates.RotateAsync(request.Finish, context.CancellationToken));
+        StoreErrors.TranslateAsync(() => certificates.RotateAsync(request.Finish, Caller.Of(context), context.CancellationToken));
 
     /// <summary>Handed on once at most: two nodes that believe in each other must not play on.</summary>
     private async Task<T> OnLeaderAsync<T>(

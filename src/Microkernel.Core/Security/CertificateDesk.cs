@@ -100,12 +100,12 @@ internal sealed class CertificateDesk(
         pair => StateWriter.Put(
             StateKeys.Revocation(pair.Key), new RevocationRecord { NotAfter = pair.Value.NotAfter, Reason = reason }));
 
-    public async Task<RotateAuthorityResponse> RotateAsync(bool finish, CancellationToken ct)
+    public async Task<RotateAuthorityResponse> RotateAsync(bool finish, Caller caller, CancellationToken ct)
     {
         var snapshot = tracker.Current;
         var record = snapshot.Authority?.Clone() ?? throw SecurityErrors.Precondition(
             "this cluster has no authority of its own: its certificates come from the operator's PKI");
-        if (finish) Finish(snapshot, record);
+        if (finish) Finish(snapshot, record, caller);
         else if (record.Authorities.Count > 1)
             throw SecurityErrors.Precondition("the authority is being changed already: 'mkctl cert rotate-ca --finish' ends it");
         else record.Authorities.Add(authority.Create());
@@ -117,7 +117,7 @@ internal sealed class CertificateDesk(
         return new RotateAuthorityResponse { Fingerprint = AuthorityKeeper.FingerprintOf(record.Authorities[^1]) };
     }
 
-    private void Finish(ClusterSnapshot snapshot, AuthorityRecord record)
+    private void Finish(ClusterSnapshot snapshot, AuthorityRecord record, Caller caller)
     {
         if (record.Authorities.Count < 2) throw SecurityErrors.Precondition("the authority is not being changed");
         var issuer = AuthorityKeeper.FingerprintOf(AuthorityKeeper.IssuerIn(snapshot)!);
@@ -125,6 +125,8 @@ internal sealed class CertificateDesk(
             if (snapshot.Trust.GetValueOrDefault(member.Name) is not { } trust || trust.OwnAuthority != issuer)
                 throw SecurityErrors.Precondition($"{member.Name} has no certificate of the new authority yet");
         if (!record.Authorities[^1].Issues) throw SecurityErrors.Precondition("not every node trusts the new authority yet");
+        if (caller.Serial.Length > 0 && snapshot.Issued.GetValueOrDefault(caller.Serial)?.Authority != issuer)
+            throw SecurityErrors.Precondition("your own certificate is of the old authority, and this would lock you out: run 'mkctl cert renew' first");
         record.Authorities.RemoveAt(0);
     }
 

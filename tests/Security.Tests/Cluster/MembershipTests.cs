@@ -17,9 +17,10 @@ public sealed partial class MembershipTests
         var tooEarly = await cluster.AsAdminAsync("cert", "rotate-ca");
         Assert.Equal(4, tooEarly.ExitCode);
         await Eventually.TrueAsync(
-            async () => (await cluster.AsAdminAsync("cert", "renew")).ExitCode == 0 &&
-                (await cluster.AsAdminAsync("cert", "rotate-ca", "--finish")).ExitCode == 0,
-            "every node has a certificate of the new authority, without a restart");
+            async () => (await cluster.AsAdminAsync("cert", "rotate-ca", "--finish")).Error.Contains("lock you out", StringComparison.Ordinal),
+            "every node has a certificate of the new authority, without a restart, and only the caller has not");
+        (await cluster.AsAdminAsync("cert", "renew")).Succeeded();
+        (await cluster.AsAdminAsync("cert", "rotate-ca", "--finish")).Succeeded();
         var authorities = (await cluster.AsAdminAsync("cert", "list")).Succeeded().Output.Split('\n')
             .Where(line => line.StartsWith("authority", StringComparison.Ordinal));
         Assert.Single(authorities);
