@@ -23,8 +23,8 @@ internal static class NeededMembers
         }
     }
 
-    /// <summary>Tells whether something is under way that changes what a resource is.</summary>
-    public static bool IsBusy(Resource member) => member.Cluster.Pending.Exists(p => p.Resource == member);
+    /// <summary>Tells whether something is under way that changes what a resource is; a probe does not.</summary>
+    public static bool IsBusy(Resource member) => member.Cluster.Pending.Exists(p => p.Resource == member && p.Task != Tasks.Monitor);
 
     private static void Leave(Resource group)
     {
