@@ -82,9 +82,9 @@ internal static class ActionReasons
                     ? OfSurplus(resource, here) : PlacementReasons.Of(resource, place);
         }
 
-        if (stop.Dangling && resource.Doubt.Length > 0)
+        if (stop.ClearsDoubt)
         {
-            return $"{resource.Doubt}; it runs on {place.Name}";
+            return $"{resource.Doubt}; it runs on {resource.RunningOn[0].Name}";
         }
 
         if (stop.Dangling || resource.MigrationSource == here || stop.Migratable)

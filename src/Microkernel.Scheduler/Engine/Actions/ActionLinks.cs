@@ -11,6 +11,12 @@ internal static class ActionLinks
             return false;
         }
 
+        if ((first.ClearsDoubt || then.ClearsDoubt) && first.Resource != then.Resource && first.Node != then.Node)
+        {
+            // What depends on the copy that keeps running is not restarted for it.
+            type = OrderType.Optional;
+        }
+
         // The shorter of the two lists is looked through.
         var links = first.After.Count <= then.Before.Count ? first.After : then.Before;
         foreach (var known in links)

@@ -37,6 +37,9 @@ internal sealed class GraphAction(int number, Resource? resource, string task, N
     /// <summary>Gets or sets whether it mends what a migration left behind.</summary>
     public bool Dangling { get; set; }
 
+    /// <summary>Gets whether it is the stop where a probe failed, of a resource that keeps running elsewhere.</summary>
+    public bool ClearsDoubt => Dangling && Resource is { Doubt.Length: > 0 };
+
     /// <summary>Gets or sets whether the fencing of its node does it.</summary>
     public bool ByFencing { get; set; }
 

@@ -324,8 +324,8 @@ internal sealed class Resource(Cluster cluster, string id, ResourceKind kind, Re
 
         foreach (var action in _actions)
         {
-            if (action.Task == task && action.Interval == 0 && (node is null || action.Node is null
-                || action.Node == node))
+            if (action.Task == task && action.Interval == 0
+                && (node is null ? !action.ClearsDoubt : action.Node is null || action.Node == node))
             {
                 return action;
             }
