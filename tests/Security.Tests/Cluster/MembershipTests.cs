@@ -75,7 +75,10 @@ public sealed partial class MembershipTests
             "three nodes again");
 
         await cluster.JoinAsync("n5");
-        Assert.Contains("id: 5", (await cluster.AsAdminAsync("get", "node", "n5", "-o", "yaml")).Output, StringComparison.Ordinal);
+        var joined = "";
+        await Eventually.TrueAsync(
+            async () => (joined = (await cluster.AsAdminAsync("get", "node", "n5", "-o", "yaml")).Output).Length > 0, "n1 knows of n5");
+        Assert.Contains("id: 5", joined, StringComparison.Ordinal);
     }
 
     /// <summary>The founder's settings name only itself.</summary>
