@@ -49,7 +49,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     {
         string[] planted =
         [
-            "UnsureLookIsStopped=8", "FailedStopIsStopped=127", "FailedStartNeverBegan=20", "EndsEarly=3",
+            "UnsureLookIsStopped=8", "FailedStopIsStopped=133", "FailedStartNeverBegan=20", "EndsEarly=3",
             "RestartIsClean=2", "UnverifiedIsOff=14", "RefusedIsOff=42", "SilenceIsDeath=6",
             "FencingGivenUp=88", "OrderForgotten=2", "ColocationForgotten=2", "GroupForgotten=2",
             "ChangesMissed=3", "NobodyWatches=4", "PromotedLooksStarted=1", "DriverNotFoundAgain=95",
