@@ -10,7 +10,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT := 1
 export DOTNET_NOLOGO := 1
 
 LAB_PROGRAM := dotnet artifacts/publish/Lab/release/lab.dll
-MACHINE_TESTS := artifacts/bin/Machines.Tests/debug/Machines.Tests --output detailed
+MACHINE_TESTS := artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*.MachineTests.*" --output detailed
 
 help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -43,13 +43,11 @@ simulate-cluster: ## Simulate whole cluster managers: SEEDS=100000 of them, or R
 		$(if $(MISTAKE),--mistake $(MISTAKE)) $(if $(KEEP_GOING),--keep-going)
 
 history: deps-demo publish ## Torment three real cores for SECONDS=60, and write what clients saw to HISTORY=FILE.
-	@dotnet build -c Release tests/EndToEnd/Torture -v quiet -nologo
-	@artifacts/bin/Torture/release/torture \
+	@$(LAB_PROGRAM) torture \
 		$(if $(SECONDS),--seconds $(SECONDS)) $(if $(SEED),--seed $(SEED)) $(if $(HISTORY),--history $(HISTORY))
 
 chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn from SEED=1 (docs/reliability.md).
-	@dotnet build -c Release tests/EndToEnd/Chaos -v quiet -nologo
-	@artifacts/bin/Chaos/release/chaos \
+	@$(LAB_PROGRAM) chaos \
 		$(if $(MINUTES),--minutes $(MINUTES)) $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(SEED),--seed $(SEED)) \
 		$(if $(FIRST),--first $(FIRST)) $(if $(ROUND),--round $(ROUND)) \
 		$(if $(LOAD),--load $(LOAD)) $(if $(FAULTS),--faults "$(FAULTS)") $(if $(OTHER_CORE),--other-core $(OTHER_CORE))
@@ -58,16 +56,16 @@ test: ## Build, check and test everything; the last line counts.
 	@tests/run
 
 cuts: deps-demo publish ## Cut the network between two nodes CUTS=100 times: one survives each time; half an hour.
-	dotnet build tests/EndToEnd/Tests
+	dotnet build tests/EndToEnd.Tests
 	MICROKERNEL_CUTS=$(or $(CUTS),100) artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests \
 		--filter-method "*Networks_CutAgainAndAgain*" --output detailed
 
 night: deps-demo publish ## Play a night of 20 failures, and find each cause with mkctl; three minutes.
-	dotnet build tests/EndToEnd/Tests
+	dotnet build tests/EndToEnd.Tests
 	MICROKERNEL_NIGHT_ROUNDS=3 artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*PlayedNightTests" --output detailed
 
 lab-image: deps ## Build the image of the lab's virtual machines, once; it is kept in ~/.cache/microkernel-lab.
-	@dotnet build tests/EndToEnd/Lab -v quiet -nologo && dotnet artifacts/bin/Lab/debug/lab.dll image
+	@dotnet build tests/Lab -v quiet -nologo && dotnet artifacts/bin/Lab/debug/lab.dll image
 
 lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME runs tests of that name, LAB=short what `make test` does.
 ifeq ($(LAB),short)
@@ -81,13 +79,13 @@ endif
 
 released: deps publish ## Upgrade running clusters of released version 9a3c6d8, which is built first; some minutes.
 	@tests/build-released 9a3c6d8
-	dotnet build tests/EndToEnd/Tests
+	dotnet build tests/EndToEnd.Tests
 	artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*ReleasedDataTests" --output detailed
 
 released-names: ## Write down what users of VERSION=x.y.z rely on, before it is tagged (tests/Released).
 	@test -n "$(VERSION)" || { echo "usage: make released-names VERSION=x.y.z"; exit 2; }
-	dotnet build tests/Released
-	RELEASED_WRITE=$(VERSION) artifacts/bin/Released.Tests/debug/Released.Tests --filter-class "*NamesTests"
+	dotnet build tests/EndToEnd.Tests
+	RELEASED_WRITE=$(VERSION) artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*NamesTests"
 	npx --yes @bufbuild/buf@1.75.0 build --exclude-source-info --output tests/Released/$(VERSION)/api.binpb
 
 swap-load: ## 100 swaps of a driver with 1,000 operations in flight; some minutes.
@@ -142,9 +140,9 @@ down: ## Take down what `make up` left running.
 	@if [ -e artifacts/publish/Lab/release/lab.dll ]; then $(LAB_PROGRAM) down; fi
 
 fuzz: ## Fuzz every parser of outside input for MINUTES=n (default 10), anew each day; FUZZ_SEED=n repeats one.
-	dotnet build tests/Fuzz/Fuzz.Tests.csproj
+	dotnet build tests/EndToEnd.Tests
 	FUZZ_MINUTES=$(or $(MINUTES),10) FUZZ_SEED=$(or $(FUZZ_SEED),$(shell date +%Y%m%d)) FUZZ_FINDINGS=artifacts \
-		artifacts/bin/Fuzz.Tests/debug/Fuzz.Tests
+		artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*.FuzzTests"
 
 lock: ## Write packages.lock: every package that is restored, with its hash.
 	@tests/supply-chain lock

@@ -1,5 +1,4 @@
-using System.Globalization;
-using Store.Bench;
+using Microkernel.StoreMember;
 using Store.Bench.Sections;
 
 // compare [--seconds S] [--rounds N] [--trials N] [--keys N] [--log-mb N] [--dir DIRECTORY]
@@ -21,15 +20,10 @@ switch (args)
             return 2;
         }
 
-    case ["server", var id, var directory, var endpoints, var heartbeat, var election, var log]:
-        return await Server.RunAsync(new ServerPlan(
-            ulong.Parse(id, CultureInfo.InvariantCulture), directory, endpoints.Split(','),
-            Milliseconds(heartbeat), Milliseconds(election), log == "keep-log"));
+    case ["server", .. var plan]:
+        return await Server.RunAsync(ServerPlan.Parse(plan));
     default:
         Console.Error.WriteLine("usage: compare [--seconds S] [--rounds N] [--trials N] [--keys N] [--log-mb N] [--dir D]"
             + $" [--only microkernel|etcd] [{string.Join('|', Comparison.Names)}...]");
         return 2;
 }
-
-static TimeSpan Milliseconds(string text) =>
-    TimeSpan.FromMilliseconds(double.Parse(text, CultureInfo.InvariantCulture));

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Microkernel.TestSupport;
 
 /// <summary>Waits for a condition, with a deadline that only a broken program misses.</summary>
-internal static class Eventually
+public static class Eventually
 {
     private const int Seconds = 120;
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(5);

@@ -1,7 +1,7 @@
 namespace Microkernel.TestSupport;
 
 /// <summary>Clocks that only a test moves, each by itself.</summary>
-internal sealed class ManualTime : TimeProvider
+public sealed class ManualTime : TimeProvider
 {
     private readonly List<ManualTimer> _timers = [];
     private long _ticks;

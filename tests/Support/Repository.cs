@@ -1,7 +1,7 @@
 namespace Microkernel.TestSupport;
 
 /// <summary>The sources that the tests were built from.</summary>
-internal static class Repository
+public static class Repository
 {
     /// <summary>Gets the top folder.</summary>
     public static string Root { get; } = Find();

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Microkernel.TestSupport;
 
 /// <summary>Runs programs to their end, without input. One that hangs is killed with all that it started.</summary>
-internal static class Subprocess
+public static class Subprocess
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
@@ -36,7 +36,7 @@ internal static class Subprocess
     /// <inheritdoc cref="Run(string, IEnumerable{string})"/>
     public static Ended Run(ProcessStartInfo start) => RunAsync(start).GetAwaiter().GetResult();
 
-    internal sealed record Ended(string Line, int ExitCode, string Output, string Error)
+    public sealed record Ended(string Line, int ExitCode, string Output, string Error)
     {
         /// <summary>Fails the test unless the exit code is 0; returns the standard output.</summary>
         public string Succeeded()

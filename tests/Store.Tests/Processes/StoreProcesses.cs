@@ -21,13 +21,11 @@ internal sealed class StoreProcesses : IAsyncDisposable
     /// <summary>Starts a member unless it runs.</summary>
     public void Start(int member)
     {
-        // The tests' build has built it: artifacts/bin/PROJECT/CONFIGURATION.
-        var here = new DirectoryInfo(AppContext.BaseDirectory.TrimEnd('/'));
-        string program = Path.Combine(here.Parent!.Parent!.FullName, "Store.Bench", here.Name, "Store.Bench");
+        string program = Path.Combine(AppContext.BaseDirectory, "store-member");
         var info = new ProcessStartInfo(program) { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (string argument in new[]
         {
-            "server", Text(member + 1), Path.Combine(_directory, Text(member)), Endpoints,
+            Text(member + 1), Path.Combine(_directory, Text(member)), Endpoints,
             Text(HeartbeatMs), Text(ElectionMs), "snapshots",
         })
             info.ArgumentList.Add(argument);

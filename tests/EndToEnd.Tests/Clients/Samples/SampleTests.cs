@@ -1,0 +1,43 @@
+namespace Microkernel.Clients.Tests.Samples;
+
+/// <summary>The clients of docs/api/clients.md against a real core.</summary>
+[Collection(nameof(ClusterOfOne))]
+public sealed class SampleTests(ClusterOfOne cluster)
+{
+    [Theory]
+    [InlineData("python")]
+    [InlineData("typescript")]
+    [InlineData("go")]
+    [InlineData("csharp")]
+    public async Task Client_WithCertificateAndWithToken_ListsStopsAndFollows(string language)
+    {
+        var folder = Directory.CreateTempSubdirectory("client-");
+        var sample = await Sample.MakeAsync(language, folder.FullName);
+        var server = new Dictionary<string, string>
+        {
+            ["MICROKERNEL_SERVER"] = cluster.Node.Address,
+            ["MICROKERNEL_CA"] = cluster.Node.Pki.Authorities,
+            ["NODE_NO_WARNINGS"] = "1",
+        };
+        var token = new Dictionary<string, string>(server) { ["MICROKERNEL_TOKEN"] = cluster.Token };
+        var certificate = new Dictionary<string, string>(server)
+        {
+            ["MICROKERNEL_CERT"] = cluster.Node.Pki.AdminCertificate,
+            ["MICROKERNEL_KEY"] = cluster.Node.Pki.AdminKey,
+        };
+        await cluster.DeclareAsync(language);
+
+        var refused = await sample.RunAsync(server, "list");
+        var before = (await sample.RunAsync(certificate, "list")).Succeeded().Output;
+        (await sample.RunAsync(token, "stop", language)).Succeeded();
+        var after = (await sample.RunAsync(token, "list")).Succeeded().Output;
+        var events = await sample.FirstLineAsync(certificate, Path.Combine(folder.FullName, "events"), "events");
+
+        Assert.NotEqual(0, refused.ExitCode);
+        Assert.Contains("this call needs a certificate or a token of the cluster", refused.Error, StringComparison.Ordinal);
+        Assert.Contains($"{language} ocf:heartbeat:Dummy started\n", before, StringComparison.Ordinal);
+        Assert.Contains($"{language} ocf:heartbeat:Dummy stopped\n", after, StringComparison.Ordinal);
+        Assert.Matches(@"^\d+ [A-Z]\w+ ", events);
+        folder.Delete(recursive: true);
+    }
+}

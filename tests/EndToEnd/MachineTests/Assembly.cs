@@ -1,2 +1,0 @@
-// Two machines are all that two processors run at a time.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]

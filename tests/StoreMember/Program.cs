@@ -1,0 +1,3 @@
+using Microkernel.StoreMember;
+
+return await Server.RunAsync(ServerPlan.Parse(args));
