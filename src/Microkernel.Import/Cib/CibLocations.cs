@@ -98,9 +98,12 @@ internal static class CibLocations
             return matching;
         }
 
+        // Each member gets the score, whatever the set says of their order.
+        var sets = element.TakeChildren("resource_set").ToList();
+        sets.ForEach(set => NvPairs.Ignore(set, "id", "sequential", "require-all"));
         return
         [
-            .. element.TakeChildren("resource_set").ToList().SelectMany(
+            .. sets.SelectMany(
                 s => s.TakeChildren("resource_ref").ToList().SelectMany(r => cib.Expand(r.Take("id")))
                     .Select(id => (id, (Match?)null, s.Take("role")))),
         ];

@@ -78,7 +78,7 @@ internal static class CrmConstraints
             }
         }
 
-        if (items is not [{ Key: null } first, { Key: null } second] || items.Exists(i => i.Text[0] is '(' or '['))
+        if (items is not [{ Key: null } first, { Key: null } second] || items.Exists(i => i.Text is ['(' or '[', ..]))
         {
             CrmSets.Read(element, items, kind);
             return;

@@ -1,155 +1,153 @@
+using Microkernel.Import.Cib;
 using Microkernel.Import.Sources;
 
 namespace Microkernel.Import.CrmShell;
 
-/// <summary>
-/// Sets of resources in constraints: <c>a b:ROLE ( c d ) [ e f ] sequential=false</c>. A set ends at a bracket, and where
-/// the role or action changes. What is in brackets has no order, and of [ ] any one is enough.
-/// </summary>
-internal sealed class CrmSets(SourceElement owner, string kind)
+/// <summary>The resource sets of a constraint (crm(8), "Syntax: Resource sets").</summary>
+/// <remarks>
+/// The words are first divided into stretches: what a pair of brackets encloses, and what stands between such pairs.
+/// A resource_set has one role or action for all of its members, so a stretch gives a set for each series of members
+/// that agree in it.
+/// </remarks>
+internal static class CrmSets
 {
-    private SourceElement? _set;
-    private string? _role;
-    private bool _isSequential = true;
-    private bool _needsAll = true;
-    private char _open;
+    private const string Sequential = "sequential", RequireAll = "require-all";
 
-    public static void Read(SourceElement owner, IEnumerable<CrmWord> words, string kind)
+    /// <summary>Returns the two parts of <c>NAME[:SUFFIX]</c>; the suffix is null when there is none.</summary>
+    public static (string Name, string? Suffix) Split(string text) =>
+        text.Split(':', 2) is [var name, var suffix] ? (name, suffix.Length > 0 ? suffix : null) : (text, null);
+
+    /// <summary>Adds the sets that the words describe to a constraint.</summary>
+    /// <param name="constraint">The constraint.</param>
+    /// <param name="words">Resources, brackets and options.</param>
+    /// <param name="suffixName">What the suffix of a resource is in this constraint: "role" or "action".</param>
+    /// <exception cref="DamagedSourceException">The words are no sets.</exception>
+    public static void Read(SourceElement constraint, IEnumerable<CrmWord> words, string suffixName)
     {
-        var sets = new CrmSets(owner, kind);
-        CrmWord last = default;
-        foreach (var word in words)
+        var sets = Stretches([.. words.SelectMany(DetachBrackets)]).SelectMany(SetsOf).ToList();
+        if (sets.Count == 0)
         {
-            sets.Take(last = word);
+            throw new DamagedSourceException("Expected a resource", constraint.Line, constraint.Column);
         }
 
-        sets.End();
-        if (sets._open != '\0')
-        {
-            throw new DamagedSourceException("A bracket is not closed", last.Line, last.Column);
-        }
+        sets.ForEach(set => constraint.Add(ToElement(set, suffixName)));
+    }
 
-        if (owner.Children.All(c => c.Name != "resource_set"))
+    // "(a" and "b)" are two words each.
+    private static IEnumerable<CrmWord> DetachBrackets(CrmWord word)
+    {
+        var start = word.Text.Length - word.Text.TrimStart('(', '[').Length;
+        var end = word.Text.TrimEnd(')', ']').Length;
+        for (var at = 0; at < word.Text.Length;)
         {
-            throw new DamagedSourceException("Expected resources", owner.Line, owner.Column);
+            var next = at >= start && at < end ? end : at + 1;
+            yield return new CrmWord(word.Text[at..next], null, string.Empty, word.Line, word.Column + at);
+            at = next;
         }
     }
 
-    /// <summary>Cuts <c>RSC:ROLE</c>.</summary>
-    public static (string Resource, string? Role) Split(string text)
+    private static IEnumerable<Stretch> Stretches(List<CrmWord> words)
     {
-        var colon = text.IndexOf(':', StringComparison.Ordinal);
-        return colon > 0 ? (text[..colon], text[(colon + 1)..]) : (text, null);
-    }
-
-    private void Take(CrmWord word)
-    {
-        if (word.Key is not null)
+        for (var at = 0; at < words.Count;)
         {
-            SetFlag(word);
-            return;
-        }
-
-        // Brackets may touch the words in them.
-        var text = word.Text;
-        if (text.Length > 0 && text[0] is '(' or '[')
-        {
-            Open(word);
-            text = text[1..];
-        }
-
-        var ends = text.Length > 0 && text[^1] is ')' or ']' ? text[^1] : '\0';
-        text = ends == '\0' ? text : text[..^1];
-        if (text.Length > 0 && text != "_rsc_set_")
-        {
-            Add(text, word);
-        }
-
-        if (ends != '\0')
-        {
-            Close(ends, word);
-        }
-    }
-
-    private void SetFlag(CrmWord word)
-    {
-        if (word.Key is not ("sequential" or "require-all") || Cib.CibValues.Flag(word.Value) is not { } flag)
-        {
-            throw new DamagedSourceException($"{word.Text} is not known here", word.Line, word.Column);
-        }
-
-        _isSequential = word.Key == "sequential" ? flag : _isSequential;
-        _needsAll = word.Key == "require-all" ? flag : _needsAll;
-    }
-
-    private void Open(CrmWord word)
-    {
-        if (_open != '\0')
-        {
-            throw new DamagedSourceException("A bracket within brackets", word.Line, word.Column);
-        }
-
-        End();
-        _open = word.Text[0];
-        _isSequential = false;
-        _needsAll = _open != '[';
-    }
-
-    private void Close(char bracket, CrmWord word)
-    {
-        if (_open != (bracket == ')' ? '(' : '['))
-        {
-            throw new DamagedSourceException("There is no bracket to close", word.Line, word.Column);
-        }
-
-        End();
-        _open = '\0';
-        _isSequential = _needsAll = true;
-    }
-
-    private void Add(string text, CrmWord word)
-    {
-        var (resource, role) = Split(text);
-        if (role != _role)
-        {
-            End();
-            _role = role;
-        }
-
-        if (_set is null)
-        {
-            _set = CrmReader.New(word, "resource_set", "set");
-            if (role is not null)
+            var first = words[at];
+            var closing = first.Text switch { "(" => ")", "[" => "]", _ => null };
+            var from = closing is null ? at : at + 1;
+            var inside = words.Skip(from).TakeWhile(w => w.Text is not ("(" or ")" or "[" or "]")).ToList();
+            at = from + inside.Count;
+            if (inside.Count == 0 || (closing is not null && inside.TrueForAll(IsOption)))
             {
-                CrmReader.Set(_set, kind, role, word);
+                throw Expected("a resource", words[Math.Min(at, words.Count - 1)]);
             }
-        }
 
-        var reference = CrmReader.New(word, "resource_ref", resource);
-        CrmReader.Set(reference, "id", resource, word);
-        _set.Add(reference);
+            if (closing is not null && (at == words.Count || words[at++].Text != closing))
+            {
+                throw new DamagedSourceException(
+                    $"Expected \"{closing}\" for this \"{first.Text}\"; sets cannot be nested", first.Line, first.Column);
+            }
+
+            yield return new Stretch(inside, new Options(IsSequential: closing is null, RequiresAll: closing != "]"));
+        }
     }
 
-    // What is said of a set counts wherever it stands in it.
-    private void End()
+    // An option counts for the set that it stands in and for the later sets of its stretch, as "crm configure show xml"
+    // has it.
+    private static List<Set> SetsOf(Stretch stretch)
     {
-        if (_set is null)
+        var (sets, options) = (new List<Set>(), stretch.Defaults);
+        foreach (var word in stretch.Words)
         {
-            return;
+            if (IsOption(word))
+            {
+                options = With(options, word);
+                if (sets.Count > 0)
+                {
+                    sets[^1] = sets[^1] with { Options = options };
+                }
+
+                continue;
+            }
+
+            var (name, suffix) = Split(word.Text);
+            if (sets.Count == 0 || !string.Equals(sets[^1].Suffix, suffix, StringComparison.OrdinalIgnoreCase))
+            {
+                sets.Add(new Set([], suffix, options));
+            }
+
+            sets[^1].Members.Add(word with { Text = name });
         }
 
-        var place = new CrmWord(string.Empty, null, string.Empty, _set.Line, _set.Column);
-        if (!_isSequential)
-        {
-            CrmReader.Set(_set, "sequential", "false", place);
-        }
-
-        if (!_needsAll)
-        {
-            CrmReader.Set(_set, "require-all", "false", place);
-        }
-
-        owner.Add(_set);
-        (_set, _role) = (null, null);
+        return sets;
     }
+
+    private static bool IsOption(CrmWord word) => word.Text.Contains('=', StringComparison.Ordinal);
+
+    private static Options With(Options options, CrmWord option)
+    {
+        var parts = option.Text.Split('=', 2);
+        return (parts[0], CibValues.Flag(parts[1])) switch
+        {
+            (Sequential, { } value) => options with { IsSequential = value },
+            (RequireAll, { } value) => options with { RequiresAll = value },
+            _ => throw Expected($"a resource, {Sequential}=true|false or {RequireAll}=true|false", option),
+        };
+    }
+
+    private static SourceElement ToElement(Set set, string suffixName)
+    {
+        var place = set.Members[0];
+        var element = CrmReader.New(place, "resource_set", "set", string.Join(' ', set.Members.Select(m => m.Text)));
+        if (!set.Options.IsSequential)
+        {
+            CrmReader.Set(element, Sequential, "false", place);
+        }
+
+        if (!set.Options.RequiresAll)
+        {
+            CrmReader.Set(element, RequireAll, "false", place);
+        }
+
+        if (set.Suffix is not null)
+        {
+            CrmReader.Set(element, suffixName, set.Suffix, place);
+        }
+
+        foreach (var member in set.Members)
+        {
+            var reference = CrmReader.New(member, "resource_ref", member.Text);
+            CrmReader.Set(reference, "id", member.Text, member);
+            element.Add(reference);
+        }
+
+        return element;
+    }
+
+    private static DamagedSourceException Expected(string what, CrmWord found) =>
+        new($"Expected {what}, found \"{found.Text}\"", found.Line, found.Column);
+
+    private readonly record struct Options(bool IsSequential, bool RequiresAll);
+
+    private sealed record Stretch(List<CrmWord> Words, Options Defaults);
+
+    private sealed record Set(List<CrmWord> Members, string? Suffix, Options Options);
 }

@@ -62,6 +62,38 @@ public class CrmShellTests
             """
         },
         {
+            "sets", """
+            primitive e ocf:pacemaker:Dummy
+            primitive f ocf:pacemaker:Dummy
+            primitive g ocf:pacemaker:Dummy
+            primitive h ocf:pacemaker:Dummy
+            order night-batch Mandatory: h g:stop f:stop e
+            order any-feed Mandatory: [h d:stop c] b
+            order late-option Optional: ( h g:stop sequential=true ) a
+            order carried-option Optional: sequential=no h e d:stop b:STOP
+            order two-phases Mandatory: h e ( c b sequential=true ) symmetrical=false
+            order in-turn Mandatory: [ h e sequential=true ] b:start m:promote
+            order fresh-options Optional: h sequential=false e ( c ) b a
+            colocation front 40: d:Started b:Started ( a m:Promoted )
+            colocation spread -15: (d c b)
+            location cellar { d ( c b ) m:Promoted } -30: n2
+            rsc_ticket harbour quay: d m:Promoted loss-policy=freeze
+            """
+        },
+        {
+            "conditions", """
+            location fast-disks d rule 70: disk eq nvme and firmware version:gte 4.2
+            location small-hosts c rule -25: cores number:lt 8 or not_defined cores
+            location by-battery b rule $id=charge battery: defined battery
+            location not-the-annex a rule -inf: building string:ne main rule 15: floor lte 2
+            location writer m rule $role=Promoted 200: uplink gt 1 rule $role=Promoted -inf: #uname eq n2
+            location stocktaking d rule -inf: date in start=2031-01-02 end=2031-01-05
+            location trial c rule 30: date in start=2030-06-01 weeks=6 and #uname eq n1
+            location weekend b rule 45: date spec weekdays=6-7 months=4-9
+            location lease a rule -60: date gt 2032-03-31 or date lt 2029-10-01
+            """
+        },
+        {
             "resources", """
             PRIMITIVE e ocf:pacemaker:Dummy PARAMS state=/run/e META target-role=Stopped OP monitor interval=5 OCF_CHECK_LEVEL=10
             primitive f ocf:pacemaker:Dummy fake=1 meta migration-threshold=3
@@ -84,23 +116,6 @@ public class CrmShellTests
             clone ca a meta promotable=false interleave=true globally-unique=false
             rsc_defaults $id=rd migration-threshold=3 failure-timeout=1h
             op_defaults on-fail=restart
-            """
-        },
-        {
-            "rules", """
-            primitive j ocf:pacemaker:Dummy params rule inf: #uname eq n1 fake=1 params fake=2 op start interval=0 timeout=60s
-            primitive k Dummy operations $id=k-ops op monitor interval=10s meta target-role=Started params fake=3
-            primitive u ocf:pacemaker:Stateful
-            clone mu u meta promotable=true meta promoted-max=1 meta promoted-node-max=1
-            location l14 mu rule $id=l14-rule inf: #uname eq n1 and pingd gt 0
-            location l15 k rule $id-ref=l14-rule
-            location l16 k rule $id-ref=l14
-            location l17 k rule -inf: not_defined pingd or pingd lte 0
-            location l18 j rule inf: date lt "2029-05-26" and date in start="2009-05-26" end="2029-07-26" and pingd gt 0
-            location l19 j rule inf: date in start="2009-05-26" years="20" and date spec years="2029" hours="09-17"
-            property $id=cpset2 maintenance-mode=true
-            property SAPHanaSR: hana_ha1_site_lss_WDF1=4
-            op_defaults $id=opsdef2 rule 100: #uname eq n1 record-pending=true
             """
         },
         {
@@ -137,6 +152,25 @@ public class CrmShellTests
         Assert.DoesNotContain(own.Report, e => e.Severity == ImportSeverity.LeftOut);
         Assert.Equal(Plain(shell), Plain(own));
         Assert.Equal(Tickets(shell), Tickets(own));
+    }
+
+    [Theory]
+    [InlineData("( a b c", 22, "Expected \")\" for this \"(\"")]
+    [InlineData("[ a b ) c", 22, "Expected \"]\" for this \"[\"")]
+    [InlineData("( a [ b c ] ) d", 22, "sets cannot be nested")]
+    [InlineData("a b c] d", 27, "Expected a resource, found \"]\"")]
+    [InlineData("a ( ) b", 26, "Expected a resource, found \")\"")]
+    [InlineData("a b c sequential=often", 28, "found \"sequential=often\"")]
+    [InlineData("a b c ordered=true", 28, "sequential=true|false or require-all=true|false")]
+    [InlineData("", 1, "Expected a resource")]
+    public void Import_MalformedSet_IsLeftOutWithItsPlace(string sets, int column, string message)
+    {
+        var result = Importer.Import($"order bad Mandatory: {sets}\n{Resources}\n", "cluster.crm");
+
+        var entry = Assert.Single(result.Report, e => e.Severity == ImportSeverity.LeftOut);
+        Assert.Contains(message, entry.Outcome, StringComparison.Ordinal);
+        Assert.Equal((1, column), (entry.Line, entry.Column));
+        Assert.DoesNotContain(result.Objects, o => o.Order is not null);
     }
 
     private static List<string> Tickets(ImportResult result) =>

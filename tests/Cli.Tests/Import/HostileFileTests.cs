@@ -64,8 +64,8 @@ public class HostileFileTests
             () => Text("<cib>\n" + string.Concat(Enumerable.Repeat("<rule>\n", 100_000))), 66, "Nested more than 64"),
         ["crm quote"] = (() => Lines("primitive b lsb:x params p=\"q"), 1, "does not end"),
         ["crm truncated"] = (() => Lines("primitive b"), 1, "expected an agent"),
-        ["crm bracket"] = (() => Lines("order o inf: ( a b"), 1, "bracket is not closed"),
-        ["crm bracket twice"] = (() => Lines("colocation c inf: ( a [ b ] )"), 1, "bracket within brackets"),
+        ["crm bracket"] = (() => Lines("order o inf: ( a b"), 1, "Expected \")\" for this"),
+        ["crm bracket twice"] = (() => Lines("colocation c inf: ( a [ b ] )"), 1, "sets cannot be nested"),
         ["crm rule"] = (() => Lines("location l a rule -inf: #uname about node1"), 1, "Expected lt, gt"),
         ["crm section"] = (() => Lines("primitive a lsb:x params x=1 attributes y=2"), 1, "Expected params"),
         ["crm without end"] = (
