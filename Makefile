@@ -16,28 +16,26 @@ help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 deps: ## Install the Debian packages that are missing, or say which.
-	@tests/deps
+	@packaging/deps all
 
 deps-demo:
-	@tests/deps demo $(STORE)
+	@packaging/deps demo $(if $(filter etcd,$(STORE)),etcd-server)
 
 deps-monitoring:
-	@tests/deps demo monitoring
+	@packaging/deps demo prometheus
 
 build: ## Build everything.
 	dotnet build Microkernel.sln
 
-simulate: ## Simulate clusters under faults: SEEDS=1000000 of them, or REPLAY=SEED of a failure.
-	@dotnet build -c Release tests/Simulation -v quiet -nologo
-	@artifacts/bin/Simulation/release/simulate \
+simulate: publish ## Simulate clusters under faults: SEEDS=1000000 of them, or REPLAY=SEED of a failure.
+	@$(LAB_PROGRAM) simulate \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(FIRST),--first $(FIRST)) $(if $(REPLAY),--replay $(REPLAY)) \
 		$(if $(DEFECT),--defect $(DEFECT)) $(if $(VOTERS),--voters $(VOTERS)) $(if $(PAUSE),--pause $(PAUSE)) \
 		$(if $(WILD_CLOCKS),--wild-clocks $(WILD_CLOCKS)) $(if $(LEASES),--leases $(LEASES)) \
 		$(if $(OVERLOAD),--overload $(OVERLOAD))
 
-simulate-cluster: ## Simulate whole cluster managers: SEEDS=100000 of them, or REPLAY=SEED of a failure, HOSTS=2.
-	@dotnet build -c Release tests/Simulation -v quiet -nologo
-	@artifacts/bin/Simulation/release/simulate cluster \
+simulate-cluster: publish ## Simulate whole cluster managers: SEEDS=100000 of them, or REPLAY=SEED of a failure, HOSTS=2.
+	@$(LAB_PROGRAM) simulate cluster \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(FIRST),--first $(FIRST)) $(if $(REPLAY),--replay $(REPLAY)) \
 		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(HAZARDS),--hazards $(HAZARDS)) \
 		$(if $(MISTAKE),--mistake $(MISTAKE)) $(if $(KEEP_GOING),--keep-going)
@@ -78,7 +76,7 @@ else
 endif
 
 released: deps publish ## Upgrade running clusters of released version 9a3c6d8, which is built first; some minutes.
-	@tests/build-released 9a3c6d8
+	@packaging/build-released 9a3c6d8
 	dotnet build tests/EndToEnd.Tests
 	artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*ReleasedDataTests" --output detailed
 
@@ -98,7 +96,7 @@ format: ## Bring the sources into the house style.
 	npx --yes @bufbuild/buf@1.75.0 format --write
 
 docs: publish ## Write the pages that are generated: the API from the protos, the agents from each driver's catalogue.
-	@tests/documents write
+	@docs/generate write
 
 proto-lint: ## Check the protos, also against those of released versions.
 	@tests/protos
@@ -107,7 +105,7 @@ console: ## Build the console for browsers, which the nodes of `make up` serve; 
 	@packaging/build-console
 
 publish: ## Publish the daemons and mkctl to artifacts/publish.
-	@tests/publish
+	@packaging/publish
 
 deb: deps ## Build the Debian packages: artifacts/deb/*.deb.
 	@packaging/build-deb
@@ -145,22 +143,22 @@ fuzz: ## Fuzz every parser of outside input for MINUTES=n (default 10), anew eac
 		artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*.FuzzTests"
 
 lock: ## Write packages.lock: every package that is restored, with its hash.
-	@tests/supply-chain lock
+	@packaging/supply-chain lock
 
 lock-check: ## Fail where a restored package is not in packages.lock.
-	@tests/supply-chain check
+	@packaging/supply-chain check
 
 vulnerable: ## Ask the registry for known vulnerabilities of what is used, where it answers.
-	@tests/supply-chain vulnerable
+	@packaging/supply-chain vulnerable
 
 sbom: ## List what the programs contain: artifacts/sbom/microkernel.cdx.json (CycloneDX).
-	@tests/supply-chain sbom
+	@packaging/supply-chain sbom
 
 reproducible: ## Build the release programs twice, in two directories, and compare every file.
-	@tests/reproducible
+	@packaging/reproducible
 
 release: deps ## Build the release of this commit twice, with the same bytes: artifacts/release; its version is that of its tag.
-	@tests/reproducible packaging/build-release artifacts/release
+	@packaging/reproducible packaging/build-release artifacts/release
 
 clean: down ## Remove everything that was built.
 	rm -rf artifacts

@@ -19,7 +19,8 @@ internal static class SimulateCommand
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var project = Path.Combine(LabPaths.Repository, "tests", "Simulation");
-            using var run = Process.Start(LabPaths.DotNet, ["run", "--project", project, "--", .. parsed.GetValue(arguments) ?? []]);
+            using var run = Process.Start(
+                LabPaths.DotNet, ["run", "--project", project, "-p:RunAnalyzers=false", "--", .. parsed.GetValue(arguments) ?? []]);
             await using var ending = cancellationToken.Register(() => run.Kill(entireProcessTree: true));
             await run.WaitForExitAsync(cancellationToken);
             return run.ExitCode;

@@ -9,7 +9,7 @@ namespace Microkernel.Released.Tests;
 
 /// <summary>
 /// Reads each file that a released version left on its hosts. That whole clusters start on them is tested in
-/// <c>tests/EndToEnd/Tests/Released</c>.
+/// <c>tests/EndToEnd.Tests/Released</c>.
 /// </summary>
 public sealed class StoredFilesTests : IDisposable
 {

@@ -1,7 +1,7 @@
 namespace Microkernel.EndToEnd.Clusters;
 
 /// <summary>
-/// Finds the programs that <c>tests/EndToEnd/dist.proj</c> has published, or those that are installed in the folders
+/// Finds the programs that <c>packaging/publish</c> has published, or those that are installed in the folders
 /// that MICROKERNEL_PROGRAMS lists.
 /// </summary>
 public static class ClusterPrograms

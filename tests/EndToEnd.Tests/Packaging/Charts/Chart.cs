@@ -32,7 +32,7 @@ internal static class Chart
     public static async Task<(int ExitCode, string Output)> HelmAsync(params string[] arguments)
     {
         const int NotFound = 127;
-        var (exitCode, output) = await Tool.RunAsync("tests/helm", arguments);
+        var (exitCode, output) = await Tool.RunAsync("tests/EndToEnd.Tests/Packaging/Charts/helm", arguments);
         Assert.SkipWhen(exitCode == NotFound, output.Trim());
         return (exitCode, output);
     }

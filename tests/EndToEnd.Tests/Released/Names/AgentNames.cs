@@ -4,7 +4,7 @@ namespace Microkernel.Released.Tests.Names;
 
 /// <summary>
 /// Agents of our own drivers with their parameters and the values that these take, from the pages that <c>make docs</c> writes
-/// and <c>tests/documents</c> holds against the drivers.
+/// and <c>docs/generate</c> holds against the drivers.
 /// </summary>
 internal static partial class AgentNames
 {
