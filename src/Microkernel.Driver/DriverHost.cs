@@ -40,6 +40,7 @@ public sealed partial class DriverHost : IAsyncDisposable
         web.Services.AddSingleton(new HostMetrics(_gate));
         web.Services.AddSingleton(_metrics);
         web.Services.AddSingleton<OperationRunner>();
+        web.Services.AddSingleton(new ActionGuard(new ProgramRecords(options.ActionFolder(builder.Name))));
         web.Services.AddSingleton(new DriverDescription(
             builder.Name, builder.Version, Guid.NewGuid().ToString("N"), builder.Capabilities));
         web.Services.AddSingleton<DriverGrpcService>();

@@ -29,9 +29,9 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
             UnixFileMode.GroupRead | UnixFileMode.GroupExecute);
         var changes = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
         using var watcher = new FileSystemWatcher(directory) { IncludeSubdirectories = true };
-        watcher.Created += (_, _) => changes.Writer.TryWrite(true);
-        watcher.Deleted += (_, _) => changes.Writer.TryWrite(true);
-        watcher.Renamed += (_, _) => changes.Writer.TryWrite(true);
+        watcher.Created += Changed;
+        watcher.Deleted += Changed;
+        watcher.Renamed += Changed;
         watcher.Error += (_, _) => changes.Writer.TryWrite(true);
         watcher.EnableRaisingEvents = true;
         while (true)
@@ -43,6 +43,12 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
             await rescan.CancelAsync();
             ct.ThrowIfCancellationRequested();
             changes.Reader.TryRead(out _);
+        }
+
+        // Deeper than NAME/INSTANCE.sock are the records of actions, which come and go with every monitor.
+        void Changed(object sender, FileSystemEventArgs change)
+        {
+            if (change.Name.AsSpan().Count('/') < 2) changes.Writer.TryWrite(true);
         }
     }
 

@@ -25,6 +25,9 @@ public sealed partial class DriverHostOptions
     /// <summary>Path of the socket of a driver of this name.</summary>
     public string SocketPath(string name) => Path.Combine(DriverDirectory, name, Instance + ".sock");
 
+    /// <summary>Folder in which the instances of a driver of this name record the programs of their actions.</summary>
+    public string ActionFolder(string name) => Path.Combine(DriverDirectory, name, "actions");
+
     /// <summary>Finds what is wrong with the settings for a driver of this name; null when nothing is.</summary>
     public string? Problem(string name)
     {

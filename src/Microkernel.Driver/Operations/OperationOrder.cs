@@ -17,4 +17,8 @@ internal sealed record OperationOrder(
     bool Changes,
     FencingToken? Token,
     ulong DriverGeneration,
-    TimeSpan Timeout);
+    TimeSpan Timeout)
+{
+    /// <summary>Awaited when its turn has come, before its time begins; refuses it by an exception.</summary>
+    public Func<Task> Admit { get; init; } = static () => Task.CompletedTask;
+}

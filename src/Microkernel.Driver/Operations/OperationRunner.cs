@@ -56,6 +56,7 @@ internal sealed class OperationRunner(DriverSession session, OperationGate gate,
         {
             return await _order.RunAsync(order.Key, async () =>
             {
+                await order.Admit();
                 // While this one waited its turn a newer leader or a newer instance may have taken over.
                 CheckAuthority(order);
                 using var deadline = new CancellationTokenSource(order.Timeout, time);

@@ -26,12 +26,13 @@ internal sealed partial class ChildReaper : IDisposable
     public static ChildReaper Shared { get; } = new();
 
     public ChildProcess Start(
-        ToolRun run, SafePipeHandle? input, SafePipeHandle? output, SafePipeHandle? errors)
+        ToolRun run, IReadOnlyDictionary<string, string> environment, SafePipeHandle? input, SafePipeHandle? output,
+        SafePipeHandle? errors)
     {
         // Under the lock, so that a child which ends at once is known before its SIGCHLD is looked at.
         lock (_lock)
         {
-            var child = new ChildProcess(PosixSpawn.Start(run, input, output, errors));
+            var child = new ChildProcess(PosixSpawn.Start(run, environment, input, output, errors));
             _children.Add(child.ProcessId, child);
             return child;
         }

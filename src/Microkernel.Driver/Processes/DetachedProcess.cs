@@ -21,7 +21,7 @@ public sealed class DetachedProcess
     public static DetachedProcess Start(ToolRun run)
     {
         ArgumentNullException.ThrowIfNull(run);
-        return new DetachedProcess(ChildReaper.Shared.Start(run, null, null, null));
+        return new DetachedProcess(ChildReaper.Shared.Start(run, run.Environment, null, null, null));
     }
 
     private static async Task<int> WaitAsync(ChildProcess child) => (await child.Exited).ExitCode;

@@ -21,12 +21,14 @@ internal static unsafe partial class PosixSpawn
 
     /// <summary>Starts the program and gives its process id. Without output or errors it writes where we do.</summary>
     /// <exception cref="ToolStartException">The program is not there or may not be run.</exception>
-    public static int Start(ToolRun run, SafePipeHandle? input, SafePipeHandle? output, SafePipeHandle? errors)
+    public static int Start(
+        ToolRun run, IReadOnlyDictionary<string, string> variables, SafePipeHandle? input, SafePipeHandle? output,
+        SafePipeHandle? errors)
     {
         var actions = stackalloc byte[FileActionsSize];
         var attributes = stackalloc byte[AttributesSize];
         using var arguments = new NativeStrings([run.Path, .. run.Arguments]);
-        using var environment = new NativeStrings(run.Environment.Select(pair => $"{pair.Key}={pair.Value}"));
+        using var environment = new NativeStrings(variables.Select(pair => $"{pair.Key}={pair.Value}"));
         using var paths = new NativeStrings([run.Path, run.WorkingDirectory, "/dev/null"]);
         Check(run, FileActionsInit(actions));
         Check(run, AttributesInit(attributes));

@@ -4,7 +4,8 @@ namespace Microkernel.Driver;
 /// <remarks>
 /// What a program leaves running goes on: it is in no group of ours, holds no file of ours but its output pipe, and
 /// nothing kills it when the program succeeds or when the driver ends. Only a program that is out of time is killed,
-/// with all of its process group.
+/// with all of its process group. A program of a resource action is recorded on the host before it starts, and all of
+/// its session is killed when it is out of time or a signal has ended it.
 /// </remarks>
 public static class Tool
 {
@@ -20,6 +21,8 @@ public static class Tool
         ArgumentNullException.ThrowIfNull(run);
         if (deadline.IsCancellationRequested)
             return new ToolResult { ExitCode = -1, TimedOut = true };
+        var action = ActionScope.Current;
+        var recorded = action?.Record();
         var tail = new OutputTail();
         var data = new OutputHead(ToolRun.StandardOutputBytesMax);
         using var input = run.Input is null ? null : ToolPipe.ToChild();
@@ -28,20 +31,29 @@ public static class Tool
         ChildProcess child;
         try
         {
+            // A change must not be cut short by SIGPIPE when the driver dies; a look may.
+            if (action is { Changes: true })
+            {
+                output.OutliveThisProcess();
+                errors?.OutliveThisProcess();
+            }
             child = ChildReaper.Shared.Start(
-                run, input?.ChildHandle, output.ChildHandle, (errors ?? output).ChildHandle);
+                run, recorded?.Marked(run.Environment) ?? run.Environment, input?.ChildHandle, output.ChildHandle,
+                (errors ?? output).ChildHandle);
         }
         catch
         {
+            recorded?.Finished();
             output.Dispose();
             errors?.Dispose();
             throw;
         }
+        recorded?.Started(child.ProcessId);
         input?.CloseChildHandle();
         output.Follow(run.SeparateOutput ? data.Append : tail.Append);
         errors?.Follow(tail.Append);
         var feeding = input?.FeedAsync(run.Input!, deadline) ?? Task.CompletedTask;
-        var (timedOut, status) = await WaitAsync(child, deadline);
+        var (timedOut, status) = await WaitAsync(child, recorded, deadline);
         await output.FinishAsync();
         if (errors is not null)
             await errors.FinishAsync();
@@ -62,16 +74,22 @@ public static class Tool
     }
 
     private static async Task<(bool TimedOut, ExitStatus? Status)> WaitAsync(
-        ChildProcess child, CancellationToken deadline)
+        ChildProcess child, RecordedProgram? recorded, CancellationToken deadline)
     {
         try
         {
-            return (false, await child.Exited.WaitAsync(deadline));
+            var status = await child.Exited.WaitAsync(deadline);
+            if (status.Signal == 0)
+                recorded?.Finished();
+            else
+                recorded?.Kill();
+            return (false, status);
         }
         catch (OperationCanceledException)
         {
             // Below.
         }
+        recorded?.Kill();
         ChildReaper.Shared.KillGroup(child);
         try
         {

@@ -22,6 +22,7 @@ internal sealed partial class ToolPipe : IDisposable
     private readonly CancellationTokenSource _ended = new();
     private Action<ReadOnlySpan<byte>> _append = static _ => { };
     private Task<bool> _following = Task.FromResult(true);
+    private SpareReader? _spare;
 
     private ToolPipe(PipeDirection direction)
     {
@@ -37,6 +38,9 @@ internal sealed partial class ToolPipe : IDisposable
     public static ToolPipe FromChild() => new(PipeDirection.In);
 
     public void CloseChildHandle() => _stream.DisposeLocalCopyOfClientHandle();
+
+    /// <summary>Sees to it that the pipe has a reader also when this process ends.</summary>
+    public void OutliveThisProcess() => _spare ??= new SpareReader(_stream.SafePipeHandle);
 
     /// <summary>Writes all and closes; a child that does not read to the end is no error.</summary>
     public async Task FeedAsync(string text, CancellationToken cancellationToken)
@@ -74,13 +78,17 @@ internal sealed partial class ToolPipe : IDisposable
         await _ended.CancelAsync();
         var closed = await _following || ReadRest();
         if (closed)
+        {
             Dispose();
-        else
-            _ = DiscardAsync();
+            return;
+        }
+        OutliveThisProcess();
+        _ = DiscardAsync();
     }
 
     public void Dispose()
     {
+        _spare?.Dispose();
         _stream.Dispose();
         _ended.Dispose();
     }

@@ -9,6 +9,7 @@ namespace Microkernel.Driver;
 internal sealed partial class ResourceGrpcService(
     AgentCatalogue<IResourceAgent> agents,
     OperationRunner runner,
+    ActionGuard guard,
     DriverSession session,
     IStatePublisher state,
     TimeProvider time,
@@ -53,7 +54,10 @@ internal sealed partial class ResourceGrpcService(
         };
         var order = new OperationOrder(
             request.OperationId, RequestFingerprint.Of(request), "resource " + request.Resource,
-            changes, request.Token, request.DriverGeneration, timeout);
+            changes, request.Token, request.DriverGeneration, timeout)
+        {
+            Admit = () => guard.AdmitAsync(request.Resource),
+        };
         return _outputs.Complete(
             request.OperationId,
             await runner.RunAsync(_log, order, deadline => ExecuteAsync(agent, operation, deadline), context));
@@ -183,7 +187,11 @@ internal sealed partial class ResourceGrpcService(
         };
     }
 
-    private async Task<ResourceResult> TryExecuteAsync(
+    private Task<ResourceResult> TryExecuteAsync(
+        IResourceAgent agent, ResourceOperation operation, CancellationToken deadline) =>
+        guard.RunAsync(operation, () => CallAgentAsync(agent, operation, deadline), deadline);
+
+    private async Task<ResourceResult> CallAgentAsync(
         IResourceAgent agent, ResourceOperation operation, CancellationToken deadline)
     {
         try

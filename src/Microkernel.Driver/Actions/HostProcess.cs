@@ -1,0 +1,91 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+
+namespace Microkernel.Driver;
+
+/// <summary>A process by its id and start, which together are used once in a boot.</summary>
+/// <param name="Id">Its process id.</param>
+/// <param name="Start">When it began, in the ticks of <see cref="HostProcess.Now"/>.</param>
+internal readonly record struct ProcessKey(int Id, long Start);
+
+/// <summary>A living process of this host, as proc_pid_stat(5) shows it.</summary>
+internal sealed partial record HostProcess(ProcessKey Key, string Name, char State, int Parent, int Session)
+{
+    /// <summary>USER_HZ, the same on every architecture that .NET runs on.</summary>
+    public const int TicksPerSecond = 100;
+
+    private const int SigKill = 9;
+    private const int ClockBootTime = 7;
+
+    /// <summary>Ticks since the boot: the clock of the starts of processes, and the same for every driver.</summary>
+    public static long Now
+    {
+        get
+        {
+            _ = GetTime(ClockBootTime, out var time);
+            return (time.Seconds * (long)TicksPerSecond) + (time.Nanoseconds / (1_000_000_000 / TicksPerSecond));
+        }
+    }
+
+    /// <summary>Lists all living processes.</summary>
+    public static List<HostProcess> All() =>
+    [
+        .. Directory.EnumerateDirectories("/proc")
+            .Select(path => int.TryParse(Path.GetFileName(path), out var id) ? Find(id) : null).OfType<HostProcess>(),
+    ];
+
+    /// <summary>Finds a process; null when there is none, or only a zombie.</summary>
+    public static HostProcess? Find(int id)
+    {
+        if (Read(id, "stat") is not { Length: > 0 } stat)
+            return null;
+        // The name is in parentheses and may hold anything.
+        var close = stat.LastIndexOf(')');
+        var fields = stat[(close + 2)..].Split(' ');
+        // A process whose first thread has ended shows as a zombie while its other threads still work.
+        if (fields[0] is "Z" or "X" && Number(17) <= 1)
+            return null;
+        var name = stat[(stat.IndexOf('(', StringComparison.Ordinal) + 1)..close];
+        return new HostProcess(new ProcessKey(id, Number(19)), name, fields[0][0], (int)Number(1), (int)Number(3));
+
+        long Number(int field) => long.Parse(fields[field], CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>Whether it was started with this entry, "NAME=value", in its environment.</summary>
+    public bool HasInEnvironment(string entry) =>
+        Read(Key.Id, "environ")?.Contains(entry, StringComparison.Ordinal) == true;
+
+    /// <summary>Sends it SIGKILL, unless it has ended.</summary>
+    public void Kill()
+    {
+        if (Find(Key.Id)?.Key == Key)
+            _ = Kill(Key.Id, SigKill);
+    }
+
+    public override string ToString() => $"{Name} (process {Key.Id}, state {State})";
+
+    private static string? Read(int id, string file)
+    {
+        try
+        {
+            return File.ReadAllText($"/proc/{id}/{file}");
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    [StructLayout(LayoutKind.Sequential)]
+    private struct TimeSpec
+    {
+        public nint Seconds;
+        public nint Nanoseconds;
+    }
+
+    [LibraryImport("libc", EntryPoint = "clock_gettime")]
+    private static partial int GetTime(int clock, out TimeSpec time);
+
+    [LibraryImport("libc", EntryPoint = "kill")]
+    private static partial int Kill(int id, int signal);
+}
