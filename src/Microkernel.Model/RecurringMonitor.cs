@@ -25,6 +25,17 @@ public readonly record struct RecurringMonitor(TimeSpan Interval, TimeSpan Timeo
                 ? [new RecurringMonitor(cluster.MonitorInterval, cluster.OperationTimeout, Depth: 0)] : [];
         }
 
+        return Of(said, cluster);
+    }
+
+    /// <summary>Returns the monitors that are declared for the nodes where a resource does not run.</summary>
+    /// <param name="resource">The resource.</param>
+    /// <param name="cluster">The cluster.</param>
+    public static IReadOnlyList<RecurringMonitor> OfStopped(ResourceSpec resource, EffectiveCluster cluster) =>
+        Of(resource.Operations.Where(operation => operation is { Operation: Operation.Monitor, Role: Role.Stopped }), cluster);
+
+    private static IReadOnlyList<RecurringMonitor> Of(IEnumerable<OperationSpec> said, EffectiveCluster cluster)
+    {
         return [.. said.Where(operation => !operation.HasEnabled || operation.Enabled)
             .Select(operation => new RecurringMonitor(
                 operation.Interval.ToTimeSpanOrNull() ?? cluster.MonitorInterval,

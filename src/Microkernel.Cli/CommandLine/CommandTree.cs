@@ -47,6 +47,7 @@ internal static class CommandTree
         root.Add(new FenceCommand(environment));
         root.Add(new RecoverCommand(environment));
         root.Add(new CleanupCommand(environment));
+        root.Add(new RefreshCommand(environment));
         root.Add(new PlanCommand(environment));
         root.Add(new WhyCommand(environment));
         root.Add(new SimulateCommand(environment));

@@ -67,7 +67,7 @@ internal sealed class CleanupCommand : ClusterCommand
     private static async Task<string[]> FailedAsync(CommandSession session, CancellationToken cancellation)
     {
         var status = await session.ReadStatusAsync("Asking which resources have failed", cancellation);
-        return [.. status.Resources.Where(resource => resource.Failures.Count > 0 || resource.State == RunState.Failed)
+        return [.. status.Resources.Where(resource => resource.Failures.Count + resource.FencedForStop.Count > 0 || resource.State == RunState.Failed)
             .Select(resource => resource.Name)];
     }
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Manifests;
+using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -30,7 +31,7 @@ internal sealed class DeleteCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Check it; nothing is changed.",
+        Description = "Check it, and show what the cluster would stop; nothing is changed.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -63,6 +64,12 @@ internal sealed class DeleteCommand : ClusterCommand
         var names = request.Objects.Select(o => $"{o.Kind}/{o.Name}").ToList();
         var suffix = request.DryRun ? " deleted (dry run)" : " deleted";
         session.Print(answer, names, () => names.ForEach(name => session.Out.WriteLine(name + suffix)));
+        if (request.DryRun && session.IsForPeople)
+        {
+            session.Out.WriteLine();
+            PlanView.Show(session, await PlanView.AskAsync(session, new GetPlanRequest { Deleted = { request.Objects } }, cancellation));
+        }
+
         return ExitCodes.Ok;
     }
 

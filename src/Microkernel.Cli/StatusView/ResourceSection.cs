@@ -100,6 +100,7 @@ internal static class ResourceSection
         table.AddNote(resource.State == RunState.Started || resource.Disabled
             ? string.Empty
             : Repetition.Unless(status, "Resource", resource.Name, resource.Reason));
+        table.AddNote(resource.Deleted ? "deleted; listed until it has stopped" : string.Empty);
         foreach (var instance in resource.Instances.Where(i => i.NotWatchedSince is not null && status.Quorate))
         {
             table.AddNote(

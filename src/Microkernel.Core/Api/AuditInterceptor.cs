@@ -60,6 +60,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         FenceRequest fence => ("Node/" + fence.Node, fence.Reason),
         ConfirmFencedRequest confirm => ("Node/" + confirm.Node, ""),
         CleanupRequest cleanup => ("Resource/" + cleanup.Resource, cleanup.Node),
+        RefreshRequest refresh => (refresh.Resource.Length > 0 ? "Resource/" + refresh.Resource : "", refresh.Node),
         InstructResourceRequest instruct => (
             $"Resource/{instruct.Resource}", $"{instruct.Command} on {instruct.Node}"),
         JoinRequest join => ("Node/" + join.Node, $"token {join.Token}, {string.Join(", ", join.Addresses)}"),

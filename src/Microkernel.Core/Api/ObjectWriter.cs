@@ -2,6 +2,7 @@ using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Audit;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
@@ -48,6 +49,7 @@ internal sealed class ObjectWriter(
             response.Warnings.Add(doubts);
             response.Warnings.Add(Warnings.Find([.. after.Values]));
             if (request.DryRun || changes.Count == 0) return response;
+            changes.AddRange(Refreshes.Writes(Refreshes.CalledFor(snapshot, snapshot with { Objects = after.ToImmutable() })));
             if (await CommitAsync(snapshot, changes, audit, [.. changed.Select(next => new AuditChange
                 {
                     Old = snapshot.Objects.GetValueOrDefault(ObjectCodec.Key(next)),
@@ -81,10 +83,11 @@ internal sealed class ObjectWriter(
                 throw new RpcException(new Status(
                     StatusCode.FailedPrecondition, $"something else refers to it: {problems[0]}"));
             if (dryRun) return new DeleteResponse();
-            var changes = snapshot.Objects.Keys.Where(key => !after.ContainsKey(key)).Select(StateWriter.Delete).ToList();
-            List<AuditChange> gone = [.. snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key))
-                .Select(pair => new AuditChange { Old = pair.Value })];
-            if (await CommitAsync(snapshot, changes, audit, gone, ct) is { } revision)
+            var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
+            var changes = gone.Select(found => StateWriter.Delete(ObjectCodec.Key(found))).ToList();
+            if (Deletions.RecordOf(snapshot, gone) is { } deletion) changes.Add(StateWriter.Put(StateKeys.Deletion(snapshot.Revision), deletion));
+            changes.AddRange(Refreshes.Writes(Refreshes.CalledFor(snapshot, snapshot with { Objects = after.ToImmutable() })));
+            if (await CommitAsync(snapshot, changes, audit, [.. gone.Select(found => new AuditChange { Old = found })], ct) is { } revision)
                 return new DeleteResponse { Revision = revision };
         }
         throw new RpcException(new Status(StatusCode.Aborted, "the objects are changed all the time: try again"));

@@ -188,6 +188,16 @@ internal sealed class OperationServiceImpl(
         return response;
     }
 
+    public override async Task<RefreshResponse> Refresh(RefreshRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        if (request.Node.Length > 0) NodeOf(snapshot, request.Node);
+        var resources = request.Resource.Length > 0 ? MembersOf(snapshot, request.Resource) : [""];
+        await StoreErrors.TranslateAsync(() => writer.TryAsync(
+            [], Refreshes.Writes([.. resources.Select(resource => new ResourceOnNode(request.Node, resource))]), context.CancellationToken));
+        return new RefreshResponse();
+    }
+
     public override Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context) =>
         Task.FromResult(plans.Read(request));
 
@@ -227,7 +237,7 @@ internal sealed class OperationServiceImpl(
     /// <summary>The resource itself, or the members of the group.</summary>
     private static HashSet<string> MembersOf(ClusterSnapshot snapshot, string name)
     {
-        if (snapshot.Find(Object.SpecOneofCase.Resource, name) is not null) return [name];
+        if (snapshot.FindPlanned(Object.SpecOneofCase.Resource, name) is not null) return [name];
         return snapshot.Find(Object.SpecOneofCase.Group, name) is { } group
             ? [.. group.Group.Members]
             : throw new RpcException(new Status(StatusCode.NotFound, $"no Resource or Group is named '{name}'"));

@@ -52,15 +52,15 @@ internal sealed partial class CutOffGuard : BackgroundService
         }
     }
 
-    /// <summary>Stops each resource once, the last started first; answers whether nothing is left that could be
+    /// <summary>Stops each resource once, before what it depends on; answers whether nothing is left that could be
     /// tried.</summary>
     private async Task<bool> StopAllAsync(CancellationToken ct)
     {
         var done = true;
-        foreach (var (resource, record) in _local.MaybeActive())
+        foreach (var resource in StopOrder.Sort(_tracker.Current, _local.MaybeActive()))
         {
             // What hangs on the storage cannot stop: the reboot ends it.
-            if (ct.IsCancellationRequested || record.State == RecordedState.StopFailed) continue;
+            if (ct.IsCancellationRequested || _local.Find(resource) is { State: RecordedState.StopFailed }) continue;
             try
             {
                 await _runner.ExecuteAsync(

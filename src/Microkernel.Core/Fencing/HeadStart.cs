@@ -1,7 +1,6 @@
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
-using Microkernel.Node.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.Fencing;
 
@@ -23,9 +22,8 @@ internal static class HeadStart
         return yields ? snapshot.Cluster.PriorityFencingDelay : TimeSpan.Zero;
     }
 
-    private static long WeightOf(ClusterSnapshot snapshot, string node) => snapshot.Resources
-        .Where(on => on.Key.Node == node && on.Value.State != RecordedState.Stopped)
-        .Select(on => snapshot.Find(Object.SpecOneofCase.Resource, on.Key.Resource)?.Resource)
+    private static long WeightOf(ClusterSnapshot snapshot, string node) => Activity.On(snapshot, node)
+        .Select(instance => snapshot.DeclarationOf(instance)?.Resource)
         // One more for each, so that more resources win where nobody has given priorities.
         .Sum(resource => resource is null ? 0L : resource.Priority + 1L);
 }

@@ -28,7 +28,7 @@ internal sealed class PlanHistory(HistoryRecorder history, NodeIdentity self)
             Plan = new PlanRecord
             {
                 Plan = PlanMessages.Of(plan),
-                Input = PlanInputs.Write(input, snapshot.Objects.Values),
+                Input = PlanInputs.Write(input, snapshot.Planned),
                 Version = self.Version,
             },
         });

@@ -65,7 +65,7 @@ internal static class CoreServices
         services.AddSingleton<AgentCaller>();
         services.AddSingleton<AgentKnowledge>();
         services.AddSingleton<DriverAbsence>().AddSingleton<UnansweredOrders>();
-        services.AddSingleton<ResourceRunner>();
+        services.AddSingleton<ResourceTurns>().AddSingleton<ResourceRunner>().AddSingleton<MonitorRunner>();
         services.AddSingleton<ResourceInstructor>();
         services.AddSingleton<LocalNode>();
         services.AddSingleton<AgentChecker>();

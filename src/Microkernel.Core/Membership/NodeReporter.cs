@@ -52,6 +52,7 @@ internal sealed partial class NodeReporter : RetryingService
             CoreEpoch = _self.CoreEpoch,
             Version = _self.Version,
             BootId = _self.BootId,
+            Refreshes = true,
         };
         foreach (var source in _sources) source.AddTo(report);
         return report;

@@ -3,9 +3,7 @@ using Microkernel.Core.Events;
 using Microkernel.Core.Load;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
-using Microkernel.Node.V1;
 using Microkernel.V1;
-using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Membership;
 
@@ -53,15 +51,14 @@ internal sealed partial class QuorumGuard : BackgroundService
                     told = false;
                     continue;
                 }
-                var wait = LookInterval;
                 var since = lost.Look();
-                if (since >= QuorumLossPolicy.PatienceOf(_tracker.Current, _self.Node) && MayStop())
+                if (since >= QuorumLossPolicy.PatienceOf(_tracker.Current, _self.Node) && NextOrder() is not null)
                 {
                     if (!told) _events.Record(MembershipEvents.QuorumLost(_self.Node, since));
                     told = true;
-                    if (await StopAllAsync(stoppingToken)) wait = Timeout.InfiniteTimeSpan;
+                    await StopAllAsync(stoppingToken);
                 }
-                await _signal.WaitAsync(wait, _time, stoppingToken);
+                await _signal.WaitAsync(LookInterval, _time, stoppingToken);
             }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -70,36 +67,17 @@ internal sealed partial class QuorumGuard : BackgroundService
         }
     }
 
-    private bool MayStop()
-    {
-        var cluster = _tracker.Current.Cluster;
-        return cluster.NoQuorumPolicy is not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore) &&
-            !cluster.Maintenance && Surplus().Any();
-    }
+    private ResourceOrder? NextOrder() =>
+        _tracker.Current is { Cluster.NoQuorumPolicy: not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore) } snapshot &&
+        QuorumLossStops.Of(snapshot, _self.Node, _local.MaybeActive()) is [var next, ..]
+            ? next
+            : null;
 
-    /// <summary>
-    /// What must not go on, the last started first: all that may be active, or, where promoted ones are only demoted,
-    /// all that is not an unpromoted instance.
-    /// </summary>
-    private IEnumerable<(ResourceOrder Order, ResourceRecord Record)> Surplus()
+    /// <summary>Ends what must not continue, one after the other: how each ends decides what may follow.</summary>
+    private async Task StopAllAsync(CancellationToken ct)
     {
-        var demotes = _tracker.Current.Cluster.NoQuorumPolicy == NoQuorumPolicy.Demote;
-        foreach (var (resource, record) in _local.MaybeActive())
+        while (!ct.IsCancellationRequested && !_quorum.HasQuorum && NextOrder() is { } order)
         {
-            var mayStay = demotes && record.State == RecordedState.Started &&
-                _tracker.Current.CloneOf(InstanceNames.ResourceOf(resource))?.Promotable is not null;
-            if (!mayStay) yield return (new ResourceOrder(resource, Order.Stop, "no quorum"), record);
-            else if (record.Promoted) yield return (new ResourceOrder(resource, Order.Demote, "no quorum"), record);
-        }
-    }
-
-    /// <summary>Ends what must not go on; answers whether nothing of it is left.</summary>
-    private async Task<bool> StopAllAsync(CancellationToken ct)
-    {
-        foreach (var (order, record) in Surplus().ToList())
-        {
-            if (ct.IsCancellationRequested || _quorum.HasQuorum) return true;
-            if (record.State == RecordedState.StopFailed) continue;
             try
             {
                 await _runner.ExecuteAsync(order, Guid.NewGuid().ToString("N"), null);
@@ -107,9 +85,8 @@ internal sealed partial class QuorumGuard : BackgroundService
             catch (RpcException e)
             {
                 LogStopFailed(_logger, order.Resource, e.Status.Detail);
-                return false;
+                await Task.Delay(LookInterval, _time, ct);
             }
         }
-        return Surplus().All(left => left.Record.State == RecordedState.StopFailed);
     }
 }

@@ -48,7 +48,13 @@ internal static class InstanceStatuses
         IReadOnlyDictionary<ResourceOnNode, (ActionKind Kind, string Reason)> underWay)
     {
         if (member is MemberState.Offline) return null;
-        if (underWay.TryGetValue(at, out var running) && running.Kind != ActionKind.Reload) return running.Kind switch
+        var isLost = member is MemberState.Unclean or MemberState.Unspecified;
+        // Only the leader knows of an order before its node has recorded it; each node knows of it from then on.
+        var action = underWay.TryGetValue(at, out var running) ? running.Kind
+            : record.Unfinished is { } unfinished && record.State is not (RecordedState.Failed or RecordedState.StopFailed) && !isLost
+                ? OrderForms.Of(unfinished.Order).Planned
+            : null;
+        if (action is not (null or ActionKind.Reload)) return action switch
         {
             ActionKind.Start => RunState.Starting,
             ActionKind.Promote => RunState.Promoting,
@@ -56,11 +62,11 @@ internal static class InstanceStatuses
             ActionKind.MigrateTo or ActionKind.MigrateFrom => RunState.Migrating,
             _ => RunState.Stopping,
         };
-        if (record.State is RecordedState.Stopped or RecordedState.Unspecified) return null;
+        if (record.State is RecordedState.Stopped or RecordedState.Unspecified && record.Unfinished is null) return null;
         // Of a node that was not met yet there is only what it did before.
-        return member is MemberState.Unclean or MemberState.Unspecified ? RunState.Unclean
+        return isLost ? RunState.Unclean
             : record.MigratedTo.Length > 0 ? RunState.Migrating
-            : record.State == RecordedState.Started ? RunState.Started
+            : record.State is RecordedState.Started or RecordedState.Unspecified ? RunState.Started
             : RunState.Failed;
     }
 }

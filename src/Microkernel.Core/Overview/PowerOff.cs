@@ -15,7 +15,7 @@ internal static class PowerOff
     public static bool IsHarmless(ClusterSnapshot snapshot, string node, IQuorum quorum, string self)
     {
         if (!Departure.IsWantedOf(snapshot, node)) return false;
-        if (snapshot.ResourcesByNode[node].Any(pair => LocalResources.IsMaybeActive(pair.Value))) return false;
+        if (snapshot.ResourcesByNode[node].Any(pair => Activity.IsPossible(pair.Value))) return false;
         if (!quorum.HasQuorum) return node == self;
         return snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Offline
             ? !quorum.IsNeeded(node)

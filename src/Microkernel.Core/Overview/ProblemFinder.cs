@@ -163,7 +163,12 @@ internal static class ProblemFinder
             problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
                 string.Join("; ", failures.Select(failure => failure.Operation == "probe"
                     ? $"{resource.Name} cannot run on {failure.Node}: {failure.Reason}"
-                    : $"{failure.Operation} of {resource.Name} failed {Words.Times((int)failure.Count)} on {failure.Node}: {failure.Reason}")),
+                    : $"{failure.Operation} of {resource.Name} failed {TimesOf(failure)} on {failure.Node}: {failure.Reason}")),
+                $"Fix the cause, then: mkctl cleanup {resource.Name}"));
+        else if (resource.FencedForStop.Count > 0)
+            problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
+                $"{resource.Name} failed to stop on {string.Join(" and ", resource.FencedForStop)}, which only the end of that boot resolved. "
+                + "If a stop fails again it stays blocked, and no node is fenced for it.",
                 $"Fix the cause, then: mkctl cleanup {resource.Name}"));
         // Of a node that joins there is only what it ran before it was lost.
         if (resource is { Cloned: false, Nodes.Count: > 1 } && !resource.Instances.Any(one => one.MigratingTo.Length > 0) &&
@@ -172,6 +177,10 @@ internal static class ProblemFinder
                 $"{resource.Name} is active on {string.Join(" and ", resource.Nodes)}.",
                 "It is stopped on all and started on one; check its data."));
     }
+
+    private static string TimesOf(ResourceFailure failure) => failure.OperationCount is > 0 and var own && own < failure.Count
+        ? $"{Words.Times((int)own)} ({failure.Count} failures in all)"
+        : Words.Times((int)failure.Count);
 
     // One that is to be stopped still shows its last failure.
     private static bool IsHeldUp(ResourceStatus resource) => resource is { State: RunState.Stopped, Reason.Length: > 0 } &&

@@ -1,3 +1,4 @@
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
 using Microkernel.Model;
@@ -14,8 +15,9 @@ internal static class ResourceStatuses
     /// <param name="watch">The store, and what of it is watched.</param>
     /// <param name="board">What is under way, where this node leads.</param>
     /// <param name="heldUp">Why resources are held up, by name.</param>
+    /// <param name="now">The time, by which failures expire.</param>
     public static IEnumerable<ResourceStatus> Of(
-        Watchfulness watch, TransitionBoard board, IReadOnlyDictionary<string, string> heldUp)
+        Watchfulness watch, TransitionBoard board, IReadOnlyDictionary<string, string> heldUp, DateTimeOffset now)
     {
         var snapshot = watch.Snapshot;
         var groups = snapshot.OfKind(Object.SpecOneofCase.Group).ToList();
@@ -25,16 +27,17 @@ internal static class ResourceStatuses
                 place[group.Group.Members[index]] = (group, index);
 
         var records = InstanceStatuses.ByResource(snapshot);
-        return snapshot.OfKind(Object.SpecOneofCase.Resource)
+        return snapshot.OfKind(Object.SpecOneofCase.Resource).Concat(snapshot.Deleted.Where(deleted => deleted.Resource is not null))
             .OrderBy(found => place.TryGetValue(found.Name(), out var at) ? at.Group.Name() : found.Name(), StringComparer.Ordinal)
             .ThenBy(found => place.TryGetValue(found.Name(), out var at) ? at.Index : 0)
             .Select(found => StatusOf(
-                watch, board, heldUp, found, place.GetValueOrDefault(found.Name()).Group, [.. records[found.Name()]]));
+                watch, board, heldUp, found, place.GetValueOrDefault(found.Name()).Group, [.. records[found.Name()]], now))
+            .Where(status => !status.Deleted || status.Instances.Count > 0);
     }
 
     private static ResourceStatus StatusOf(
         Watchfulness watch, TransitionBoard board, IReadOnlyDictionary<string, string> heldUp, Object resource, Object? group,
-        IReadOnlyList<(ResourceOnNode At, ResourceRecord Record)> records)
+        IReadOnlyList<(ResourceOnNode At, ResourceRecord Record)> records, DateTimeOffset now)
     {
         var name = resource.Name();
         var effective = EffectiveResource.Of(resource.Resource, group?.Group, watch.Snapshot.Cluster);
@@ -45,10 +48,15 @@ internal static class ResourceStatuses
             Group = group?.Name() ?? "",
             Managed = effective.Managed,
             Disabled = effective.TargetRole == TargetRole.Stopped,
+            Deleted = watch.Snapshot.Find(Object.SpecOneofCase.Resource, name) is null,
+            FencedForStop = { records.Where(one => one.Record.FencedForStop is not null).Select(one => one.At.Node).Distinct() },
             Cloned = (resource.Resource.Clone_ ?? group?.Group.Clone_) is not null,
             State = RunState.Stopped,
         };
-        foreach (var (at, record) in records) AddFailure(status, at.Node, record);
+        foreach (var (at, record) in records)
+            if (record.State is RecordedState.Failed or RecordedState.StopFailed || record.LastFailure is { Unfit: true } ||
+                !FailureCounts.HaveExpired(record, effective.FailureTimeout, now))
+                AddFailure(status, at.Node, record);
         var underWay = board.UnderWay(name);
         status.Instances.Add(InstanceStatuses.Of(watch, records, underWay));
         var active = status.Instances.Where(one => one.State != RunState.Starting).ToList();
@@ -59,7 +67,8 @@ internal static class ResourceStatuses
         status.Reason = underWay.Count > 0 ? underWay.First().Value.Reason
             : watch.QuorumLost is not null && status.Instances.Count == 0
                 ? $"{watch.Self} does not run it, and without a quorum cannot tell whether another node does"
-            : heldUp.GetValueOrDefault(name) ?? (status.Failures.Count > 0 ? status.Failures[^1].Reason : "");
+            : records.Select(one => one.Record).FirstOrDefault(record => record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 })
+                ?.UnmanagedFinding ?? heldUp.GetValueOrDefault(name) ?? (status.Failures.Count > 0 ? status.Failures[^1].Reason : "");
         return status;
     }
 
@@ -79,6 +88,7 @@ internal static class ResourceStatuses
         {
             Node = node,
             Count = record.Failures,
+            OperationCount = FailureCounts.RepeatsOf(record),
             Operation = last.Operation,
             Reason = last.Reason,
             Output = last.Output,

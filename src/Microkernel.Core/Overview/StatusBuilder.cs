@@ -42,7 +42,7 @@ internal sealed class StatusBuilder(
         response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(snapshot, node)));
         response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(RingOf));
         response.Resources.Add(ResourceStatuses.Of(
-            new Watchfulness(snapshot, self.Node, lost, CoreGone), board, plans.ReadHeldUp()));
+            new Watchfulness(snapshot, self.Node, lost, CoreGone), board, plans.ReadHeldUp(), time.GetUtcNow()));
         response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice).Select(device =>
             DeviceOf(snapshot, device)));
         if (quorum.Problem is { } problem) response.Problems.Add(problem);

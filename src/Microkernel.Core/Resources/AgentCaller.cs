@@ -20,6 +20,9 @@ internal sealed record AgentCall(ResourceAction Action, string OperationId, Time
     /// <summary>The leader's authority; null for a look, and when the node acts by itself.</summary>
     public FencingToken? Token { get; init; }
 
+    /// <summary>How long the driver may have to wait for an earlier action before this one begins.</summary>
+    public TimeSpan Wait { get; init; }
+
     /// <summary>Time between two; zero for what does not recur.</summary>
     public TimeSpan Interval { get; init; }
 
@@ -55,7 +58,7 @@ internal sealed class AgentCaller(
         try
         {
             var response = await driver.Resources.ExecuteAsync(
-                request, deadline: time.DeadlineAfter(call.Timeout + AnswerMargin), cancellationToken: ct);
+                request, deadline: time.DeadlineAfter(call.Wait + call.Timeout + AnswerMargin), cancellationToken: ct);
             outcome = response.Outcome.ToString();
             (response.Reason, response.Output) = (Told(response.Reason), Told(response.Output));
             attributes.Take(driver.Name, response.Attributes);

@@ -3,6 +3,7 @@ using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Driver.V1;
 using static Microkernel.Driver.ParameterChanges;
+using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Resources;
 
@@ -14,40 +15,58 @@ internal sealed class AgentKnowledge(DriverHost drivers, TimeProvider time)
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Longest time that the end of a start is held up, right after the agent was first met.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    /// <summary>Longest time that an order is held up for the agent's description.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<string, Task<IReadOnlyList<string>>> _reloadable = new();
+    /// <summary>Advice beyond this is taken for "no limit", which no cluster can wait for.</summary>
+    private static readonly TimeSpan AdviceMax = TimeSpan.FromHours(24);
 
-    /// <summary>
-    /// Parameters that an agent takes without a restart, sorted, with * for any text; none where it does not say in time.
-    /// </summary>
-    public async Task<IReadOnlyList<string>> ReloadableOfAsync(string agent)
+    private readonly ConcurrentDictionary<string, Task> _asking = new();
+    private readonly ConcurrentDictionary<string, Agent> _described = new();
+
+    /// <summary>Parameters that an agent takes without a restart, sorted, with * for any text; none where it has not said.</summary>
+    public IEnumerable<string> ReloadableOf(string agent) => _described.TryGetValue(agent, out var described)
+        ? described.Parameters.Where(parameter => parameter.Reloadable).SelectMany(NamesOf).Order(StringComparer.Ordinal)
+        : [];
+
+    /// <summary>The longest timeout that an agent advises for an order; zero where it has not said.</summary>
+    public TimeSpan AdviceOf(string agent, Order order)
     {
+        var name = order == Order.Probe ? "monitor" : ResourceOutcome.Name(order);
+        var advised = _described.GetValueOrDefault(agent)?.Actions.Where(action => action.Name == name)
+            .Max(action => action.Timeout?.ToTimeSpan()) ?? default;
+        return advised < AdviceMax ? advised : AdviceMax;
+    }
+
+    /// <summary>Asks an agent's driver, unless its answer is there, and waits for a moment at most.</summary>
+    /// <param name="agent">The agent.</param>
+    /// <param name="again">Asks in any case: a unit's timeouts change with its file.</param>
+    public async Task LearnAsync(string agent, bool again = false)
+    {
+        if (!again && _described.ContainsKey(agent)) return;
+        if (_asking.GetValueOrDefault(agent) is not { IsCompleted: false } asking) _asking[agent] = asking = AskAsync(agent);
         try
         {
-            return await Learn(agent).WaitAsync(Patience, time);
+            await asking.WaitAsync(Patience, time);
         }
-        catch (Exception e) when (e is RpcException or TimeoutException)
+        catch (TimeoutException)
         {
-            return [];
+            // What was known before counts.
         }
     }
 
-    /// <summary>Asks an agent's driver, unless that was done before and answered.</summary>
-    private Task<IReadOnlyList<string>> Learn(string agent)
+    private async Task AskAsync(string agent)
     {
-        if (_reloadable.TryGetValue(agent, out var known) && !known.IsFaulted) return known;
-        return _reloadable[agent] = AskAsync(agent);
-    }
-
-    private async Task<IReadOnlyList<string>> AskAsync(string agent)
-    {
-        var driver = drivers.ActiveFor(agent)
-            ?? throw new RpcException(new Status(StatusCode.Unavailable, $"no driver on this node runs {agent}"));
-        var response = await driver.Control.DescribeAgentAsync(
-            new DescribeAgentRequest { Agent = agent }, deadline: time.DeadlineAfter(CallTimeout));
-        return [.. response.Agent.Parameters.Where(parameter => parameter.Reloadable)
-            .SelectMany(NamesOf).Order(StringComparer.Ordinal)];
+        if (drivers.ActiveFor(agent) is not { } driver) return;
+        try
+        {
+            var response = await driver.Control.DescribeAgentAsync(
+                new DescribeAgentRequest { Agent = agent }, deadline: time.DeadlineAfter(CallTimeout));
+            _described[agent] = response.Agent ?? new Agent();
+        }
+        catch (RpcException)
+        {
+            // The order itself reports an agent or a driver that is missing.
+        }
     }
 }

@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Microkernel.Core.State;
 using Microkernel.Model;
-using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -21,16 +20,14 @@ internal static class AgentTests
     {
         var action = request.Arguments.GetValueOrDefault("action") ?? "";
         if (Harmless.Contains(action)) return;
-        var resource = snapshot.Find(Object.SpecOneofCase.Resource, request.Resource)!.Resource;
+        var resource = snapshot.Find(Object.SpecOneofCase.Resource, request.Resource)!;
         var group = snapshot.OfKind(Object.SpecOneofCase.Group)
             .FirstOrDefault(candidate => candidate.Group.Members.Contains(request.Resource));
-        var effective = EffectiveResource.Of(resource, group?.Group, snapshot.Cluster);
-        if (effective is { Managed: true, TargetRole: not TargetRole.Stopped } && !resource.Maintenance)
+        if (snapshot.IsManaged(resource) && EffectiveResource.Of(resource.Resource, group?.Group, snapshot.Cluster).TargetRole != TargetRole.Stopped)
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"the cluster manages {request.Resource} and would undo it: mkctl disable {request.Resource}"));
-        var elsewhere = snapshot.Resources.Where(pair => pair.Key.Node != node &&
-            InstanceNames.ResourceOf(pair.Key.Resource) == request.Resource
-                && pair.Value.State != RecordedState.Stopped).ToList();
+        var elsewhere = Activity.Anywhere(snapshot)
+            .Where(pair => pair.Key.Node != node && InstanceNames.ResourceOf(pair.Key.Resource) == request.Resource).ToList();
         if (action == "start" && elsewhere.Count > 0)
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"{request.Resource} is active on {elsewhere[0].Key.Node}: a second one could corrupt its data"));

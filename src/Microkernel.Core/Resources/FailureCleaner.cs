@@ -27,7 +27,7 @@ internal sealed partial class FailureCleaner : RetryingService
 
     /// <summary>Whether a cleanup changes what is recorded of a resource on a node.</summary>
     public static bool HasToForget(ResourceRecord record) =>
-        record.Failures > 0 || record.LeftAt is not null || MayNeedOther(record);
+        record.Failures > 0 || record.FencedForStop is not null || record.LeftAt is not null || MayNeedOther(record);
 
     protected override async Task TurnAsync(CancellationToken ct)
     {

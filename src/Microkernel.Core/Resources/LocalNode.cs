@@ -42,6 +42,10 @@ internal sealed class LocalNode(
         if (activates && !grants.MayStart)
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"{self.Node} has no grant of the cluster to run anything, and its watchdog is to reset it"));
+        // This node may have stopped it by itself, for want of a quorum, or found it failed.
+        if (activates && snapshot.DependenciesOf(order.Resource).Prepend(order.Resource)
+            .FirstOrDefault(resource => local.HasChangedSince(resource, order.Revision)) is { } changed)
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, $"{changed} has changed on {self.Node} since the plan was made"));
         // What has begun is carried to its end and recorded, also when the leader that ordered it is gone by then.
         Enter();
         return await CarryOutAsync(order).WaitAsync(ct);

@@ -45,21 +45,30 @@ internal sealed partial class LocalResources : RetryingService
         return _tracker.Current.Resources.GetValueOrDefault(new ResourceOnNode(_self.Node, resource));
     }
 
-    /// <summary>All resources that may be active here, the last started first. Those of an earlier boot ended with it.</summary>
-    public IReadOnlyList<(string Resource, ResourceRecord Record)> MaybeActive()
+    /// <summary>All that this node last knew, by resource.</summary>
+    public IReadOnlyDictionary<string, ResourceRecord> All()
     {
         var all = new Dictionary<string, ResourceRecord>();
         foreach (var (at, record) in _tracker.Current.ResourcesByNode[_self.Node]) all[at.Resource] = record;
         lock (_lock)
             foreach (var (resource, record) in _records)
                 all[resource] = record;
-        return [.. all.Where(pair => IsMaybeActive(pair.Value) && !BootRecords.IsOfOtherBoot(pair.Value, _self.BootId))
-            .OrderByDescending(pair => pair.Value.StartSequence)
-            .Select(pair => (pair.Key, pair.Value))];
+        return all;
     }
 
-    public static bool IsMaybeActive(ResourceRecord record) => record.State != RecordedState.Stopped ||
-        record.ExpectedFrom.Length > 0 || record.Pending is PendingOrder.Start or PendingOrder.MigrateFrom;
+    /// <summary>All resources that may be active here, the last started first. Those of an earlier boot ended with it.</summary>
+    public IReadOnlyList<(string Resource, ResourceRecord Record)> MaybeActive() =>
+    [
+        .. All().Where(pair => Activity.IsPossible(pair.Value) && !BootRecords.IsOfOtherBoot(pair.Value, _self.BootId))
+            .OrderByDescending(pair => pair.Value.StartSequence).Select(pair => (pair.Key, pair.Value)),
+    ];
+
+    /// <summary>Whether a resource's record has changed in a way that a plan from a revision did not see.</summary>
+    public bool HasChangedSince(string resource, long revision)
+    {
+        lock (_lock)
+            return _unwritten.Contains(resource) || _written.GetValueOrDefault(resource) > revision;
+    }
 
     /// <summary>The next number in the order of starts on this node.</summary>
     public ulong NextStartSequence()

@@ -24,10 +24,10 @@ internal sealed record OrderForms(ActionKind? Planned, Order Order, PendingOrder
         new(ActionKind.Start, Order.Start, PendingOrder.Start, ResourceAction.Start, Operation.Start),
         new(ActionKind.Stop, Order.Stop, PendingOrder.Stop, ResourceAction.Stop, Operation.Stop),
         new(ActionKind.Promote, Order.Promote, PendingOrder.Promote, ResourceAction.Promote, Operation.Promote),
-        new(ActionKind.Demote, Order.Demote, default, ResourceAction.Demote, Operation.Demote),
+        new(ActionKind.Demote, Order.Demote, PendingOrder.Demote, ResourceAction.Demote, Operation.Demote),
         new(ActionKind.MigrateTo, Order.MigrateTo, PendingOrder.MigrateTo, ResourceAction.MigrateTo, Operation.MigrateTo),
         new(ActionKind.MigrateFrom, Order.MigrateFrom, PendingOrder.MigrateFrom, ResourceAction.MigrateFrom, Operation.MigrateFrom),
-        new(ActionKind.Reload, Order.Reload, default, ResourceAction.Reload, Operation.Monitor),
+        new(ActionKind.Reload, Order.Reload, PendingOrder.Reload, ResourceAction.Reload, Operation.Monitor),
         new(null, Order.Notify, default, ResourceAction.Notify, Operation.Notify),
         new(null, Order.Expect, default, default, Operation.Monitor),
     ];

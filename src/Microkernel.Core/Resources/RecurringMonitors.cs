@@ -1,23 +1,21 @@
 using Microkernel.Core.State;
 using Microkernel.Model;
-using Microkernel.Node.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.Resources;
 
-/// <summary>Looks at each resource that runs here, again and again, at the intervals declared for its role.</summary>
+/// <summary>Looks at each resource here as soon as it has a role, and then at the intervals declared for that role.</summary>
 internal sealed class RecurringMonitors : BackgroundService
 {
     private readonly ClusterTracker _tracker;
     private readonly LocalResources _local;
-    private readonly ResourceRunner _runner;
+    private readonly MonitorRunner _runner;
     private readonly NodeIdentity _self;
     private readonly TimeProvider _time;
     private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(500));
-    private readonly Dictionary<(string Resource, RecurringMonitor Monitor), CancellationTokenSource> _running = [];
+    private readonly Dictionary<Watch, CancellationTokenSource> _running = [];
 
     public RecurringMonitors(
-        ClusterTracker tracker, LocalResources local, ResourceRunner runner, NodeIdentity self, TimeProvider time)
+        ClusterTracker tracker, LocalResources local, MonitorRunner runner, NodeIdentity self, TimeProvider time)
     {
         (_tracker, _local, _runner, _self, _time) = (tracker, local, runner, self, time);
         _tracker.Changed += _signal.Set;
@@ -42,13 +40,11 @@ internal sealed class RecurringMonitors : BackgroundService
 
     private void Reconcile(CancellationToken ct)
     {
-        var wanted = new HashSet<(string Resource, RecurringMonitor Monitor)>();
         var snapshot = _tracker.Current;
-        foreach (var (resource, record) in _local.MaybeActive())
-            if (record.State == RecordedState.Started && record.Incarnation == _self.Incarnation &&
-                snapshot.DeclarationOf(resource) is { } declared)
-                foreach (var monitor in RecurringMonitor.Of(declared.Resource, record.Promoted, snapshot.Cluster))
-                    wanted.Add((resource, monitor));
+        var wanted = _local.All().Where(pair => pair.Value.Incarnation == _self.Incarnation)
+            .SelectMany(pair => MonitorRunner.DueFor(snapshot, pair.Key, pair.Value)
+                .Select(monitor => new Watch(pair.Key, monitor, pair.Value.StartSequence, pair.Value.Promoted)))
+            .ToHashSet();
 
         foreach (var (key, stop) in _running.Where(running => !wanted.Contains(running.Key)).ToList())
         {
@@ -69,11 +65,16 @@ internal sealed class RecurringMonitors : BackgroundService
         using var timer = new PeriodicTimer(monitor.Interval, _time);
         try
         {
-            while (await timer.WaitForNextTickAsync(ct)) await _runner.MonitorAsync(resource, monitor, ct);
+            // Agents report promotion scores in their monitors, which nobody should wait an interval for.
+            do await _runner.RunAsync(resource, monitor, ct);
+            while (await timer.WaitForNextTickAsync(ct));
         }
         catch (OperationCanceledException)
         {
             // No longer wanted.
         }
     }
+
+    /// <summary>A monitor of a resource; it begins again with each start and each change of the role.</summary>
+    private readonly record struct Watch(string Resource, RecurringMonitor Monitor, ulong StartSequence, bool Promoted);
 }

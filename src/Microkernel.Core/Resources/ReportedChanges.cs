@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
-using Microkernel.Model;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Resources;
@@ -12,7 +11,7 @@ namespace Microkernel.Core.Resources;
 /// taken on a driver's word: what counts is what the monitor finds.
 /// </summary>
 internal sealed class ReportedChanges(
-    DriverHost drivers, LocalResources local, ClusterTracker tracker, ResourceRunner runner) : IHostedService, IDisposable
+    DriverHost drivers, LocalResources local, ClusterTracker tracker, MonitorRunner runner) : IHostedService, IDisposable
 {
     private readonly ConcurrentDictionary<string, byte> _underWay = new();
     private readonly CancellationTokenSource _stop = new();
@@ -66,10 +65,8 @@ internal sealed class ReportedChanges(
         {
             // Whoever told it is in the middle of reading its stream.
             await Task.Yield();
-            var snapshot = tracker.Current;
-            if (snapshot.DeclarationOf(resource) is not { } declared || local.Find(resource) is not { } record) return;
-            var monitors = RecurringMonitor.Of(declared.Resource, record.Promoted, snapshot.Cluster);
-            if (monitors.Count > 0) await runner.MonitorAsync(resource, monitors[0], ct);
+            if (local.Find(resource) is { } record && MonitorRunner.DueFor(tracker.Current, resource, record) is [var monitor, ..])
+                await runner.RunAsync(resource, monitor, ct);
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {

@@ -15,18 +15,15 @@ internal sealed class ResourceInventory(LocalResources local, ClusterTracker tra
         {
             // What was never started has no agent recorded; what is there is then not known, and nothing to compare.
             if (!agentClasses.Contains(record.Agent.Split(':')[0])) continue;
-            var declared = ResourceDefinition.Declared(tracker.Current, vault, name);
-            var adopted = new AdoptedResource
+            var started = ResourceDefinition.Started(tracker.Current, vault, name, record)!;
+            found.Add(new AdoptedResource
             {
                 Resource = name,
-                SpecGeneration = declared?.Generation ?? 0,
-                Agent = record.Agent,
+                SpecGeneration = started.Generation,
+                Agent = started.Agent,
                 Parameters = { record.Parameters },
-            };
-            if (declared is not null)
-                foreach (var (parameter, value) in declared.SecretParameters) adopted.SecretParameters[parameter] =
-                    value;
-            found.Add(adopted);
+                SecretParameters = { started.SecretParameters.ToDictionary() },
+            });
         }
         return found;
     }

@@ -15,10 +15,10 @@ internal sealed record ResourceOrder(string Resource, Order Order, string Reason
     public IReadOnlyDictionary<string, string> Notification { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
-    /// Whether it makes something active, or promoted, that was not: that must be known before it begins, and must not
-    /// begin once another node has become leader.
+    /// Whether it changes the resource or its record: that must be known before it begins, and must not begin once another node has
+    /// become leader.
     /// </summary>
-    public bool Activates => Order is Order.Start or Order.Promote or Order.MigrateTo or Order.MigrateFrom;
+    public bool Changes => Order is not (Order.Probe or Order.Notify);
 
     /// <summary>Whether people want to read of it.</summary>
     public bool IsToldOf => Order is not (Order.Probe or Order.Notify or Order.Expect);

@@ -1,10 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
-using Microkernel.Scheduling;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
-using Object = Microkernel.V1.Object;
 using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Resources;
@@ -13,92 +10,93 @@ namespace Microkernel.Core.Resources;
 internal static class ResourceOutcome
 {
     /// <summary>The record that must be known before an order begins.</summary>
-    public static ResourceRecord Begin(ResourceRecord? before, ResourceOrder order)
+    /// <param name="before">The record of before; null when there was none.</param>
+    /// <param name="order">What is ordered.</param>
+    /// <param name="definition">What the agent is told.</param>
+    /// <param name="timeout">How long it may take.</param>
+    public static ResourceRecord Begin(ResourceRecord? before, ResourceOrder order, ResourceDefinition definition, TimeSpan timeout)
     {
         var next = before?.Clone() ?? new ResourceRecord();
-        switch (order.Order)
+        if (order.Order is Order.Expect or Order.MigrateFrom) next.ExpectedFrom = order.Peer;
+        if (order.Order == Order.Expect) return next;
+        next.Pending = OrderForms.Of(order.Order).Recorded;
+        next.Unfinished = new UnfinishedOrder
         {
-            case Order.Start:
-                next.Pending = PendingOrder.Start;
-                break;
-            case Order.Promote:
-                (next.Pending, next.Promoted) = (PendingOrder.Promote, true);
-                break;
-            case Order.MigrateTo:
-                (next.Pending, next.MigratedTo) = (PendingOrder.MigrateTo, order.Peer);
-                break;
-            case Order.MigrateFrom:
-                (next.Pending, next.ExpectedFrom) = (PendingOrder.MigrateFrom, order.Peer);
-                break;
-            case Order.Expect:
-                next.ExpectedFrom = order.Peer;
-                break;
-        }
+            Order = next.Pending,
+            Timeout = OrderTimeouts.Longer(timeout, OrderTimeouts.OfUnfinished(before)).ToDuration(),
+        };
+        if (order.Order == Order.Promote) next.Promoted = true;
+        if (order.Order == Order.MigrateTo) next.MigratedTo = order.Peer;
+        if (order.Order is Order.Start or Order.MigrateFrom) StartWith(next, definition);
         return next;
     }
 
     /// <summary>The record after an order ended, and the failure where it ended badly.</summary>
     /// <param name="before">The record of before; null when there was none.</param>
     /// <param name="definition">What the agent was told.</param>
-    /// <param name="snapshot">What is declared now.</param>
     /// <param name="order">What was ordered.</param>
     /// <param name="response">How it ended.</param>
-    /// <param name="leaves">Whether this node leaves the cluster in order.</param>
-    /// <param name="bootId">This boot of the node.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="context">The node and the time.</param>
     public static (ResourceRecord Record, OperationFailure? Failure) Apply(
-        ResourceRecord? before, ResourceDefinition definition, ClusterSnapshot snapshot, Order order,
-        ExecuteResponse response, bool leaves, string bootId, DateTimeOffset now)
+        ResourceRecord? before, ResourceDefinition definition, Order order, ExecuteResponse response, OrderContext context)
     {
         var next = before?.Clone() ?? new ResourceRecord();
-        var (state, failed) = Judge(order, response, next.State, MayHaveRun(next, bootId));
-        (next.Pending, next.NotWatchedSince) = (PendingOrder.Unspecified, null);
+        var (state, failed) = Judge(order, response, next.State, MayHaveRun(next, context.BootId));
+        (next.Pending, next.NotWatchedSince, next.LookedRevision) = (PendingOrder.Unspecified, null, context.Revision);
+        // Without an answer of the driver, what began earlier may still go on.
+        if (response.Started is not null || response.Outcome != Outcome.TimedOut) next.Unfinished = null;
+        if (context.IsManaged || state != RecordedState.Stopped) next.UnmanagedFinding = "";
+        if (order == Order.Stop && !failed && next.State == RecordedState.Started) next.FencedForStop = null;
         next.Promoted = IsPromoted(order, response, definition.Cloned?.Promotable is not null, next.Promoted, state);
         // Whatever the agent was asked, it has looked at what is here; only a migration that goes on leaves that open.
         if (order is not (Order.Promote or Order.Demote or Order.Reload)) next.ExpectedFrom = "";
         if (order != Order.MigrateTo || failed) next.MigratedTo = "";
-        if (next.State != state) next.Since = now.ToTimestamp();
+        if (next.State != state) next.Since = context.Now.ToTimestamp();
         next.State = state;
         if (state != RecordedState.Stopped) next.LeftAt = null;
-        else if (order == Order.Stop) next.LeftAt = leaves ? now.ToTimestamp() : null;
-        if (order == Order.Probe)
-        {
-            // What an earlier look found wrong is over, or is found again.
-            if (next.LastFailure?.Operation == Name(Order.Probe))
-                (next.Failures, next.LastFailure) = (Math.Max(next.Failures, 1) - 1, null);
-            if (failed) next.Digest = DeclaredDigest(snapshot, definition.Name);
-        }
-        if (order is Order.Start or Order.MigrateFrom || (order == Order.Reload && !failed))
-        {
-            var digest = DeclaredDigest(snapshot, definition.Name);
-            // Failures are those of a definition: a new one starts with a clean sheet.
-            if (next.Digest != digest) (next.Failures, next.LastFailure) = (0, null);
-            Adopt(next, definition, digest);
-        }
-        else if (state == RecordedState.Stopped)
-        {
-            next.Agent = "";
-            next.Parameters.Clear();
-        }
-        else if (next.Agent.Length == 0)
-        {
-            // Found active though this cluster never started it here: take it as started by today's declaration.
-            Adopt(next, definition, DeclaredDigest(snapshot, definition.Name));
-        }
+        else if (order == Order.Stop) next.LeftAt = context.Leaves ? context.Now.ToTimestamp() : null;
+        // What an earlier look found wrong is over, or is found again.
+        if (order == Order.Probe && next.LastFailure?.Operation == Name(Order.Probe))
+            (next.Failures, next.LastFailure) = (Math.Max(next.Failures, 1) - 1, null);
+        ApplyDefinition(next, definition, order, failed);
         if (response.Utilization.Count > 0)
         {
             next.Utilization.Clear();
             next.Utilization.Add(response.Utilization);
-            next.UtilizationDigest = DeclaredDigest(snapshot, definition.Name);
+            next.UtilizationDigest = definition.Digest;
         }
-        // What could not be reloaded is restarted.
-        if (order == Order.Reload && failed) next.Reloadable.Clear();
         if (!failed) return (next, null);
-        var (record, failure) = Failed(next, Name(order), response, now);
+        var failure = FailureCounts.Describe(Name(order), response, context);
         failure.Unfit = order == Order.Probe
             ? state == RecordedState.Stopped
             : order == Order.Start && response is { Outcome: Outcome.FailedHere, ExitCode: UnansweredOrders.NotInstalled };
-        return (record, failure);
+        FailureCounts.Add(next, failure, definition.FailureTimeout);
+        return (next, failure);
+    }
+
+    /// <summary>
+    /// Whether the agent refused a stop as it had refused the start before: a program is missing, or a parameter is wrong. If it also
+    /// reports "not running", nothing is there to stop, and no node is fenced for it.
+    /// </summary>
+    public static bool NeverRan(ResourceRecord before, ExecuteResponse stop) =>
+        stop.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere &&
+        before is { State: RecordedState.Failed, LastFailure: { Operation: "start", Outcome: (int)Outcome.FailedHere or (int)Outcome.FailedEverywhere } };
+
+    /// <summary>What a core takes of a record that may be an earlier core's; null where there is none.</summary>
+    /// <param name="record">The record.</param>
+    /// <param name="self">This core.</param>
+    /// <param name="isDeclared">Whether there is a declaration by which to look for what an earlier boot ran.</param>
+    public static ResourceRecord? Inherited(ResourceRecord? record, NodeIdentity self, bool isDeclared)
+    {
+        if (record is null || record.Incarnation == self.Incarnation) return record;
+        var next = record.Clone();
+        FailureCounts.EndWithBoot(next, self.BootId);
+        if (BootRecords.IsOfOtherBoot(next, self.BootId))
+        {
+            (next.Unfinished, next.Promoted, next.UnmanagedFinding) = (null, false, "");
+            if (isDeclared) ResourceDefinition.RemoveFrom(next);
+        }
+        return next;
     }
 
     /// <summary>
@@ -114,7 +112,8 @@ internal static class ResourceOutcome
         var next = before.Clone();
         if (next.State is RecordedState.Failed or RecordedState.StopFailed || WhyUnfit(next) is not null)
             next.State = RecordedState.Unspecified;
-        (next.Failures, next.LastFailure, next.LeftAt) = (0, null, null);
+        FailureCounts.Clear(next);
+        next.LeftAt = null;
         return next;
     }
 
@@ -124,38 +123,6 @@ internal static class ResourceOutcome
         var next = before.Clone();
         (next.State, next.Pending, next.MigratedTo) = (RecordedState.Unspecified, PendingOrder.Unspecified, "");
         return next;
-    }
-
-    /// <summary>The record after a recurring monitor was answered, or was not: that says nothing of the resource, but nobody
-    /// watches it.</summary>
-    public static ResourceRecord Watched(ResourceRecord before, bool answered, DateTimeOffset now)
-    {
-        if (answered == before.NotWatchedSince is null) return before;
-        var next = before.Clone();
-        next.NotWatchedSince = answered ? null : now.ToTimestamp();
-        return next;
-    }
-
-    /// <summary>The record after a recurring monitor found a started resource broken, gone or in another role.</summary>
-    /// <remarks>
-    /// Agents report "not running" when a pid file is gone or a main process has left its workers behind. So what is gone is stopped
-    /// like any other failure, as in Pacemaker. What is not managed may have been stopped by hand: it is probed instead.
-    /// </remarks>
-    public static (ResourceRecord Record, OperationFailure Failure) ApplyMonitor(
-        ResourceRecord before, ExecuteResponse response, bool isManaged, DateTimeOffset now)
-    {
-        var next = before.Clone();
-        (next.State, next.Promoted) = response.Outcome switch
-        {
-            Outcome.Ok => (next.State, response.State == ResourceState.Promoted),
-            Outcome.NotRunning => (isManaged ? RecordedState.Failed : RecordedState.Unspecified, false),
-            _ => (RecordedState.Failed, next.Promoted),
-        };
-        next.Since = now.ToTimestamp();
-        var (record, failure) = Failed(next, "monitor", response, now);
-        if (response.Outcome == Outcome.Ok)
-            failure.Reason = next.Promoted ? "it is promoted, but not by the cluster" : "it is no longer promoted";
-        return (record, failure);
     }
 
     /// <summary>Name of an order as agents and people know it, as "migrate_to".</summary>
@@ -215,33 +182,28 @@ internal static class ResourceOutcome
             _ => before || response.State == ResourceState.Promoted,
         };
 
-    private static void Adopt(ResourceRecord record, ResourceDefinition definition, string digest)
+    private static void ApplyDefinition(ResourceRecord next, ResourceDefinition definition, Order order, bool failed)
     {
-        record.Agent = definition.Agent;
-        record.Parameters.Clear();
-        record.Parameters.Add(definition.Parameters.ToDictionary());
-        record.Digest = digest;
+        if (order is Order.Start or Order.MigrateFrom || (order == Order.Reload && !failed))
+        {
+            StartWith(next, definition);
+        }
+        else if (next.State != RecordedState.Stopped && (next.Agent.Length == 0 || (order == Order.Probe && next.Digest != definition.Digest)))
+        {
+            // Found active though this cluster never started it here: take it as started by today's declaration.
+            definition.WriteTo(next);
+            next.Found = true;
+        }
+        if (order == Order.Probe && failed) next.Digest = definition.Digest;
+        if (next.State == RecordedState.Stopped) ResourceDefinition.RemoveFrom(next);
+        // What could not be reloaded is restarted.
+        if (order == Order.Reload && failed) next.Reloadable.Clear();
     }
 
-    private static string DeclaredDigest(ClusterSnapshot snapshot, string resource) =>
-        snapshot.DeclarationOf(resource) is { } declared
-            ? snapshot.DigestOf(declared)
-            : "";
-
-    private static (ResourceRecord, OperationFailure) Failed(
-        ResourceRecord next, string operation, ExecuteResponse response, DateTimeOffset now)
+    private static void StartWith(ResourceRecord record, ResourceDefinition definition)
     {
-        var failure = new OperationFailure
-        {
-            Operation = operation,
-            Time = now.ToTimestamp(),
-            Reason = response.Reason.Length > 0 ? response.Reason : $"{operation} ended with code {response.ExitCode}",
-            Output = response.Output,
-            ExitCode = response.ExitCode,
-            Outcome = (int)response.Outcome,
-        };
-        next.Failures++;
-        next.LastFailure = failure;
-        return (next, failure);
+        // Failures are those of a definition: a new one starts with a clean sheet.
+        if (record.Digest != definition.Digest) FailureCounts.Clear(record);
+        definition.WriteTo(record);
     }
 }

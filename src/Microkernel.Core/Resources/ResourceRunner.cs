@@ -1,204 +1,206 @@
-using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Events;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
-using Microkernel.Model;
 using Microkernel.Node.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
-using Object = Microkernel.V1.Object;
 using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Resources;
 
 /// <summary>
-/// Carries out operations on this node's resources through their drivers, one at a time per resource, and takes down
-/// what they led to.
+/// Carries out orders on this node's resources through their drivers, one at a time per resource. Each is recorded before it
+/// begins, and again with what it led to.
 /// </summary>
 internal sealed partial class ResourceRunner(
-    AgentCaller agents, UnansweredOrders unanswered, AgentKnowledge knowledge, ClusterTracker tracker, SecretVault vault, LocalResources local,
-    NodeIdentity self, EventRecorder events, TimeProvider time, ILogger<ResourceRunner> logger)
+    ResourceTurns turns, AgentCaller agents, UnansweredOrders unanswered, AgentKnowledge knowledge, ClusterTracker tracker,
+    SecretVault vault, LocalResources local, NodeIdentity self, EventRecorder events, TimeProvider time, ILogger<ResourceRunner> logger)
 {
-    private readonly ConcurrentDictionary<string, Turn> _turns = new();
-
     /// <summary>Carries out one order to its end, whatever becomes of who gave it.</summary>
     /// <param name="order">What to do.</param>
     /// <param name="operationId">Unique to the operation, the same in each retry.</param>
     /// <param name="authority">The leader's; null when the node acts by itself, for want of a quorum.</param>
     /// <exception cref="RpcException">ABORTED: another node has become leader, nothing was begun. Otherwise no driver
     /// runs such agents or it did not answer, and what the resource does is recorded as not known.</exception>
-    public async Task<ExecuteResult> ExecuteAsync(ResourceOrder order, string operationId, OrderAuthority? authority)
+    public Task<ExecuteResult> ExecuteAsync(ResourceOrder order, string operationId, OrderAuthority? authority) =>
+        turns.RunAsync(order.Resource, () => RunAsync(order, operationId, authority), CancellationToken.None);
+
+    private async Task<ExecuteResult> RunAsync(ResourceOrder order, string operationId, OrderAuthority? authority)
     {
-        var resource = order.Resource;
-        var turn = _turns.GetOrAdd(resource, _ => new Turn());
-        await turn.WaitAsync();
+        var (snapshot, resource) = (tracker.Current, order.Resource);
+        var definition = Define(snapshot, order, authority);
+        LogExecute(logger, order.Order, resource, order.Reason);
+        if (order.IsToldOf) events.Record(OperationEvents.Started(order.Order, resource, order.Reason));
+        var learnt = knowledge.LearnAsync(definition.Agent, again: order.Order == Order.Stop && authority is not null);
+        // Nobody waits for the descriptions of a hundred agents before it is known what runs.
+        if (order.Changes) await learnt;
+        var step = new Step(order, definition, operationId, authority, OrderTimeouts.OfUnfinished(RecordOf(resource)));
+        if (order.Order == Order.Expect)
+        {
+            await BeginAsync(step);
+            return new ExecuteResult(true, "", TimeSpan.Zero);
+        }
+        (step, var response) = order.Order switch
+        {
+            Order.Probe => await ProbeAsync(step),
+            Order.Stop => (step, await StopAsync(step)),
+            Order.Notify => (step, await CallAsync(step)),
+            _ => (step, await ChangeAsync(step, () => CallAsync(step))),
+        };
+        return order.Order == Order.Notify
+            ? new ExecuteResult(response.Outcome == Outcome.Ok, response.Reason, response.Duration?.ToTimeSpan() ?? default)
+            : Record(step, response, snapshot);
+    }
+
+    /// <summary>Looks for what was started here, and if that is gone, for what is declared now.</summary>
+    private async Task<(Step, ExecuteResponse)> ProbeAsync(Step probe)
+    {
+        var (response, resource) = (await CallAsync(probe), probe.Order.Resource);
+        if (response.Outcome != Outcome.NotRunning) return (probe, response);
+        // A start or stop that broke off may have left what no monitor sees.
+        if (RecordOf(resource) is { Unfinished.Order: PendingOrder.Start or PendingOrder.Stop } && tracker.Current.IsManagedOn(resource, self.Node))
+        {
+            var stop = probe.Then(Order.Stop, "nobody saw the end of its last action");
+            if (await StopAsync(stop) is { Outcome: not (Outcome.Ok or Outcome.NotRunning) } failed) return (stop, failed);
+        }
+        if (ResourceDefinition.Declared(tracker.Current, vault, resource) is not { } declared || declared.Digest == probe.Definition.Digest)
+            return (probe, response);
+        var again = probe.Then(Order.Probe, "it is declared otherwise now") with { Definition = declared };
+        return (again, await CallAsync(again));
+    }
+
+    private Task<ExecuteResponse> StopAsync(Step stop) => ChangeAsync(stop, async () =>
+    {
+        var before = RecordOf(stop.Order.Resource)!;
+        if (before.Promoted) await DemoteAsync(stop.Then(Order.Demote, "it is stopped next"));
+        var response = await CallAsync(stop);
+        return ResourceOutcome.NeverRan(before, response) &&
+            await CallAsync(stop.Then(Order.Probe, "its agent refuses start and stop")) is { Outcome: Outcome.NotRunning } nothing
+            ? nothing
+            : response;
+    });
+
+    /// <summary>No agent has to stop what is promoted. Whether this works or not, a stop follows.</summary>
+    private async Task DemoteAsync(Step demote)
+    {
         try
         {
-            var definition = Define(tracker.Current, resource, order.Order, local.Find(resource));
-            LogExecute(logger, order.Order, resource, order.Reason);
-            if (order.IsToldOf) events.Record(OperationEvents.Started(order.Order, resource, order.Reason));
-            if (order.Activates || order.Order == Order.Expect) await BeginAsync(order, authority);
-            if (order.Order == Order.Expect) return new ExecuteResult(true, "", TimeSpan.Zero);
-            if (order.Order == Order.Stop && local.Find(resource) is { Promoted: true })
-                await DemoteAsync(definition, order, operationId, authority);
-            var response = await CallAsync(definition, order, operationId, authority);
-            return order.Order == Order.Notify
-                ? new ExecuteResult(response.Outcome == Outcome.Ok, response.Reason, response.Duration?.ToTimeSpan() ?? default)
-                : await RecordAsync(order.Order, definition, response);
+            events.Record(OperationEvents.Ended(Order.Demote, demote.Order.Resource, await CallAsync(demote), failure: null));
         }
-        finally
+        catch (RpcException e)
         {
-            turn.Release();
+            LogNotDemoted(logger, demote.Order.Resource, e.Status.Detail);
+        }
+    }
+
+    /// <summary>Records that an order begins, and carries it out.</summary>
+    private async Task<ExecuteResponse> ChangeAsync(Step step, Func<Task<ExecuteResponse>> act)
+    {
+        var before = OwnRecordOf(step.Order.Resource);
+        await BeginAsync(step);
+        try
+        {
+            return await act();
+        }
+        catch (RpcException e)
+        {
+            var neverBegan = e is NoDriverException && before is { Promoted: false };
+            local.Set(step.Order.Resource, neverBegan ? before!.Clone() : ResourceOutcome.NotKnown(RecordOf(step.Order.Resource)!));
+            throw;
         }
     }
 
     /// <summary>
-    /// Makes it known that something is about to become active, unless another node has become leader: either the new
-    /// leader sees it, or it does not happen.
+    /// Makes it known that an order is about to begin, unless another node has become leader: either the new leader sees it, or it
+    /// does not happen. A node that acts by itself makes it known as soon as it can.
     /// </summary>
-    private async Task BeginAsync(ResourceOrder order, OrderAuthority? authority)
+    private async Task BeginAsync(Step step)
     {
-        var began = ResourceOutcome.Begin(local.Find(order.Resource), order);
-        bool written;
+        var (order, before) = (step.Order, OwnRecordOf(step.Order.Resource));
+        var timeout = TimeoutOf(step);
+        if (order.Order == Order.Stop && before is { Promoted: true }) timeout += TimeoutOf(step.Then(Order.Demote, ""));
+        var began = ResourceOutcome.Begin(before, order, step.Definition, timeout);
+        if (step.Authority is not { } authority)
+        {
+            local.Set(order.Resource, began);
+            return;
+        }
         try
         {
-            written = await local.TrySetAsync(order.Resource, began, authority?.LeaderRevision ?? 0);
+            if (await local.TrySetAsync(order.Resource, began, authority.LeaderRevision)) return;
         }
         catch (RpcException)
         {
             // Whether the store has it is not known; this overrides it as soon as the store takes anything.
-            local.Set(order.Resource, ResourceOutcome.NotKnown(began));
+            local.Set(order.Resource, before?.Clone() ?? new ResourceRecord());
             throw;
         }
-        if (!written)
-            throw new RpcException(new Status(StatusCode.Aborted,
-                $"another node has become leader: no old order to {ResourceOutcome.Name(order.Order)} " +
-                $"{order.Resource} is carried out"));
+        throw new RpcException(new Status(StatusCode.Aborted,
+            $"another node has become leader: no old order to {ResourceOutcome.Name(order.Order)} {order.Resource} is carried out"));
     }
 
-    private async Task<ExecuteResponse> CallAsync(
-        ResourceDefinition definition, ResourceOrder order, string operationId, OrderAuthority? authority)
+    private async Task<ExecuteResponse> CallAsync(Step step)
     {
-        var call = new AgentCall(OrderForms.Of(order.Order).Action, operationId, TimeoutOf(definition.Name, order.Order))
+        var call = new AgentCall(OrderForms.Of(step.Order.Order).Action, step.OperationId, TimeoutOf(step))
         {
-            Token = authority?.Token,
-            Peer = order.Peer,
-            Notification = order.Notification,
+            Token = step.Authority?.Token,
+            Wait = step.Wait,
+            Peer = step.Order.Peer,
+            Notification = step.Order.Notification,
         };
         try
         {
-            var response = await agents.CallAsync(definition, call, CancellationToken.None);
-            if (order.Order == Order.Probe) _ = knowledge.ReloadableOfAsync(definition.Agent);
-            return response;
+            return await agents.CallAsync(step.Definition, call, CancellationToken.None);
         }
-        catch (RpcException e) when (unanswered.EndOf(definition.Agent, order.Order, e) is { } end)
+        catch (RpcException e) when (unanswered.EndOf(step.Definition.Agent, step.Order.Order, e) is { } end)
         {
             return end;
         }
-        catch (RpcException) when (order.Activates)
-        {
-            local.Set(definition.Name, ResourceOutcome.NotKnown(local.Find(definition.Name)!));
-            throw;
-        }
     }
 
-    /// <summary>No agent has to stop what is promoted. Whether this works or not, a stop follows.</summary>
-    private async Task DemoteAsync(
-        ResourceDefinition definition, ResourceOrder stop, string operationId, OrderAuthority? authority)
+    private ExecuteResult Record(Step step, ExecuteResponse response, ClusterSnapshot began)
     {
-        var order = new ResourceOrder(definition.Name, Order.Demote, "it is stopped next") { Notification = stop.Notification };
-        try
-        {
-            var response = await CallAsync(definition, order, operationId + "-demote", authority);
-            events.Record(OperationEvents.Ended(Order.Demote, definition.Name, response, failure: null));
-        }
-        catch (RpcException e)
-        {
-            LogNotDemoted(logger, definition.Name, e.Status.Detail);
-        }
-    }
-
-    private async Task<ExecuteResult> RecordAsync(Order order, ResourceDefinition definition, ExecuteResponse response)
-    {
-        var resource = definition.Name;
-        var reloadable = order is Order.Start or Order.MigrateFrom
-            ? await knowledge.ReloadableOfAsync(definition.Agent)
-            : [];
-        var snapshot = tracker.Current;
-        var leaves = snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true };
+        var (resource, order) = (step.Order.Resource, step.Order.Order);
         var (next, failure) = ResourceOutcome.Apply(
-            local.Find(resource), definition, snapshot, order, response, leaves, self.BootId, time.GetUtcNow());
+            RecordOf(resource), step.Definition, order, response, OrderContext.Of(began, tracker.Current, resource, self, time.GetUtcNow()));
         if (order is Order.Start or Order.MigrateFrom && failure is null)
         {
             next.StartSequence = local.NextStartSequence();
             next.Reloadable.Clear();
-            next.Reloadable.Add(reloadable);
+            next.Reloadable.Add(knowledge.ReloadableOf(step.Definition.Agent));
         }
         local.Set(resource, next);
-        if (order != Order.Probe || failure is not null)
-            events.Record(OperationEvents.Ended(order, resource, response, failure));
+        if (order != Order.Probe || failure is not null) events.Record(OperationEvents.Ended(order, resource, response, failure));
         return new ExecuteResult(failure is null, failure?.Reason ?? "", response.Duration?.ToTimeSpan() ?? default);
     }
 
-    /// <summary>Looks at a started resource; a failure is counted and told.</summary>
-    /// <returns>Whether it was looked at: not when it is no longer started by then, or no driver answers.</returns>
-    public async Task<bool> MonitorAsync(string resource, RecurringMonitor monitor, CancellationToken ct)
+    /// <summary>What begins a definition, and what an operator tries out, takes the declared one; all else the one that runs.</summary>
+    private ResourceDefinition Define(ClusterSnapshot snapshot, ResourceOrder order, OrderAuthority? authority) =>
+        ((order.Order, authority) is (Order.Start or Order.MigrateFrom or Order.Reload or Order.Expect, _) or (Order.Notify, null)
+            ? ResourceDefinition.Declared(snapshot, vault, order.Resource)
+            : ResourceDefinition.Started(snapshot, vault, order.Resource, RecordOf(order.Resource)))
+        ?? throw new RpcException(new Status(StatusCode.FailedPrecondition, $"resource {order.Resource} is not declared"));
+
+    private ResourceRecord? RecordOf(string resource) =>
+        ResourceOutcome.Inherited(local.Find(resource), self, tracker.Current.DeclarationOf(resource) is not null);
+
+    /// <summary>The record as this core may sign it before an agent has answered: what an earlier one saw is not known.</summary>
+    private ResourceRecord? OwnRecordOf(string resource) =>
+        RecordOf(resource) is { } record ? record.Incarnation == self.Incarnation ? record : ResourceOutcome.NotKnown(record) : null;
+
+    private TimeSpan TimeoutOf(Step step) => OrderTimeouts.Of(
+        tracker.Current, step.Order.Resource, step.Order.Order, RecordOf(step.Order.Resource),
+        knowledge.AdviceOf(step.Definition.Agent, step.Order.Order));
+
+    /// <summary>One call of an agent within an order.</summary>
+    /// <param name="Wait">How long it may have to wait for an action whose end nobody saw.</param>
+    private sealed record Step(ResourceOrder Order, ResourceDefinition Definition, string OperationId, OrderAuthority? Authority, TimeSpan Wait)
     {
-        var turn = _turns.GetOrAdd(resource, _ => new Turn());
-        await turn.WaitAsync(ct);
-        try
+        public Step Then(Order order, string reason) => this with
         {
-            var record = local.Find(resource);
-            // What was moved away alive is no longer here, and that is no failure.
-            if (record is not { State: RecordedState.Started, MigratedTo: "" }) return false;
-            if (ResourceDefinition.Started(tracker.Current, vault, resource, record) is not { } definition) return false;
-            ExecuteResponse response;
-            try
-            {
-                var call = new AgentCall(ResourceAction.Monitor, Guid.NewGuid().ToString("N"), monitor.Timeout)
-                {
-                    Interval = monitor.Interval,
-                    Depth = monitor.Depth,
-                };
-                response = await agents.CallAsync(definition, call, ct);
-            }
-            catch (RpcException e)
-            {
-                // The driver does not answer: that says nothing of the resource.
-                LogMonitorUnanswered(logger, resource, e.Status.Detail);
-                // Without a driver nothing is watched here, which its node's report says.
-                if (e is not NoDriverException) Note(ResourceOutcome.Watched(record, answered: false, time.GetUtcNow()));
-                return false;
-            }
-            record = Note(ResourceOutcome.Watched(record, answered: true, time.GetUtcNow()));
-            var hasItsRole = definition.Cloned?.Promotable is null ||
-                response.State == ResourceState.Promoted == record.Promoted;
-            if (response.Outcome == Outcome.Ok && hasItsRole) return true;
-            var snapshot = tracker.Current;
-            var isManaged = snapshot.DeclarationOf(resource) is not { } declared || snapshot.IsManagedOn(declared, self.Node);
-            var (next, failure) = ResourceOutcome.ApplyMonitor(record, response, isManaged, time.GetUtcNow());
-            local.Set(resource, next);
-            events.Record(OperationEvents.MonitorFailed(resource, failure));
-            return true;
-
-            ResourceRecord Note(ResourceRecord watched)
-            {
-                if (watched != record) local.Set(resource, watched);
-                return watched;
-            }
-        }
-        finally
-        {
-            turn.Release();
-        }
+            Order = Order with { Order = order, Reason = reason },
+            OperationId = $"{OperationId}-{ResourceOutcome.Name(order)}",
+        };
     }
-
-    private ResourceDefinition Define(ClusterSnapshot snapshot, string resource, Order order, ResourceRecord? record) =>
-        (order is Order.Stop or Order.Demote
-            ? ResourceDefinition.Started(snapshot, vault, resource, record)
-            : ResourceDefinition.Declared(snapshot, vault, resource))
-        ?? throw new RpcException(new Status(StatusCode.FailedPrecondition, $"resource {resource} is not declared"));
-
-    private TimeSpan TimeoutOf(string resource, Order order) => OrderTimeouts.Of(tracker.Current, resource, order);
 }

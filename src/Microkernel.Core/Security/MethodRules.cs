@@ -33,6 +33,7 @@ internal static class MethodRules
         new("/microkernel.v1.OperationService/ConfirmFenced", Operate, Changes: true),
         new("/microkernel.v1.OperationService/Recover", Operate, Changes: true),
         new("/microkernel.v1.OperationService/Cleanup", Operate, Changes: true),
+        new("/microkernel.v1.OperationService/Refresh", Operate, Changes: true),
         // They start programs by their path, as the core's own user. A node hands them on to the one that is meant.
         new("/microkernel.v1.NodeDriverService/GetDriver", View | Nodes),
         new("/microkernel.v1.NodeDriverService/GetAgent", View | Nodes),

@@ -5,6 +5,7 @@ using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Core.Events;
 using Microkernel.Core.Membership;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
@@ -63,9 +64,7 @@ internal sealed class NodeRemoval(
     {
         if (snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean)
             throw SecurityErrors.Precondition($"{node} is lost and not fenced: it may run anything");
-        var running = snapshot.Resources.Where(pair => pair.Key.Node == node && pair.Value.State != RecordedState.Stopped)
-            .Select(pair => pair.Key.Resource).ToList();
-        if (running.Count > 0 && snapshot.Members.GetValueOrDefault(node)?.State != MemberState.Offline)
+        if (Activity.On(snapshot, node).ToList() is { Count: > 0 } running)
             throw SecurityErrors.Precondition(
                 $"{node} runs {string.Join(", ", running)}: set it standby and wait until nothing runs there");
         if (Departure.GroupsOf(snapshot, node).FirstOrDefault() is { } group)

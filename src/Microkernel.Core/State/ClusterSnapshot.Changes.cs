@@ -18,7 +18,15 @@ internal static class ClusterSnapshotChanges
                 Objects = value is null
                     ? current.Objects.Remove(key)
                     : current.Objects.SetItem(key, Stamped(Object.Parser.ParseFrom(value), revision)),
-                ObjectsRevision = revision,
+                ObjectsRevision = Math.Max(current.ObjectsRevision, revision),
+            };
+        if (Under(key, StateKeys.Deletions, out _))
+            return current with
+            {
+                Deletions = value is null
+                    ? current.Deletions.Remove(key)
+                    : current.Deletions.SetItem(key, DeletionRecord.Parser.ParseFrom(value)),
+                ObjectsRevision = Math.Max(current.ObjectsRevision, revision),
             };
         if (Under(key, StateKeys.Resources, out var rest) && rest.Split('/', 2) is [var node, var resource])
             return current with
@@ -29,6 +37,13 @@ internal static class ClusterSnapshotChanges
             return current with
             {
                 Cleanups = Changed(current.Cleanups, new ResourceOnNode(cleanedNode, cleaned), value, CleanupRecord.Parser),
+            };
+        if (Under(key, StateKeys.Refreshes, out rest) && rest.Split('/', 2) is [var probedNode, var probed])
+            return current with
+            {
+                Refreshes = value is null
+                    ? current.Refreshes.Remove(new ResourceOnNode(probedNode, probed))
+                    : current.Refreshes.SetItem(new ResourceOnNode(probedNode, probed), revision),
             };
         if (Under(key, StateKeys.Attributes, out rest) && rest.Split('/', 2) is [var described, var attribute])
             return current with

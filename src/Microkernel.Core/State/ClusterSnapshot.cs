@@ -35,6 +35,16 @@ internal sealed record ClusterSnapshot
         init => (field, _index) = (value, null);
     } = ImmutableSortedDictionary.Create<string, Object>(StringComparer.Ordinal);
 
+    /// <summary>What was deleted and may still be active, by store key, the oldest first.</summary>
+    public ImmutableSortedDictionary<string, DeletionRecord> Deletions
+    {
+        get;
+        init => (field, _index) = (value, null);
+    } = ImmutableSortedDictionary.Create<string, DeletionRecord>(StringComparer.Ordinal);
+
+    /// <summary>Revision at which probes were last asked for; an empty name of a node or resource stands for all.</summary>
+    public ImmutableDictionary<ResourceOnNode, long> Refreshes { get; init; } = ImmutableDictionary<ResourceOnNode, long>.Empty;
+
     public LeaderRecord? Leader { get; init; }
 
     /// <summary>Revision of the leader's key, which each write of the leader compares.</summary>
@@ -113,21 +123,42 @@ internal sealed record ClusterSnapshot
     public Object? Find(Object.SpecOneofCase kind, string name) =>
         Objects.GetValueOrDefault(ObjectCodec.Key(Kinds.Get(kind), name));
 
-    /// <summary>The Resource that an instance is of; null when it is not declared.</summary>
+    /// <summary>Deleted objects that still count, as resources have yet to stop by them.</summary>
+    public IEnumerable<Object> Deleted => Index.Deleted.Values;
+
+    /// <summary>What plans are made from: the declared objects and the <see cref="Deleted"/> ones.</summary>
+    public IEnumerable<Object> Planned => Objects.Values.Concat(Deleted);
+
+    /// <summary>Finds an object among the <see cref="Planned"/> ones.</summary>
+    public Object? FindPlanned(Object.SpecOneofCase kind, string name) => Find(kind, name) ?? Index.Deleted.GetValueOrDefault((kind, name));
+
+    /// <summary>The Resource that an instance is of, also where it was deleted and has yet to stop; otherwise null.</summary>
     public Object? DeclarationOf(string instance) =>
-        Find(Object.SpecOneofCase.Resource, InstanceNames.ResourceOf(instance));
+        FindPlanned(Object.SpecOneofCase.Resource, InstanceNames.ResourceOf(instance));
 
     /// <summary>How a resource is cloned, by itself or with its group; null when it is not.</summary>
     public Microkernel.V1.CloneSpec? CloneOf(string resource) =>
-        Find(Object.SpecOneofCase.Resource, resource)?.Resource.Clone_ ?? Index.GroupsOfMembers.GetValueOrDefault(resource)?.Clone_;
+        FindPlanned(Object.SpecOneofCase.Resource, resource)?.Resource.Clone_ ?? Index.GroupsOfMembers.GetValueOrDefault(resource)?.Clone_;
+
+    /// <summary>Resources that stop only after an instance has, by groups and orders; without those that they depend on in turn.</summary>
+    public IEnumerable<string> DependenciesOf(string instance) => Index.Dependencies[InstanceNames.ResourceOf(instance)];
+
+    /// <summary>Whether a resource or its group is in maintenance.</summary>
+    public bool IsInMaintenance(Object resource) =>
+        resource.Resource.Maintenance || Index.GroupsOfMembers.GetValueOrDefault(resource.Name()) is { Maintenance: true };
 
     /// <summary>Whether the cluster acts on a resource on a node: nothing around it is unmanaged or in maintenance.</summary>
-    public bool IsManagedOn(Object resource, string node)
-    {
-        var group = Index.GroupsOfMembers.GetValueOrDefault(resource.Name());
-        return EffectiveResource.Of(resource.Resource, group, Cluster).Managed && !resource.Resource.Maintenance &&
-            group is not { Maintenance: true } && Find(Object.SpecOneofCase.Node, node) is not { Node.Maintenance: true };
-    }
+    public bool IsManagedOn(Object resource, string node) =>
+        IsManaged(resource) && Find(Object.SpecOneofCase.Node, node) is not { Node.Maintenance: true };
+
+    /// <summary>The same of an instance, whose resource may not be declared.</summary>
+    public bool IsManagedOn(string instance, string node) => DeclarationOf(instance) is { } declared
+        ? IsManagedOn(declared, node)
+        : !Cluster.Maintenance && Find(Object.SpecOneofCase.Node, node) is not { Node.Maintenance: true };
+
+    /// <summary>Whether the cluster acts on a resource, on nodes that are not in maintenance.</summary>
+    public bool IsManaged(Object resource) => !IsInMaintenance(resource) &&
+        EffectiveResource.Of(resource.Resource, Index.GroupsOfMembers.GetValueOrDefault(resource.Name()), Cluster).Managed;
 
     /// <summary>Digest of the definition of a declared resource.</summary>
     public string DigestOf(Object resource) => Index.DigestOf(resource);
@@ -135,5 +166,5 @@ internal sealed record ClusterSnapshot
     /// <summary>What holds for the cluster as a whole, defaults filled in.</summary>
     public EffectiveCluster Cluster => Index.Cluster;
 
-    private ObjectIndex Index => _index ??= new ObjectIndex(Objects.Values);
+    private ObjectIndex Index => _index ??= new ObjectIndex(Objects, Deletions.Values);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microkernel.Model;
+using Microkernel.Node.V1;
 using Microkernel.Scheduling;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -10,16 +11,35 @@ namespace Microkernel.Core.State;
 internal sealed class ObjectIndex
 {
     private readonly ConcurrentDictionary<string, string> _digests = new();
+    private ILookup<string, string>? _dependencies;
 
-    public ObjectIndex(IEnumerable<Object> objects)
+    public ObjectIndex(IReadOnlyDictionary<string, Object> objects, IEnumerable<DeletionRecord> deletions)
     {
-        ByKind = objects.ToLookup(found => found.SpecCase);
+        ByKind = objects.Values.ToLookup(found => found.SpecCase);
         Cluster = EffectiveCluster.Of(ByKind[Object.SpecOneofCase.Cluster]
             .FirstOrDefault(found => found.Metadata.Name == Defaults.ClusterName)?.Cluster);
         foreach (var group in ByKind[Object.SpecOneofCase.Group])
             foreach (var member in group.Group.Members)
                 GroupsOfMembers.TryAdd(member, group.Group);
+        // A name that is declared again belongs to the new object; resources and groups share their names.
+        var groups = ByKind[Object.SpecOneofCase.Group].Select(group => group.Name()).ToHashSet();
+        foreach (var deleted in deletions.SelectMany(deletion => deletion.Objects))
+            if (!objects.ContainsKey(ObjectCodec.Key(deleted)) && !(deleted.Resource is not null && groups.Contains(deleted.Name())))
+                Deleted[(deleted.SpecCase, deleted.Name())] = deleted;
+        foreach (var (key, order) in Deleted.Where(pair => pair.Value.Order is not null).ToList())
+            if (!IsDeleted(order.Order.First) || !IsDeleted(order.Order.Then))
+                Deleted.Remove(key);
+
+        bool IsDeleted(string resource) => Deleted.ContainsKey((Object.SpecOneofCase.Resource, resource));
     }
+
+    /// <summary>Deleted objects that still count.</summary>
+    public Dictionary<(Object.SpecOneofCase Kind, string Name), Object> Deleted { get; } = [];
+
+    /// <summary>For each resource those that it depends on directly.</summary>
+    public ILookup<string, string> Dependencies => _dependencies ??= ResourceDependencies.Of(
+        ByKind[Object.SpecOneofCase.Group],
+        ByKind[Object.SpecOneofCase.Order].Concat(Deleted.Values).Select(found => found.Order).OfType<OrderSpec>());
 
     /// <summary>Objects by kind, sorted by name.</summary>
     public ILookup<Object.SpecOneofCase, Object> ByKind { get; }

@@ -26,7 +26,7 @@ internal sealed class SecretVault(DataKeyRing keys)
         var values = new Dictionary<string, string>();
         foreach (var (parameter, reference) in references)
         {
-            var secret = snapshot.Find(Object.SpecOneofCase.Secret, reference.Secret);
+            var secret = snapshot.FindPlanned(Object.SpecOneofCase.Secret, reference.Secret);
             if (secret is not null && secret.Secret.Values.TryGetValue(reference.Key, out var value))
                 values[parameter] = Open(reference.Secret, reference.Key, value);
         }

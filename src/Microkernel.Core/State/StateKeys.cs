@@ -14,6 +14,11 @@ internal static class StateKeys
     public const string Attributes = Root + "attributes/";
     public const string Moves = Root + "moves/";
     public const string Cleanups = Root + "cleanups/";
+    public const string Deletions = Root + "deletions/";
+
+    /// <summary>Values are empty: what counts is the revision of each key.</summary>
+    public const string Refreshes = Root + "refreshes/";
+
     public const string FenceRequests = Root + "fencing/requests/";
     public const string FenceResults = Root + "fencing/results/";
     public const string DeviceChecks = Root + "fencing/devices/";
@@ -59,6 +64,12 @@ internal static class StateKeys
     public static string Move(string resource) => Moves + resource;
 
     public static string Cleanup(string node, string resource) => $"{Cleanups}{node}/{resource}";
+
+    /// <summary>Sorts as the revision does.</summary>
+    public static string Deletion(long revision) => $"{Deletions}{revision:D20}";
+
+    /// <summary>An empty name stands for all.</summary>
+    public static string Refresh(ResourceOnNode scope) => $"{Refreshes}{scope.Node}/{scope.Resource}";
 
     public static string FenceRequest(string node) => FenceRequests + node;
 

@@ -4,6 +4,7 @@ using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.History;
 using Microkernel.Core.Membership;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -171,6 +172,7 @@ internal sealed partial class LeaderController : RetryingService
         // It may be an old leader by now, and each node knows by itself what to do without a quorum.
         if (!_quorum.HasQuorum) return TurnInterval;
         await JudgeMembersAsync(leader, since, ct);
+        if (Deletions.Forget(_tracker.Current) is { Count: > 0 } forgotten) await WriteAsync(leader, forgotten, ct);
         var snapshot = _tracker.Current;
         _unfencer.Dispatch(snapshot, leader, ct);
         if (snapshot.FenceRequests.ContainsKey(_self.Node) && await TryHandOverAsync(snapshot, ct)) return TurnInterval;

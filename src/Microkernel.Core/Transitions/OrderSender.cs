@@ -36,14 +36,46 @@ internal sealed class OrderSender(
         };
         foreach (var (name, value) in order.Notification) request.Notification[name] = value;
         if (node == self.Node) return Noted(node, await local.ExecuteAsync(request, ct));
-        var timeout = OrderTimeouts.Of(snapshot, order.Resource, order.Order);
-        // What may be promoted is demoted before its stop.
-        if (order.Order == Order.Stop) timeout += OrderTimeouts.Of(snapshot, order.Resource, Order.Demote);
-        var response = await nodes.For(node).ExecuteAsync(
-            request, deadline: time.DeadlineAfter(timeout + AnswerMargin), cancellationToken: ct);
+        var at = new ResourceOnNode(node, order.Resource);
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        using var call = nodes.For(node).ExecuteAsync(request, cancellationToken: patience.Token);
+        var answer = call.ResponseAsync;
+        var wait = AnswerMargin + TimeoutOf(snapshot, at, order.Order);
+        // Only the node knows how long its agent advises; its record says that the order is still under way.
+        while (!await EndsWithinAsync(answer, wait, ct))
+        {
+            wait = AnswerMargin;
+            if (IsUnderWay(at, request.Incarnation)) continue;
+            await patience.CancelAsync();
+            throw new RpcException(new Status(StatusCode.DeadlineExceeded, $"{node} did not answer in time"));
+        }
+        var response = await answer;
         // What the node recorded must be seen before the next plan is made.
         await tracker.WaitForAsync(response.Revision, ct);
         return Noted(node, response);
+    }
+
+    private static TimeSpan TimeoutOf(ClusterSnapshot snapshot, ResourceOnNode at, Order order)
+    {
+        var record = snapshot.Resources.GetValueOrDefault(at);
+        return OrderTimeouts.OfUnfinished(record) + OrderTimeouts.Of(snapshot, at.Resource, order, record);
+    }
+
+    private bool IsUnderWay(ResourceOnNode at, string incarnation) => tracker.Current is var now &&
+        now.Members.GetValueOrDefault(at.Node) is { State: MemberState.Online } member && member.Incarnation == incarnation &&
+        now.Resources.GetValueOrDefault(at) is { Pending: not PendingOrder.Unspecified } record && record.Incarnation == incarnation;
+
+    private async Task<bool> EndsWithinAsync(Task answer, TimeSpan wait, CancellationToken ct)
+    {
+        try
+        {
+            await answer.WaitAsync(wait, time, ct);
+            return true;
+        }
+        catch (TimeoutException)
+        {
+            return false;
+        }
     }
 
     private ExecuteResponse Noted(string node, ExecuteResponse response)

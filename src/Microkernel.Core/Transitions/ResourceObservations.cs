@@ -26,7 +26,8 @@ internal static class ResourceObservations
         return new ResourceObservation
         {
             Resource = at.Resource,
-            State = isCurrent && !Migrations.LeaveOpen(snapshot, at, record, underWay) && !IsOfOtherDefinition()
+            State = isCurrent && !Migrations.LeaveOpen(snapshot, at, record, underWay) && !IsOfOtherDefinition() &&
+                !Refreshes.IsDue(snapshot, at, record)
                 ? StateOf(record)
                 : ObservedState.Unknown,
             // What is reloaded next is not to be restarted.
@@ -34,7 +35,9 @@ internal static class ResourceObservations
                 ? DefinitionDigest.Of(snapshot.DeclarationOf(at.Resource)!.Resource)
                 : record.Digest,
             FailureCount = unfit is null ? (int)record.Failures : 0,
-            LastFailure = unfit is null && record.LastFailure is { } failure ? FailureOf(failure) : null,
+            LastFailure = record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 }
+                ? new FailureRecord(FailedOperation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
+                : unfit is null && record.LastFailure is { } failure ? FailureOf(failure) : null,
             Unfit = unfit,
             Doubtful = record.State == RecordedState.Failed &&
                 record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe),
@@ -46,7 +49,7 @@ internal static class ResourceObservations
             MigratedTo = Migrations.Ended(record),
             // A cleanup that its node has yet to hear of ends the waiting at once.
             LeftAt = snapshot.Cleanups.ContainsKey(at) ? null : record.LeftAt?.ToDateTimeOffset(),
-            Pending = isCurrent && record.Pending != PendingOrder.Unspecified
+            Pending = isCurrent && record.Pending is not (PendingOrder.Unspecified or PendingOrder.Reload)
                 ? OrderForms.Of(record.Pending).Planned
                 : PendingAt(at, record, underWay),
         };

@@ -1,5 +1,6 @@
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Fencing;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -29,7 +30,7 @@ internal sealed class SchedulerInputs
         ClusterSnapshot snapshot, bool quorate, IReadOnlyCollection<ActionKey> underWay, DateTimeOffset now)
     {
         if (_cached is not { } cached || cached.Revision != snapshot.ObjectsRevision)
-            _cached = cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Objects.Values));
+            _cached = cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
         var told = _dampening.Settle(snapshot, now);
         return new SchedulerInput
         {
@@ -52,12 +53,12 @@ internal sealed class SchedulerInputs
     }
 
     /// <summary>
-    /// Whether something that an earlier core of the node left active has not been looked at since. A group whose first
-    /// member is not known and whose second is active must not be taken apart for that.
+    /// Whether something that may be active has not been looked at by this core of the node, or since a refresh. A group whose
+    /// first member is not known and whose second is active must not be taken apart for that.
     /// </summary>
     private static bool IsAnythingInDoubt(ClusterSnapshot snapshot, string node, MemberRecord member) =>
-        snapshot.ResourcesByNode[node].Any(pair => pair.Value.Incarnation != member.Incarnation &&
-            pair.Value.State != RecordedState.Stopped &&
+        snapshot.ResourcesByNode[node].Any(pair => Activity.IsPossible(pair.Value) &&
+            (pair.Value.Incarnation != member.Incarnation || Refreshes.IsDue(snapshot, pair.Key, pair.Value)) &&
             snapshot.DeclarationOf(pair.Key.Resource) is not null);
 
     private static NodeObservation NodeOf(

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
@@ -36,8 +37,21 @@ internal static class Suppositions
             if (move.Node.Length > 0) NodeOf(snapshot, move.Node);
             moves = moves.SetItem(move.Resource, new MoveRecord { To = move.Node, From = PlaceOf(snapshot, move.Resource) });
         }
-        return snapshot with { Objects = objects, Members = members, Moves = moves };
+        var deleted = request.Deleted.Select(reference => Deleted(snapshot, reference)).ToList();
+        return snapshot with
+        {
+            Objects = objects.RemoveRange(deleted.Select(ObjectCodec.Key)),
+            Deletions = deleted.Count > 0 && Deletions.RecordOf(snapshot, deleted) is { } deletion
+                ? snapshot.Deletions.SetItem(StateKeys.Deletion(snapshot.Revision), deletion)
+                : snapshot.Deletions,
+            Members = members,
+            Moves = moves,
+        };
     }
+
+    private static Object Deleted(ClusterSnapshot snapshot, ObjectReference reference) =>
+        (Kinds.TryGet(reference.Kind, out var kind) ? snapshot.Find(kind.Case, reference.Name) : null)
+            ?? throw new RpcException(new Status(StatusCode.NotFound, $"{reference.Kind} '{reference.Name}' is not declared"));
 
     private static Object NodeOf(ClusterSnapshot snapshot, string name) =>
         snapshot.Find(Object.SpecOneofCase.Node, name)

@@ -80,5 +80,5 @@ public class WatchfulnessTests
     private static ResourceStatus Find(ClusterSnapshot snapshot, string resource, DateTimeOffset? quorumLost = null) =>
         ResourceStatuses.Of(
             new Watchfulness(snapshot, "a", quorumLost, _ => null), new TransitionBoard(TimeProvider.System),
-            new Dictionary<string, string>()).Single(found => found.Name == resource);
+            new Dictionary<string, string>(), DateTimeOffset.UnixEpoch).Single(found => found.Name == resource);
 }

@@ -1,5 +1,4 @@
 using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
@@ -13,6 +12,9 @@ public class ProbeOutcomeTests
     private const string Boot = "this boot";
 
     private static readonly DateTimeOffset Now = new(2026, 12, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private static readonly ResourceDefinition Definition =
+        new("db", "ocf:test:db", 1, new Dictionary<string, string>(), new Dictionary<string, string>());
 
     private static readonly ExecuteResponse NotInstalled =
         new() { Outcome = Outcome.FailedHere, State = ResourceState.Stopped, ExitCode = 5, Reason = "no mysqld" };
@@ -77,7 +79,7 @@ public class ProbeOutcomeTests
     public void Start_ThatNoDriverTook_LeavesItStopped()
     {
         var began = ResourceOutcome.Begin(
-            new ResourceRecord { State = RecordedState.Stopped }, new ResourceOrder("db", Order.Start, ""));
+            new ResourceRecord { State = RecordedState.Stopped }, new ResourceOrder("db", Order.Start, ""), Definition, TimeSpan.FromMinutes(1));
 
         var failed = Apply(
             began, Order.Start, new ExecuteResponse { Outcome = Outcome.Failed, State = ResourceState.Stopped, Reason = "no driver" });
@@ -92,20 +94,17 @@ public class ProbeOutcomeTests
     {
         var started = new ResourceRecord { State = RecordedState.Started };
 
-        var unwatched = ResourceOutcome.Watched(started, answered: false, Now);
+        var unwatched = MonitorOutcome.Watched(started, answered: false, Now);
         Assert.Equal((RecordedState.Started, Now), (unwatched.State, unwatched.NotWatchedSince.ToDateTimeOffset()));
-        Assert.Same(unwatched, ResourceOutcome.Watched(unwatched, answered: false, Now.AddMinutes(1)));
+        Assert.Same(unwatched, MonitorOutcome.Watched(unwatched, answered: false, Now.AddMinutes(1)));
 
-        Assert.Null(ResourceOutcome.Watched(unwatched, answered: true, Now).NotWatchedSince);
-        Assert.Same(started, ResourceOutcome.Watched(started, answered: true, Now));
+        Assert.Null(MonitorOutcome.Watched(unwatched, answered: true, Now).NotWatchedSince);
+        Assert.Same(started, MonitorOutcome.Watched(started, answered: true, Now));
     }
 
     private static ResourceRecord Probe(ResourceRecord? before, ExecuteResponse response) =>
         Apply(before, Order.Probe, response);
 
     private static ResourceRecord Apply(ResourceRecord? before, Order order, ExecuteResponse response) =>
-        ResourceOutcome.Apply(
-            before,
-            new ResourceDefinition("db", "ocf:test:db", 1, new Dictionary<string, string>(), new Dictionary<string, string>()),
-            ClusterSnapshot.Empty, order, response, leaves: false, Boot, Now).Record;
+        ResourceOutcome.Apply(before, Definition, order, response, new(Boot, Now)).Record;
 }

@@ -1,16 +1,12 @@
 using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Node.V1;
-using Microkernel.Security;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Resources;
 
 public sealed class ResourceDefinitionTests
 {
-    private static readonly SecretVault Vault = new(new DataKeyRing([]));
-
     private static readonly ResourceRecord Running = new()
     {
         State = RecordedState.Started,
@@ -27,16 +23,16 @@ public sealed class ResourceDefinitionTests
             Parameters = { ["port"] = "8080" },
         });
 
-        var definition = ResourceDefinition.Started(snapshot, Vault, "web", Running)!;
+        var definition = ResourceDefinition.Started(snapshot, Snapshots.Vault, "web", Running)!;
 
         Assert.Equal("80", definition.Parameters["port"]);
     }
 
     [Fact]
     public void Started_NoLongerDeclared_IsWhatRuns() =>
-        Assert.Equal("80", ResourceDefinition.Started(Snapshots.Online("a"), Vault, "web", Running)!.Parameters["port"]);
+        Assert.Equal("80", ResourceDefinition.Started(Snapshots.Online("a"), Snapshots.Vault, "web", Running)!.Parameters["port"]);
 
     [Fact]
     public void Started_NothingRecordedNorDeclared_IsNothing() =>
-        Assert.Null(ResourceDefinition.Started(Snapshots.Online("a"), Vault, "web", record: null));
+        Assert.Null(ResourceDefinition.Started(Snapshots.Online("a"), Snapshots.Vault, "web", record: null));
 }

@@ -1,5 +1,4 @@
 using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -23,7 +22,7 @@ public class ResourceOutcomeTests
     [Fact]
     public void Promote_FromBeginToEnd_MayBePromotedFromTheFirstMoment()
     {
-        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.Promote, ""));
+        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.Promote, ""), Promotable, TimeSpan.FromMinutes(1));
         Assert.Equal((PendingOrder.Promote, true), (began.Pending, began.Promoted));
 
         var done = Apply(began, Order.Promote, Outcome.Ok);
@@ -65,7 +64,7 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateTo_Succeeded_RunsAsARemainderUntilItIsStopped()
     {
-        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.MigrateTo, "") { Peer = "b" });
+        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.MigrateTo, "") { Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
         var moved = Apply(began, Order.MigrateTo, Outcome.Ok);
 
         Assert.Equal((RecordedState.Started, "b"), (moved.State, moved.MigratedTo));
@@ -75,7 +74,7 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateTo_Failed_IsNotKnownRatherThanStopped()
     {
-        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.MigrateTo, "") { Peer = "b" });
+        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.MigrateTo, "") { Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
         var failed = Apply(began, Order.MigrateTo, Outcome.Failed);
 
         Assert.Equal((RecordedState.Unspecified, "", 1u), (failed.State, failed.MigratedTo, failed.Failures));
@@ -84,7 +83,7 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateTo_FailedAndTheAgentSawThatItGoesOnHere_IsStarted()
     {
-        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.MigrateTo, "") { Peer = "b" });
+        var began = ResourceOutcome.Begin(Started(), new ResourceOrder("db", Order.MigrateTo, "") { Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
         var failed = Apply(began, Order.MigrateTo, Outcome.Failed, ResourceState.Started);
 
         Assert.Equal((RecordedState.Started, "", 1u), (failed.State, failed.MigratedTo, failed.Failures));
@@ -93,7 +92,7 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateFrom_Succeeded_RunsAsIfStartedHere()
     {
-        var expected = ResourceOutcome.Begin(null, new ResourceOrder("db", Order.Expect, "") { Peer = "a" });
+        var expected = ResourceOutcome.Begin(null, new ResourceOrder("db", Order.Expect, "") { Peer = "a" }, Promotable, TimeSpan.FromMinutes(1));
         Assert.Equal("a", expected.ExpectedFrom);
 
         var came = Apply(expected, Order.MigrateFrom, Outcome.Ok);
@@ -118,10 +117,10 @@ public class ResourceOutcomeTests
     [InlineData(false, ResourceState.Promoted, "it is promoted, but not by the cluster")]
     public void Monitor_FindsAnotherRole_CountsAsAFailure(bool promoted, ResourceState seen, string reason)
     {
-        var (record, failure) = ResourceOutcome.ApplyMonitor(
-            Started(promoted), new ExecuteResponse { Outcome = Outcome.Ok, State = seen }, isManaged: true, Now);
+        var (record, failure) = MonitorOutcome.Apply(
+            Started(promoted), Promotable, new ExecuteResponse { Outcome = Outcome.Ok, State = seen }, new(Boot, Now));
 
-        Assert.Equal((RecordedState.Started, !promoted, reason), (record.State, record.Promoted, failure.Reason));
+        Assert.Equal((RecordedState.Started, !promoted, reason), (record.State, record.Promoted, failure?.Reason));
     }
 
     [Theory]
@@ -129,10 +128,10 @@ public class ResourceOutcomeTests
     [InlineData(false, RecordedState.Unspecified)]
     public void Monitor_FindsNothingRunning_IsNoProofThatNothingIsLeft(bool isManaged, RecordedState state)
     {
-        var (record, _) = ResourceOutcome.ApplyMonitor(
-            Started(promoted: true), new ExecuteResponse { Outcome = Outcome.NotRunning }, isManaged, Now);
+        var (record, _) = MonitorOutcome.Apply(
+            Started(promoted: true), Promotable, new ExecuteResponse { Outcome = Outcome.NotRunning }, new(Boot, Now) { IsManaged = isManaged });
 
-        Assert.Equal((state, false, 1u), (record.State, record.Promoted, record.Failures));
+        Assert.Equal((state, false, isManaged ? 1u : 0u), (record.State, record.Promoted, record.Failures));
     }
 
     [Fact]
@@ -152,7 +151,7 @@ public class ResourceOutcomeTests
         var response = new ExecuteResponse { Outcome = Outcome.NotRunning, Utilization = { ["memory"] = 4096 } };
 
         var probed = ResourceOutcome.Apply(
-            null, Promotable, ClusterSnapshot.Empty, Order.Probe, response, leaves: false, Boot, Now).Record;
+            null, Promotable, Order.Probe, response, new(Boot, Now)).Record;
         var stopped = Apply(Apply(probed, Order.Start, Outcome.Ok), Order.Stop, Outcome.Ok);
 
         Assert.Equal(4096, stopped.Utilization["memory"]);
@@ -176,6 +175,6 @@ public class ResourceOutcomeTests
         ResourceRecord? before, Order order, Outcome outcome, ResourceState state = ResourceState.Unspecified,
         bool leaves = false) =>
         ResourceOutcome.Apply(
-            before, Promotable, ClusterSnapshot.Empty, order, new ExecuteResponse { Outcome = outcome, State = state },
-            leaves, Boot, Now).Record;
+            before, Promotable, order, new ExecuteResponse { Outcome = outcome, State = state },
+            new(Boot, Now) { Leaves = leaves }).Record;
 }

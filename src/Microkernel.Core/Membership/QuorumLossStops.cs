@@ -1,0 +1,40 @@
+using Microkernel.Core.Resources;
+using Microkernel.Core.State;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Order = Microkernel.Node.V1.Order;
+
+namespace Microkernel.Core.Membership;
+
+/// <summary>What a node without quorum ends, and in which order. Pure.</summary>
+internal static class QuorumLossStops
+{
+    /// <summary>
+    /// The orders that are left, the next one first. What is not managed stays, as does what failed to stop, and with them all that
+    /// they depend on. Where the policy is to demote, unpromoted instances stay too, unless something below them stops.
+    /// </summary>
+    /// <param name="snapshot">What the node last knew of the store.</param>
+    /// <param name="node">The node.</param>
+    /// <param name="active">What may be active on it, the last started first.</param>
+    public static IReadOnlyList<ResourceOrder> Of(
+        ClusterSnapshot snapshot, string node, IReadOnlyList<(string Resource, ResourceRecord Record)> active)
+    {
+        var records = active.ToDictionary();
+        var stay = records.Where(pair => pair.Value.State == RecordedState.StopFailed || !snapshot.IsManagedOn(pair.Key, node))
+            .Select(pair => pair.Key).ToHashSet();
+        var needed = StopOrder.Below(snapshot, active, stay);
+        var orders = new List<ResourceOrder>();
+        var stopped = new HashSet<string>();
+        foreach (var instance in StopOrder.Sort(snapshot, active).Reverse())
+        {
+            var (resource, record) = (InstanceNames.ResourceOf(instance), records[instance]);
+            if (stay.Contains(instance) || needed.Contains(resource)) continue;
+            var isOnlyDemoted = snapshot.Cluster.NoQuorumPolicy == NoQuorumPolicy.Demote && record.State == RecordedState.Started &&
+                snapshot.CloneOf(resource)?.Promotable is not null && !StopOrder.Below(snapshot, active, [instance]).Overlaps(stopped);
+            if (!isOnlyDemoted) stopped.Add(resource);
+            if (!isOnlyDemoted || record.Promoted) orders.Add(new ResourceOrder(instance, isOnlyDemoted ? Order.Demote : Order.Stop, "no quorum"));
+        }
+        orders.Reverse();
+        return orders;
+    }
+}

@@ -1,0 +1,69 @@
+using Grpc.Core;
+using Microkernel.Core.Drivers;
+using Microkernel.Core.Events;
+using Microkernel.Core.State;
+using Microkernel.Driver.V1;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Order = Microkernel.Node.V1.Order;
+
+namespace Microkernel.Core.Resources;
+
+/// <summary>Runs one monitor of a resource on this node, and records what it found.</summary>
+internal sealed partial class MonitorRunner(
+    ResourceTurns turns, AgentCaller agents, AgentKnowledge knowledge, ClusterTracker tracker, SecretVault vault, LocalResources local,
+    NodeIdentity self, EventRecorder events, TimeProvider time, ILogger<MonitorRunner> logger)
+{
+    /// <summary>Looks at a resource; a failure is counted and reported.</summary>
+    /// <returns>Whether it was looked at: not when this monitor is no longer due by then, or no driver answers.</returns>
+    public Task<bool> RunAsync(string resource, RecurringMonitor monitor, CancellationToken ct) =>
+        turns.RunAsync(resource, () => LookAsync(resource, monitor, ct), ct);
+
+    /// <summary>The monitors that are due for a resource as it is recorded.</summary>
+    public static IReadOnlyList<RecurringMonitor> DueFor(ClusterSnapshot snapshot, string resource, ResourceRecord record) =>
+        !MonitorOutcome.IsWatched(record) || snapshot.DeclarationOf(resource) is not { } declared || snapshot.IsInMaintenance(declared) ? []
+        // What was stopped by hand may be started by hand again.
+        : record is { State: RecordedState.Stopped, UnmanagedFinding: "" }
+            ? ResourceOutcome.WhyUnfit(record) is null ? RecurringMonitor.OfStopped(declared.Resource, snapshot.Cluster) : []
+        : RecurringMonitor.Of(declared.Resource, record.Promoted, snapshot.Cluster);
+
+    private async Task<bool> LookAsync(string resource, RecurringMonitor monitor, CancellationToken ct)
+    {
+        var began = tracker.Current;
+        if (local.Find(resource) is not { } record || record.Incarnation != self.Incarnation ||
+            !DueFor(began, resource, record).Contains(monitor) || Refreshes.IsDue(began, new ResourceOnNode(self.Node, resource), record))
+            return false;
+        try
+        {
+            var definition = ResourceDefinition.Started(began, vault, resource, record)!;
+            var timeout = OrderTimeouts.WithAdvice(began, resource, Order.Probe, monitor.Timeout, knowledge.AdviceOf(definition.Agent, Order.Probe));
+            var call = new AgentCall(ResourceAction.Monitor, Guid.NewGuid().ToString("N"), timeout)
+            {
+                Interval = monitor.Interval,
+                Depth = monitor.Depth,
+            };
+            var response = await agents.CallAsync(definition, call, ct);
+            var context = OrderContext.Of(began, tracker.Current, resource, self, time.GetUtcNow());
+            // A cleanup may have come in between.
+            record = local.Find(resource)!;
+            if (!MonitorOutcome.IsWatched(record)) return false;
+            var (next, failure) = MonitorOutcome.Apply(MonitorOutcome.Watched(record, answered: true, context.Now), definition, response, context);
+            Note(next);
+            if (failure is not null) events.Record(OperationEvents.MonitorFailed(resource, failure));
+            return true;
+        }
+        catch (RpcException e)
+        {
+            // The driver does not answer: that says nothing of the resource.
+            LogMonitorUnanswered(logger, resource, e.Status.Detail);
+            // Without a driver nothing is watched here, which its node's report says.
+            if (e is not NoDriverException) Note(MonitorOutcome.Watched(record, answered: false, time.GetUtcNow()));
+            return false;
+        }
+
+        void Note(ResourceRecord next)
+        {
+            if (next != record) local.Set(resource, next);
+        }
+    }
+}
