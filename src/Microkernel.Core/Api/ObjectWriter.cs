@@ -42,7 +42,7 @@ internal sealed class ObjectWriter(
                 changed.Add(next);
                 changes.Add(StateWriter.Put(ObjectCodec.Key(next), next));
             }
-            var problems = ProblemsOf(snapshot, [.. after.Values], changed);
+            var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], changed);
             if (problems.Count > 0) throw InvalidObjects.Exception(problems);
             var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
             if (refused.Count > 0) throw InvalidObjects.Exception(refused);
@@ -78,7 +78,7 @@ internal sealed class ObjectWriter(
                     throw new RpcException(new Status(
                         StatusCode.NotFound, $"{kind.Name} '{reference.Name}' is not declared"));
             }
-            var problems = ProblemsOf(snapshot, [.. after.Values], []);
+            var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], []);
             if (problems.Count > 0)
                 throw new RpcException(new Status(
                     StatusCode.FailedPrecondition, $"something else refers to it: {problems[0]}"));
@@ -91,20 +91,6 @@ internal sealed class ObjectWriter(
                 return new DeleteResponse { Revision = revision };
         }
         throw new RpcException(new Status(StatusCode.Aborted, "the objects are changed all the time: try again"));
-    }
-
-    /// <summary>
-    /// Problems of what is to be stored. What an earlier version accepted, and a rule of today would not, holds up only
-    /// a change of that object itself.
-    /// </summary>
-    private static List<FieldProblem> ProblemsOf(
-        ClusterSnapshot snapshot, IReadOnlyCollection<Object> after, List<Object> changed)
-    {
-        var problems = ObjectValidator.ValidateSet(after);
-        if (problems.Count == 0) return [];
-        var known = ObjectValidator.ValidateSet([.. snapshot.Objects.Values]).ToHashSet();
-        return [.. problems.Where(problem => !known.Contains(problem) ||
-            changed.Exists(one => one.KindName() == problem.Kind && one.Name() == problem.Name))];
     }
 
     /// <summary>Commits changes, and who made them; null when somebody else was quicker.</summary>

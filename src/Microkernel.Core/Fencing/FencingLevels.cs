@@ -1,4 +1,5 @@
 using Microkernel.Core.State;
+using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -28,8 +29,20 @@ internal sealed class FencingLevels(DeviceUse device, Random random, TimeProvide
         ClusterSnapshot snapshot, string node, LeaderToken leader, ICollection<FenceShot> shots, CancellationToken ct,
         Func<bool>? isWanted = null)
     {
+        var misdirected = MisdirectedStep.Find(snapshot.Objects.Values);
         foreach (var level in Of(snapshot, node))
         {
+            if (misdirected.FirstOrDefault(step => step.Level.Name() == level.Name()) is { } wrong)
+            {
+                shots.Add(new FenceShot
+                {
+                    Level = level.FencingLevel.Level,
+                    Device = wrong.Device,
+                    Action = "off",
+                    Reason = $"not used: {wrong.Reason}",
+                });
+                continue;
+            }
             var used = new List<FenceShot>();
             var verified = true;
             for (var index = 0; index < level.FencingLevel.Devices.Count && verified; index++)

@@ -41,6 +41,10 @@ internal sealed class Shooter(
         ClusterSnapshot snapshot, string target, FencingStep step, string operationId, FencingToken token,
         CancellationToken ct)
     {
+        // A leader of an earlier version does not skip such a step before it asks this node.
+        if (MisdirectedStep.Find(snapshot.Objects.Values)
+            .FirstOrDefault(one => one.Node == target && one.Level.FencingLevel.Devices[one.Index].Equals(step)) is { } wrong)
+            return new Taken(false, $"not used: {wrong.Reason}", "", Advisory: false);
         var answer = await UseAsync(snapshot, target, step, FenceAction.Off, operationId, token, ct);
         var own = answer is { Succeeded: true, WasUnregistered: true }
             ? Unfencing.StepsOf(snapshot, self.Node).FirstOrDefault(of => of.Device == step.Device)
@@ -76,9 +80,7 @@ internal sealed class Shooter(
             Action = action,
             Timeout = Duration.FromTimeSpan(timeout),
         };
-        foreach (var (name, value) in device.Parameters) request.Parameters[name] = value;
-        if (device.HostMap.TryGetValue(target, out var port)) request.Parameters["port"] = port;
-        foreach (var (name, value) in step.Parameters) request.Parameters[name] = value;
+        request.Parameters.Add(FenceTarget.Parameters(device, step, target));
         // What to do is decided here, not by a leftover of an imported configuration.
         request.Parameters.Remove("action");
         foreach (var (name, value) in vault.Resolve(snapshot, device.SecretParameters))

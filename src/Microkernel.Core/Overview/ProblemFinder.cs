@@ -50,6 +50,7 @@ internal static class ProblemFinder
                 "Give each a name of its own; the run-book says where."));
         HeartbeatProblems.Add(problems, snapshot, status);
         HostProblems.Add(problems, snapshot);
+        FencingProblems.Add(problems, snapshot);
         HeartbeatProblems.AddMissingCores(problems, snapshot, missingCore);
         foreach (var device in status.FenceDevices)
             if (device.Reason.Length > 0 && snapshot.DeviceChecks.ContainsKey(device.Name))

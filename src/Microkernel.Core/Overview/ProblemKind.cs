@@ -16,6 +16,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         WaitingForAll = new("MK-WAITING-FOR-ALL", Severity.Critical),
         NodeUnclean = new("MK-NODE-UNCLEAN", Severity.Critical),
         FenceDevice = new("MK-FENCE-DEVICE", Severity.Critical),
+        FenceTarget = new("MK-FENCE-TARGET", Severity.Critical),
         DriverMissing = new("MK-DRIVER-MISSING", Severity.Critical),
         DriverUnreachable = new("MK-DRIVER-UNREACHABLE", Severity.Critical),
         ResourceFailed = new("MK-RESOURCE-FAILED", Severity.Critical),
@@ -44,6 +45,6 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         QuorumLost, Store, WaitingForAll, NodeUnclean, FenceDevice, DriverMissing, DriverUnreachable, ResourceFailed,
         ResourceDown, ResourceMultiple, SharedIdentity, NoLeader, NodeOffline, WitnessLost, Maintenance, FencingDisabled,
         NoFencing, CoreMissing, FenceDeviceSlow, ResourceFailures, RingFault, Heartbeat, DiskFull, Clock, KeyRotation,
-        NodeLeft,
+        NodeLeft, FenceTarget,
     ];
 }

@@ -83,7 +83,7 @@ internal sealed class NodeRemoval(
         }
         var key = ObjectCodec.Key(Kinds.Get(Object.SpecOneofCase.Node), node);
         after.Remove(key);
-        var problems = ObjectValidator.ValidateSet([.. after.Values]);
+        var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], []);
         if (problems.Count > 0) throw SecurityErrors.Precondition($"something else refers to {node}: {problems[0]}");
         changes.Add(StateWriter.Delete(key));
         if (snapshot.Objects.GetValueOrDefault(key)?.Node.Id is { } id && id > snapshot.HighestRemovedId)

@@ -23,7 +23,8 @@ internal static class Suppositions
             node.Node.Standby = request.StandbyNodes.Contains(name);
             objects = objects.SetItem(ObjectCodec.Key(node), node);
         }
-        if (request.Objects.Count > 0 && ObjectValidator.ValidateSet([.. objects.Values]) is [{ } problem, ..])
+        if (request.Objects.Count > 0 &&
+            ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. objects.Values], []) is [{ } problem, ..])
             throw new RpcException(new Status(StatusCode.InvalidArgument, problem.ToString()));
         foreach (var name in request.LostNodes)
         {

@@ -135,6 +135,10 @@ internal sealed class CibStonith
         {
             ImportHosts(pair, pair.Value);
         }
+        else if (name is "port" or "plug" && pair.Value == "dynamic")
+        {
+            _cib.Context.Say(Mapped, pair.Element, "the agent is given the name of each node, or its entry in hostMap");
+        }
         else if (name is null)
         {
             _cib.Context.Say(

@@ -40,9 +40,10 @@ internal static class CibStonithLevels
             }
         }
 
+        var devices = CibStonithOwners.Assign(cib);
         foreach (var node in cib.Context.Nodes.Names.Where(n => !inTopology.Contains(n)))
         {
-            FromDevices(node, cib);
+            FromDevices(node, devices, cib);
         }
     }
 
@@ -70,9 +71,9 @@ internal static class CibStonithLevels
     }
 
     // Without a topology Pacemaker tries each device that can fence the node, one after the other.
-    private static void FromDevices(string node, CibScope cib)
+    private static void FromDevices(string node, List<CibStonithDevice> devices, CibScope cib)
     {
-        var able = cib.Devices.Where(d => d.Hosts.Contains(node) || d.Hosts.Count == 0)
+        var able = devices.Where(d => d.Hosts.Contains(node) || d.Hosts.Count == 0)
             .OrderBy(d => ProvesNothing.Contains(d.Draft.Object.FenceDevice.Agent) ? 1 : 0)
             .ThenByDescending(d => d.Priority)
             .ThenBy(d => d.Hosts.Count == 0 ? 1 : 0).ToList();

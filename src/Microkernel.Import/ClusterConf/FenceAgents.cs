@@ -44,6 +44,9 @@ internal static class FenceAgents
     public static bool GivesPowerBack(string agent) =>
         !WithoutPower.Contains(agent) && agent != "manual" && agent != "null";
 
+    /// <summary>Tells whether Debian carries an agent, so that its parameters are the usual ones.</summary>
+    public static bool IsCarried(string agent) => Carried.Contains(agent);
+
     /// <summary>Says what is to know of an agent; null when Debian carries it and it works as it did.</summary>
     public static string? AdviceOn(string agent)
     {

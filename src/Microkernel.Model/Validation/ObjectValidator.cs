@@ -54,6 +54,27 @@ public static class ObjectValidator
         return problems.Problems;
     }
 
+    /// <summary>
+    /// Checks a whole configuration after a change. What an earlier version accepted, and a rule of today would not,
+    /// holds up only a change of that object itself.
+    /// </summary>
+    /// <param name="before">What is stored.</param>
+    /// <param name="after">What is to be stored.</param>
+    /// <param name="changed">The objects that are new or different.</param>
+    public static IReadOnlyList<FieldProblem> ValidateChange(
+        IEnumerable<V1.Object> before, IReadOnlyCollection<V1.Object> after, IReadOnlyCollection<V1.Object> changed)
+    {
+        var problems = ValidateSet(after);
+        if (problems.Count == 0)
+        {
+            return [];
+        }
+
+        var known = ValidateSet([.. before]).ToHashSet();
+        return [.. problems.Where(problem => !known.Contains(problem)
+            || changed.Any(one => one.KindName() == problem.Kind && one.Name() == problem.Name))];
+    }
+
     private static void Check(V1.Object @object, ProblemCollector problems)
     {
         if (@object.Spec() is null)

@@ -20,6 +20,11 @@ public class NodeRemoveTests
         kind: FencingLevel
         metadata: { name: vapp2-1 }
         spec: { node: vapp2, level: 1, devices: [{ device: pdu }] }
+        ---
+        # An earlier version stored this, and today's refuses it. It has nothing to do with vapp2.
+        kind: FenceDevice
+        metadata: { name: old }
+        spec: { agent: fence_apc, attempts: 99 }
         """;
 
     [Fact]

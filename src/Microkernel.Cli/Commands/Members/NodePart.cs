@@ -16,7 +16,7 @@ internal sealed record NodePart(IReadOnlyList<V1.Object> Dependents, IReadOnlyLi
         var self = all.Single(o => o.SpecCase == V1.Object.SpecOneofCase.Node && o.Name() == node);
 
         // What the rules find wrong once the node is gone refers to it. Rings lose and gain their member by themselves.
-        var orphans = ObjectValidator.ValidateSet([.. all.Where(o => o != self)])
+        var orphans = ObjectValidator.ValidateChange(all, [.. all.Where(o => o != self)], [])
             .Select(problem => (problem.Kind, problem.Name)).ToHashSet();
         List<V1.Object> dependents =
         [

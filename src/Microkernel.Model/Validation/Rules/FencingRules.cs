@@ -71,6 +71,16 @@ internal static class FencingRules
                 }
             }
         }
+
+        // The text names no other node: a stored problem must stay the same problem while the others are repaired.
+        foreach (var step in MisdirectedStep.Find(set.All))
+        {
+            problems.Add(
+                step.Level, $"spec.devices[{step.Index}].device", null,
+                $"{step.Device} switches {step.Target}, which is declared for another node: fencing {step.Node} could"
+                    + " power off the wrong host",
+                $"a device, a hostMap entry or a step's parameter that selects {step.Node} alone");
+        }
     }
 
     // Fence agents read their parameters from standard input, one a line; plugins of the kind "external" get variables.

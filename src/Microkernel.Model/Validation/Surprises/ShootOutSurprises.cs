@@ -47,7 +47,7 @@ internal static class ShootOutSurprises
         var named = DelayParameters
             .Select(p => step.Parameters.TryGetValue(p, out var own) ? own : device?.Parameters.GetValueOrDefault(p))
             .FirstOrDefault(v => !string.IsNullOrEmpty(v) && v != "0");
-        return named ?? (device?.Delay.ToTimeSpanOrNull() is { Ticks: > 0 } span ? DurationText.Format(span)
-            : string.Empty);
+        return named ?? ((step.Delay ?? device?.Delay).ToTimeSpanOrNull() is { Ticks: > 0 } span
+            ? DurationText.Format(span) : string.Empty);
     }
 }

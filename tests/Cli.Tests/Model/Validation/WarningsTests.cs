@@ -46,6 +46,10 @@ public class WarningsTests
         StringComparison.Ordinal);
 
     [Fact]
+    public void Find_OneNodesStepHasADelay_WarnsOfNoShootOut() => Assert.Empty(Find(TwoFencedNodes
+        .Replace(", delay: 2s", "", StringComparison.Ordinal).Replace("device: db", "device: db, delay: 10s", StringComparison.Ordinal)));
+
+    [Fact]
     public void Find_AgentThatProvesNothing_IsTold() => Assert.Contains(
         Find(TwoFencedNodes.Replace("fence_x", "fence_manual", StringComparison.Ordinal)),
         w => w.Contains("fence_manual never proves that a node is off", StringComparison.Ordinal));
