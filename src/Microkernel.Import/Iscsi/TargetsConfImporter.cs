@@ -111,7 +111,7 @@ internal static class TargetsConfImporter
         return named.Count == 1 ? named[0] : null;
     }
 
-    // iqn.2012-03.org.pmsapp:pmsapp1.disk: what is behind the colon is the site's own.
+    // iqn.2019-06.org.example:host1.disk: what is behind the colon is the site's own.
     private static string ShortName(string iqn) => iqn.IndexOf(':', StringComparison.Ordinal) is > 0 and var colon
         && colon < iqn.Length - 1 ? iqn[(colon + 1)..] : iqn;
 }

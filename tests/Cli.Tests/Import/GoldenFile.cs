@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Microkernel.Import.Tests;
 
 /// <summary>
-/// Texts that were read by a person and kept. With MICROKERNEL_UPDATE_GOLDEN=1 in the environment a test writes what it
+/// Texts that were reviewed and kept. With MICROKERNEL_UPDATE_GOLDEN=1 in the environment a test writes what it
 /// sees; read the difference before you commit it.
 /// </summary>
 internal static class GoldenFile

@@ -114,7 +114,7 @@ public class ImportCases
 
         Assert.All(
             [
-                "\"secret\"", "b0gus", "alpha-pw", "apc-pw", "\"private\"", "tiger", "hush", "\"novell\"", "s3cr3t",
+                "\"secret\"", "alpha-pw", "apc-pw", "tiger", "hush", "s3cr3t",
             ],
             secret => Assert.DoesNotContain(secret, text, StringComparison.Ordinal));
     }

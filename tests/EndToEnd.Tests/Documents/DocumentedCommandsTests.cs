@@ -54,7 +54,7 @@ public sealed class DocumentedCommandsTests : ClusterTest
         var host = running.Lab["vapp1"];
         await RunAsync(
             host, Preparation, ClusterPrograms.OnHost(ClusterPrograms.Client),
-            Scenario.Sample("clusters/rhcs-vmcluster/cluster.conf"));
+            Scenario.Sample("clusters/web-service/cluster.conf"));
         await running.WaitForAsync(
             s => s.Resources.Any(r => r is { Name: "web", State: RunState.Started }), "the documents' own resource");
 

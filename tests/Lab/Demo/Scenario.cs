@@ -7,7 +7,7 @@ namespace Microkernel.EndToEnd.Demo;
 /// <summary>The imported cluster: its files, and how it is brought up.</summary>
 public static class Scenario
 {
-    /// <summary>Name of the cluster, and the service in <c>samples/clusters/rhcs-vmcluster/cluster.conf</c>.</summary>
+    /// <summary>Name of the cluster, and the service in <c>samples/clusters/web-service/cluster.conf</c>.</summary>
     public const string ClusterName = "VMCluster", Service = "VirtualHTTP";
 
     /// <summary>Node that is asked how things are: it runs nothing, so it is never the one that is killed.</summary>
@@ -42,10 +42,10 @@ public static class Scenario
         var rings = cluster.Nodes.ContainsKey(CoreConfiguration.Witness) ? "demo/rings.yaml" : "demo/rings-of-two.yaml";
         narrator.Say($"mkctl apply -f samples/{rings}");
         narrator.Show((await node.MkctlAsync("apply", "-f", Sample(rings))).EnsureSuccess().Output);
-        narrator.Say("mkctl import samples/clusters/rhcs-vmcluster/cluster.conf "
+        narrator.Say("mkctl import samples/clusters/web-service/cluster.conf "
             + $"--fence-agent fence_manual={fenceAgent} --apply");
         var import = await node.MkctlAsync(
-            "import", Sample("clusters/rhcs-vmcluster/cluster.conf"),
+            "import", Sample("clusters/web-service/cluster.conf"),
             "--fence-agent", $"fence_manual={fenceAgent}", "--apply");
         narrator.Show(import.EnsureSuccess().Output);
         // The report, line by line of the file, is for whoever imports a cluster of their own.

@@ -14,7 +14,7 @@ public class CibExportTests
     public static TheoryData<string> Names =>
         [.. ImportCases.NamesOf(ImportCases.Folder).Where(n => n is not ("mistakes" or "everything"))];
 
-    public static TheoryData<string> Shell => ["xen-ha/cluster.crm", "xen-ha/cluster-ocfs2.crm"];
+    public static TheoryData<string> Shell => ["crm-guest-on-clvm/cluster.crm", "crm-ocfs2/cluster.crm"];
 
     [Fact]
     public void Export_CharactersThatXmlCannotWrite_AreReplaced()
@@ -64,9 +64,7 @@ public class CibExportTests
             Path.Combine(ImportCases.Folder, parts[0], "source", parts[1]), TestContext.Current.CancellationToken);
 
         // The shell of today refuses the old name of this property.
-        var commands = text.Replace(
-            "property default-resource-stickiness=\"100000\"", "rsc_defaults resource-stickiness=100000\nproperty",
-            StringComparison.Ordinal);
+        var commands = text.Replace("property default-resource-stickiness", "rsc_defaults resource-stickiness", StringComparison.Ordinal);
         var result = Importer.Import(text, parts[1]);
         var nodes = result.Objects.Where(o => o.Node is not null).Select(o => o.Name()).ToList();
 
@@ -80,16 +78,16 @@ public class CibExportTests
     [Fact]
     public void Export_Secrets_AreLeftOut()
     {
-        var text = CibExport.ToXml(ImportCases.Import("xen-ha-clvm").Objects);
+        var text = CibExport.ToXml(ImportCases.Import("crm-guest-on-clvm").Objects);
 
-        Assert.DoesNotContain("novell", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("alpha-pw", text, StringComparison.Ordinal);
         Assert.Contains("name=\"password\" value=\"\"", text, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("xen-ha-clvm")]
-    [InlineData("xen-ha-ocfs2")]
-    [InlineData("xen-ha-san")]
+    [InlineData("crm-guest-on-clvm")]
+    [InlineData("crm-ocfs2")]
+    [InlineData("heartbeat-disk-group")]
     [InlineData("two-hosts")]
     [InlineData("crm-words")]
     public void Export_ImportedAgain_DeclaresTheSameResourcesAndConstraints(string name)

@@ -1,7 +1,7 @@
 namespace Microkernel.Import.Tests.Plans;
 
 /// <summary>
-/// What the scheduler would do with each imported cluster; each plan.txt was compared with the source by a person.
+/// What the scheduler would do with each imported cluster; each plan.txt was compared with the source.
 /// </summary>
 public class PlanTests
 {

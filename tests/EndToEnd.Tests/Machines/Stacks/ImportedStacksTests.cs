@@ -14,7 +14,7 @@ public sealed class ImportedStacksTests : StackTest
     {
         var lab = await BuildPairAsync(withWriter: true);
         await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
-        await ReplicateAsync(cluster, "san", "drbd0");
+        await ReplicateAsync(cluster, "san", "luns");
         await LeaveToDriverAsync(cluster);
         foreach (var node in MachineCluster.Both)
         {
@@ -25,7 +25,7 @@ public sealed class ImportedStacksTests : StackTest
 
         await cluster.ImportAsync("san", "--resource-agent", "lsb:iscsitarget=lsb:tgt");
 
-        var active = await cluster.WhereAsync("iSCSI_target");
+        var active = await cluster.WhereAsync("export");
         await cluster.RunAsync(Writer, """
             modprobe iscsi_tcp && iscsid
             iscsiadm -m discovery -t sendtargets -p 10.1.4.150
@@ -40,7 +40,7 @@ public sealed class ImportedStacksTests : StackTest
 
         await lab[active].KillAsync(Cancellation);
 
-        await cluster.WhereAsync("iSCSI_target", notOn: active);
+        await cluster.WhereAsync("export", notOn: active);
         await WritesOnAsync(lab[Writer]);
         await NumberedBlocks.CheckAsync(lab[Writer], "/run/disk", Acknowledged(lab[Writer]));
     }
@@ -87,7 +87,7 @@ public sealed class ImportedStacksTests : StackTest
                 echo 'AUTO -all' >/etc/mdadm/mdadm.conf
                 modprobe raid1 && modprobe iscsi_tcp && iscsid && service tgt start
                 rpcbind && mount -t nfsd nfsd /proc/fs/nfsd && rpc.nfsd 2 && rpc.mountd
-                cp /run/repository/samples/clusters/mirror/swraid /etc/init.d/ && mkdir /sharedstorage
+                cp /run/repository/samples/clusters/mirror/assemble-mirror /etc/init.d/ && mkdir -p /srv/drawings
                 """);
         }
 
@@ -103,10 +103,10 @@ public sealed class ImportedStacksTests : StackTest
         await cluster.MakeMirrorAsync(nodes);
         await cluster.ImportAsync($"mirror/{nodes.Length}-hosts");
 
-        var active = await cluster.WhereAsync("sharednfs-nfsclients");
+        var active = await cluster.WhereAsync("export-desks");
         // rgmanager's order has the address before the export: until that is there too, the server knows no such files.
         await cluster.RunAsync(Writer, """
-            mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard 10.1.4.150:/sharedstorage /mnt/share
+            mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard 10.1.4.150:/srv/drawings /mnt/share
             (i=0; while i=$((i + 1)); do
                 until echo $i | dd of=/mnt/share/numbers oflag=append,sync conv=notrunc; do sleep 1; done
                 echo $i >>/run/host/log/acknowledged
@@ -116,10 +116,10 @@ public sealed class ImportedStacksTests : StackTest
 
         await lab[active].KillAsync(Cancellation);
 
-        var other = await cluster.WhereAsync("sharednfs-nfsclients", notOn: active);
+        var other = await cluster.WhereAsync("export-desks", notOn: active);
         await WritesOnAsync(lab[Writer]);
         var acknowledged = Acknowledged(lab[Writer]);
-        await cluster.RunAsync(other, $"[ \"$(uniq /sharedstorage/numbers | head -n {acknowledged})\" = \"$(seq {acknowledged})\" ]");
+        await cluster.RunAsync(other, $"[ \"$(uniq /srv/drawings/numbers | head -n {acknowledged})\" = \"$(seq {acknowledged})\" ]");
     }
 
     /// <summary>Lets DRBD's own tools replicate a disk as the old cluster did, with "before" on it.</summary>

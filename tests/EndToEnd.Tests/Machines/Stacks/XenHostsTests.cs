@@ -93,13 +93,13 @@ public sealed class XenHostsTests : StackTest
         var guest = new XenGuest(cluster.Lab[Office], Address);
 
         await cluster.ImportAsync("xen-hosts");
-        var first = await cluster.WhereAsync("XenVM1");
+        var first = await cluster.WhereAsync("intranet");
         var boot = await guest.BootAsync();
         await WritesOnAsync(guest);
         var written = await guest.WrittenAsync();
         await cluster.Lab[first].KillAsync(Cancellation);
 
-        await cluster.WhereAsync("XenVM1", notOn: first);
+        await cluster.WhereAsync("intranet", notOn: first);
         Assert.NotEqual(boot, await guest.BootAsync());
         Assert.InRange(await guest.FoundAsync(), written, int.MaxValue);
     }
