@@ -60,6 +60,9 @@ public enum ImportFormat
     /// <summary>What <c>pcs config</c> prints.</summary>
     PcsConfig = 18,
 
+    /// <summary>/etc/sysconfig/sbd, the settings of sbd(8).</summary>
+    SbdConfig = 19,
+
     /// <summary>Several files, of one format or many.</summary>
     Several = 99,
 }

@@ -32,7 +32,7 @@ internal static class CibOperations
             operations.TakeChildren("op").ToList().ForEach(op => ImportOne(op, spec, draft, cib));
         }
 
-        if (spec.Operations.All(o => o.Operation != Operation.Monitor))
+        if (spec.Operations.All(o => o.Operation != Operation.Monitor || o.Role == Role.Stopped))
         {
             cib.Context.Say(
                 ChangedMeaning, owners[0], owners[0].Title,
@@ -64,12 +64,9 @@ internal static class CibOperations
 
         // Graphical tools wrote a role to each operation; it counts for monitors.
         var role = operation == Operation.Monitor ? CibValues.RoleOf(pairs.Find(p => p.Name == "role")?.Value) : Role.Unspecified;
-        if (role == Role.Stopped)
+        if (role == Role.Stopped && cib.IsReplayed)
         {
-            cib.Context.Say(
-                NoCounterpart, element,
-                "nobody looks for what is stopped between probes; a resource that was started by hand is seen when"
-                    + " its node is looked at again", draft);
+            cib.Context.Say(NoCounterpart, element, "a monitor of what is stopped decides nothing of what runs where", draft);
             return;
         }
 

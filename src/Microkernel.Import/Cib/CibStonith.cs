@@ -148,6 +148,10 @@ internal sealed class CibStonith
         {
             Set(pair, name, pair.Value == "lanplus" ? "1" : "0");
         }
+        else if (name == SbdConfigImporter.Disks && Spec.Agent == SbdConfigImporter.Agent)
+        {
+            Set(pair, name, SbdConfigImporter.WithCommas(pair.Value));
+        }
         else if (pair.Name == "hypervisor_uri")
         {
             Set(pair, name, Uri.TryCreate(pair.Value, UriKind.Absolute, out var uri) ? uri.Host : pair.Value);

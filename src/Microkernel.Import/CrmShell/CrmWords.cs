@@ -35,7 +35,7 @@ internal static class CrmWords
         var commands = new List<CrmCommand>();
         var comments = new List<SourceComment>();
         var lines = new List<(string Text, int Number)>();
-        var number = 0;
+        var (script, number) = (new CrmScript(), 0);
         foreach (var raw in text.Split('\n'))
         {
             if (++number > LinesMax)
@@ -68,9 +68,9 @@ internal static class CrmWords
 
         void End()
         {
-            if (lines.Exists(l => !string.IsNullOrWhiteSpace(l.Text)))
+            if (lines.Exists(l => !string.IsNullOrWhiteSpace(l.Text)) && ToCommand(lines, [.. comments], script) is { } command)
             {
-                commands.Add(ToCommand(lines, [.. comments]));
+                commands.Add(command);
                 comments.Clear();
             }
 
@@ -78,18 +78,19 @@ internal static class CrmWords
         }
     }
 
-    private static CrmCommand ToCommand(List<(string Text, int Number)> lines, List<SourceComment> comments)
+    // Null for a line that is the script's own.
+    private static CrmCommand? ToCommand(List<(string Text, int Number)> lines, List<SourceComment> comments, CrmScript script)
     {
         var words = new List<CrmWord>();
-        var text = string.Join('\n', lines.Select(l => l.Text));
         try
         {
-            lines.ForEach(l => Cut(l.Text, l.Number, words));
-            return new CrmCommand(words, text, comments, null);
+            var given = script.Take(lines);
+            given.ForEach(l => Cut(l.Text, l.Number, words));
+            return words.Count == 0 ? null : new CrmCommand(words, string.Join('\n', given.Select(l => l.Text)), comments, null);
         }
         catch (DamagedSourceException e)
         {
-            return new CrmCommand(words, text, comments, e);
+            return new CrmCommand(words, string.Empty, comments, e);
         }
     }
 

@@ -16,7 +16,7 @@ internal static class OperationsExport
             operations.Add(One(operation, id, intervals, scope));
         }
 
-        if (spec.Operations.All(o => o.Operation != Operation.Monitor))
+        if (spec.Operations.All(o => o.Operation != Operation.Monitor || o.Role == Role.Stopped))
         {
             operations.Add(One(new OperationSpec { Operation = Operation.Monitor }, id, intervals, scope));
         }
@@ -54,7 +54,7 @@ internal static class OperationsExport
             element.Add(new XAttribute("timeout", timeout));
         }
 
-        if (operation.Role is Role.Promoted or Role.Unpromoted or Role.Started)
+        if (operation.Role is Role.Promoted or Role.Unpromoted or Role.Started or Role.Stopped)
         {
             element.Add(new XAttribute("role", $"{operation.Role}"));
         }

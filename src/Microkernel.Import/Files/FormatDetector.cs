@@ -17,6 +17,7 @@ internal static partial class FormatDetector
         (ImportFormat.MultipathConf, MultipathPattern()),
         (ImportFormat.InitiatorName, InitiatorPattern()),
         (ImportFormat.IscsidConf, IscsidPattern()),
+        (ImportFormat.SbdConfig, SbdPattern()),
         (ImportFormat.Ifcfg, IfcfgPattern()),
         (ImportFormat.PcsConfig, PcsPattern()),
         (ImportFormat.Netplan, NetplanPattern()),
@@ -72,6 +73,13 @@ internal static partial class FormatDetector
                 || content.Span.IndexOf("\"fabric_modules\""u8) > 0 ? ImportFormat.SaveConfig : ImportFormat.Unknown;
         }
 
+        // A script may begin with anything. One that only sets a property is a tool of the old cluster, not its configuration.
+        var text = Encoding.UTF8.GetString(content.Span[..Math.Min(content.Length, LookAt)]);
+        if (CrmScriptPattern().IsMatch(text))
+        {
+            return ImportFormat.CrmShell;
+        }
+
         var found = line is null ? ImportFormat.Unknown
             : Lines.Where(l => l.Line.IsMatch(line)).Select(l => l.Format).FirstOrDefault();
 
@@ -82,8 +90,7 @@ internal static partial class FormatDetector
             ImportFormat.Ifcfg => NetworkInterface(),
             _ => null,
         };
-        return needed?.IsMatch(Encoding.UTF8.GetString(content.Span[..Math.Min(content.Length, LookAt)])) == false
-            ? ImportFormat.Unknown : found;
+        return needed?.IsMatch(text) == false ? ImportFormat.Unknown : found;
     }
 
     /// <summary>Tells whether there is anything but comments and blanks.</summary>
@@ -96,7 +103,7 @@ internal static partial class FormatDetector
         foreach (var raw in text.AsSpan().EnumerateLines())
         {
             var line = raw.Trim();
-            if (line.Length > 0 && line[0] != '#')
+            if (line.Length > 0 && line[0] != '#' && !PromptPattern().IsMatch(line))
             {
                 return line[..Math.Min(line.Length, 1000)].ToString();
             }
@@ -133,6 +140,17 @@ internal static partial class FormatDetector
 
     [GeneratedRegex(@"^(Cluster Name:|Corosync Nodes:$|Pacemaker Nodes:$|Resources:$)")]
     private static partial Regex PcsPattern();
+
+    [GeneratedRegex(@"^\[\S+@\S+ [^\]]*\][#$] ")]
+    private static partial Regex PromptPattern();
+
+    [GeneratedRegex(
+        @"^(sudo[ \t]+)?crm[ \t]+(-F[ \t]+)?configure[ \t]+(primitive[ \t]|<<.*\n([^<\n]*\n){0,100}?[ \t]*primitive[ \t])",
+        RegexOptions.Multiline)]
+    private static partial Regex CrmScriptPattern();
+
+    [GeneratedRegex(@"^SBD_[A-Z_]+=")]
+    private static partial Regex SbdPattern();
 
     [GeneratedRegex(@"^network:\s*(#.*)?$")]
     private static partial Regex NetplanPattern();

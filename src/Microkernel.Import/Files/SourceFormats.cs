@@ -84,6 +84,14 @@ internal static class SourceFormats
             ElementLoss = CibLosses.OfElement,
             AttributeLoss = CibLosses.OfAttribute,
         },
+        new SourceFormat(ImportFormat.SbdConfig)
+        {
+            Title = "settings of sbd (SBD_DEVICE=...)",
+            Read = SbdConfigImporter.Read,
+            Import = Each(SbdConfigImporter.Import),
+            AttributeLoss = (_, _) => "a setting of the sbd daemon on each host; a node's watchdog is set in microkerneld.yaml",
+            IsOnePerCluster = true,
+        },
         new SourceFormat(ImportFormat.DrbdConf)
         {
             Title = "drbd.conf and its *.res (resource NAME {})",

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microkernel.Import.Cib;
 using Microkernel.Import.Sources;
 using static Microkernel.Import.ImportSeverity;
 
@@ -51,6 +52,7 @@ internal static class SourceSet
         }
 
         SharedVolumes.ConvertActivators(context);
+        SbdConfigImporter.ReportMissingDisks(context);
         return context.ToResult(roots.Count switch
         {
             0 => ImportFormat.Unknown,

@@ -50,11 +50,11 @@ internal sealed partial record IndentedLine(string Text, int Number, int Indent)
     public IEnumerable<(string Name, string Value, int Line)> Pairs(string behind) =>
         Cut(behind, Number).Concat(Below.SelectMany(b => b.Pairs(b.Text)));
 
-    // A value goes on to the next name: pcs wrote those with blanks without quotes.
+    // A value without quotes goes on to the next name: older versions of pcs wrote those with blanks so.
     private static IEnumerable<(string, string, int)> Cut(string text, int line)
     {
         var pairs = new List<(string Name, string Value, int Line)>();
-        foreach (var word in Id().Replace(text, string.Empty).Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var word in Word().Matches(Id().Replace(text, string.Empty)).Select(m => m.Value))
         {
             var equals = word.IndexOf('=', StringComparison.Ordinal);
             if (equals > 0 && word[..equals].All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '#'))
@@ -67,8 +67,19 @@ internal sealed partial record IndentedLine(string Text, int Number, int Indent)
             }
         }
 
-        return pairs.Select(p => (p.Name, p.Value.Trim('"'), p.Line));
+        return pairs.Select(p => (p.Name, Unquote(p.Value), p.Line));
     }
+
+    private static string Unquote(string value) => value switch
+    {
+        ['"', .. var inner, '"'] => inner.Replace("\\\"", "\"", StringComparison.Ordinal),
+        ['\'', .. var inner, '\''] when inner.Contains('"', StringComparison.Ordinal) => inner,
+        _ => value,
+    };
+
+    // pcs takes single quotes only around a value that has double ones.
+    [GeneratedRegex("""[^\s=]+=("(\\"|[^"])*"|'[^'"]*"[^']*')(?=\s|$)|\S+""")]
+    private static partial Regex Word();
 
     [GeneratedRegex(@"\s+\((id: ?)?[^()\s]+\)$")]
     private static partial Regex Id();

@@ -38,8 +38,7 @@ internal static partial class PcsConfigReader
                     root.Add(Wrap("crm_config", Set("cluster_property_set", section, "property")));
                     break;
                 case "RESOURCES DEFAULTS" or "OPERATIONS DEFAULTS":
-                    root.Add(Wrap(title[0] == 'R' ? "rsc_defaults" : "op_defaults",
-                        Set("meta_attributes", section, "default")));
+                    root.Add(PcsDefaults.Read(section, title[0] == 'R' ? "rsc_defaults" : "op_defaults"));
                     break;
                 case "FENCING LEVELS" or "STONITH LEVELS":
                     root.Add(Levels(section));
@@ -107,7 +106,8 @@ internal static partial class PcsConfigReader
         owner.Add(element);
     }
 
-    private static SourceElement Set(string name, IndentedLine line, string shown)
+    /// <summary>Makes a set of the pairs behind a line's label and below it.</summary>
+    public static SourceElement Set(string name, IndentedLine line, string shown)
     {
         var set = New(name, line.Number);
         var colon = line.Text.IndexOf(':', StringComparison.Ordinal);

@@ -102,7 +102,7 @@ internal static partial class PcsConstraints
             var element = New(
                 "rsc_location", line.Number, $"{id}: {line.Text}", ("rsc", id), ("node", match.Groups[1].Value),
                 ("score", match.Groups[2].Value));
-            foreach (var option in OptionsOf(line.Text).Where(o => o.Name is "id" or "role"))
+            foreach (var option in OptionsOf(line.Text).Where(o => o.Name != "score"))
             {
                 PcsConfigReader.Add(element, line.Number, option);
             }
@@ -111,7 +111,8 @@ internal static partial class PcsConstraints
         }
     }
 
-    private static SourceElement Unread(int line, string text) =>
+    /// <summary>Makes an element that is reported as left out, with the advice to import the CIB.</summary>
+    public static SourceElement Unread(int line, string text) =>
         new("constraint", line, 1, SourceStyle.Commands) { Shown = text, Damage = Better };
 
     [GeneratedRegex(@"^(?:(?<x>\w+) )?resource(?<pattern> pattern)? '(?<a>[^']+)' (?<how>prefers|avoids) node '(?<b>[^']+)' with score (?<score>\S+)")]
@@ -135,7 +136,7 @@ internal static partial class PcsConstraints
     [GeneratedRegex(@"^(?:(?<x>\w+) )?resource '(?<a>[^']+)' depends on ticket '(?<b>[^']+)'")]
     private static partial Regex Ticket();
 
-    [GeneratedRegex(@"\((kind|id|score|role|rsc-role|with-rsc-role|symmetrical): ?([^)\s]+)\)")]
+    [GeneratedRegex(@"\(([a-z][a-z-]*)[:=] ?([^)\s]+)\)")]
     private static partial Regex Option();
 
     [GeneratedRegex(@"\(Options: ([^)]+)\)")]

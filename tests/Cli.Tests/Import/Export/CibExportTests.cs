@@ -76,6 +76,16 @@ public class CibExportTests
     }
 
     [Fact]
+    public void Export_MonitorOfRoleStopped_IsImportedAndWrittenWithItsRole()
+    {
+        var objects = Importer.Import("primitive a ocf:pacemaker:Dummy op monitor interval=45 role=Stopped\n", "cluster.crm").Objects;
+
+        var monitors = XElement.Parse(CibExport.ToXml(objects)).Descendants("op");
+
+        Assert.Equal(["Stopped", null], monitors.Select(op => op.Attribute("role")?.Value));
+    }
+
+    [Fact]
     public void Export_Secrets_AreLeftOut()
     {
         var text = CibExport.ToXml(ImportCases.Import("crm-guest-on-clvm").Objects);
