@@ -14,8 +14,12 @@ public class ImportCases
 
     public static TheoryData<string> Names => [.. NamesOf(Folder)];
 
+    // A build leaves the empty folder of a case that was deleted.
     internal static IEnumerable<string> NamesOf(string folder) =>
-        [.. Directory.GetDirectories(folder).Select(d => Path.GetFileName(d)).Order(StringComparer.Ordinal)];
+    [
+        .. Directory.GetDirectories(folder).Where(d => Directory.EnumerateFiles(d).Any())
+            .Select(d => Path.GetFileName(d)).Order(StringComparer.Ordinal),
+    ];
 
     [Theory]
     [MemberData(nameof(Names))]
