@@ -63,7 +63,9 @@ internal sealed class TickClock
             return false;
         }
 
-        if (late < _interval / 2 || (_defects & PlantedDefects.CountOwnPauses) != 0)
+        var wasRunning = late < _interval / 2;
+        _defects.Plant(PlantedDefects.CountOwnPauses, ref wasRunning, true);
+        if (wasRunning)
         {
             _tickedAt += (long)(_interval.TotalSeconds * _time.TimestampFrequency);
         }
@@ -82,7 +84,10 @@ internal sealed class TickClock
         return true;
     }
 
-    private bool IsHeld(TimeSpan late) =>
-        _isWaitingForOneself && late < _heldMax
-        && (_defects & (PlantedDefects.CountOwnDeafness | PlantedDefects.CountOwnPauses)) == 0;
+    private bool IsHeld(TimeSpan late)
+    {
+        var isHeld = _isWaitingForOneself && late < _heldMax;
+        _defects.Plant(PlantedDefects.CountOwnDeafness | PlantedDefects.CountOwnPauses, ref isHeld, false);
+        return isHeld;
+    }
 }

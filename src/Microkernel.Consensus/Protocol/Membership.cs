@@ -35,14 +35,13 @@ internal sealed class Membership
     /// <summary>Returns the highest value that a majority (of both sets of voters, if joint) has reached.</summary>
     public ulong AgreedValue(Func<ulong, ulong> valueOf)
     {
-        if (Configuration.Voters.Count == 0)
-        {
-            return 0;
-        }
-
-        var agreed = MajorityValue(Configuration.Voters, valueOf);
+        var agreed = NewVotersValue(valueOf);
         return IsJoint ? Math.Min(agreed, MajorityValue(Configuration.OutgoingVoters, valueOf)) : agreed;
     }
+
+    /// <summary>Returns the highest value that a majority of the new voters has reached, whatever outgoing ones have.</summary>
+    public ulong NewVotersValue(Func<ulong, ulong> valueOf) =>
+        Configuration.Voters.Count == 0 ? 0 : MajorityValue(Configuration.Voters, valueOf);
 
     /// <summary>Tells whether those for whom the predicate holds are a majority (of both sets of voters).</summary>
     public bool IsQuorum(Func<ulong, bool> holds) =>

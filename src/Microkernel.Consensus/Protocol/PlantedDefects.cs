@@ -1,7 +1,7 @@
 namespace Microkernel.Consensus.Protocol;
 
 /// <summary>
-/// Well-known mistakes that the simulator can plant to show that it would find them. Production never sets any.
+/// Well-known mistakes that the simulator can plant to show that it would find them. See <see cref="Planting"/>.
 /// </summary>
 [Flags]
 internal enum PlantedDefects

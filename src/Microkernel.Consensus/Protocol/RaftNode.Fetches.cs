@@ -10,18 +10,18 @@ internal sealed partial class RaftNode
 {
     private readonly List<LogFetch> _fetches = [];
 
-    private void Fetch(ulong id, Progress progress)
+    private void Fetch(Peer peer)
     {
-        progress.FetchingFrom = progress.Next;
+        var from = peer.Feed.FetchingFrom = peer.Feed.SentIndex + 1;
         var through = Math.Min(_log.FirstCached - 1, _log.LastIndex);
         var terms = new TermRanges();
-        var last = progress.Next;
-        for (; last <= through && last - progress.Next < FetchEntriesMax; last++)
+        var last = from;
+        for (; last <= through && last - from < FetchEntriesMax; last++)
         {
             terms.Append(last, _log.TermAt(last)!.Value);
         }
 
-        _fetches.Add(new LogFetch(id, progress.Next, last - 1, _options.AppendBytesMax, terms.TermAt));
+        _fetches.Add(new LogFetch(peer.Id, from, last - 1, _options.AppendBytesMax, terms.TermAt));
     }
 
     private const int FetchEntriesMax = 4096;
@@ -29,26 +29,26 @@ internal sealed partial class RaftNode
     /// <summary>Takes in entries that were asked for; none when the disk no longer has them.</summary>
     public void Fetched(LogFetch fetch, IReadOnlyList<Entry> entries)
     {
-        if (Role != RaftRole.Leader || !_progress.TryGetValue(fetch.To, out var progress)
-            || progress.FetchingFrom != fetch.From)
+        if (FindPeer(fetch.To) is not { Feed: var feed } peer || feed.FetchingFrom != fetch.From)
         {
             return;
         }
 
-        progress.FetchingFrom = 0;
-        if (entries.Count == 0 || progress.Next != fetch.From || progress.IsPaused
-            || _log.TermAt(fetch.From - 1) is not { } previousTerm)
+        feed.FetchingFrom = 0;
+        if (!feed.TakesEntries || feed.SentIndex + 1 != fetch.From || fetch.From < _log.FirstIndex)
         {
-            // Compacted meanwhile, or no longer wanted: the next answer or heartbeat shows what is to be done.
+            // No longer wanted, or compacted meanwhile.
             return;
         }
 
-        Invariant.Holds(
-            entries.All(entry => _log.TermAt(entry.Index) == entry.Term || entry.Index < _log.FirstIndex),
-            "what was read back is what was written");
-        SendAppend(fetch.To, progress, new Position(fetch.From - 1, previousTerm), [.. entries]);
-        while (SendEntries(fetch.To, progress, evenIfNone: false))
+        if (entries.Count == 0)
         {
+            // The disk is ahead of the log here in compacting: asking it again at once would spin.
+            feed.Doubt(feed.SentIndex, askAtTick: _now + _options.HeartbeatTicks);
+            return;
         }
+
+        Invariant.Holds(entries.All(entry => _log.TermAt(entry.Index) == entry.Term), "what was read back is what was written");
+        SendAppend(peer, new AppendRequest { Entries = { entries } });
     }
 }

@@ -24,14 +24,12 @@ internal sealed partial class RaftNode
     /// <param name="now">The caller's monotonic clock at this moment: a pause before it counts.</param>
     public ulong? LeaseIndex(long now)
     {
-        if (Role != RaftRole.Leader || _hasGivenUpLease || _transferTarget != 0
-            || _log.TermAt(_log.Committed) != _term)
+        if (!IsLeader || _hasGivenUpLease || _transferTarget != 0 || !HasCommittedInTerm)
         {
             return null;
         }
 
-        var from = _membership.AgreedValue(id => id == _options.Id ? (ulong)now
-            : _progress.TryGetValue(id, out var progress) ? progress.LeaseFrom : 0);
+        var from = _membership.AgreedValue(id => id == _options.Id ? (ulong)now : FindPeer(id)?.LeaseFrom ?? 0);
         return from != 0 && now - (long)from < _options.LeaseDuration ? _log.Committed : null;
     }
 

@@ -14,9 +14,7 @@ internal sealed partial class RaftNode
 
     /// <summary>On a leader: the learners that it hears and that lack but a few entries.</summary>
     public IEnumerable<ulong> CaughtUpLearners => _membership.Configuration.Learners.Where(id =>
-        Role == RaftRole.Leader && _progress.TryGetValue(id, out var progress)
-        && progress.Match + CaughtUpWithinEntries >= _log.LastIndex && progress.Match > 0
-        && _now - progress.LastHeardTick < ElectionTicks);
+        FindPeer(id)?.Feed.MatchIndex is > 0 and var match && match + CaughtUpWithinEntries >= _log.LastIndex && IsHeard(id));
 
     /// <summary>Tells whether the leader may begin a membership change.</summary>
     private bool IsConfigurationSettled => _lastConfigurationIndex <= _handedOut;
@@ -53,7 +51,6 @@ internal sealed partial class RaftNode
     {
         AppendAsLeader(new Entry { Configuration = change, Proposal = proposal });
         _lastConfigurationIndex = _log.LastIndex;
-        BroadcastNew();
     }
 
     /// <summary>Whoever leads in a joint configuration ends it: the leader that began it may be gone.</summary>
@@ -80,10 +77,10 @@ internal sealed partial class RaftNode
     private void SwitchMembership(Membership membership)
     {
         _membership = membership;
-        if (Role is RaftRole.PreCandidate or RaftRole.Candidate && !membership.IsVoter(_options.Id))
+        if (_ballot is not null && !membership.IsVoter(_options.Id))
         {
             // It learned meanwhile that it has no vote any more: elected, it would lead a cluster it is no part of.
-            BecomeFollower(_term, 0);
+            StepDown();
         }
 
         if (Role != RaftRole.Leader)
@@ -93,18 +90,14 @@ internal sealed partial class RaftNode
 
         if (!membership.IsVoter(_options.Id))
         {
-            HandOverTo(BestSuccessor());
-            BecomeFollower(_term, 0);
+            Resign();
             return;
         }
 
-        SynchronizeProgress();
-        if (AdvanceCommit())
-        {
-            AnnounceCommit();
-        }
-
-        BroadcastNew();
+        // Members that leave are told that this is committed while they are still peers.
+        SendWhatIsOwed();
+        UpdatePeers();
+        CommitWhatMajorityHas();
         AnswerConfirmedReads();
     }
 }

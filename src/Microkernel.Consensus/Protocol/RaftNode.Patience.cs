@@ -18,8 +18,15 @@ internal sealed partial class RaftNode
     /// </summary>
     public int ElectionTicks => _options.ElectionTicks + ExtraTicks;
 
-    private int ExtraTicks => IsDefective(PlantedDefects.FixedTimeouts) ? 0 : (int)Math.Clamp(
-        2 * (_silences.Longest - UsualSilenceTicks), 0, Math.Max(0, _options.ElectionTicksMax - _options.ElectionTicks));
+    private int ExtraTicks
+    {
+        get
+        {
+            var ticks = 2 * (_silences.Longest - UsualSilenceTicks);
+            _options.Defects.Plant(PlantedDefects.FixedTimeouts, ref ticks, 0);
+            return (int)Math.Clamp(ticks, 0, Math.Max(0, _options.ElectionTicksMax - _options.ElectionTicks));
+        }
+    }
 
     /// <summary>A heartbeat may come a little late without anybody being busy.</summary>
     private int UsualSilenceTicks => Math.Max(2 * _options.HeartbeatTicks, _options.ElectionTicks / 4);
@@ -30,20 +37,19 @@ internal sealed partial class RaftNode
     private int VoteTicks => (int)Math.Min(2 * _writes.Longest, _options.ElectionTicksMax);
 
     /// <summary>A follower hears the leader that it follows.</summary>
-    private void NoteLeaderHeard() => _silences.Add(_now - _electionStartedTick, _now);
+    private void NoteLeaderHeard() => _silences.Add(_now - _leaderHeardTick, _now);
 
-    private ulong HeardAt(ulong id) => id == _options.Id ? (ulong)_now
-        : _progress.TryGetValue(id, out var other) ? (ulong)other.LastHeardTick : 0;
+    private ulong HeardAt(ulong id) => id == _options.Id ? (ulong)_now : (ulong)(FindPeer(id)?.HeardTick ?? 0);
 
     /// <summary>A leader hears a member; only what the fastest majority takes matters to it.</summary>
-    private void NoteHeard(Progress progress)
+    private void NoteHeard(Peer peer)
     {
-        if (progress.LastHeardTick == _now)
+        if (peer.HeardTick == _now)
         {
             return;
         }
 
-        progress.LastHeardTick = _now;
+        peer.HeardTick = _now;
         var heard = (long)_membership.AgreedValue(_heardAt);
         if (heard > _quorumHeardTick)
         {

@@ -55,8 +55,6 @@ internal sealed partial class RaftNode
         {
             AppendAsLeader(entry);
         }
-
-        BroadcastNew();
     }
 
     private void HandleProposalRequest(ulong from, ProposalRequest request)
@@ -74,8 +72,9 @@ internal sealed partial class RaftNode
         foreach (var entry in request.Entries)
         {
             var seen = SeenOf(entry.Proposal, request.SettledBelow);
-            if (!seen.Take(entry.Proposal.Sequence, takes, out var wasAccepted)
-                && !IsDefective(PlantedDefects.AcceptRepeatedProposals))
+            var isNew = seen.Take(entry.Proposal.Sequence, takes, out var wasAccepted);
+            _options.Defects.Plant(PlantedDefects.AcceptRepeatedProposals, ref isNew, true);
+            if (!isNew)
             {
                 (wasAccepted ? accepted : refused).Proposals.Add(entry.Proposal);
             }

@@ -44,11 +44,13 @@ internal sealed partial class RaftNode
 
     private void HandleReadRequest(ulong from, ulong requestId)
     {
+        var knowsCommit = HasCommittedInTerm;
+        _options.Defects.Plant(PlantedDefects.ReadBeforeOwnCommit, ref knowsCommit, true);
         if (Role != RaftRole.Leader || _pendingReads.Count + _delayedReads.Count >= _options.PendingReadsMax)
         {
             RefuseRead(from, requestId);
         }
-        else if (_log.TermAt(_log.Committed) != _term && !IsDefective(PlantedDefects.ReadBeforeOwnCommit))
+        else if (!knowsCommit)
         {
             // Entries of earlier terms may be committed without our knowing, until one of our own is.
             _delayedReads.Add((from, requestId));
@@ -56,20 +58,19 @@ internal sealed partial class RaftNode
         else
         {
             _pendingReads.Enqueue(new PendingRead(++_lastReadSequence, from, requestId, _log.Committed));
-            if (_membership.IsQuorum(id => id == _options.Id) || IsDefective(PlantedDefects.ReadWithoutQuorum))
+
+            // The only voter has its majority already.
+            AnswerConfirmedReads();
+            if (_pendingReads.Count > 0)
             {
-                AnswerConfirmedReads();
-            }
-            else
-            {
-                BroadcastHeartbeat();
+                _heartbeatDueTick = _now;
             }
         }
     }
 
     private void AnswerDelayedReads()
     {
-        if (_delayedReads.Count == 0 || _log.TermAt(_log.Committed) != _term)
+        if (_delayedReads.Count == 0 || !HasCommittedInTerm)
         {
             return;
         }
@@ -84,10 +85,8 @@ internal sealed partial class RaftNode
 
     private void AnswerConfirmedReads()
     {
-        var confirmed = IsDefective(PlantedDefects.ReadWithoutQuorum)
-            ? _lastReadSequence
-            : _membership.AgreedValue(id => id == _options.Id ? _lastReadSequence
-                : _progress.TryGetValue(id, out var progress) ? progress.ConfirmedRead : 0);
+        var confirmed = _membership.AgreedValue(id => id == _options.Id ? _lastReadSequence : FindPeer(id)?.ConfirmedRead ?? 0);
+        _options.Defects.Plant(PlantedDefects.ReadWithoutQuorum, ref confirmed, _lastReadSequence);
         while (_pendingReads.TryPeek(out var read) && read.Sequence <= confirmed)
         {
             _pendingReads.Dequeue();

@@ -9,7 +9,6 @@ namespace Microkernel.Consensus.Protocol;
 internal sealed partial class RaftNode
 {
     private ulong _takeoverIndex;
-    private Takeover? _pendingTakeover;
     private const ulong MeetingRequestId = 0;
     private bool _hasMetPeer;
     private ulong? _meetingIndex;
@@ -53,24 +52,31 @@ internal sealed partial class RaftNode
     public void TakeOver(Takeover takeover)
     {
         Require(takeover.SurvivorId == _options.Id, "takeover.survivor_id: a member takes over only for itself.");
-        Require(
-            takeover.Proof is { Kind: not FenceProofKind.Unspecified }
-            || IsDefective(PlantedDefects.TakeOverWithoutProof),
-            "takeover.proof: there is no proof that the other member is off.");
-        Require(
-            _hasMetPeer || takeover.Proof?.Kind == FenceProofKind.OperatorConfirmed
-            || IsDefective(PlantedDefects.TakeOverWithoutMeeting),
-            "takeover: this member has not met the other since it started.");
+        var hasProof = takeover.Proof is { Kind: not FenceProofKind.Unspecified };
+        _options.Defects.Plant(PlantedDefects.TakeOverWithoutProof, ref hasProof, true);
+        Require(hasProof, "takeover.proof: there is no proof that the other member is off.");
+        var isCurrent = _hasMetPeer || takeover.Proof?.Kind == FenceProofKind.OperatorConfirmed;
+        _options.Defects.Plant(PlantedDefects.TakeOverWithoutMeeting, ref isCurrent, true);
+        Require(isCurrent, "takeover: this member has not met the other since it started.");
         Require(!IsWriteStalled, "takeover: the disk does not answer.");
         Require(!HasOpenChange(), "takeover: a membership change is in progress.");
         MembershipTransitions.Apply(_membership, new ConfigurationChange { Takeover = takeover });
+        Stand(isTransfer: false, takeover);
+    }
 
-        if (Role == RaftRole.Leader)
+    /// <summary>Begins the term that a takeover has won.</summary>
+    private void AppendTakeover(Takeover takeover)
+    {
+        if (!MembershipAt(_log.LastIndex).IsVoter(takeover.FencedId))
         {
-            BecomeFollower(_term, 0);
+            // The other was giving up its vote, and the end of that cannot be committed without it. A takeover fits only
+            // behind a configuration in which both vote.
+            var back = new MemberChange { Voter = _membership.Find(takeover.FencedId) ?? new Member { Id = takeover.FencedId } };
+            AppendConfiguration(new ConfigurationChange { Begin = new MembershipTransition { Changes = { back } } }, null);
         }
 
-        Campaign(rehearse: false, transfer: true, takeover);
+        AppendConfiguration(new ConfigurationChange { Takeover = takeover }, null);
+        AdoptTakeovers();
     }
 
     /// <summary>
@@ -115,8 +121,14 @@ internal sealed partial class RaftNode
             }
         }
 
+        SwitchMembership(MembershipAt(_takeoverIndex));
+    }
+
+    /// <summary>The applied membership with the changes in the log up to an index.</summary>
+    private Membership MembershipAt(ulong through)
+    {
         var membership = _applied;
-        for (var index = _handedOut + 1; index <= _takeoverIndex; index++)
+        for (var index = _handedOut + 1; index <= through; index++)
         {
             if (_log[index].Configuration is { } change)
             {
@@ -124,6 +136,6 @@ internal sealed partial class RaftNode
             }
         }
 
-        SwitchMembership(membership);
+        return membership;
     }
 }

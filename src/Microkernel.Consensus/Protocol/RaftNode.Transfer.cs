@@ -27,14 +27,14 @@ internal sealed partial class RaftNode
             return true;
         }
 
-        if (!_membership.IsVoter(target) || !_progress.TryGetValue(target, out var progress))
+        if (!_membership.IsVoter(target) || FindPeer(target) is not { } peer)
         {
             return false;
         }
 
         _transferTarget = target;
         _transferStartedTick = _now;
-        ContinueTransfer(target, progress);
+        ContinueTransfer(peer);
         return true;
     }
 
@@ -46,56 +46,50 @@ internal sealed partial class RaftNode
             _transferTarget = 0;
         }
 
-        if (_transferTarget == 0 && _membership.IsWitness(_options.Id) && BestSuccessor() is var heir and not 0
-            && !_membership.IsWitness(heir) && _progress[heir].Match == _log.LastIndex)
+        if (_transferTarget == 0 && _membership.IsWitness(_options.Id) && BestSuccessor() is { } heir
+            && !_membership.IsWitness(heir.Id) && heir.Feed.MatchIndex == _log.LastIndex)
         {
-            TransferLeadership(heir);
+            TransferLeadership(heir.Id);
         }
     }
 
-    private void ContinueTransfer(ulong from, Progress progress)
+    /// <summary>The successor stands once it has the whole log, which grows no more meanwhile.</summary>
+    private void ContinueTransfer(Peer peer)
     {
-        if (from != _transferTarget)
+        if (peer.Id == _transferTarget && peer.Feed.MatchIndex == _log.LastIndex)
         {
-            return;
-        }
-
-        if (progress.Match == _log.LastIndex)
-        {
-            HandOverTo(from);
-        }
-        else
-        {
-            SendEntries(from, progress, evenIfNone: false);
+            HandOverTo(peer);
         }
     }
 
-    private void HandOverTo(ulong successor)
+    private void HandOverTo(Peer successor)
     {
-        if (successor != 0)
-        {
-            _hasGivenUpLease = true;
-            Send(successor, new Message { TimeoutNow = new TimeoutNow() });
-        }
+        // It is to stand with all entries, and with the membership that is committed.
+        SendWhatIsOwed();
+        _hasGivenUpLease = true;
+        Send(successor.Id, new Message { TimeoutNow = new TimeoutNow() });
     }
 
-    /// <summary>Returns the voter that is heard and has most of the log, no witness if possible; 0 if none.</summary>
-    private ulong BestSuccessor() => _progress
-        .Where(peer => _membership.IsVoter(peer.Key)
-            && _now - peer.Value.LastHeardTick < ElectionTicks)
-        .OrderBy(peer => _membership.IsWitness(peer.Key))
-        .ThenByDescending(peer => peer.Value.Match)
-        .ThenBy(peer => peer.Key)
-        .Select(peer => peer.Key)
+    /// <summary>Returns the voter that is heard and has most of the log, no witness if possible; null if none.</summary>
+    private Peer? BestSuccessor() => _peers
+        .Where(peer => _membership.IsVoter(peer.Id) && IsHeard(peer.Id))
+        .OrderBy(peer => _membership.IsWitness(peer.Id))
+        .ThenByDescending(peer => peer.Feed.MatchIndex)
         .FirstOrDefault();
 
     /// <summary>Stops leading at once, and tells the best successor to stand for election.</summary>
     public void Resign()
     {
-        if (Role == RaftRole.Leader)
+        if (!IsLeader)
         {
-            HandOverTo(BestSuccessor());
-            BecomeFollower(_term, 0);
+            return;
         }
+
+        if (BestSuccessor() is { } successor)
+        {
+            HandOverTo(successor);
+        }
+
+        StepDown();
     }
 }

@@ -14,14 +14,17 @@ internal sealed partial class RaftNode
     private SnapshotMetadata? _snapshotToWrite;
     private ulong _nextToWrite;
     private ulong _writeSequence;
-    private ulong _durableTerm;
 
     /// <summary>Tells whether writes take so long that the disk must be thought stuck.</summary>
-    public bool IsWriteStalled =>
-        _pendingWrites.TryPeek(out var oldest) && _now - oldest.IssuedTick > WriteStallTicks;
-
-    private int WriteStallTicks =>
-        IsDefective(PlantedDefects.ImpatientWithDisk) ? _options.ElectionTicks : _options.WriteStallTicks;
+    public bool IsWriteStalled
+    {
+        get
+        {
+            var ticksMax = _options.WriteStallTicks;
+            _options.Defects.Plant(PlantedDefects.ImpatientWithDisk, ref ticksMax, _options.ElectionTicks);
+            return _pendingWrites.TryPeek(out var oldest) && _now - oldest.IssuedTick > ticksMax;
+        }
+    }
 
     /// <summary>Holds committed entries back while the caller is busy with earlier ones.</summary>
     public bool PauseHandOut { get; set; }
@@ -35,13 +38,15 @@ internal sealed partial class RaftNode
     /// <summary>Tells whether <see cref="TakeReady"/> has anything to give.</summary>
     public bool HasReady =>
         _messages.Count > 0 || _messagesAfterWrite.Count > 0 || HasWrite || (_handedOut < Appliable && !PauseHandOut)
-        || _fetches.Count > 0 || _readAnswers.Count > 0 || _acceptedProposals.Count > 0 || _refusedProposals.Count > 0;
+        || _fetches.Count > 0 || _readAnswers.Count > 0 || _acceptedProposals.Count > 0 || _refusedProposals.Count > 0
+        || OwesMessages;
 
     /// <summary>Takes all that is to be done now.</summary>
     public Ready TakeReady()
     {
         var ready = new Ready();
         HandOutCommitted(ready);
+        SendWhatIsOwed();
         ready.Snapshot = _snapshotToWrite;
         if (HasWrite)
         {
@@ -54,7 +59,9 @@ internal sealed partial class RaftNode
             _pendingWrites.Enqueue(new PendingWrite(_writeSequence, _now, _term, _log.LastIndex));
         }
 
-        if (ready.WriteSequence == 0 || IsDefective(PlantedDefects.AnswerBeforeWrite))
+        var isAllDurable = ready.WriteSequence == 0;
+        _options.Defects.Plant(PlantedDefects.AnswerBeforeWrite, ref isAllDurable, true);
+        if (isAllDurable)
         {
             _messages.AddRange(Drain(_messagesAfterWrite));
         }
@@ -76,8 +83,9 @@ internal sealed partial class RaftNode
         {
             // The commit index alone is not worth a write: the next leader tells it again.
             _writtenHardState = new HardState { Term = _term, VotedFor = _votedFor, Commit = _log.Committed };
-            frame.HardState = _writtenHardState.Clone();
-            frame.HardState.VotedFor = IsDefective(PlantedDefects.ForgetVote) ? 0 : _votedFor;
+            var votedFor = _votedFor;
+            _options.Defects.Plant(PlantedDefects.ForgetVote, ref votedFor, 0UL);
+            frame.HardState = new HardState(_writtenHardState) { VotedFor = votedFor };
         }
 
         if (_snapshotToWrite is not null)
@@ -99,31 +107,27 @@ internal sealed partial class RaftNode
     /// <summary>Notes that all writes up to a sequence number are durable.</summary>
     public void Written(ulong sequence)
     {
+        var durableTerm = 0UL;
         while (_pendingWrites.TryPeek(out var write) && write.Sequence <= sequence)
         {
             _pendingWrites.Dequeue();
             _writes.Add(_now - write.IssuedTick, _now);
             _stable = Math.Max(_stable, write.LastIndex);
-            _durableTerm = write.Term;
+            durableTerm = write.Term;
         }
 
-        if (Role == RaftRole.Candidate && _durableTerm == _term && !_votes.ContainsKey(_options.Id))
+        NoteDurableTerm(durableTerm);
+        if (IsLeader)
         {
-            CountVote(_options.Id, granted: true);
+            CommitWhatMajorityHas();
         }
+    }
 
-        if (Role == RaftRole.Leader)
-        {
-            if (AdvanceCommit())
-            {
-                AnnounceCommit();
-            }
-
-            if (_takeoverIndex != 0 && _takeoverIndex <= _stable)
-            {
-                BroadcastNew();
-            }
-        }
+    /// <summary>The log was replaced by a snapshot: nothing of it is durable until a frame says so.</summary>
+    private void WriteInsteadOfLog(SnapshotMetadata snapshot)
+    {
+        ForgetWritesFrom(1);
+        (_snapshotToWrite, _nextToWrite) = (snapshot, snapshot.Position.Index + 1);
     }
 
     /// <summary>
@@ -131,7 +135,7 @@ internal sealed partial class RaftNode
     /// </summary>
     private void ForgetWritesFrom(ulong index)
     {
-        var last = index == 0 ? 0 : index - 1;
+        var last = index - 1;
         _nextToWrite = Math.Min(_nextToWrite, index);
         _stable = Math.Min(_stable, last);
         foreach (var write in _pendingWrites)
@@ -160,14 +164,16 @@ internal sealed partial class RaftNode
         }
 
         ready.Committed = committed;
-        ready.Configurations = configurations ?? ready.Configurations;
+        if (configurations is not null)
+        {
+            ready.Configurations = configurations;
+            ContinueElection();
+        }
     }
 
     private void Send(ulong to, Message message) => Queue(_messages, to, message, _term);
 
     private void SendAfterWrite(ulong to, Message message) => Queue(_messagesAfterWrite, to, message, _term);
-
-    private void SendAfterWrite(ulong to, Message message, ulong term) => Queue(_messagesAfterWrite, to, message, term);
 
     private void Queue(List<Message> queue, ulong to, Message message, ulong term)
     {

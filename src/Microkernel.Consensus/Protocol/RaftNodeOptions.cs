@@ -29,10 +29,10 @@ internal sealed record RaftNodeOptions
     public int AppendBytesMax { get; init; } = 512 * 1024;
 
     /// <summary>Unanswered append messages to one member.</summary>
-    public int InflightMessagesMax { get; init; } = 128;
+    public int WindowMessagesMax { get; init; } = 128;
 
     /// <summary>Unanswered bytes to one member.</summary>
-    public long InflightBytesMax { get; init; } = 16 * 1024 * 1024;
+    public long WindowBytesMax { get; init; } = 16 * 1024 * 1024;
 
     /// <summary>Bytes that wait for commit on a leader before it refuses proposals.</summary>
     public long UncommittedBytesMax { get; init; } = 64 * 1024 * 1024;
@@ -60,6 +60,6 @@ internal sealed record RaftNodeOptions
     /// </summary>
     public long LeaseDuration { get; init; }
 
-    /// <summary>Defects for the simulator to find; none in production.</summary>
+    /// <summary>Defects for the simulator to find; without effect in the programs that are shipped.</summary>
     public PlantedDefects Defects { get; init; }
 }

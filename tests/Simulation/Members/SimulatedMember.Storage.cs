@@ -90,7 +90,7 @@ internal sealed partial class SimulatedMember
         Id = Id,
         Defects = _world.Options.Defects,
         AppendBytesMax = _appendBytesMax,
-        InflightMessagesMax = 4,
+        WindowMessagesMax = 4,
         ElectionTicks = ElectionTicks,
 
         // As production has them.

@@ -1,0 +1,18 @@
+namespace Microkernel.Consensus.Protocol;
+
+/// <summary>What a leader knows about one other member. It lasts for one term.</summary>
+internal sealed class Peer(ulong id, LogFeed feed)
+{
+    public ulong Id { get; } = id;
+
+    public LogFeed Feed { get; } = feed;
+
+    /// <summary>When it last answered; at first, when the leader began to ask.</summary>
+    public required long HeardTick { get; set; }
+
+    /// <summary>The latest read for which it confirmed that the leader still leads.</summary>
+    public ulong ConfirmedRead { get; set; }
+
+    /// <summary>When its latest promise began, by the leader's clock; 0 if it made none.</summary>
+    public ulong LeaseFrom { get; set; }
+}

@@ -1,0 +1,125 @@
+using Microkernel.Raft.V1;
+
+namespace Microkernel.Consensus.Protocol;
+
+/// <summary>
+/// What a member does with its leader's entries, heartbeats and snapshots (Raft paper, figure 2, "AppendEntries RPC",
+/// and figure 13).
+/// </summary>
+internal sealed partial class RaftNode
+{
+    private long _leaderHeardTick;
+
+    private bool HearsLeader => LeaderId != 0 && _now - _leaderHeardTick < ElectionTicks;
+
+    /// <summary>Recognises the sender as the leader of the term; false if this member is that itself.</summary>
+    private bool Follow(ulong leader)
+    {
+        if (IsLeader)
+        {
+            return false;
+        }
+
+        if (LeaderId == leader)
+        {
+            NoteLeaderHeard();
+        }
+
+        (LeaderId, _leaderHeardTick, _ballot) = (leader, _now, null);
+        RestartElectionTimer();
+        return true;
+    }
+
+    private void AcceptEntries(AppendRequest request)
+    {
+        var previous = Position.From(request.Previous);
+        var fits = Holds(previous);
+        _options.Defects.Plant(PlantedDefects.SkipPreviousCheck, ref fits, previous.Index <= _log.LastIndex);
+        if (!fits)
+        {
+            var hint = _log.FindAgreement(previous).ToMessage();
+            Send(LeaderId, new Message { AppendResult = new AppendResult { Index = previous.Index, Rejected = true, Hint = hint } });
+            return;
+        }
+
+        var movesTakeover = false;
+        for (var i = 0; i < request.Entries.Count; i++)
+        {
+            movesTakeover |= Store(request.Entries[i]);
+        }
+
+        if (movesTakeover)
+        {
+            AdoptTakeovers();
+        }
+
+        // What lies behind these entries may still be another leader's.
+        var agreed = Math.Max(previous.Index + (ulong)request.Entries.Count, _log.Base.Index);
+        _log.CommitTo(Math.Min(request.Commit, agreed));
+        if (!request.IsNotice)
+        {
+            Acknowledge(agreed);
+        }
+    }
+
+    /// <summary>Puts an entry at its place unless it is there; tells whether that adds or removes a takeover.</summary>
+    private bool Store(Entry entry)
+    {
+        var removesTakeover = false;
+        if (entry.Index <= _log.LastIndex)
+        {
+            var isThere = Holds(new Position(entry.Index, entry.Term));
+            _options.Defects.Plant(PlantedDefects.KeepConflicts, ref isThere, true);
+            if (isThere)
+            {
+                return false;
+            }
+
+            _log.TruncateFrom(entry.Index);
+            ForgetWritesFrom(entry.Index);
+            removesTakeover = entry.Index <= _takeoverIndex;
+        }
+
+        _log.Append(entry);
+        return removesTakeover || entry.Configuration?.Takeover is not null;
+    }
+
+    /// <summary>Answers at once: a slow disk here is no reason for the leader to think that it is alone.</summary>
+    private void AcceptHeartbeat(HeartbeatRequest request)
+    {
+        if (request.Commit > _log.LastIndex)
+        {
+            throw new LostEntriesException(request.Commit, _log.LastIndex);
+        }
+
+        _log.CommitTo(request.Commit);
+        var result = new HeartbeatResult { ReadSequence = request.ReadSequence, LeaseFrom = Promise(request) };
+        Send(LeaderId, new Message { HeartbeatResult = result });
+    }
+
+    /// <summary>The snapshot's data is on disk already. A log that reaches it is kept, and applied instead.</summary>
+    private void AcceptSnapshot(SnapshotMetadata snapshot)
+    {
+        var position = Position.From(snapshot.Position);
+        if (Holds(position))
+        {
+            _log.CommitTo(position.Index);
+        }
+        else
+        {
+            Invariant.Holds(position.Index > _log.Committed, "a snapshot agrees with what is committed");
+            _log.ResetTo(position);
+            WriteInsteadOfLog(snapshot);
+            (_snapshot, _handedOut, _applied) = (snapshot, position.Index, new Membership(snapshot.Configuration));
+            AdoptTakeovers();
+        }
+
+        Acknowledge(_log.Committed);
+    }
+
+    /// <summary>Tells whether the leader's entry is here; what a snapshot covers was committed, so it is the leader's too.</summary>
+    private bool Holds(Position position) => position.Index < _log.Base.Index || _log.TermAt(position.Index) == position.Term;
+
+    private void Acknowledge(ulong index) =>
+        SendAfterWrite(LeaderId, new Message { AppendResult = new AppendResult { Index = index } });
+}
