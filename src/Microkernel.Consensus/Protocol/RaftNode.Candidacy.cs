@@ -34,7 +34,8 @@ internal sealed partial class RaftNode
             if (_missingLeader is { } missing)
             {
                 // All notice it at the same moment: they take turns by id, witnesses last.
-                return 1 + _membership.Configuration.Voters.Count(id => id != missing && (isWitness || id < Id));
+                var before = _membership.Configuration.Voters.Count(id => id != missing && (isWitness || id < Id));
+                return Math.Min(1 + before, _timerDrawnTicks);
             }
 
             var awaitsVotes = LeaderId == 0 && _votedFor != 0;

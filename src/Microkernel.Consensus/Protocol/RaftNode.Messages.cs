@@ -13,7 +13,8 @@ internal sealed partial class RaftNode
             return;
         }
 
-        var isStale = message.Term < _term;
+        // A request for a pre-vote names the term after the sender's.
+        var isStale = message.VoteRequest is { PreVote: true } ? message.Term <= _term : message.Term < _term;
         _options.Defects.Plant(PlantedDefects.AcceptOldTerms, ref isStale, false);
         if (isStale)
         {

@@ -26,8 +26,7 @@ internal sealed partial class RaftNode
         if (request.PreVote)
         {
             // Section 9.6: the answer binds nobody, so nothing changes here.
-            var wouldVote = isUpToDate && term > _term;
-            Queue(_messages, candidate, VoteAnswer(request, wouldVote), wouldVote ? term : _term);
+            Queue(_messages, candidate, VoteAnswer(request, isUpToDate), isUpToDate ? term : _term);
             return;
         }
 

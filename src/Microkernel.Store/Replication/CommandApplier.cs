@@ -1,5 +1,4 @@
 using Etcdserverpb;
-using Google.Protobuf;
 using Microkernel.Store.Leases;
 using Microkernel.Store.V1;
 
@@ -22,13 +21,13 @@ internal sealed class CommandApplier(StoreReplica replica, TimeProvider time)
         switch (command.RequestCase)
         {
             case Command.RequestOneofCase.Put:
-                return contents.Alarms.NoSpace ? StoreError.NoSpace : Published(contents.Applier.Put(command.Put));
+                return contents.Alarms.NoSpace ? StoreError.NoSpace : Published(contents.Writer.Write(command.Put));
             case Command.RequestOneofCase.DeleteRange:
-                return Published(contents.Applier.DeleteRange(command.DeleteRange));
+                return Published(contents.Writer.Write(command.DeleteRange));
             case Command.RequestOneofCase.Txn:
                 return contents.Alarms.NoSpace && Puts(command.Txn)
                     ? StoreError.NoSpace
-                    : Published(contents.Applier.Txn(command.Txn));
+                    : Published(contents.Writer.Write(command.Txn));
             case Command.RequestOneofCase.Compact:
                 return Compact(command.Compact);
             case Command.RequestOneofCase.Reclaim:
@@ -58,7 +57,7 @@ internal sealed class CommandApplier(StoreReplica replica, TimeProvider time)
 
     private object Published(object response)
     {
-        replica.Watches.Publish(replica.Contents.Applier.Changes);
+        replica.Watches.Publish(replica.Contents.Writer.Changes);
         return response;
     }
 
@@ -113,11 +112,9 @@ internal sealed class CommandApplier(StoreReplica replica, TimeProvider time)
 
     private void End(LeaseRecord lease)
     {
-        // Deleting a key takes it off its lease, so the keys are set aside first.
-        List<ByteString> keys = [.. lease.Keys];
-        replica.Contents.Applier.DeleteKeys(keys);
+        replica.Contents.Writer.DeleteKeysOf(lease);
         replica.Contents.Leases.Remove(lease.Id);
-        replica.Watches.Publish(replica.Contents.Applier.Changes);
+        replica.Watches.Publish(replica.Contents.Writer.Changes);
     }
 
     private static bool Puts(TxnRequest request) => request.Success.Any(Puts) || request.Failure.Any(Puts);

@@ -16,7 +16,7 @@ internal sealed class ReplicatedKeyValueStore(
     IReplicatedLog log, StoreStateMachine machine, StoreOptions options) : IKeyValueStore
 {
     private readonly StoreReplica _replica = machine.Replica;
-    private readonly RequestValidation _validation = new(options);
+    private readonly RequestRules _rules = new(options);
 
     public IReplicatedLog Log => log;
 
@@ -28,7 +28,7 @@ internal sealed class ReplicatedKeyValueStore(
 
     public ValueTask<RangeResponse> RangeAsync(RangeRequest request, CancellationToken cancellationToken = default)
     {
-        RequestValidation.Check(request);
+        _rules.Enforce(request);
         return request.Serializable
             ? ValueTask.FromResult(Range(request))
             : new ValueTask<RangeResponse>(LinearizableAsync(request, cancellationToken));
@@ -44,7 +44,7 @@ internal sealed class ReplicatedKeyValueStore(
 
     public Task<PutResponse> PutAsync(PutRequest request, CancellationToken cancellationToken = default)
     {
-        _validation.Check(request);
+        _rules.Enforce(request);
         return ProposeAsync<PutResponse>(
             new Command { Put = request }, static response => response.Header, cancellationToken);
     }
@@ -52,14 +52,14 @@ internal sealed class ReplicatedKeyValueStore(
     public Task<DeleteRangeResponse> DeleteRangeAsync(
         DeleteRangeRequest request, CancellationToken cancellationToken = default)
     {
-        _validation.Check(request);
+        _rules.Enforce(request);
         return ProposeAsync<DeleteRangeResponse>(
             new Command { DeleteRange = request }, static response => response.Header, cancellationToken);
     }
 
     public Task<TxnResponse> TxnAsync(TxnRequest request, CancellationToken cancellationToken = default)
     {
-        _validation.Check(request);
+        _rules.Enforce(request);
         return ReadOnlyTransaction.Is(request)
             ? ReadTxnAsync(request, cancellationToken)
             : ProposeAsync<TxnResponse>(
@@ -74,7 +74,7 @@ internal sealed class ReplicatedKeyValueStore(
     public Task<LeaseGrantResponse> LeaseGrantAsync(
         LeaseGrantRequest request, CancellationToken cancellationToken = default)
     {
-        RequestValidation.Check(request);
+        _rules.Enforce(request);
         var complete = new LeaseGrantRequest
         {
             // All members must agree on both, so they are settled before the log.

@@ -10,7 +10,7 @@ internal sealed class StoreContents
     public StoreContents(Lock gate)
     {
         Keys = new MvccState(gate);
-        Applier = new RequestApplier(Keys, Leases);
+        Writer = new KeyWriter(Keys, Leases);
     }
 
     public MvccState Keys { get; }
@@ -19,5 +19,5 @@ internal sealed class StoreContents
 
     public AlarmTable Alarms { get; } = new();
 
-    public RequestApplier Applier { get; }
+    public KeyWriter Writer { get; }
 }

@@ -21,28 +21,13 @@ internal static class ReadOnlyTransaction
     /// <returns>Why it cannot be done, or null.</returns>
     public static StoreError? Read(in MvccView view, TxnRequest request, out TxnResponse response)
     {
-        bool succeeded = ConditionEvaluator.Holds(view, request);
-        response = new TxnResponse
+        var plan = new TransactionPlan(request, view);
+        response = plan.Response;
+        foreach (var step in plan.Steps.Where(step => step.Request.RequestRange is not null))
         {
-            Header = new ResponseHeader { Revision = view.Revision },
-            Succeeded = succeeded,
-        };
-        foreach (var operation in TransactionPath.Branch(request, succeeded))
-        {
-            StoreError? error;
-            if (operation.RequestCase == RequestOp.RequestOneofCase.RequestTxn)
-            {
-                error = Read(view, operation.RequestTxn, out var inner);
-                response.Responses.Add(new ResponseOp { ResponseTxn = inner });
-            }
-            else
-            {
-                error = RangeReader.Read(view, operation.RequestRange, view.Revision, out var range);
-                response.Responses.Add(new ResponseOp { ResponseRange = range });
-            }
-
-            if (error is not null)
+            if (RangeReader.Read(view, step.Request.RequestRange, view.Revision, out var range) is { } error)
                 return error;
+            step.Answer.ResponseRange = range;
         }
 
         return null;

@@ -11,13 +11,14 @@ namespace Microkernel.Fuzz.Targets;
 internal static class NetworkTargets
 {
     private static readonly BeatNames Names = new("office", "n1", "n2", "hb0");
+    private static readonly RequestRules Rules = new(new StoreOptions());
 
     public static IReadOnlyList<FuzzTarget> All { get; } =
     [
         new("beat-header", input => BeatHeader.TryRead(input, out _, out _), [new byte[80], Filled(80)]),
         new("beat-payload", Payload, [Beat()]),
         new("etcd-txn", Transaction, [Txn().ToByteArray()]),
-        new("etcd-range", input => Parsed(RangeRequest.Parser, input, RequestValidation.Check),
+        new("etcd-range", input => Parsed(RangeRequest.Parser, input, Rules.Enforce),
             [new RangeRequest { Key = ByteString.CopyFromUtf8("/a"), RangeEnd = ByteString.CopyFromUtf8("/b"), Limit = 3 }.ToByteArray()]),
         new("driver-handshake", input => Parsed(HandshakeResponse.Parser, input, message => message.ToString()),
             [new HandshakeResponse { Name = "ocf", Version = "1", InstanceId = "a", AgentClasses = { "ocf" } }.ToByteArray()]),
@@ -53,7 +54,7 @@ internal static class NetworkTargets
     };
 
     private static void Transaction(byte[] input) => Parsed(
-        TxnRequest.Parser, input, request => new RequestValidation(new StoreOptions()).Check(request));
+        TxnRequest.Parser, input, Rules.Enforce);
 
     /// <summary>gRPC refuses what does not parse, and the store what it does not allow.</summary>
     private static void Parsed<T>(MessageParser<T> parser, byte[] input, Action<T> use)

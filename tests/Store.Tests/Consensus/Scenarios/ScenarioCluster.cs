@@ -41,6 +41,10 @@ internal sealed class ScenarioCluster
             case "drop":
                 _network.Clear();
                 break;
+            case "lose":
+                Show($"lost {ScenarioText.Of(_network[0])}");
+                _network.RemoveAt(0);
+                break;
             case "campaign":
                 TickUntilCampaign(Node(rest[0]));
                 break;
@@ -64,6 +68,9 @@ internal sealed class ScenarioCluster
                 break;
             case "cut":
                 Links(rest, link => _cut.Add(link));
+                break;
+            case "disconnect":
+                Each("all", node => node.ReportDisconnected(Number(rest[0])));
                 break;
             case "heal":
                 _cut.Clear();
