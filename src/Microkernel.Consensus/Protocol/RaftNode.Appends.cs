@@ -42,13 +42,13 @@ internal sealed partial class RaftNode
             return;
         }
 
-        var movesTakeover = false;
+        var mayMoveTakeover = false;
         for (var i = 0; i < request.Entries.Count; i++)
         {
-            movesTakeover |= Store(request.Entries[i]);
+            mayMoveTakeover |= Store(request.Entries[i]);
         }
 
-        if (movesTakeover)
+        if (mayMoveTakeover)
         {
             AdoptTakeovers();
         }
@@ -62,11 +62,11 @@ internal sealed partial class RaftNode
         }
     }
 
-    /// <summary>Puts an entry at its place unless it is there; tells whether that adds or removes a takeover.</summary>
+    /// <summary>Puts an entry at its place unless it is there; tells whether that may add or remove a takeover.</summary>
     private bool Store(Entry entry)
     {
-        var removesTakeover = false;
-        if (entry.Index <= _log.LastIndex)
+        var replaces = entry.Index <= _log.LastIndex;
+        if (replaces)
         {
             var isThere = Holds(new Position(entry.Index, entry.Term));
             _options.Defects.Plant(PlantedDefects.KeepConflicts, ref isThere, true);
@@ -77,11 +77,10 @@ internal sealed partial class RaftNode
 
             _log.TruncateFrom(entry.Index);
             ForgetWritesFrom(entry.Index);
-            removesTakeover = entry.Index <= _takeoverIndex;
         }
 
         _log.Append(entry);
-        return removesTakeover || entry.Configuration?.Takeover is not null;
+        return replaces || entry.Configuration is not null;
     }
 
     /// <summary>Answers at once: a slow disk here is no reason for the leader to think that it is alone.</summary>

@@ -81,7 +81,7 @@ internal sealed partial class RaftNode
         }
     }
 
-    /// <summary>Answers a candidate or a leader of an earlier term with nothing but the present term.</summary>
+    /// <summary>Refuses a request of an earlier term, which tells its sender the present one.</summary>
     private void ReportTerm(Message stale)
     {
         switch (stale.BodyCase)
@@ -94,6 +94,9 @@ internal sealed partial class RaftNode
             case Message.BodyOneofCase.InstallSnapshot:
                 // The sender may lead the present term by the time this arrives: it must say nothing about the log.
                 Send(stale.From, new Message { HeartbeatResult = new HeartbeatResult() });
+                break;
+            case Message.BodyOneofCase.ReadIndexRequest:
+                RefuseRead(stale.From, stale.ReadIndexRequest.RequestId);
                 break;
         }
     }

@@ -36,8 +36,12 @@ internal sealed partial class RaftNode
         var votes = isFree && isUpToDate;
         if (votes)
         {
-            (_votedFor, _ballot) = (candidate, null);
+            _votedFor = candidate;
             RestartElectionTimer();
+            if (Role == RaftRole.PreCandidate)
+            {
+                StepDown();
+            }
         }
 
         SendAfterWrite(candidate, VoteAnswer(request, votes));
