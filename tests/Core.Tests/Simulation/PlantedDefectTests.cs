@@ -39,11 +39,12 @@ public sealed class PlantedDefectTests(ITestOutputHelper output)
     /// <summary>Rare ones begin near a seed that is known to find them, to save time.</summary>
     private static int FirstSeed(PlantedDefects defect) => defect switch
     {
-        PlantedDefects.IgnoreOutgoingVoters => 300,
-        PlantedDefects.TakeOverWithoutProof => 165,
+        PlantedDefects.ForgetVote => 360,
+        PlantedDefects.IgnoreOutgoingVoters => 350,
+        PlantedDefects.TakeOverWithoutProof => 220,
+        PlantedDefects.CountOwnWriteEarly => 70,
         PlantedDefects.SkipPreviousCheck => 50,
-        PlantedDefects.AcceptOldTerms => 30,
-        PlantedDefects.CountOwnWriteEarly or PlantedDefects.FixedTimeouts or PlantedDefects.ReadWithoutQuorum => 12,
+        PlantedDefects.VoteTwice or PlantedDefects.FixedTimeouts or PlantedDefects.ReadWithoutQuorum => 12,
         _ => 1,
     };
 
