@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Microkernel.Store.Mvcc;
+using Microkernel.Store.Replication;
 
 namespace Microkernel.Store.Tests.Transactions;
 
@@ -30,7 +31,7 @@ internal static class Transcript
         return lines;
     }
 
-    private static async Task<string> AnswerAsync(IKeyValueStore store, IMessage request)
+    private static async Task<string> AnswerAsync(ReplicatedKeyValueStore store, IMessage request)
     {
         try
         {
