@@ -12,6 +12,8 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
     private const uint SetTimeout = 0xC0045706;
     private const uint GetTimeout = 0x80045707;
     private const uint OptionMagicClose = 0x0100;
+    private const string Ipmi = "IPMI";
+    private const string IpmiActionFile = "/sys/module/ipmi_watchdog/parameters/action";
 
     private readonly SafeFileHandle _device;
     private readonly string _path;
@@ -47,9 +49,11 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
             watchdog.Call(SetTimeout, &seconds, "WDIOC_SETTIMEOUT");
             watchdog.Call(GetTimeout, &seconds, "WDIOC_GETTIMEOUT");
             watchdog.Timeout = TimeSpan.FromSeconds(seconds);
-            if ((support.Options & OptionMagicClose) == 0)
-                throw new IOException(
-                    $"{path} ({watchdog.Identity}) stops when the process that holds it dies: it is no fence");
+            var action = File.Exists(IpmiActionFile) ? File.ReadAllText(IpmiActionFile).Trim() : "";
+            if (FlawOf(watchdog.Identity, support.Options, action) is { } flaw)
+                throw new IOException($"{path} ({watchdog.Identity}) {flaw}: it is no fence");
+            // That of IPMI starts at the first keep-alive, not when it is opened.
+            watchdog.Feed();
             return watchdog;
         }
         catch
@@ -59,6 +63,17 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
             throw;
         }
     }
+
+    /// <summary>Says why a watchdog may never reset its host; null when it will. Pure.</summary>
+    /// <param name="identity">Its name, from WDIOC_GETSUPPORT.</param>
+    /// <param name="options">Its options, from the same.</param>
+    /// <param name="ipmiAction">The parameter "action" of the module ipmi_watchdog.</param>
+    public static string? FlawOf(string identity, uint options, string ipmiAction) => identity switch
+    {
+        // The module reports no options at all, and yet stops only for the letter V.
+        Ipmi => ipmiAction == "none" ? "does nothing when it expires, as ipmi_watchdog was loaded with action=none" : null,
+        _ => (options & OptionMagicClose) == 0 ? "stops when the process that holds it dies" : null,
+    };
 
     public unsafe void Feed()
     {

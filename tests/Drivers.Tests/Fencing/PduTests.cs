@@ -29,6 +29,27 @@ public sealed class PduTests : IDisposable
     }
 
     [Fact]
+    public async Task FenceApcSnmp_OutletIsOffAlready_IsProof()
+    {
+        await using var driver = await FencingDriver.StartAsync("/usr/sbin");
+        await AnswersAsync(driver, () => ApcAsync(driver, FenceAction.Off));
+
+        Assert.Equal(FenceVerdict.VerifiedOff, (await ApcAsync(driver, FenceAction.Off)).Verdict);
+    }
+
+    [Fact]
+    public async Task FenceApcSnmp_NoSuchOutletWhichTheAgentCallsOff_IsNoProof()
+    {
+        await using var driver = await FencingDriver.StartAsync("/usr/sbin");
+        await AnswersAsync(driver, () => ApcAsync(driver, FenceAction.Monitor));
+
+        var off = await ApcAsync(driver, FenceAction.Off, port: "7", version: "2c");
+
+        Assert.Equal((false, FenceVerdict.NotVerified), (off.Succeeded, off.Verdict));
+        Assert.Contains("does not list a port \"7\"", off.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Rackpdu_Off_CutsTheOutletButIsNoProof()
     {
         await using var driver = await FencingDriver.StartAsync([], [Plugins]);
@@ -55,9 +76,10 @@ public sealed class PduTests : IDisposable
         Assert.Contains("Outlet number not found for node n3", off.Output, StringComparison.Ordinal);
     }
 
-    private Task<FenceResponse> ApcAsync(TestDriver driver, FenceAction action) => driver.FenceAsync(Request(
-        "fence:fence_apc_snmp", action,
-        ("ip", "127.0.0.1"), ("ipport", $"{_strip.Port}"), ("snmp_version", "1"), ("port", "2")));
+    private Task<FenceResponse> ApcAsync(TestDriver driver, FenceAction action, string port = "2", string version = "1") =>
+        driver.FenceAsync(Request(
+            "fence:fence_apc_snmp", action,
+            ("ip", "127.0.0.1"), ("ipport", $"{_strip.Port}"), ("snmp_version", version), ("port", port)));
 
     private Task<FenceResponse> RackpduAsync(TestDriver driver, FenceAction action, string node = "n2")
     {

@@ -54,7 +54,7 @@ public sealed class RealAgentTests : IDisposable
     [Fact]
     public async Task Dummy_OffStatusOnReboot_FollowsTheDevice()
     {
-        await using var driver = await FencingDriver.StartAsync("/usr/sbin");
+        await using var driver = await FencingDriver.StartAsync(AgentFolder());
         await File.WriteAllTextAsync(_folder.File("power"), "on", Cancel);
 
         var off = await ActAsync(driver, FenceAction.Off);
@@ -76,10 +76,10 @@ public sealed class RealAgentTests : IDisposable
     [Fact]
     public async Task AtRest_AfterAShot_StaysSmall()
     {
-        await using var driver = await DriverProcess.StartAsync("fencing", _folder.Path);
+        await using var driver = await DriverProcess.StartAsync("fencing", _folder.Path, null, 1, "--agent-dir", AgentFolder());
         await File.WriteAllTextAsync(_folder.File("power"), "on", Cancel);
         var shot = await driver.Fencing.FenceAsync(
-            FencingDriver.Request("fence:fence_dummy", FenceAction.Off, ("status_file", _folder.File("power"))),
+            FencingDriver.Request("fence:fence_file", FenceAction.Off, ("status_file", _folder.File("power"))),
             cancellationToken: Cancel);
         Assert.Equal(FenceVerdict.VerifiedOff, shot.Verdict);
 
@@ -91,8 +91,59 @@ public sealed class RealAgentTests : IDisposable
         Assert.Equal(0, await driver.TerminateAsync());
     }
 
+    [Theory]
+    [InlineData("fence_dummy", true)]
+    [InlineData("fence_sbd", false)]
+    [InlineData("fence_crosslink", false)]
+    public async Task AgentWhoseStatusIsNotTheDevices_SaysOff_IsNoProof(string program, bool passesItsCheck)
+    {
+        await using var driver = await FencingDriver.StartAsync(AgentFolder(program));
+        Task<FenceResponse> Act(FenceAction action) =>
+            driver.FenceAsync($"fence:{program}", action, ("status_file", _folder.File("power")));
+
+        var off = await Act(FenceAction.Off);
+
+        Assert.Equal((true, FenceVerdict.NotVerified), (off.Succeeded, off.Verdict));
+        Assert.Contains("never proves that a node is off", off.Reason, StringComparison.Ordinal);
+        Assert.NotEqual(FenceVerdict.VerifiedOff, (await Act(FenceAction.Status)).Verdict);
+        Assert.Equal(passesItsCheck, (await Act(FenceAction.Monitor)).Succeeded);
+    }
+
+    [Theory]
+    [InlineData("fence_compute")]
+    [InlineData("fence_evacuate")]
+    public async Task AgentThatOnlyInformsOpenStack_Off_IsAdvisory(string program)
+    {
+        await using var driver = await FencingDriver.StartAsync(AgentFolder(program));
+
+        var off = await driver.FenceAsync($"fence:{program}", FenceAction.Off, ("status_file", _folder.File("power")));
+
+        Assert.Equal((true, FenceVerdict.NotVerified, true), (off.Succeeded, off.Verdict, off.Advisory));
+    }
+
+    [Theory]
+    [InlineData("verbose", "0", "disable_timeout=true")]
+    [InlineData("disable_timeout", "false", "disable_timeout=false")]
+    [InlineData("login_timeout", "9", "login_timeout=9 power_timeout=60 shell_timeout=60")]
+    public async Task AgentsOwnTimeouts_AreLifted_UnlessDeclared(string name, string value, string expected)
+    {
+        _folder.Script("agents/fence_logged", $"#!/bin/sh\ntee {_folder.File("input")} | /usr/sbin/fence_dummy\n");
+        await using var driver = await FencingDriver.StartAsync(_folder.File("agents"));
+
+        var monitor = await driver.FenceAsync(
+            "fence:fence_logged", FenceAction.Monitor, ("status_file", _folder.File("power")), (name, value));
+
+        Assert.True(monitor.Succeeded, monitor.Reason);
+        var input = await File.ReadAllLinesAsync(_folder.File("input"), Cancel);
+        Assert.Equal(expected, string.Join(' ', input.Where(line => line.Contains("timeout", StringComparison.Ordinal))));
+    }
+
+    /// <summary>A folder with fence_dummy under another name: an agent of the real kind whose device is a file.</summary>
+    private string AgentFolder(string name = "fence_file") =>
+        Path.GetDirectoryName(_folder.Script($"agents/{name}", "#!/bin/sh\nexec /usr/sbin/fence_dummy\n"))!;
+
     private Task<FenceResponse> ActAsync(TestDriver driver, FenceAction action) =>
-        driver.FenceAsync("fence:fence_dummy", action, ("status_file", _folder.File("power")));
+        driver.FenceAsync("fence:fence_file", action, ("status_file", _folder.File("power")));
 
     private static async Task<Agent> DescribeAsync(TestDriver driver, string name) =>
         (await driver.Driver.DescribeAgentAsync(

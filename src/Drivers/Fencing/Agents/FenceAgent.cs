@@ -10,7 +10,7 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
     /// <summary>Time between two questions whether the node is off by now.</summary>
     private static readonly TimeSpan StatusPause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How long one question may take, so that one that hangs is not the last.</summary>
+    /// <summary>One question may take this, or half of the action's time: one that hangs is not the last.</summary>
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(30);
 
     public string Name => name;
@@ -23,14 +23,16 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
         try
         {
             var traits = await program.TraitsAsync(cancellationToken);
+            if (Refusal(operation.Action, traits) is { } refusal)
+                return new FenceResult(false, FenceVerdict.Refused, refusal);
             var parameters = Parameters(operation, traits);
             var shot = new FenceShot(program, parameters, operation.Parameters.SecretValues);
             return traits.Registers && operation.Action is not (FenceAction.Monitor or FenceAction.List)
                 ? await RegisteringAsync(operation, shot, parameters, cancellationToken)
                 : operation.Action switch
                 {
-                    FenceAction.Off => await OffAsync(shot, traits, cancellationToken),
-                    FenceAction.Reboot => await RebootAsync(shot, traits, cancellationToken),
+                    FenceAction.Off => await OffAsync(shot, traits, operation.Timeout, cancellationToken),
+                    FenceAction.Reboot => await RebootAsync(shot, traits, operation.Timeout, cancellationToken),
                     FenceAction.On => await OnAsync(shot, traits, cancellationToken),
                     FenceAction.Status => Status(await shot.RunAsync("status", cancellationToken)),
                     FenceAction.Monitor => Plain(await shot.RunAsync("monitor", cancellationToken), "monitor"),
@@ -44,10 +46,22 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
         }
     }
 
+    /// <summary>Says why a question is not put to the agent; null when it is.</summary>
+    private string? Refusal(FenceAction action, FenceTraits traits) => action switch
+    {
+        FenceAction.Monitor or FenceAction.List or FenceAction.Status when traits.Undescribed is { } why =>
+            $"{name} is run only to fence: it may ignore the action and switch a node off when it is checked. Make it print"
+            + $" its description for action=metadata ({why})",
+        FenceAction.Monitor when traits.IsUseless => $"{traits.NoProof}. Declare a power device or a watchdog",
+        FenceAction.Status => traits.NoProof,
+        _ => null,
+    };
+
     /// <summary>Takes the parameters as they came, and names the node as the port where the agent has one.</summary>
     private Dictionary<string, string> Parameters(FenceOperation operation, FenceTraits traits)
     {
         var parameters = new Dictionary<string, string>(operation.Parameters.Values, StringComparer.Ordinal);
+        AgentTimeouts.Lift(parameters, traits, operation.Timeout);
         if (operation.Node.Length == 0)
             return parameters;
         parameters.TryAdd("nodename", operation.Node);
@@ -84,7 +98,7 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
     }
 
     /// <summary>Powers off, then asks until the device says off, whatever the agent made of its own action.</summary>
-    private async Task<FenceResult> OffAsync(FenceShot shot, FenceTraits traits, CancellationToken deadline)
+    private async Task<FenceResult> OffAsync(FenceShot shot, FenceTraits traits, TimeSpan timeout, CancellationToken deadline)
     {
         var off = await shot.RunAsync(traits.Off, deadline);
         if (traits.IsAdvisory || traits.HearsCrashes)
@@ -93,11 +107,15 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
                 Verdict = off.Succeeded && traits.HearsCrashes ? FenceVerdict.VerifiedOff : FenceVerdict.NotVerified,
                 Advisory = traits.IsAdvisory,
             };
+        if (traits.NoProof is { } why)
+            return off.Succeeded ? Plain(off, traits.Off) with { Reason = why } : Plain(off, traits.Off);
         while (true)
         {
-            var status = await AskStatusAsync(shot, deadline);
+            var status = await AskStatusAsync(shot, timeout, deadline);
             if (status.Powered is false)
-                return new FenceResult(true, FenceVerdict.VerifiedOff) { Powered = false, Output = off.Output };
+                return traits.ReadsUnknownAsOff && !off.SawItGoOff && await shot.DoubtPortAsync(deadline) is { } doubt
+                    ? new FenceResult(false, FenceVerdict.NotVerified, $"{name} says off, as it does for a wrong port, and {doubt}")
+                    : new FenceResult(true, FenceVerdict.VerifiedOff) { Powered = false, Output = off.Output };
             if (off.Succeeded && !traits.HasStatus && status.Powered is null && !status.TimedOut)
                 return Plain(off, traits.Off) with
                 {
@@ -122,9 +140,9 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
     private static async Task<FenceResult> OnAsync(FenceShot shot, FenceTraits traits, CancellationToken deadline) =>
         traits.HasOn ? Plain(await shot.RunAsync("on", deadline), "on") : new FenceResult(true, FenceVerdict.NotVerified);
 
-    private async Task<FenceResult> RebootAsync(FenceShot shot, FenceTraits traits, CancellationToken deadline)
+    private async Task<FenceResult> RebootAsync(FenceShot shot, FenceTraits traits, TimeSpan timeout, CancellationToken deadline)
     {
-        var off = await OffAsync(shot, traits, deadline);
+        var off = await OffAsync(shot, traits, timeout, deadline);
         if (off.Verdict != FenceVerdict.VerifiedOff)
             return off;
         var on = await shot.RunAsync("on", deadline);
@@ -138,10 +156,10 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
         };
     }
 
-    private static async Task<FenceReply> AskStatusAsync(FenceShot shot, CancellationToken deadline)
+    private static async Task<FenceReply> AskStatusAsync(FenceShot shot, TimeSpan timeout, CancellationToken deadline)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(deadline);
-        limit.CancelAfter(StatusTimeout);
+        limit.CancelAfter(timeout / 2 > StatusTimeout ? timeout / 2 : StatusTimeout);
         return await shot.RunAsync("status", limit.Token);
     }
 

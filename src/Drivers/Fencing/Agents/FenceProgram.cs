@@ -34,7 +34,7 @@ internal sealed class FenceProgram(string name, string path, AgentMetadataCache 
         }
         catch (AgentMetadataException e) when (e.InnerException is not TimeoutException)
         {
-            return new FenceTraits(program, new Agent());
+            return new FenceTraits(program, new Agent()) { Undescribed = e.Message };
         }
     }
 

@@ -22,6 +22,9 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
     public bool IsRefusal =>
         !result.TimedOut && result.ExitCode is BadArguments or PasswordMissing or PrivilegesMissing;
 
+    /// <summary>Whether the agent found the node on, and saw it go off.</summary>
+    public bool SawItGoOff => Succeeded && result.StandardOutput.Contains("Success: Powered OFF", StringComparison.Ordinal);
+
     /// <summary>Lines of standard output; data, not masked.</summary>
     public IEnumerable<string> Lines => result.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 

@@ -5,7 +5,6 @@ namespace Microkernel.Drivers.Fencing;
 /// <summary>What follows for a shot from how a fence agent describes itself.</summary>
 internal sealed class FenceTraits(string program, Agent description)
 {
-    private const string HeuristicsPrefix = "fence_heuristics_";
     private const string Kdump = "fence_kdump";
 
     private readonly HashSet<string> _actions = [.. description.Actions.Select(action => action.Name)];
@@ -21,7 +20,24 @@ internal sealed class FenceTraits(string program, Agent description)
     /// Whether the agent takes nothing away from the node: it allows or vetoes the devices that follow on its level.
     /// No metadata says so, the names do.
     /// </summary>
-    public bool IsAdvisory => program.StartsWith(HeuristicsPrefix, StringComparison.Ordinal);
+    public bool IsAdvisory => KnownAgents.IsAdvisory(program);
+
+    /// <summary>Why the agent gave no description; null when it did. Such a script may switch off whatever it is asked.</summary>
+    public string? Undescribed { get; init; }
+
+    /// <summary>Why its status is no proof, for people; null when it is the device's own word.</summary>
+    public string? NoProof => KnownAgents.FalseStatusOf(program) is { } source
+        ? $"{program} never proves that a node is off: it {source}"
+        : null;
+
+    /// <summary>Whether a device with this agent can never free a lost node's resources, whatever is declared.</summary>
+    public bool IsUseless => NoProof is not null && !KnownAgents.IsForTests(program);
+
+    /// <inheritdoc cref="KnownAgents.ReadsUnknownAsOff"/>
+    public bool ReadsUnknownAsOff => KnownAgents.ReadsUnknownAsOff(program);
+
+    /// <inheritdoc cref="KnownAgents.NeedsItsTimeouts"/>
+    public bool NeedsItsTimeouts => KnownAgents.NeedsItsTimeouts(program);
 
     /// <summary>
     /// Whether a success means that the node's kernel has crashed and now saves its memory: nothing that it ran is

@@ -9,8 +9,8 @@ internal static class FencingRules
     private const uint AttemptsMax = 10;
     private const string ExternalPrefix = "external/";
 
-    // Of Debian's fence agents these have no action "status".
-    private static readonly string[] WithoutStatus = ["fence_ovh", "fence_rcd_serial"];
+    // Of Debian's fence agents these have no action "status"; that of fence_dummy is not asked.
+    private static readonly string[] WithoutStatus = ["fence_dummy", "fence_ovh", "fence_rcd_serial"];
 
     public static void Check(V1.Object o, ProblemCollector problems)
     {

@@ -10,7 +10,10 @@ internal static class FencingSurprises
 
     // Agents that answer well without proof that anything is off, or that ask a person.
     private static readonly string[] ProveNothing =
-        ["null", "manual", "fence_null", "fence_dummy", "fence_manual", "fence_ack_manual", "fence_disable", "fence_none"];
+    [
+        "null", "manual", "fence_null", "fence_dummy", "fence_manual", "fence_ack_manual", "fence_disable", "fence_none",
+        "fence_sbd", "fence_crosslink", "fence_watchdog", "fence_legacy",
+    ];
 
     public static IEnumerable<string> Find(ObjectSet set)
     {
@@ -33,7 +36,7 @@ internal static class FencingSurprises
 
         foreach (var device in set.Of(SpecOneofCase.FenceDevice))
         {
-            if (ProveNothing.Contains(device.FenceDevice.Agent))
+            if (ProveNothing.Contains(device.FenceDevice.Agent) && !device.FenceDevice.TrustAgent)
             {
                 yield return $"{device.Title()}: {device.FenceDevice.Agent} never proves that a node is off, so it"
                     + " never frees what a lost node ran";
@@ -44,6 +47,11 @@ internal static class FencingSurprises
                 yield return $"{device.Title()}: {device.FenceDevice.Agent} cannot be asked whether a node is off, so it"
                     + " never frees what a lost node ran; trustAgent: true takes its word for it, and a device that"
                     + " lies then corrupts data";
+            }
+            else if (device.FenceDevice.Parameters.ContainsKey("missing_as_off"))
+            {
+                yield return $"{device.Title()}: with missing_as_off a node counts as off when the device does not know its"
+                    + " port: a wrong name, or a guest that has moved to another host, then corrupts data";
             }
         }
 
