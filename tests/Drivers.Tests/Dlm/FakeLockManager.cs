@@ -25,6 +25,9 @@ internal sealed class FakeLockManager : ILockManager
         if (members.Length > 0) _members[lockspace] = [.. members];
     }
 
+    /// <summary>Lets a lockspace go without a report, as when no driver listens.</summary>
+    public void Remove(string lockspace) => _lockspaces.Remove(lockspace);
+
     public int Waiters { get; set; }
 
     public int CountWaiters() => Waiters;
@@ -40,6 +43,8 @@ internal sealed class FakeLockManager : ILockManager
         _members.TryAdd(lockspace, []);
         Note($"{lockspace} with {name}", () => _members[lockspace].Add(name));
     }
+
+    public void MarkWithdrawn(string lockspace, string name) => Told.Add($"{lockspace} recovers {name}");
 
     public void RemoveMember(string lockspace, string name) => Note($"{lockspace} without {name}", () => _members[lockspace].Remove(name));
 

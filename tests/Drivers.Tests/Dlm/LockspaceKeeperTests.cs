@@ -70,6 +70,50 @@ public sealed class LockspaceKeeperTests
         Assert.Equal(["stop data", "data without b.00000007", "start data"], _kernel.Told);
     }
 
+    [Theory]
+    [InlineData("1", true)]
+    [InlineData("0", false)]
+    [InlineData(null, false)]
+    public void Leave_WithReleaseRecover_IsAnnouncedAsAWithdrawal(string? releaseRecover, bool withdrawn)
+    {
+        var (keeper, own) = Running(("b", Sharer(2, "b1")));
+        var uevent = new Dictionary<string, string> { ["SUBSYSTEM"] = "dlm", ["ACTION"] = "offline", ["LOCKSPACE"] = "data" };
+        if (releaseRecover is not null) uevent["RELEASE_RECOVER"] = releaseRecover;
+        var reports = new KernelReports(TimeProvider.System);
+
+        reports.Take(uevent);
+        reports.Give(keeper);
+
+        Assert.Equal(withdrawn ? own.Lockspaces : [], keeper.Announce()!.Withdrawn);
+    }
+
+    [Fact]
+    public void Leave_ThatNoDriverHeard_IsAnnouncedAsAWithdrawalUntilAllHaveStopped()
+    {
+        var (keeper, own) = Running(("b", Sharer(2, "b1")));
+        _kernel.Remove("data");
+
+        var leaving = keeper.Announce()!;
+        keeper.See(View(2, ("a", leaving), ("b", Sharer(2, "b1"))));
+        Apply(keeper);
+
+        Assert.Equal(own.Lockspaces, leaving.Withdrawn);
+        Assert.Null(keeper.Announce());
+    }
+
+    [Fact]
+    public void Node_Withdraws_IsMarkedForRecoveryBeforeTheBarrierAndItsRemoval()
+    {
+        var (keeper, own) = Running(("b", Sharer(2, "b1")));
+
+        keeper.See(View(3, ("a", own), ("b", new Member { Id = 2, Boot = "b1", Withdrawn = { Sharer(2, "b1").Lockspaces } })));
+        keeper.Stop();
+        _kernel.Told.Add("barrier");
+        keeper.Start();
+
+        Assert.Equal(["stop data", "data recovers b.00000007", "barrier", "data without b.00000007", "start data"], _kernel.Told);
+    }
+
     [Fact]
     public void OtherLockspace_Changes_ThisOneRunsOn()
     {

@@ -29,6 +29,9 @@ internal interface ILockManager
     /// <summary>Adds a member to those that the next start takes; its peer must be there.</summary>
     void AddMember(string lockspace, string name, uint id);
 
+    /// <summary>Has a member's journal replayed when it is removed, though its node lives. Older kernels see to that by themselves.</summary>
+    void MarkWithdrawn(string lockspace, string name);
+
     void RemoveMember(string lockspace, string name);
 
     /// <summary>Forgets the members of a lockspace.</summary>

@@ -78,6 +78,12 @@ internal sealed class KernelLockManager(ResourceNotes names) : ILockManager
         Members(lockspace).Add(name, id, folder => Write($"{folder}/nodeid", $"{id}"));
     }
 
+    public void MarkWithdrawn(string lockspace, string name)
+    {
+        foreach (var file in Members(lockspace).FoldersOf(name).Select(folder => $"{folder}/release_recover").Where(File.Exists))
+            Write(file, "1");
+    }
+
     public void RemoveMember(string lockspace, string name) => Members(lockspace).Remove(name);
 
     public void Forget(string lockspace)

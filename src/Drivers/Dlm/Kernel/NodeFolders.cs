@@ -24,9 +24,12 @@ internal sealed class NodeFolders(string parent, ResourceNotes names)
         names.Write(folder, name);
     }
 
+    /// <summary>The folder of a node; none when it has none.</summary>
+    public IEnumerable<string> FoldersOf(string name) => Folders.Where(folder => NameOf(folder) == name);
+
     public void Remove(string name)
     {
-        foreach (var folder in Folders.Where(folder => NameOf(folder) == name))
+        foreach (var folder in FoldersOf(name))
         {
             names.Remove(folder);
             Directory.Delete(folder);

@@ -9,7 +9,7 @@ internal sealed class KernelReports(TimeProvider time)
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, bool> _joins = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (bool Joins, bool Withdraws)> _last = new(StringComparer.Ordinal);
     private readonly Signal _signal = new();
 
     /// <summary>Takes an event of the kernel, with its variables; those of other parts of the kernel are none of ours.</summary>
@@ -18,7 +18,7 @@ internal sealed class KernelReports(TimeProvider time)
         if (variables.GetValueOrDefault("SUBSYSTEM") is { } part && part != "dlm") return;
         lock (_lock)
             if (variables.GetValueOrDefault("LOCKSPACE") is { } lockspace && variables.GetValueOrDefault("ACTION") is ("online" or "offline") and { } action)
-                _joins[lockspace] = action == "online";
+                _last[lockspace] = (action == "online", variables.GetValueOrDefault("RELEASE_RECOVER") is not (null or "0"));
         // One without variables says that some were dropped.
         Wake();
     }
@@ -28,8 +28,8 @@ internal sealed class KernelReports(TimeProvider time)
     {
         lock (_lock)
         {
-            foreach (var (lockspace, joins) in _joins) keeper.Reported(lockspace, joins);
-            _joins.Clear();
+            foreach (var (lockspace, (joins, withdraws)) in _last) keeper.Reported(lockspace, joins, withdraws);
+            _last.Clear();
         }
     }
 

@@ -27,6 +27,9 @@ internal sealed class LockspaceKeeper
 
     /// <summary>Lockspaces that are being left, until the kernel has none of that name.</summary>
     private readonly HashSet<string> _leaving = new(StringComparer.Ordinal);
+
+    /// <summary>Lockspaces whose last user unmounted cleanly, by the kernel's report.</summary>
+    private readonly HashSet<string> _leftCleanly = new(StringComparer.Ordinal);
     private readonly Dictionary<string, uint> _instances = new(StringComparer.Ordinal);
 
     /// <summary>Those whose members changed since the last start.</summary>
@@ -72,8 +75,13 @@ internal sealed class LockspaceKeeper
         StringComparer.Ordinal);
 
     /// <summary>Takes what the kernel reported: somebody joins a lockspace, or leaves it, and waits for an answer.</summary>
-    public void Reported(string lockspace, bool joins)
+    /// <param name="lockspace">Its name.</param>
+    /// <param name="joins">Whether it is a join.</param>
+    /// <param name="withdraws">Whether a leave asks the others to replay this node's journal (RELEASE_RECOVER).</param>
+    public void Reported(string lockspace, bool joins, bool withdraws = false)
     {
+        if (joins || withdraws) _leftCleanly.Remove(lockspace);
+        else _leftCleanly.Add(lockspace);
         if (joins) _leaving.Remove(lockspace);
         else _leaving.Add(lockspace);
     }
@@ -99,6 +107,8 @@ internal sealed class LockspaceKeeper
                 _instances[lockspace.Name] = instance = _draw();
             _self.Lockspaces.Add(new Lockspace { Name = lockspace.Name, Instance = instance });
         }
+        _self.Withdrawn.Clear();
+        _self.Withdrawn.Add(Withdrawn(there));
         return _self.Lockspaces.Count > 0 || there.Count > 0 || _kernel.ConfiguredLockspaces.Count > 0 ? _self.Clone() : null;
     }
 
@@ -134,6 +144,10 @@ internal sealed class LockspaceKeeper
         foreach (var lockspace in _kernel.Lockspaces.Where(lockspace => lockspace.Id != 0 && _changed.Contains(lockspace.Name)))
             if (!HasLeft(lockspace.Name))
                 _kernel.Stop(lockspace.Name);
+        // Before the barrier: after it the node that withdraws leaves the group, and only the kernel still knows.
+        foreach (var (node, member) in _members.Where(member => member.Node != _node))
+            foreach (var lockspace in member.Withdrawn)
+                _kernel.MarkWithdrawn(lockspace.Name, MemberName(node, lockspace.Instance));
         var present = _members.Select(member => PeerName(member.Node, member.Member)).Append(PeerName(_node, _self)).ToHashSet();
         var known = _kernel.Peers;
         // This is how the kernel knows at the next start that a member has failed, and that its journal must be replayed.
@@ -168,6 +182,19 @@ internal sealed class LockspaceKeeper
     /// <summary>Name of a node for the kernel: of another boot it is another one.</summary>
     public static string PeerName(string node, Member member) => $"{node}.{member.Boot}";
 
+    private static string MemberName(string node, uint instance) => $"{node}.{instance:x8}";
+
+    /// <summary>
+    /// What this node is still a member of and no longer uses, unless it left cleanly. A leave that no driver heard counts too: to
+    /// replay a clean journal does no harm.
+    /// </summary>
+    private IEnumerable<Lockspace> Withdrawn(IReadOnlyList<KernelLockspace> there) =>
+        from name in _kernel.ConfiguredLockspaces.Order(StringComparer.Ordinal)
+        where !_leftCleanly.Contains(name) && (_leaving.Contains(name) || !there.Any(one => one.Name == name && one.Id != 0))
+        let instance = OwnInstance(name)
+        where instance is not null
+        select new Lockspace { Name = name, Instance = instance.Value };
+
     /// <summary>Frees whoever began to wait while no driver listened.</summary>
     private HashSet<string> AnswerMissed(IReadOnlyList<KernelLockspace> there)
     {
@@ -181,7 +208,7 @@ internal sealed class LockspaceKeeper
 
     private void Start(KernelLockspace lockspace, List<(string Node, Member Member, uint Instance)> sharers)
     {
-        var wanted = sharers.ToDictionary(sharer => $"{sharer.Node}.{sharer.Instance:x8}", sharer => sharer.Member, StringComparer.Ordinal);
+        var wanted = sharers.ToDictionary(sharer => MemberName(sharer.Node, sharer.Instance), sharer => sharer.Member, StringComparer.Ordinal);
         var told = _kernel.MembersOf(lockspace.Name);
         // A node that left and came back holds none of its locks any more: it is taken out and added again.
         foreach (var gone in told.Where(name => !wanted.ContainsKey(name))) _kernel.RemoveMember(lockspace.Name, gone);
@@ -196,6 +223,7 @@ internal sealed class LockspaceKeeper
     private void Leave(string lockspace, bool isThere)
     {
         _kernel.Forget(lockspace);
+        _leftCleanly.Remove(lockspace);
         if (isThere && _leaving.Contains(lockspace)) _kernel.Answer(lockspace);
     }
 

@@ -12,9 +12,10 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
     private readonly Dictionary<string, (uint Id, int Number)> _peers = [];
     private readonly Dictionary<string, Dictionary<string, (uint Id, int Peer)>> _told = [];
     private readonly Dictionary<string, Space> _spaces = [];
+    private readonly HashSet<(string Lockspace, string Member)> _marked = [];
 
-    /// <summary>Is told that somebody joins a lockspace or leaves it; they wait for an answer.</summary>
-    public Action<string, bool>? Report { get; set; }
+    /// <summary>Is told whether somebody joins a lockspace or leaves it, and whether by a withdrawal; they wait for an answer.</summary>
+    public Action<string, bool, bool>? Report { get; set; }
 
     public IReadOnlyList<KernelLockspace> Lockspaces =>
         [.. _spaces.Values.Select(space => new KernelLockspace(space.Name, space.Id, space.Members is null))];
@@ -51,6 +52,14 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
         members[name] = (id, PeerNumber(id));
     }
 
+    public void MarkWithdrawn(string lockspace, string name)
+    {
+        if (MembersOf(lockspace).Contains(name))
+        {
+            _marked.Add((lockspace, name));
+        }
+    }
+
     public void RemoveMember(string lockspace, string name) => _told[lockspace].Remove(name);
 
     public void Forget(string lockspace) => _told.Remove(lockspace);
@@ -81,7 +90,7 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
         var members = _told[lockspace];
         foreach (var (name, (_, peer)) in space.Before.Where(before => !members.ContainsKey(before.Key)))
         {
-            CheckRemoval(space, name, hasFailed: !_peers.Values.Any(known => known.Number == peer));
+            CheckRemoval(space, name, hasFailed: _marked.Contains((lockspace, name)) || !_peers.Values.Any(known => known.Number == peer));
         }
 
         (space.Members, space.StartedAt) = ([.. members.Keys], world.Locks.Next());
@@ -125,15 +134,21 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
     {
         world.Tell(host.Name, $"joins {lockspace}");
         _spaces[lockspace] = new Space(lockspace) { StoppedAt = world.Locks.Next() };
-        Report?.Invoke(lockspace, true);
+        Report?.Invoke(lockspace, true, false);
     }
 
-    /// <summary>Somebody unmounts it, and waits.</summary>
+    /// <summary>Somebody unmounts it, and waits; about every other time it is a withdrawal, which leaves the journal open.</summary>
     public void Leave(string lockspace)
     {
         var space = _spaces[lockspace];
         space.Waits = Wait.ToLeave;
-        Report?.Invoke(lockspace, false);
+        var withdraws = space.StartedAt % 2 == 1;
+        if (withdraws && space.Own(host) is { } own)
+        {
+            world.Locks.Unclean.Add((lockspace, own));
+        }
+
+        Report?.Invoke(lockspace, false, withdraws);
         if (space.IsAnswered)
         {
             Answer(lockspace);
@@ -160,6 +175,7 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
         _spaces.Clear();
         _told.Clear();
         _peers.Clear();
+        _marked.Clear();
     }
 
     /// <summary>Whether a file system is mounted and works with exactly so many hosts.</summary>
@@ -186,7 +202,7 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
             other.Locks.Kernel.Find(space.Name) is { Waits: not Wait.ToLeave } theirs && theirs.Own(other) == member);
         world.Check(holder is null, "who holds locks stays a member", $"{host.Name} takes {member} out of {space.Name}, who has not left it");
         world.Check(hasFailed || !world.Locks.Unclean.Contains((space.Name, member)), "journals of the dead are replayed",
-            $"{host.Name} takes {member}, which died, for one that left {space.Name}");
+            $"{host.Name} takes {member}, which died or withdrew, for one that left {space.Name}");
     }
 
     private enum Wait

@@ -100,11 +100,12 @@ internal sealed class SimulatedLocks : IMembershipObserver
 
         var reports = new KernelReports(time);
         var process = _process!;
-        Kernel.Report = (lockspace, joins) => process.Do(() => reports.Take(new Dictionary<string, string>
+        Kernel.Report = (lockspace, joins, withdraws) => process.Do(() => reports.Take(new Dictionary<string, string>
         {
             ["SUBSYSTEM"] = "dlm",
             ["ACTION"] = joins ? "online" : "offline",
             ["LOCKSPACE"] = lockspace,
+            ["RELEASE_RECOVER"] = withdraws ? "1" : "0",
         }));
         var keeper = new LockspaceKeeper(Kernel, _host.Name, self, _note, () => (uint)_world.Random.Next());
         var link = new GroupLink(core, reports, this);
