@@ -14,9 +14,15 @@ spec:
     rep_mode: sync
     node_list: vapp1 vapp2
     master_ip: 10.1.4.160
+  # The agent's own advice. A start replays the log and a stop writes a checkpoint: measure yours, a late stop is fenced.
   operations:
-    - { operation: monitor, interval: 3s, role: promoted }
-    - { operation: monitor, interval: 4s, role: unpromoted }
+    - { operation: start, timeout: 2m }
+    - { operation: stop, timeout: 2m }
+    - { operation: promote, timeout: 2m }
+    - { operation: demote, timeout: 2m }
+    - { operation: notify, timeout: 90s }
+    - { operation: monitor, interval: 3s, timeout: 30s, role: promoted }
+    - { operation: monitor, interval: 4s, timeout: 30s, role: unpromoted }
   clone: { notify: true, promotable: { max: 1 } }
 ---
 # Clients and the replica find the primary by this address.

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Fencing;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Model;
@@ -43,9 +44,11 @@ internal sealed class AgentChecker(
                 else problems.Add(problem);
             if (found.All(one => one.Warning) && IsNew(snapshot, resource)) accepted.Add((driver, resource));
         }
+        // The resource, or the group that clones it, may be declared by this very change.
+        var after = snapshot with { Objects = snapshot.Objects.SetItems(changed.Select(one => KeyValuePair.Create(ObjectCodec.Key(one), one))) };
         if (problems.Count == 0 && accepted.Count <= OwnChecksMax)
             foreach (var (resource, objections) in await Task.WhenAll(
-                accepted.Select(async one => (one.Resource, await RunAgentAsync(one.Driver, one.Resource, snapshot, ct)))))
+                accepted.Select(async one => (one.Resource, await RunAgentAsync(one.Driver, one.Resource, after, ct)))))
                 foreach (var objection in objections)
                     if (strict && objection.Everywhere) problems.Add(Field(resource, objection));
                     else warnings.Add($"{resource.Title()}: {resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}");
@@ -129,6 +132,12 @@ internal sealed class AgentChecker(
         var spec = resource.Resource;
         var request = new ValidateRequest { Agent = spec.Agent, RunAgent = runAgent };
         request.Parameters.Add(spec.Parameters);
+        var definition = new ResourceDefinition(resource.Name(), spec.Agent, 0, spec.Parameters, request.SecretParameters)
+        {
+            Cloned = snapshot.CloneOf(resource.Name()),
+        };
+        foreach (var (name, value) in CloneMeta.Of(snapshot, definition, ResourceAction.Monitor, self.Node))
+            request.Meta[name] = value;
         foreach (var (name, value) in vault.Resolve(snapshot, spec.SecretParameters))
             request.SecretParameters[name] = value;
         // A secret that is declared in the same apply is not known here yet: any value stands for it.

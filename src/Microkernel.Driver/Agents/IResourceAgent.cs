@@ -33,4 +33,10 @@ public interface IResourceAgent : IAgent
     Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
         AgentParameters parameters, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+
+    /// <summary>The same for an agent whose rules also depend on meta attributes, as on whether it is cloned.</summary>
+    /// <exception cref="AgentArgumentException">One is missing or malformed; it counts as a problem found.</exception>
+    Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, IReadOnlyDictionary<string, string> meta, CancellationToken cancellationToken) =>
+        ValidateAsync(parameters, cancellationToken);
 }

@@ -79,16 +79,17 @@ internal sealed partial class ResourceGrpcService(
             response.Problems.Add(new ParameterProblem { Message = $"{request.Agent}: {e.Message}", Warning = true });
         }
         if ((request.RunAgent || agent.ChecksItself) && response.Problems.All(problem => problem.Warning))
-            response.Problems.AddRange(await AskAgentAsync(agent, parameters, context.CancellationToken));
+            response.Problems.AddRange(await AskAgentAsync(agent, parameters, request.Meta, context.CancellationToken));
         return response;
     }
 
     private static async Task<IReadOnlyList<ParameterProblem>> AskAgentAsync(
-        IResourceAgent agent, AgentParameters parameters, CancellationToken cancellationToken)
+        IResourceAgent agent, AgentParameters parameters, IReadOnlyDictionary<string, string> meta,
+        CancellationToken cancellationToken)
     {
         try
         {
-            return await agent.ValidateAsync(parameters, cancellationToken);
+            return await agent.ValidateAsync(parameters, meta, cancellationToken);
         }
         catch (AgentArgumentException e)
         {

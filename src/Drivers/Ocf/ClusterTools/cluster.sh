@@ -19,9 +19,19 @@ fail() {
     exit "$1"
 }
 
-# what [instead]: for what only Pacemaker's own daemons could answer
+# what [instead]: for what only Pacemaker's own daemons could answer; a tool may set $instead for all of its refusals
 unanswered() {
+    set -- "$1" "${2-${instead-}}"
     fail $UNIMPLEMENTED "$1 is not answered: this cluster runs Microkernel, not Pacemaker${2:+; see '$2'}"
+}
+
+# short long argument...: prints the arguments as getopt(1) reads them, for eval: -Gq, -nNAME, --name=NAME and --quer become
+# words of their own, and "--" ends the options
+options() {
+    short=$1 long=$2
+    shift 2
+    getopt -n '' -o "$short" -l "$long" -- "$@" 2>/dev/null && return
+    unanswered "a command with$(getopt -Q -n '' -o "$short" -l "$long" -- "$@" 2>&1 | head -n 1 | cut -c 2-)"
 }
 
 # The cluster calls "promotion:RESOURCE" what Pacemaker calls "master-RESOURCE".

@@ -60,7 +60,7 @@ internal sealed class OcfAgent(
     }
 
     public async Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
-        AgentParameters parameters, CancellationToken cancellationToken)
+        AgentParameters parameters, IReadOnlyDictionary<string, string> meta, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(QuestionTimeout);
@@ -71,7 +71,7 @@ internal sealed class OcfAgent(
                 {
                     Path = path,
                     Arguments = ["validate-all"],
-                    Environment = _environment.OfValidation(parameters),
+                    Environment = _environment.OfValidation(parameters, meta),
                     Secrets = parameters.SecretValues,
                 },
                 limit.Token);

@@ -29,14 +29,7 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
     {
         var environment = Base(operation.Resource);
         Add(environment, operation.Parameters);
-        foreach (var (name, value) in operation.Meta)
-        {
-            if (name == "check-level")
-                environment[CheckLevel] = value;
-            else
-                environment[MetaName(name)] = value;
-        }
-        AddFormerNames(environment);
+        AddMeta(environment, operation.Meta);
         var milliseconds = ((long)operation.Timeout.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
         environment[MetaName("timeout")] = milliseconds;
         environment[MetaName("name")] = action;
@@ -51,10 +44,11 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
     }
 
     /// <summary>For a check of parameters that no resource has yet.</summary>
-    public Dictionary<string, string> OfValidation(AgentParameters parameters)
+    public Dictionary<string, string> OfValidation(AgentParameters parameters, IReadOnlyDictionary<string, string> meta)
     {
         var environment = Base("validation");
         Add(environment, parameters);
+        AddMeta(environment, meta);
         environment[MetaName("name")] = "validate-all";
         // 10 asks for a check against this host, 0 for one of the parameters by themselves.
         environment[CheckLevel] = "10";
@@ -85,6 +79,13 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         environment["MICROKERNEL_OCF_STATE"] = cluster.Root;
         environment["MICROKERNEL_OCF_FACTS"] = cluster.FactsOf(instance);
         return environment;
+    }
+
+    private static void AddMeta(Dictionary<string, string> environment, IReadOnlyDictionary<string, string> meta)
+    {
+        foreach (var (name, value) in meta)
+            environment[name == "check-level" ? CheckLevel : MetaName(name)] = value;
+        AddFormerNames(environment);
     }
 
     /// <summary>Roles had other names before OCF 1.1, and most agents still go by those.</summary>

@@ -32,6 +32,48 @@ public sealed class ClusterToolsTests : IDisposable
         Assert.Equal([new AttributeChange { Name = "promotion:r1" }], Bare(ended));
     }
 
+    [Theory]
+    [InlineData("attrd_updater -n gtid -QA", "name=\"gtid\" host=\"n2\" value=\"0-1 7\"")]
+    [InlineData("crm_attribute -Gq -Nn2 -lreboot -ngtid", "0-1 7")]
+    [InlineData("crm_attribute --quer --qui --node n2 --name=gtid", "0-1 7")]
+    [InlineData("crm_attribute -n a -v --b=c; crm_attribute -Gqn a", "--b=c")]
+    [InlineData("crm_attribute -p db -v -INFINITY; crm_attribute --promotion=db -Gq", "-INFINITY")]
+    [InlineData("crm_master -v 5; crm_master -GQ", "5")]
+    [InlineData("crm_resource -QWr r1", "resource r1 is running on: n2 Master")]
+    [InlineData("crm_node -N2", "n2")]
+    [InlineData("cibadmin -Ql", "<cib/>")]
+    [InlineData("crm_mon -1r --output-as xml | tail -n 1", "</pacemaker-result>")]
+    [InlineData(
+        "crm_node -nR; echo $?",
+        "crm_node: a command with invalid option -- 'R' is not answered: this cluster runs Microkernel, not Pacemaker; see 'mkctl status'\n3")]
+    public async Task Options_AreReadAsByGetopt(string command, string expected) =>
+        Assert.Equal(expected, (await ActAsync(command)).Output);
+
+    [Fact]
+    public async Task CrmMon_SearchedAsPgsqlDoes_ShowsThePrimaryAndWhoIsOnline()
+    {
+        var ended = await ActAsync("""
+            found() { crm_mon -1 --output-as=xml | grep -c -i -E "$1"; }
+            found '<resource id="r1" .* role="(Promoted|Master)"'
+            found '<node name="n2" .* online="true"'
+            found '<node name="n3" .* online="true"'
+            """);
+
+        Assert.Equal("1\n1\n0", ended.Output);
+    }
+
+    [Fact]
+    public async Task ValidateAll_OfAClone_GetsItsMetaAttributes()
+    {
+        await using var driver = await StartAsync("echo $OCF_RESKEY_CRM_meta_promotable $OCF_RESKEY_CRM_meta_master_max; exit 6");
+
+        var answer = await driver.Resources.ValidateAsync(
+            new ValidateRequest { Agent = "ocf:test:asks", RunAgent = true, Meta = { ["promotable"] = "true", ["promoted-max"] = "1" } },
+            cancellationToken: TestContext.Current.CancellationToken);
+
+        Assert.EndsWith(": true 1", answer.Problems[^1].Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Attribute_OfAnotherNode_IsHandedOnUnderItsName()
     {
@@ -66,7 +108,7 @@ public sealed class ClusterToolsTests : IDisposable
             crm_node -n; crm_node -i; crm_node -l; crm_node -p
             crm_resource --resource "$OCF_RESOURCE_INSTANCE" --locate
             crm_attribute -N n2 -l reboot --name gtid --quiet
-            crm_mon -1 --output-as=xml | grep -c 'resource id="r1" role="Master" active="true" orphaned="false"'
+            crm_mon -1 --output-as=xml | grep -c 'resource id="r1" resource_agent="ocf:test:asks" role="Master" active="true" orphaned="false"'
             """);
 
         Assert.Equal(
@@ -186,6 +228,9 @@ public sealed class ClusterToolsTests : IDisposable
             }
             for whose in "" "-N n1" "-N n1 -l reboot" "-t nodes -N n1 -z"; do
                 for what in -G "-G -d 5" "-v 7" -G "-G -q" -D "-G -q"; do both $whose -n some $what; done
+            done
+            for joined in "-n some -v -7" "-Gq -n some" "-Gqn some" "--query --name=some" "-Dn some" "-Gq -n some -d 5"; do
+                both -N n1 $joined
             done
             both --name=empty --query --quiet --default=
             echo compared
