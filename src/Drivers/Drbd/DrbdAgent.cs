@@ -12,7 +12,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(10);
 
     private readonly string _folder;
-    private readonly string _client;
+    private readonly FenceHandler _fencing;
     private readonly DrbdModule _module;
     private readonly SplitBrains _splits;
     private readonly IDriverSession _rights;
@@ -23,9 +23,10 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     private readonly ConcurrentDictionary<string, bool> _configured = [];
 
     public DrbdAgent(
-        string folder, string client, DrbdModule module, SplitBrains splits, IStatePublisher state, IDriverSession rights)
+        string folder, FenceHandler fencing, DrbdModule module, SplitBrains splits, IStatePublisher state,
+        IDriverSession rights)
     {
-        (_folder, _client, _module, _splits, _rights) = (folder, client, module, splits, rights);
+        (_folder, _fencing, _module, _splits, _rights) = (folder, fencing, module, splits, rights);
         _watch = new ResourceWatch<DrbdResource>(state, LookInterval, LookAsync);
         EventFeed.Follow(_watch.Wake);
     }
@@ -42,7 +43,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     {
         var spec = SpecReader.Read(operation.Parameters, operation.Resource, operation.Node);
         var resource = new DrbdResource(operation.Resource, operation.Node, spec);
-        var side = new DrbdSide(resource, _module, _splits, operation.Parameters.SecretValues);
+        var side = new DrbdSide(resource, _module, _splits, _fencing, operation.Parameters.SecretValues);
         switch (operation.Action)
         {
             case ResourceAction.Monitor:
@@ -88,7 +89,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
 
     private async Task ConfigureAsync(DrbdResource resource, DrbdSide side, CancellationToken cancellationToken)
     {
-        await side.ConfigureAsync(_folder, _client, cancellationToken);
+        await side.ConfigureAsync(_folder, cancellationToken);
         await side.BringUpAsync(cancellationToken);
         _configured[resource.Name] = true;
     }
@@ -118,7 +119,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
         var isSource = _rights.IsActive && resource.Spec.InitialSource == resource.Node;
         if (isSource && resource.Last is { IsNewEverywhere: true })
         {
-            await new DrbdSide(resource, _module, _splits, []).DeclareNewestAsync(cancellationToken);
+            await new DrbdSide(resource, _module, _splits, _fencing, []).DeclareNewestAsync(cancellationToken);
             resource.Last = await _module.LookAsync(resource.Spec.Name, cancellationToken);
         }
         resource.SplitFrom = resource.Last is { } last ? _splits.Find(resource.Spec.Name, last) : [];

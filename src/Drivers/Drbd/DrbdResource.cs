@@ -1,3 +1,4 @@
+using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
 
@@ -33,6 +34,14 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// <summary>Returns what drbdadm calls the connection with a peer; with a single one, the resource.</summary>
     public string ConnectionName(DrbdConnection connection) =>
         spec.Hosts.Count == 2 ? spec.Name : $"{spec.Name}:{HostOf(connection.Peer)?.HostName ?? $"{connection.Peer}"}";
+
+    /// <summary>Returns the peers that have a disk and are online, and whose data has not been compared with this node's.</summary>
+    public IReadOnlyList<string> UnmetCopies(DrbdState state, IEnumerable<NodeFacts> nodes) =>
+    [
+        .. spec.PeersOf(node).Where(peer => peer.HasDisk).Select(peer => peer.Node)
+            .Intersect(nodes.Where(facts => facts.Online).Select(facts => facts.Name))
+            .Except(state.Replications.Where(peer => peer.IsAgreed).Select(peer => PeerName(peer.Peer))),
+    ];
 
     private DrbdHost? HostOf(long id) =>
         // DRBD 8.4 has one peer, and calls it 0.

@@ -7,7 +7,8 @@ namespace Microkernel.Drivers.Drbd;
 
 /// <summary>Changes this node's side of a resource, by drbdadm(8) and drbdsetup(8).</summary>
 /// <remarks>Each method throws <see cref="ResourceActionException"/> where they refuse, with their words.</remarks>
-internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBrains splits, IEnumerable<string> secrets)
+internal sealed class DrbdSide(
+    DrbdResource resource, DrbdModule module, SplitBrains splits, FenceHandler fencing, IEnumerable<string> secrets)
 {
     private const int TriesMax = 20;
 
@@ -32,27 +33,31 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     private DrbdHost Own => resource.Spec.Hosts.First(host => host.Node == resource.Node);
 
     /// <summary>Loads the module and writes the configuration.</summary>
-    public async Task ConfigureAsync(string folder, string client, CancellationToken deadline)
+    public async Task ConfigureAsync(string folder, CancellationToken deadline)
     {
         if (resource.Spec.Hosts.All(host => host.Node != resource.Node))
             throw new ResourceActionException(
                 Outcome.FailedHere,
                 $"{resource.Node} has no side of {resource.Name}: on.{resource.Node}.address is not given");
         await module.LoadAsync(deadline);
-        var handlers = new Dictionary<string, string>
-        {
-            ["split-brain"] = splits.HandlerOf(Name, resource.Spec.Sections["handlers"].GetValueOrDefault("split-brain")),
-        };
-        if (resource.Spec.AsksCore)
-        {
-            if (!File.Exists(client))
-                throw new ResourceActionException(
-                    Outcome.FailedHere, $"{client} is not there: DRBD has the cluster fence a lost peer by it");
-            handlers["fence-peer"] = FenceHandler.Of(client, resource.Spec, resource.Node);
-        }
+        if (resource.Spec.AsksCore && !File.Exists(fencing.Client))
+            throw new ResourceActionException(
+                Outcome.FailedHere, $"{fencing.Client} is not there: DRBD has the cluster fence a lost peer by it");
         // drbdadm reads what the module takes, whichever release of it is installed.
-        var text = ConfigurationText.Of(resource.Spec, DrbdModule.IsNine, handlers);
+        var text = ConfigurationText.Of(resource.Spec, DrbdModule.IsNine, WriteHandlers(folder));
         await new ConfigurationFile(folder, _drbdadm).WriteAsync(Name, text, deadline);
+    }
+
+    /// <summary>Writes the scripts of the driver's handlers; returns the handlers by name.</summary>
+    public Dictionary<string, string> WriteHandlers(string folder)
+    {
+        var scripts = new HandlerScripts(folder, Name);
+        var own = resource.Spec.Sections["handlers"].GetValueOrDefault("split-brain");
+        var handlers = new Dictionary<string, string> { ["split-brain"] = scripts.Write("split-brain", splits.HandlerOf(Name, own)) };
+        // The kernel starts handlers without any open file, which no program expects; its log is where DRBD's words are.
+        if (resource.Spec.AsksCore)
+            handlers["fence-peer"] = $"exec </dev/null >/dev/kmsg 2>&1; {scripts.Write("fence-peer", fencing.ScriptOf(resource))}";
+        return handlers;
     }
 
     /// <summary>Makes the kernel's state that of the configuration, without interrupting what runs.</summary>
@@ -76,6 +81,11 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     {
         if (await module.LookAsync(Name, deadline) is { MayBeOld: true })
             throw new ResourceActionException($"{resource.Node} has not met a peer since its start: its data may be old");
+        await fencing.PromotingAsync(resource, () => BecomePrimaryAsync(deadline));
+    }
+
+    private async Task BecomePrimaryAsync(CancellationToken deadline)
+    {
         string[] primary = ["primary", Name];
         var result = await PersistAsync(_drbdadm, primary, deadline);
         // DRBD 8.4 asks for the fencing of a primary that has just died with the last of its tries, and does not look at the
@@ -91,7 +101,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     /// <summary>Makes this node's disk the one that counts, when no side has any data yet or the others are lost.</summary>
     public async Task DeclareNewestAsync(CancellationToken deadline)
     {
-        await _drbdadm.RunAsync(deadline, "primary", "--force", Name);
+        await fencing.PromotingAsync(resource, () => _drbdadm.RunAsync(deadline, "primary", "--force", Name));
         await _drbdadm.RunAsync(deadline, "secondary", Name);
     }
 
@@ -124,10 +134,7 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
             ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
         if (keep == resource.Node)
         {
-            if (state.IsNewEverywhere || (state.MayBeOld && !nodes.Any(node => node.Online && HasCopy(node.Name))))
-                await DeclareNewestAsync(deadline);
-            foreach (var connection in state.StandingAlone)
-                await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
+            await KeepAsync(state, nodes, deadline);
             return;
         }
         var kept = state.Connections.FirstOrDefault(peer => resource.PeerName(peer.Peer) == keep);
@@ -138,7 +145,23 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
             await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
     }
 
-    private bool HasCopy(string peer) => resource.Spec.PeersOf(resource.Node).Any(host => host.Node == peer && host.HasDisk);
+    /// <summary>Makes this node's data count, once it has been compared with every copy that can be reached.</summary>
+    private async Task KeepAsync(DrbdState state, IEnumerable<NodeFacts> nodes, CancellationToken deadline)
+    {
+        foreach (var connection in state.StandingAlone)
+            await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
+        for (var tries = 1; state.MayBeOld && resource.UnmetCopies(state, nodes) is { Count: > 0 } unmet; tries++)
+        {
+            if (tries == TriesMax)
+                throw new ResourceActionException(
+                    $"{resource.Node} has not met {string.Join(", ", unmet)}, which is online and may have newer data: let"
+                    + $" {resource.Name} run there and restore the network between them, or shut that node down; then try again");
+            await Task.Delay(Pause, deadline);
+            state = await module.LookAsync(Name, deadline) ?? state;
+        }
+        if (state.IsNewEverywhere || state.MayBeOld)
+            await DeclareNewestAsync(deadline);
+    }
 
     private async Task GiveInAsync(DrbdState state, DrbdConnection kept, CancellationToken deadline)
     {
@@ -173,10 +196,11 @@ internal sealed class DrbdSide(DrbdResource resource, DrbdModule module, SplitBr
     private async Task PrepareDisksAsync(CancellationToken deadline)
     {
         var metadata = new Metadata(_drbdadm, _drbdmeta);
+        var copies = resource.Spec.PeersOf(resource.Node).Count(peer => peer.HasDisk);
         foreach (var volume in Own.Volumes.Where(volume => volume.HasDisk))
         {
             if (DrbdModule.IsNine)
-                await metadata.ConvertAsync(Name, volume, deadline);
+                await metadata.ConvertAsync(Name, volume, copies, deadline);
             if (resource.Spec.MayCreateMetadata)
                 await metadata.CreateAsync(Name, volume, DrbdModule.IsNine ? resource.Spec.PeersMax : null, deadline);
         }

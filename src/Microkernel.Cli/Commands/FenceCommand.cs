@@ -22,6 +22,12 @@ internal sealed class FenceCommand : ClusterCommand
         HelpName = "TEXT",
     };
 
+    private readonly Option<string?> _unlessStopped = new("--unless-stopped")
+    {
+        Description = "Leave the node alone if the cluster has stopped this resource there; for DRBD's handler fence-peer.",
+        HelpName = "RESOURCE",
+    };
+
     /// <summary>Creates the command.</summary>
     public FenceCommand(CommandEnvironment environment)
         : base("fence", "Fence a node now, and wait until it is verified off.", environment)
@@ -29,6 +35,7 @@ internal sealed class FenceCommand : ClusterCommand
         Add(_node);
         Add(_yes);
         Add(_reason);
+        Add(_unlessStopped);
         Add(new FenceConfirmCommand(environment));
         Add(new FenceHistoryCommand(environment));
     }
@@ -52,6 +59,7 @@ internal sealed class FenceCommand : ClusterCommand
         {
             Node = session.Value(_node),
             Reason = session.Value(_reason) ?? string.Empty,
+            UnlessStopped = session.Value(_unlessStopped) ?? string.Empty,
         };
         if (!session.Value(_yes) && !Question.Confirms(
             session, $"{request.Node} loses its power or storage at once. Fence it? [y/N] ", "y", "--yes"))
@@ -64,9 +72,10 @@ internal sealed class FenceCommand : ClusterCommand
         var answer = await FenceAsync(session, request, cancellation);
         session.Print(
             answer, [$"Node/{request.Node}"],
-            () => session.Out.WriteLine(
-                $"{request.Node} is fenced: {answer.Device} verified it off"
-                + (answer.Duration is { } took ? $" in {DurationText.Format(Rounded(took.ToTimeSpan()))}." : ".")));
+            () => session.Out.WriteLine(answer.Spared
+                ? $"{request.Node} is not fenced: {request.UnlessStopped} is stopped there."
+                : $"{request.Node} is fenced: {answer.Device} verified it off"
+                    + (answer.Duration is { } took ? $" in {DurationText.Format(Rounded(took.ToTimeSpan()))}." : ".")));
         return ExitCodes.Ok;
     }
 

@@ -72,6 +72,9 @@ internal sealed class OperationServiceImpl(
         if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand"));
+        if (request.UnlessStopped.Length > 0 && snapshot.Members.GetValueOrDefault(request.Node)?.Proof is null &&
+            await StoreErrors.TranslateAsync(() => FenceExemption.HoldsAsync(tracker, writer, request.Node, request.UnlessStopped, ct)))
+            return new FenceResponse { Spared = true };
         if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"no FencingLevel is declared for {request.Node}: declare a FenceDevice and a FencingLevel for it, "

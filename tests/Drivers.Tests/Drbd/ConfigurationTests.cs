@@ -1,5 +1,7 @@
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Kernel;
 
 namespace Microkernel.Drivers.Drbd.Tests;
 
@@ -95,6 +97,34 @@ public sealed class ConfigurationTests
         Assert.Contains("new-peer r0 1 --_name=n2 --fencing=resource-and-stonith", commands, StringComparison.Ordinal);
         Assert.Matches("new-peer r0 2 --_name=n3 .*--fencing=dont-care", commands);
         Assert.Contains("new-minor r0 0 0 --diskless", await DryRun.AdjustAsync(spec, node: "n3"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Drbdadm_OfDrbdNine_TakesLongHostNamesAndALongHandlerOfTheSite()
+    {
+        var spec = Read(
+        [
+            .. Enumerable.Range(3, 3).Select(n => ($"on.storage-{n}-of-a-rack-with-a-rather-long-name-in-a-far-hall.address", $"10.20.1.{n}:7789")),
+            ("handlers.split-brain", $"/usr/local/bin/page {new string('x', 220)}"),
+        ]);
+
+        Assert.Contains("new-peer r0 4", await DryRun.AdjustAsync(spec, node: "n1"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n2 n3", "Established", "Off", "n3")]
+    [InlineData("n2", "Established", "Off", "")]
+    [InlineData("n2", "Off", "Off", "n2")]
+    [InlineData("", "Off", "Off", "")]
+    public void Resolve_ThreeCopies_WaitsOnlyForThoseThatAreOnlineAndNotCompared(string online, string second, string third, string unmet)
+    {
+        var resource = new DrbdResource("r0", "n1", Read(("on.n3.address", "10.20.1.3:7789")));
+        var state = new DrbdState(
+            "Secondary", [], [new(0, "Consistent", 0)], [], [new(1, 0, second, "Consistent", 0, 0), new(2, 0, third, "DUnknown", 0, 0)]);
+
+        var found = resource.UnmetCopies(state, online.Split(' ').Select(name => new NodeFacts { Name = name, Online = true }));
+
+        Assert.Equal(unmet, string.Join(' ', found));
     }
 
     [Theory]

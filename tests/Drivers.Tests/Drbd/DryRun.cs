@@ -11,12 +11,10 @@ internal static class DryRun
         var program = isNine ? "/sbin/drbdadm" : "/lib/drbd/drbdadm-84";
         Assert.SkipUnless(File.Exists(program), $"drbd-utils is not installed, or has no {program}");
         Assert.SkipWhen(File.Exists("/proc/drbd"), "the kernel has a module of DRBD, and drbdadm asks it");
-        var splits = new SplitBrains("/run/microkernel/drbd");
-        var handlers = new Dictionary<string, string>
-        {
-            ["fence-peer"] = FenceHandler.Of("/usr/bin/mkctl", spec, node),
-            ["split-brain"] = splits.HandlerOf(spec.Name, "/usr/lib/drbd/notify-split-brain.sh root"),
-        };
+        using var folder = new TestFolder();
+        var side = new DrbdSide(
+            new DrbdResource(spec.Name, node, spec), null!, new SplitBrains(folder.Path), new FenceHandler("/usr/bin/mkctl", folder.Path), []);
+        var handlers = side.WriteHandlers(folder.Path);
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(
             file, ConfigurationText.Of(spec, isNine, handlers), TestContext.Current.CancellationToken);

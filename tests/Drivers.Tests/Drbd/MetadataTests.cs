@@ -40,16 +40,29 @@ public sealed class MetadataTests : IAsyncLifetime
         await Drbdmeta.RunAsync(Cancel, "--force", "0", "v08", _disk, "internal", "create-md");
         await Drbdmeta.RunAsync(Cancel, "--force", "0", "v08", _disk, "internal", "set-gi", "A000000000000002:0:0:0:1:1");
 
-        await Metadata().ConvertAsync("r0", Volume, Cancel);
+        await Metadata().ConvertAsync("r0", Volume, peers: 1, Cancel);
 
         var converted = await Drbdmeta.RunAsync(Cancel, "0", "v09", _disk, "internal", "dump-md");
         Assert.Contains("current-uuid 0xA000000000000002;", converted, StringComparison.Ordinal);
     }
 
     [Fact]
+    public async Task Metadata_OfEightFour_IsRefusedForAThirdCopyBeforeAndAfterItIsConverted()
+    {
+        await Drbdmeta.RunAsync(Cancel, "--force", "0", "v08", _disk, "internal", "create-md");
+
+        var before = await Assert.ThrowsAsync<ResourceActionException>(() => Metadata().ConvertAsync("r0", Volume, peers: 2, Cancel));
+        await Drbdmeta.RunAsync(Cancel, "0", "v08", _disk, "internal", "dump-md");
+        await Metadata().ConvertAsync("r0", Volume, peers: 1, Cancel);
+        var after = await Assert.ThrowsAsync<ResourceActionException>(() => Metadata().ConvertAsync("r0", Volume, peers: 2, Cancel));
+
+        Assert.All([before, after], refusal => Assert.Contains("has room for 1 peer", refusal.Message, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Metadata_ThatIsMissing_IsMadeOnlyWhereAskedFor()
     {
-        await Metadata().ConvertAsync("r0", Volume, Cancel);
+        await Metadata().ConvertAsync("r0", Volume, peers: 1, Cancel);
         Assert.NotEqual(0, (await Drbdmeta.TryRunAsync(Cancel, "0", "v09", _disk, "internal", "dump-md")).ExitCode);
 
         await Metadata().CreateAsync("r0", Volume, peersMax: 3, Cancel);

@@ -1,0 +1,68 @@
+using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Configuration;
+
+namespace Microkernel.Drivers.Drbd.Tests;
+
+/// <summary>The handler's script, with an mkctl that notes what it is asked.</summary>
+public sealed class FenceHandlerTests : IDisposable
+{
+    private const string Fence = "fence n2 --yes --reason DRBD on n1 has lost it";
+    private const string Spare = Fence + " --unless-stopped disk";
+
+    private readonly TestFolder _folder = new();
+    private readonly FenceHandler _handler;
+
+    public FenceHandlerTests() => _handler = new FenceHandler(_folder.File("mkctl"), _folder.File("state"));
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("exit 0", 4, Spare)]
+    [InlineData("exit 3", 1, Spare)]
+    [InlineData("exit 7", 1, Spare)]
+    [InlineData("case $* in *--unless-stopped*) exit 2;; esac", 7, Spare + "\n" + Fence)]
+    public async Task Promotion_WithoutThePeer_FencesItUnlessItIsStopped(string mkctl, int answer, string asked)
+    {
+        var resource = Resource("n1", "n2");
+        var ended = 0;
+
+        await _handler.PromotingAsync(resource, async () => ended = await RunAsync(resource, mkctl));
+
+        Assert.Equal((answer, asked), (ended, Asked()));
+    }
+
+    [Theory]
+    [InlineData("exit 0", 7)]
+    [InlineData("exit 4", 1)]
+    public async Task Primary_LosesItsPeer_FencesItWhateverIsRecorded(string mkctl, int answer)
+    {
+        var resource = Resource("n1", "n2");
+        await _handler.PromotingAsync(resource, () => Task.CompletedTask);
+
+        Assert.Equal((answer, Fence), (await RunAsync(resource, mkctl), Asked()));
+    }
+
+    [Fact]
+    public async Task SeveralPeers_OneIsLost_ThatOneIsFenced()
+    {
+        await RunAsync(Resource("n1", "n2", "n3"), "exit 0", peerId: 2);
+
+        Assert.StartsWith("fence n3 ", Asked(), StringComparison.Ordinal);
+    }
+
+    private static DrbdResource Resource(params string[] nodes)
+    {
+        var parameters = nodes.Index().ToDictionary(node => $"on.{node.Item}.address", node => $"10.20.1.{node.Index + 1}:7789");
+        (parameters["resource"], parameters["volume.0.device"], parameters["volume.0.disk"]) = ("r0", "/dev/drbd0", "/dev/vdb");
+        return new DrbdResource("disk", "n1", SpecReader.Read(new AgentParameters(parameters, new Dictionary<string, string>()), "disk", "n1"));
+    }
+
+    private async Task<int> RunAsync(DrbdResource resource, string mkctl, int peerId = 1)
+    {
+        _folder.Script("mkctl", $"#!/bin/sh\necho \"$*\" >> {_folder.File("asked")}\n{mkctl}\n");
+        var handler = new HandlerScripts(_folder.Path, "r0").Write("fence-peer", _handler.ScriptOf(resource));
+        return (await Subprocess.RunAsync("env", $"DRBD_PEER_NODE_ID={peerId}", "/bin/sh", "-c", handler)).ExitCode;
+    }
+
+    private string Asked() => File.ReadAllText(_folder.File("asked")).TrimEnd();
+}
