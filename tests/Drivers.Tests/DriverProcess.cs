@@ -55,7 +55,7 @@ public sealed class DriverProcess : IAsyncDisposable
         if (netns is not null)
             Add(start, ["netns", "exec", netns, program]);
         Add(start, ["--driver-dir", folder, "--instance", $"g{generation}", .. arguments]);
-        var process = Process.Start(start)!;
+        var process = Subprocess.Start(start);
         var socket = Path.Combine(folder, name, $"g{generation}.sock");
         await Eventually.TrueAsync(
             () => File.Exists(socket) || process.HasExited, $"{program} serves on {socket}", seconds: 60);
@@ -75,7 +75,7 @@ public sealed class DriverProcess : IAsyncDisposable
     /// <summary>Ends it by SIGTERM and gives its exit code.</summary>
     public async Task<int> TerminateAsync()
     {
-        using var kill = Process.Start("/bin/kill", ["-TERM", $"{Process.Id}"]);
+        using var kill = Subprocess.Start("/bin/kill", ["-TERM", $"{Process.Id}"]);
         await Process.WaitForExitAsync(Cancel);
         return Process.ExitCode;
     }

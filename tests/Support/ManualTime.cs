@@ -10,7 +10,14 @@ public sealed class ManualTime : TimeProvider
 
     public DateTimeOffset Wall { get; set; } = DateTimeOffset.UnixEpoch;
 
-    public override long GetTimestamp() => _ticks;
+    public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
+
+    /// <summary>The time that has been let pass.</summary>
+    public TimeSpan Now => new(GetTimestamp());
+
+    public override TimeZoneInfo LocalTimeZone => Zone;
+
+    public override long GetTimestamp() => Volatile.Read(ref _ticks);
 
     public override DateTimeOffset GetUtcNow() => Wall;
 
@@ -25,7 +32,7 @@ public sealed class ManualTime : TimeProvider
     /// <summary>Lets time pass on both clocks.</summary>
     public void Advance(TimeSpan by)
     {
-        _ticks += by.Ticks;
+        Interlocked.Add(ref _ticks, by.Ticks);
         Wall += by;
         ManualTimer[] due;
         lock (_timers)
@@ -34,6 +41,12 @@ public sealed class ManualTime : TimeProvider
             _timers.RemoveAll(timer => timer.Due <= _ticks);
         }
         foreach (var timer in due) timer.Fire();
+    }
+
+    /// <summary>Lets time pass until <see cref="Now"/> is so much; never back.</summary>
+    public void MoveTo(TimeSpan now)
+    {
+        if (now > Now) Advance(now - Now);
     }
 
     private sealed class ManualTimer(ManualTime time, TimerCallback callback, object? state) : ITimer

@@ -1,12 +1,37 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace Microkernel.TestSupport;
 
-/// <summary>Runs programs to their end, without input. One that hangs is killed with all that it started.</summary>
+/// <summary>Starts the programs of tests. One that hangs, or still runs when the tests end, is killed with all that it started.</summary>
 public static class Subprocess
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
+    private static readonly ConcurrentQueue<Process> Started = new();
 
+    static Subprocess() => AppDomain.CurrentDomain.ProcessExit += (_, _) => KillLeftovers();
+
+    /// <summary>Starts a program that continues beside the test.</summary>
+    public static Process Start(ProcessStartInfo start)
+    {
+        var process = Process.Start(start)!;
+        Started.Enqueue(process);
+        return process;
+    }
+
+    /// <inheritdoc cref="Start(ProcessStartInfo)"/>
+    public static Process Start(string program, params IEnumerable<string> arguments) => Start(new ProcessStartInfo(program, arguments));
+
+    /// <summary>Starts a program that continues beside the test, and discards its output.</summary>
+    public static Process StartQuietly(string program, params IEnumerable<string> arguments)
+    {
+        var process = Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+        return process;
+    }
+
+    /// <summary>Runs a program to its end, without input.</summary>
     public static Task<Ended> RunAsync(string program, params IEnumerable<string> arguments) =>
         RunAsync(new ProcessStartInfo(program, arguments));
 
@@ -15,7 +40,7 @@ public static class Subprocess
     {
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         var line = string.Join(' ', [start.FileName, .. start.ArgumentList, start.Arguments]).TrimEnd();
-        using var process = Process.Start(start)!;
+        using var process = Start(start);
         process.StandardInput.Close();
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         try
@@ -35,6 +60,21 @@ public static class Subprocess
 
     /// <inheritdoc cref="Run(string, IEnumerable{string})"/>
     public static Ended Run(ProcessStartInfo start) => RunAsync(start).GetAwaiter().GetResult();
+
+    private static void KillLeftovers()
+    {
+        foreach (var process in Started)
+        {
+            try
+            {
+                if (!process.HasExited) process.Kill(entireProcessTree: true);
+            }
+            catch (InvalidOperationException)
+            {
+                // Its test has disposed of it.
+            }
+        }
+    }
 
     public sealed record Ended(string Line, int ExitCode, string Output, string Error)
     {

@@ -27,7 +27,7 @@ internal sealed class Shell : IAsyncDisposable
         };
         start.Environment["PATH"] = $"{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}";
         start.Environment["TERM"] = "xterm";
-        return new Shell(Process.Start(start)!);
+        return new Shell(Subprocess.Start(start));
     }
 
     /// <summary>Types keys and waits until the screen has shown a text since.</summary>

@@ -6,6 +6,12 @@ namespace Microkernel.Cli.Tests.History;
 
 public class MomentTextTests
 {
+    private static readonly ManualTime NineOClock = new()
+    {
+        Wall = new(2026, 12, 19, 8, 0, 0, TimeSpan.Zero),
+        Zone = TimeZoneInfo.CreateCustomTimeZone("test", TimeSpan.FromHours(1), null, null),
+    };
+
     [Theory]
     [InlineData("02:00", "2026-12-19T02:00:00+01:00")]
     [InlineData("23:30", "2026-12-18T23:30:00+01:00")]
@@ -18,14 +24,14 @@ public class MomentTextTests
     [InlineData("2026-12-19 03:12:04.123+01:00", "2026-12-19T03:12:04.123+01:00")]
     [InlineData("2026-12-19T02:12:00Z", "2026-12-19T03:12:00+01:00")]
     public void Read_AtNineInTheMorning_IsThatMoment(string text, string expected) => Assert.Equal(
-        DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture), new MomentText(new NineOClock()).Read("--since", text));
+        DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture), new MomentText(NineOClock).Read("--since", text));
 
     [Theory]
     [InlineData("04:00", "2026-12-19T04:00:00+01:00")]
     [InlineData("02:00", "2026-12-20T02:00:00+01:00")]
     public void Read_TimeOfDayAfterAnother_IsTheFirstAfterIt(string text, string expected) => Assert.Equal(
         DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture),
-        new MomentText(new NineOClock()).Read(
+        new MomentText(NineOClock).Read(
             "--until", text, after: DateTimeOffset.Parse("2026-12-19T02:00:00+01:00", CultureInfo.InvariantCulture)));
 
     [Theory]
@@ -36,13 +42,6 @@ public class MomentTextTests
     [InlineData("99999999d")]
     public void Read_SomethingElse_SaysWhatIsExpected(string text) => Assert.Contains(
         "expected a time as 02:00",
-        Assert.Throws<CommandFailure>(() => new MomentText(new NineOClock()).Read("--since", text)).Message,
+        Assert.Throws<CommandFailure>(() => new MomentText(NineOClock).Read("--since", text)).Message,
         StringComparison.Ordinal);
-
-    private sealed class NineOClock : TimeProvider
-    {
-        public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.CreateCustomTimeZone("test", TimeSpan.FromHours(1), null, null);
-
-        public override DateTimeOffset GetUtcNow() => new(2026, 12, 19, 8, 0, 0, TimeSpan.Zero);
-    }
 }

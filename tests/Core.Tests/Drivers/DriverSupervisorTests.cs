@@ -155,8 +155,8 @@ public sealed class DriverSupervisorTests : IDisposable
         Assert.SkipUnless(
             File.Exists($"{Mount}/cgroup.controllers") && Environment.IsPrivilegedProcess,
             $"no cgroup v2 hierarchy at {Mount}, or not root");
-        using var greedy = Process.Start(
-            new ProcessStartInfo("sh", ["-c", "read go; exec tail /dev/zero"]) { RedirectStandardInput = true })!;
+        using var greedy = Subprocess.Start(
+            new ProcessStartInfo("sh", ["-c", "read go; exec tail /dev/zero"]) { RedirectStandardInput = true });
         var logger = new Microsoft.Extensions.Logging.Abstractions.NullLogger<ControlGroups>();
         new ControlGroups(logger, Mount).Limit(
             new DriverManifest { Name = "greedy", Program = "/x", MemoryBytesMax = 16 << 20 }, greedy.Id);

@@ -1,3 +1,6 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.RegularExpressions;
+
 namespace Simulation.Tests;
 
 /// <summary>
@@ -6,6 +9,8 @@ namespace Simulation.Tests;
 /// </summary>
 public sealed class ClusterTests(ITestOutputHelper output)
 {
+    private const int SeedsMax = 30;
+
     [Fact]
     public async Task Cores_UnderFaults_RunNothingTwiceAndComeToRest()
     {
@@ -14,34 +19,30 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--seeds", seeds));
     }
 
-    [Theory]
-    [InlineData(276, "a heartbeat driver that outlived a core had to repeat what it had said, or a node was never met again")]
-    [InlineData(31, "two hosts that were both to be fenced passed the leadership back and forth")]
-    [InlineData(36, "a cleanup signed what an earlier core had recorded, and nobody looked at the resource any more")]
-    public async Task Seed_ThatFoundSomethingOnce_FindsItNoMore(int seed, string what)
-    {
-        output.WriteLine(what);
+    [Fact]
+    public async Task Cores_UnderTheFaultsOfAFewSeeds_RunNothingTwiceAndComeToRest() =>
+        Assert.Equal(0, await SimulateAsync("--first", "1001", "--seeds", "3"));
 
-        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hazards", "None"));
-    }
+    [Fact]
+    public Task Core_KilledBesideADriverThatRunsOn_MeetsTheOtherNodesAgain() => PlayUntilAsync(
+        @"(n\d) +its core is killed(?:(?!\1 +(loses its power|its driver is killed|a newer driver)).)*?\1 +its core starts",
+        Enumerable.Range(276, SeedsMax), "--hazards", "None");
 
-    [Theory]
-    [InlineData(27)]
-    [InlineData(60)]
-    public async Task LastHostBesideAWitness_DoesNotPassTheLeadershipBackAndForth(int seed) =>
-        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", "3", "--hazards", "None"));
+    [Fact]
+    public Task Hosts_AllToBeFenced_DoNotPassTheLeadershipBackAndForth() => PlayUntilAsync(
+        @"fences all hosts(?:(?!loses its power).)*?no other node is online to lead",
+        Enumerable.Range(1, SeedsMax), "--hosts", "4", "--hazards", "AllToBeFenced");
 
-    [Theory]
-    [InlineData(3, 64, "a member of a group started on one that had failed and was left alone")]
-    [InlineData(3, 43, "a disk was demoted under a guest that was left alone")]
-    [InlineData(2, 326, "the join of a driver that had died replaced that of its successor, and with it the owner of the locks")]
-    [InlineData(2, 11, "what a monitor had reported gone was started elsewhere without a stop", "Lies,StaleData")]
-    public async Task SeedOfSoManyHosts_ThatFoundSomethingOnce_FindsItNoMore(int hosts, int seed, string what, string hazards = "None")
-    {
-        output.WriteLine(what);
+    /// <summary>Of three hosts one is a witness where the seed is a multiple of three.</summary>
+    [Fact]
+    public Task LastHostBesideAWitness_ToBeFenced_DoesNotPassTheLeadershipBackAndForth() => PlayUntilAsync(
+        "is to be fenced, but no other node is online to lead",
+        Enumerable.Range(20, SeedsMax).Select(third => 3 * third), "--hosts", "3", "--hazards", "None");
 
-        Assert.Equal(0, await SimulateAsync("--replay", $"{seed}", "--hosts", $"{hosts}", "--hazards", hazards));
-    }
+    [Fact]
+    public Task Resource_ThatAMonitorWronglyReportsGone_IsStoppedBeforeItStartsAgain() => PlayUntilAsync(
+        @"(n\d) +the Monitor of (\w+) reports NotRunning for Ok(?:(?!\2 is active).)*?\1 +\2 is stopped",
+        Enumerable.Range(11, SeedsMax), "--hosts", "2", "--hazards", "Lies,StaleData");
 
     /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
     [Fact]
@@ -63,10 +64,33 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task ScoreOfAStaleReplica_Kept_IsFound() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "StaleData", "--planted", "ScoreKept=5"));
 
+    /// <summary>
+    /// Plays seeds, each of which must keep all promises, until the story of one has a situation. Any change of the core changes
+    /// what a seed plays, so a seed alone would soon show nothing.
+    /// </summary>
+    private async Task PlayUntilAsync(
+        [StringSyntax(StringSyntaxAttribute.Regex)] string situation, IEnumerable<int> seeds, params string[] options)
+    {
+        foreach (var seed in seeds)
+        {
+            var story = (await RunAsync(["--replay", $"{seed}", .. options])).Succeeded();
+            if (Regex.IsMatch(story, situation, RegexOptions.Singleline))
+            {
+                output.WriteLine($"Seed {seed} has the situation.");
+                return;
+            }
+        }
+
+        Assert.Fail($"None of {SeedsMax} seeds has the situation: {situation}");
+    }
+
     private async Task<int> SimulateAsync(params string[] arguments)
     {
-        var (_, exitCode, told, errors) = await Subprocess.RunAsync(Path.Combine(AppContext.BaseDirectory, "simulate"), ["cluster", .. arguments]);
+        var (_, exitCode, told, errors) = await RunAsync(arguments);
         output.WriteLine((told.Length > 20_000 ? told[^20_000..] : told) + errors);
         return exitCode;
     }
+
+    private static Task<Subprocess.Ended> RunAsync(string[] arguments) =>
+        Subprocess.RunAsync(Path.Combine(AppContext.BaseDirectory, "simulate"), ["cluster", .. arguments]);
 }

@@ -73,7 +73,7 @@ public sealed class TwoHosts : IDisposable
         {
             RedirectStandardOutput = true,
         };
-        return Process.Start(start)!;
+        return Subprocess.Start(start);
     }
 
     public void Dispose()

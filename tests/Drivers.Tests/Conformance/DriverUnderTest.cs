@@ -20,7 +20,7 @@ internal sealed class DriverUnderTest : IAsyncDisposable
         var start = new ProcessStartInfo(program);
         foreach (var argument in (string[])[.. arguments, "--driver-dir", folder, "--instance", "a"])
             start.ArgumentList.Add(argument);
-        var process = Process.Start(start)!;
+        var process = Subprocess.Start(start);
         var socket = Path.Combine(folder, name, "a.sock");
         await Eventually.TrueAsync(() => File.Exists(socket) || process.HasExited, $"{program} serves on {socket}");
         Assert.False(process.HasExited, $"{program} has ended with {(process.HasExited ? process.ExitCode : 0)}");

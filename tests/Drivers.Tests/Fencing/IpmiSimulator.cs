@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 
 namespace Microkernel.Drivers.Fencing.Tests;
 
@@ -15,7 +13,7 @@ public sealed class IpmiSimulator : IDisposable
 
     public IpmiSimulator()
     {
-        Port = FreePort(ProtocolType.Udp);
+        Port = TestPorts.Reserve();
         var machine = _folder.Script("machine", $"""
             #!/bin/sh
             echo $$ > {_folder.File("pid.new")}
@@ -31,7 +29,7 @@ public sealed class IpmiSimulator : IDisposable
                 allowed_auths_admin none md2 md5 straight
                 guid a123456789abcdefa123456789abcdef
               endlan
-              serial 15 127.0.0.1 {FreePort(ProtocolType.Tcp)} codec VM
+              serial 15 127.0.0.1 {TestPorts.Reserve()} codec VM
               startcmd "{machine}"
               startnow false
               poweroff_wait 1
@@ -47,11 +45,11 @@ public sealed class IpmiSimulator : IDisposable
 
             """);
         Directory.CreateDirectory(_folder.File("state"));
-        _simulator = Process.Start(new ProcessStartInfo("/usr/bin/ipmi_sim",
+        _simulator = Subprocess.Start(new ProcessStartInfo("/usr/bin/ipmi_sim",
             ["-c", _folder.File("lan.conf"), "-f", _folder.File("machine.emu"), "-s", _folder.File("state"), "-n"])
         {
             RedirectStandardInput = true,
-        })!;
+        });
     }
 
     public int Port { get; }
@@ -70,13 +68,4 @@ public sealed class IpmiSimulator : IDisposable
 
     private string MachineId() =>
         File.Exists(_folder.File("pid")) ? File.ReadAllText(_folder.File("pid")).Trim() : "none";
-
-    private static int FreePort(ProtocolType protocol)
-    {
-        using var socket = new Socket(
-            AddressFamily.InterNetwork,
-            protocol == ProtocolType.Udp ? SocketType.Dgram : SocketType.Stream, protocol);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port;
-    }
 }

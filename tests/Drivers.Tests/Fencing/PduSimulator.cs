@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 
 namespace Microkernel.Drivers.Fencing.Tests;
 
@@ -14,7 +12,7 @@ public sealed class PduSimulator : IDisposable
 
     public PduSimulator()
     {
-        Port = FreePort();
+        Port = TestPorts.Reserve();
         File.WriteAllText(_folder.File("outlet1"), "1");
         File.WriteAllText(_folder.File("outlet2"), "1");
         var strip = _folder.Script("strip", $"""
@@ -44,11 +42,11 @@ public sealed class PduSimulator : IDisposable
             pass .1.3.6.1.4.1.318.1.1.12.3 {strip}
 
             """);
-        _agent = Process.Start(new ProcessStartInfo("/usr/sbin/snmpd",
+        _agent = Subprocess.Start(new ProcessStartInfo("/usr/sbin/snmpd",
             ["-f", "-Lf", _folder.File("snmpd.log"), "-C", "-c", _folder.File("snmpd.conf"), "-p", _folder.File("snmpd.pid")])
         {
             Environment = { ["SNMP_PERSISTENT_DIR"] = _folder.Path },
-        })!;
+        });
     }
 
     public int Port { get; }
@@ -61,12 +59,5 @@ public sealed class PduSimulator : IDisposable
         _agent.WaitForExit();
         _agent.Dispose();
         _folder.Dispose();
-    }
-
-    private static int FreePort()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port;
     }
 }

@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Fencing.Tests;
@@ -30,8 +26,8 @@ public sealed class UnprovableTests
     public async Task Kdump_MessageOfTheCrashedNode_IsVerified()
     {
         await using var driver = await FencingDriver.StartAsync("/usr/sbin");
-        var port = FreePort();
-        using var crashed = Process.Start("/usr/libexec/fence-agents/fence_kdump_send", ["-p", port, "-i", "1", "127.0.0.1"]);
+        var port = $"{TestPorts.Reserve()}";
+        using var crashed = Subprocess.Start("/usr/libexec/fence-agents/fence_kdump_send", ["-p", port, "-i", "1", "127.0.0.1"]);
 
         var off = await driver.FenceAsync(
             "fence:fence_kdump", FenceAction.Off, ("nodename", "127.0.0.1"), ("ipport", port), ("timeout", "50"));
@@ -46,7 +42,7 @@ public sealed class UnprovableTests
         await using var driver = await FencingDriver.StartAsync("/usr/sbin");
 
         var off = await driver.FenceAsync(
-            "fence:fence_kdump", FenceAction.Off, ("nodename", "127.0.0.1"), ("ipport", FreePort()), ("timeout", "1"));
+            "fence:fence_kdump", FenceAction.Off, ("nodename", "127.0.0.1"), ("ipport", $"{TestPorts.Reserve()}"), ("timeout", "1"));
         var on = await driver.FenceAsync("fence:fence_kdump", FenceAction.On, ("nodename", "127.0.0.1"));
 
         Assert.Equal((false, FenceVerdict.NotVerified), (off.Succeeded, off.Verdict));
@@ -79,12 +75,5 @@ public sealed class UnprovableTests
 
         Assert.False(answer.Succeeded || File.Exists(folder.File("off")));
         Assert.Contains("action=metadata", answer.Reason, StringComparison.Ordinal);
-    }
-
-    private static string FreePort()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port.ToString(CultureInfo.InvariantCulture);
     }
 }

@@ -29,7 +29,7 @@ public sealed class ConsoleTests : InstancesTest
         await using var running = await StartClusterAsync();
         await ApplyAsync(running, "migration.yaml");
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
-        var port = FreePort();
+        var port = TestPorts.Reserve();
         var observer = running.Lab.Topology.Network(LabTopology.Service).AddressOf(running.Observer.Host.Spec);
         var proxy = new Proxy(running.Lab.RelaySocket).ServeAsync(
             port, IPEndPoint.Parse($"{observer}:{CoreConfiguration.ApiPort}"), end.Token);
@@ -95,11 +95,4 @@ public sealed class ConsoleTests : InstancesTest
     private static async Task<string> TokenAsync(RunningCluster running, string role) =>
         (await running.Observer.MkctlAsync("token", "create", "--role", role, "--name", $"{role}s", "--output", "name"))
         .EnsureSuccess().Output.Trim();
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.EndToEnd.Processes;
 
 namespace Microkernel.EndToEnd.Tests.Laboratory;
@@ -24,8 +23,8 @@ public sealed class CleanupTests : LabTest
         var missing = await LabRequirements.MissingAsync();
         Assert.SkipWhen(missing is not null, missing ?? "");
         var options = new LabOptions();
-        using var program = Process.Start(
-            Command.StartInfo([LabPaths.DotNet, LabPaths.Program, "boot", options.Directory]))!;
+        using var program = Subprocess.Start(
+            Command.StartInfo([LabPaths.DotNet, LabPaths.Program, "boot", options.Directory]));
         Assert.Equal(BootCommand.UpLine, await program.StandardOutput.ReadLineAsync(Cancellation));
         var first = await Lab.Find(options.Directory)!["vapp1"].FirstProcessAsync(Cancellation);
 

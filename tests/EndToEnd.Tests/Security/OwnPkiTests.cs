@@ -8,7 +8,7 @@ public sealed class OwnPkiTests : IAsyncLifetime
     private const string Address = "127.0.9.101";
 
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("own-pki");
-    private readonly int _port = SecureCluster.FreePort();
+    private readonly int _port = TestPorts.Reserve();
     private Process? _core;
 
     public async ValueTask InitializeAsync()

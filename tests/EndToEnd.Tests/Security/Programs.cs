@@ -19,7 +19,7 @@ public static class Programs
         var start = new ProcessStartInfo("/bin/sh", ["-c", "log=$1; shift; exec \"$@\" >>\"$log\" 2>&1", "sh", log,
             .. CommandLine(program), .. arguments]);
         foreach (var (name, value) in variables) start.Environment[name] = value;
-        return Process.Start(start)!;
+        return Subprocess.Start(start);
     }
 
     /// <summary>Runs a program to its end.</summary>

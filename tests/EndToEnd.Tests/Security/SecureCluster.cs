@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 
@@ -67,7 +66,7 @@ public sealed class SecureCluster : IAsyncLifetime
     public SecureNode Add(string name)
     {
         var directory = _directory.CreateSubdirectory($"host{Nodes.Count + 1}").FullName;
-        var node = new SecureNode(name, $"127.0.9.{Nodes.Count + 1}", FreePort(), directory);
+        var node = new SecureNode(name, $"127.0.9.{Nodes.Count + 1}", TestPorts.Reserve(), directory);
         Nodes.Add(node);
         return node;
     }
@@ -114,13 +113,4 @@ public sealed class SecureCluster : IAsyncLifetime
 
     public async Task<string> StatusAsync(SecureNode node) =>
         (await MkctlAsync("status", "--server", "unix:" + node.Socket)).Output;
-
-    /// <summary>Finds a port that nobody uses.</summary>
-    public static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        // The next one is for metrics; nobody else uses these loopback addresses.
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

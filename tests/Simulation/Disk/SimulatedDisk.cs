@@ -34,7 +34,15 @@ internal sealed class SimulatedDisk(Random random) : IFileSystem
     /// <summary>Lets one of the next syncs fail, and lose what it should have written.</summary>
     public void FailSync(int syncs) => _syncsToFailure = syncs;
 
-    internal bool TakeSyncFailure() => _syncsToFailure >= 0 && _syncsToFailure-- == 0;
+    /// <summary>Whether a sync has ever failed on it.</summary>
+    public bool HasFailedASync { get; private set; }
+
+    internal bool TakeSyncFailure()
+    {
+        var fails = _syncsToFailure >= 0 && _syncsToFailure-- == 0;
+        HasFailedASync |= fails;
+        return fails;
+    }
 
     /// <summary>Lets one of the next calls fail as if the machine lost power during it.</summary>
     public void CrashAtCall(int calls) => _callsToCrash = calls;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
 using Microkernel.Store.Backups;
@@ -24,7 +23,7 @@ internal sealed class StoreCluster : IAsyncDisposable
     {
         _configure = configure;
         _peers = [.. Enumerable.Range(1, members)
-            .Select(id => new RaftPeer((ulong)id, $"node{id}", [$"127.0.0.1:{FreePort()}"]))];
+            .Select(id => new RaftPeer((ulong)id, $"node{id}", [$"127.0.0.1:{TestPorts.Reserve()}"]))];
     }
 
     public IEnumerable<StoreMember> Members => _members.Values;
@@ -75,7 +74,7 @@ internal sealed class StoreCluster : IAsyncDisposable
     }
 
     /// <summary>Returns an address for a member that is to join.</summary>
-    public static string FreeAddress() => $"127.0.0.1:{FreePort()}";
+    public static string FreeAddress() => $"127.0.0.1:{TestPorts.Reserve()}";
 
     /// <summary>Starts a member that was added to the running cluster.</summary>
     public async Task<StoreMember> JoinAsync(ulong id, string address)
@@ -121,13 +120,6 @@ internal sealed class StoreCluster : IAsyncDisposable
             options.Peers.Add(peer);
         _configure?.Invoke(options);
         return options;
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }
 

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 
 namespace Microkernel.Store.Tests.Contract;
 
@@ -8,7 +6,7 @@ namespace Microkernel.Store.Tests.Contract;
 public sealed class RealEtcd : IAsyncLifetime
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("etcd-contract").FullName;
-    private readonly string _peer = $"http://127.0.0.1:{FreePort()}";
+    private readonly string _peer = $"http://127.0.0.1:{TestPorts.Reserve()}";
     private readonly string[] _flags = [];
     private Process? _process;
 
@@ -19,7 +17,7 @@ public sealed class RealEtcd : IAsyncLifetime
 
     private RealEtcd(string[] flags) => _flags = flags;
 
-    public string Endpoint { get; } = $"127.0.0.1:{FreePort()}";
+    public string Endpoint { get; } = $"127.0.0.1:{TestPorts.Reserve()}";
 
     /// <summary>Starts a member with flags of its own.</summary>
     public static async Task<RealEtcd> StartAsync(params string[] flags)
@@ -48,19 +46,14 @@ public sealed class RealEtcd : IAsyncLifetime
     /// <summary>Starts the process, and waits for an answer to `etcdctl endpoint`.</summary>
     private async Task StartAsync(string question)
     {
-        var info = new ProcessStartInfo("etcd") { RedirectStandardError = true, RedirectStandardOutput = true };
-        foreach (string argument in new[]
-        {
+        string[] arguments =
+        [
             "--data-dir", _directory, "--listen-client-urls", "http://" + Endpoint,
             "--advertise-client-urls", "http://" + Endpoint, "--listen-peer-urls", _peer,
             "--initial-advertise-peer-urls", _peer, "--initial-cluster", "default=" + _peer,
-        }.Concat(_flags))
-            info.ArgumentList.Add(argument);
-        _process = Process.Start(info)!;
-        _process.OutputDataReceived += (_, _) => { };
-        _process.ErrorDataReceived += (_, _) => { };
-        _process.BeginOutputReadLine();
-        _process.BeginErrorReadLine();
+            .. _flags,
+        ];
+        _process = Subprocess.StartQuietly("etcd", arguments);
         await Eventually.TrueAsync(
             async () => (await Etcdctl.Etcdctl.RunAsync(Endpoint, "", "endpoint", question)).ExitCode == 0,
             "etcd to start");
@@ -73,12 +66,5 @@ public sealed class RealEtcd : IAsyncLifetime
         _process.Kill();
         await _process.WaitForExitAsync();
         _process.Dispose();
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }

@@ -20,7 +20,7 @@ internal static class Etcdctl
         info.ArgumentList.Add("--endpoints=" + endpoint);
         foreach (string argument in arguments)
             info.ArgumentList.Add(argument);
-        return Process.Start(info) ?? throw new InvalidOperationException("etcdctl did not start.");
+        return Subprocess.Start(info);
     }
 
     /// <summary>Runs it to its end.</summary>

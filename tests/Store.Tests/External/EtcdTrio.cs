@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using Microkernel.Store.External;
 
 namespace Microkernel.Store.Tests.External;
@@ -18,7 +16,7 @@ internal sealed class EtcdTrio : IAsyncDisposable
     private EtcdTrio(PeerNetwork? network)
     {
         _network = network;
-        var ports = FreePorts(6);
+        var ports = Enumerable.Range(0, 6).Select(_ => TestPorts.Reserve()).ToArray();
         _clients = [.. ports[..3].Select(port => $"127.0.0.1:{(network is null ? port : 2379)}")];
         _peers = [.. Enumerable.Range(0, 3).Select(i => network is null
             ? $"http://127.0.0.1:{ports[3 + i]}"
@@ -47,12 +45,18 @@ internal sealed class EtcdTrio : IAsyncDisposable
         return new EtcdKeyValueStore(options);
     }
 
-    public void Start(int member) => _processes[member] = Programs.Start(
-        [.. _network?.In(member) ?? [], "etcd",
-        "--name", $"m{member}", "--data-dir", Path.Combine(_directory, $"m{member}"), "--log-level", "error",
-        "--listen-client-urls", "http://" + _clients[member], "--advertise-client-urls", "http://" + _clients[member],
-        "--listen-peer-urls", _peers[member], "--initial-advertise-peer-urls", _peers[member],
-        "--initial-cluster", string.Join(',', _peers.Select((peer, i) => $"m{i}={peer}"))]);
+    public void Start(int member)
+    {
+        string[] line =
+        [
+            .. _network?.In(member) ?? [], "etcd",
+            "--name", $"m{member}", "--data-dir", Path.Combine(_directory, $"m{member}"), "--log-level", "error",
+            "--listen-client-urls", "http://" + _clients[member], "--advertise-client-urls", "http://" + _clients[member],
+            "--listen-peer-urls", _peers[member], "--initial-advertise-peer-urls", _peers[member],
+            "--initial-cluster", string.Join(',', _peers.Select((peer, i) => $"m{i}={peer}")),
+        ];
+        _processes[member] = Subprocess.StartQuietly(line[0], line[1..]);
+    }
 
     /// <summary>Returns the member that leads.</summary>
     public async Task<int> LeaderAsync()
@@ -93,20 +97,6 @@ internal sealed class EtcdTrio : IAsyncDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    private async Task SignalAsync(int member, string signal)
-    {
-        using var kill = Programs.Start(
-            "kill", $"-{signal}", _processes[member]!.Id.ToString(CultureInfo.InvariantCulture));
-        await kill.WaitForExitAsync();
-        Assert.Equal(0, kill.ExitCode);
-    }
-
-    private static int[] FreePorts(int count)
-    {
-        var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
-        listeners.ForEach(listener => listener.Start());
-        int[] ports = [.. listeners.Select(listener => ((IPEndPoint)listener.LocalEndpoint).Port)];
-        listeners.ForEach(listener => listener.Dispose());
-        return ports;
-    }
+    private async Task SignalAsync(int member, string signal) =>
+        (await Subprocess.RunAsync("kill", $"-{signal}", _processes[member]!.Id.ToString(CultureInfo.InvariantCulture))).Succeeded();
 }

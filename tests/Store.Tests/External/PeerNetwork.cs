@@ -45,11 +45,11 @@ internal sealed partial class PeerNetwork : IAsyncDisposable
     {
         string[] chains = [.. new[] { "input", "output" }.Select(hook =>
             $"chain {hook} {{ type filter hook {hook} priority 0; ip saddr 10.99.99.0/24 drop; }};")];
-        return Programs.RunAsync("ip", [.. In(member)[1..], "nft", $"table inet cut {{ {string.Join(' ', chains)} }}"]);
+        return IpAsync([.. In(member)[1..], "nft", $"table inet cut {{ {string.Join(' ', chains)} }}"]);
     }
 
     public Task JoinAsync(int member) =>
-        Programs.RunAsync("ip", [.. In(member)[1..], "nft", "delete table inet cut"]);
+        IpAsync([.. In(member)[1..], "nft", "delete table inet cut"]);
 
     public async ValueTask DisposeAsync()
     {
@@ -59,7 +59,7 @@ internal sealed partial class PeerNetwork : IAsyncDisposable
             await IpAsync("netns", "delete", Namespace(member));
     }
 
-    private static Task IpAsync(params string[] arguments) => Programs.RunAsync("ip", arguments);
+    private static async Task IpAsync(params string[] arguments) => (await Subprocess.RunAsync("ip", arguments)).Succeeded();
 
     private string Namespace(int member) => $"{_name}-{member.ToString(CultureInfo.InvariantCulture)}";
 

@@ -21,17 +21,9 @@ internal sealed class StoreProcesses : IAsyncDisposable
     /// <summary>Starts a member unless it runs.</summary>
     public void Start(int member)
     {
-        string program = Path.Combine(AppContext.BaseDirectory, "store-member");
-        var info = new ProcessStartInfo(program) { RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (string argument in new[]
-        {
-            Text(member + 1), Path.Combine(_directory, Text(member)), Endpoints,
-            Text(HeartbeatMs), Text(ElectionMs), "snapshots",
-        })
-            info.ArgumentList.Add(argument);
-        var process = _processes[member] ??= Process.Start(info)!;
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
+        _processes[member] ??= Subprocess.StartQuietly(
+            Path.Combine(AppContext.BaseDirectory, "store-member"), Text(member + 1), Path.Combine(_directory, Text(member)),
+            Endpoints, Text(HeartbeatMs), Text(ElectionMs), "snapshots");
     }
 
     /// <summary>Kills a member, as kill -9 does.</summary>

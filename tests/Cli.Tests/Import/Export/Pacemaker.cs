@@ -135,7 +135,7 @@ internal static class Pacemaker
             start.Environment[name] = value;
         }
 
-        var process = Process.Start(start)!;
+        var process = Subprocess.Start(start);
         process.StandardInput.Close();
         return process;
     }

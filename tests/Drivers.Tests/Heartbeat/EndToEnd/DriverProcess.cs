@@ -61,7 +61,7 @@ internal sealed class DriverProcess : IAsyncDisposable
             ? new ProcessStartInfo(driver, arguments)
             : new ProcessStartInfo("ip", ["netns", "exec", host, driver, .. arguments]);
         start.RedirectStandardError = true;
-        var process = new DriverProcess(Process.Start(start)!, folder);
+        var process = new DriverProcess(Subprocess.Start(start), folder);
         var socket = Path.Combine(folder, "heartbeat", "i1.sock");
         await Eventually.TrueAsync(() => File.Exists(socket), () => $"no socket {socket}: {process.Log}");
         await process.ConnectAsync(socket, node);

@@ -67,7 +67,7 @@ public sealed class Measurements(ITestOutputHelper output)
         await drivers[0].UntilAsync("n1", change => change.State == PeerState.Heard, "heard");
         await PauseAsync(TimeSpan.FromSeconds(12));
         var load = Enumerable.Range(0, Environment.ProcessorCount * 4)
-            .Select(_ => Process.Start("sh", ["-c", "while :; do :; done"]))
+            .Select(_ => Subprocess.Start("sh", ["-c", "while :; do :; done"]))
             .ToList();
         await PauseAsync(TimeSpan.FromMinutes(minutes));
         foreach (var process in load)

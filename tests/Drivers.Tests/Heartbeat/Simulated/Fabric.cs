@@ -5,7 +5,7 @@ using Microkernel.Drivers.Heartbeat.Rings;
 namespace Microkernel.Drivers.Heartbeat.Tests.Simulated;
 
 /// <summary>A network in memory, whose loss and delay the test decides.</summary>
-internal sealed class Fabric(FakeTime time)
+internal sealed class Fabric(ManualTime time)
 {
     private readonly Dictionary<IPEndPoint, Port> _ports = [];
 

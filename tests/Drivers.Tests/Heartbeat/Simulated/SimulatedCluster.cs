@@ -27,7 +27,7 @@ internal sealed class SimulatedCluster : IDisposable
             Start(node);
     }
 
-    public FakeTime Time { get; } = new();
+    public ManualTime Time { get; } = new();
 
     public Fabric Fabric { get; }
 

@@ -8,11 +8,11 @@ namespace Microkernel.Drivers.Heartbeat.Tests.Simulated;
 /// <summary>A node of a simulated cluster: an engine and what it told.</summary>
 internal sealed class SimulatedNode : IPeerObserver, IDisposable
 {
-    private readonly FakeTime _time;
+    private readonly ManualTime _time;
     private readonly HeartbeatMetrics _metrics = new();
     private readonly HeartbeatEngine _engine;
 
-    public SimulatedNode(HeartbeatConfiguration configuration, FakeTime time, Fabric fabric)
+    public SimulatedNode(HeartbeatConfiguration configuration, ManualTime time, Fabric fabric)
     {
         _time = time;
         _engine = new HeartbeatEngine(fabric.Host(), time, this, _metrics, NullLogger.Instance);

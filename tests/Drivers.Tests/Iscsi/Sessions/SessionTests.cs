@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Iscsi.Tests.Sessions;
@@ -31,7 +30,7 @@ public sealed class SessionTests : KernelTarget
         var disk = Assert.Single(Disks());
 
         await OkAsync(Target, "disk", ResourceAction.Stop, Export());
-        using var write = Process.Start(
+        using var write = Subprocess.Start(
             "dd", ["if=/dev/urandom", $"of={disk}", "bs=64k", "count=4", "oflag=direct", "conv=nocreat", "status=none"]);
         await Eventually.TrueAsync(() => File.ReadAllText($"/proc/{write.Id}/wchan") != "0", "the write waits");
         Assert.False(write.HasExited);

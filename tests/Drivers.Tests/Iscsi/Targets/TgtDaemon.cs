@@ -20,7 +20,7 @@ internal sealed class TgtDaemon : IAsyncDisposable
         Assert.SkipUnless(Environment.UserName == "root", "only root may run tgtd");
         // tgtd takes control ports up to 32,767.
         var port = 20_000 + (((Environment.ProcessId * 64) + Interlocked.Increment(ref _started)) % 12_000);
-        var process = Process.Start(Program, ["-f", "-C", $"{port}", "--iscsi", $"portal=127.0.0.1:{port}"]);
+        var process = Subprocess.Start(Program, ["-f", "-C", $"{port}", "--iscsi", $"portal=127.0.0.1:{port}"]);
         var daemon = new TgtDaemon(process, port);
         await Eventually.TrueAsync(() => File.Exists($"/var/run/tgtd/socket.{port}"), "tgtd serves");
         return daemon;

@@ -30,7 +30,7 @@ public sealed class PowerCutTests
             ArgumentList = { journal.Folder },
             RedirectStandardOutput = true,
         };
-        using var feeder = Process.Start(start)!;
+        using var feeder = Subprocess.Start(start);
         // Right after a checkpoint, or up to a second later.
         var (kept, synced, checkpoints) = (0, 0, random.Next(1, 3));
         var cutAt = long.MaxValue;

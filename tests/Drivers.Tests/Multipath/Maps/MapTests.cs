@@ -140,7 +140,7 @@ public sealed class MapTests : KernelTarget
             await ActAsync(ResourceAction.Stop, "queue");
     }
 
-    private static Process Write() => Process.Start(
+    private static Process Write() => Subprocess.Start(
         "dd", ["if=/dev/zero", $"of={Device}", "bs=4k", "count=4", "oflag=direct", "conv=nocreat", "status=none"]);
 
     private static async Task WriteAsync()

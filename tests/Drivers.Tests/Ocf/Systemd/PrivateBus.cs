@@ -26,7 +26,7 @@ public sealed class PrivateBus : IDisposable
         {
             RedirectStandardOutput = true,
         };
-        var daemon = Process.Start(start)!;
+        var daemon = Subprocess.Start(start);
         // It says its address when it listens.
         var address = await daemon.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);
         Assert.False(string.IsNullOrEmpty(address), "dbus-daemon did not start");

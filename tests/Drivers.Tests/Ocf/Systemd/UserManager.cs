@@ -42,7 +42,7 @@ public sealed class UserManager : IDisposable
         start.Environment.Clear();
         start.Environment["PATH"] = "/usr/sbin:/usr/bin:/sbin:/bin";
         start.Environment["HOME"] = start.Environment["XDG_RUNTIME_DIR"] = folder.Path;
-        return new UserManager(Process.Start(start)!, group);
+        return new UserManager(Subprocess.Start(start), group);
     }
 
     public void Dispose()

@@ -4,7 +4,7 @@ using Microkernel.EndToEnd.Clusters;
 namespace Microkernel.EndToEnd.MachineTests.Drbd;
 
 /// <summary>The DRBD driver on the kernel's real DRBD.</summary>
-/// <remarks>All but the first are explicit, as they take minutes: `make lab-test` runs them.</remarks>
+/// <remarks>All but the first are explicit, as they take minutes: the part vm-drbd runs them.</remarks>
 public sealed class DrbdTests : MachineTest
 {
     private static readonly TimeSpan LongPatience = TimeSpan.FromMinutes(6);

@@ -19,6 +19,11 @@ internal sealed class ClusterFaults(ClusterWorld world)
             Repeat(world.HazardRandom, 6000, Lie);
         }
 
+        if (world.Has(Hazards.AllToBeFenced))
+        {
+            world.Events.Plan(5000, world.Operator.FenceAll);
+        }
+
         if (world.Has(Hazards.PowerStrip))
         {
             Repeat(world.HazardRandom, 180_000, _ => FailStrip());

@@ -17,4 +17,7 @@ internal enum Hazards
 
     /// <summary>Five to seven hosts where there would be four.</summary>
     ManyHosts = 8,
+
+    /// <summary>Never drawn: the operator asks for all hosts to be fenced at once, the leader among them.</summary>
+    AllToBeFenced = 1 << 16,
 }

@@ -66,6 +66,10 @@ internal sealed class SimulatedOperator(ClusterWorld world)
         }
     }
 
+    /// <summary>Asks for every host to be fenced, without waiting for one to be off.</summary>
+    public void FenceAll() => Ask("fences all hosts", core => Task.WhenAll(world.Hosts.Select(host =>
+        core.Operations.Fence(new FenceRequest { Node = host.Name }, new CallContext("operator", CancellationToken.None)))));
+
     /// <summary>
     /// Takes a host out of the cluster in order, switches it off when it has left or patience ends, and brings it back.
     /// </summary>

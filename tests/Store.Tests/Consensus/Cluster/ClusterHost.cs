@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using Microkernel.Consensus;
 using Microsoft.AspNetCore.Builder;
@@ -48,7 +47,7 @@ internal sealed class ClusterHost : IAsyncDisposable
     {
         var peers = Enumerable.Range(1, members)
             .Select(id => new RaftPeer(
-                (ulong)id, $"node{id}", [.. Enumerable.Range(0, addresses).Select(_ => $"127.0.0.1:{FreePort()}")]))
+                (ulong)id, $"node{id}", [.. Enumerable.Range(0, addresses).Select(_ => $"127.0.0.1:{TestPorts.Reserve()}")]))
             .ToList();
         var directory = System.IO.Directory.CreateTempSubdirectory("raft-").FullName;
         var cluster = new ClusterHost(directory, peers, configure);
@@ -77,7 +76,7 @@ internal sealed class ClusterHost : IAsyncDisposable
     /// <summary>Starts another member with the same identity, on a copy of its directory and another address.</summary>
     public async Task<RaftMember> StartCopyAsync(ulong id, string directory)
     {
-        var peer = new RaftPeer(id, $"copy{id}", [$"127.0.0.1:{FreePort()}"]);
+        var peer = new RaftPeer(id, $"copy{id}", [$"127.0.0.1:{TestPorts.Reserve()}"]);
         var copy = await StartAsync(peer, directory, joins: false);
         _copies.Add(copy);
         return copy.Member;
@@ -182,13 +181,6 @@ internal sealed class ClusterHost : IAsyncDisposable
         app.MapGrpcService<RaftTransportService>();
         await app.StartAsync();
         return app;
-    }
-
-    internal static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     private sealed record Node(RaftMember Member, RegisterMachine Machine, WebApplication App);

@@ -121,7 +121,7 @@ public sealed class DiskTests
         Assert.Contains("another data directory", refusal.Message);
         await cluster.KillAsync(emptied);
 
-        var joiner = new RaftPeer(4, "node4", [$"127.0.0.1:{ClusterHost.FreePort()}"]);
+        var joiner = new RaftPeer(4, "node4", [$"127.0.0.1:{TestPorts.Reserve()}"]);
         await cluster.StartMemberAsync(4, joiner);
         await cluster.ChangeAsync(_ => new MembershipChange().Remove(emptied).AddVoter(joiner));
         await cluster.Member(4).ReadIndexAsync(TestContext.Current.CancellationToken);

@@ -28,6 +28,7 @@ public sealed class LaggingMemberTests
 
         Assert.True(leader.Status.LogBytes > 10 * CacheBytes, $"{leader.Status}");
         await cluster.StartMemberAsync(down);
+        await Eventually.TrueAsync(() => cluster.Member(down).Status.HasQuorum, "the member hears its leader");
         await cluster.Member(down).ReadIndexAsync(TestContext.Current.CancellationToken);
         Assert.Equal(400, cluster.Machine(down).Values.Count);
         Assert.Equal(0UL, leader.Status.SnapshotIndex);

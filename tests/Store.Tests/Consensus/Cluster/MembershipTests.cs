@@ -17,7 +17,7 @@ public sealed class MembershipTests
         await Task.WhenAll(Enumerable.Range(0, 500).Select(i => ClusterHost.ProposeAsync(leader, $"{i:D4}")));
         await Eventually.TrueAsync(() => leader.Status.FirstIndex > 50, () => $"{leader.Status}");
 
-        var joiner = new RaftPeer(4, "node4", [$"127.0.0.1:{ClusterHost.FreePort()}"]);
+        var joiner = new RaftPeer(4, "node4", [$"127.0.0.1:{TestPorts.Reserve()}"]);
         await cluster.StartMemberAsync(4, joiner);
         await cluster.ChangeAsync(
             current => new MembershipChange().AddVoter(joiner).Remove(current.Status.Id == 1 ? 2UL : 1UL));

@@ -37,7 +37,7 @@ public sealed class RestartTests
         var id = (leader.Status.Id % 3) + 1;
         await cluster.KillAsync(id);
         await ClusterHost.ProposeAsync(leader, "while it moved");
-        var moved = new RaftPeer(id, $"node{id}", [$"127.0.0.1:{ClusterHost.FreePort()}"]);
+        var moved = new RaftPeer(id, $"node{id}", [$"127.0.0.1:{TestPorts.Reserve()}"]);
 
         await cluster.StartMemberAsync(id, moved: moved);
         await cluster.ChangeAsync(_ => new MembershipChange().AddVoter(moved));

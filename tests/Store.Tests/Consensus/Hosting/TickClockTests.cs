@@ -15,7 +15,7 @@ public sealed class TickClockTests
     public void Take_EachInterval_IsOneTickEachAlthoughWakeUpsAreALittleLate()
     {
         var ticks = 0;
-        for (_time.Now = 0; _time.Now <= 1000; _time.Now += 7)
+        for (; _time.Now.TotalMilliseconds <= 1000; _time.Advance(TimeSpan.FromMilliseconds(7)))
         {
             ticks += Take() ? 1 : 0;
         }
@@ -27,13 +27,13 @@ public sealed class TickClockTests
     [Fact]
     public void Take_AfterAPauseOfTheProcess_IsOneTickAndTheNextOneAnIntervalLater()
     {
-        _time.Now = 3000;
+        _time.MoveTo(TimeSpan.FromMilliseconds(3000));
 
         Assert.True(Take());
         Assert.False(Take());
-        _time.Now = 3049;
+        _time.MoveTo(TimeSpan.FromMilliseconds(3049));
         Assert.False(Take());
-        _time.Now = 3050;
+        _time.MoveTo(TimeSpan.FromMilliseconds(3050));
         Assert.True(Take());
         Assert.Equal(TimeSpan.FromMilliseconds(2950), _clock.Paused);
     }
@@ -41,15 +41,15 @@ public sealed class TickClockTests
     [Fact]
     public void Take_WhileReceivedMessagesLieUnread_WaitsForThem()
     {
-        _time.Now = 50;
-        Assert.True(_clock.TryTake(_time.Now));
+        _time.MoveTo(TimeSpan.FromMilliseconds(50));
+        Assert.True(_clock.TryTake(_time.GetTimestamp()));
 
-        _time.Now = 300;
-        Assert.False(_clock.TryTake(_time.Now));
-        Assert.Equal(50, _clock.MillisecondsToNext(_time.Now));
+        _time.MoveTo(TimeSpan.FromMilliseconds(300));
+        Assert.False(_clock.TryTake(_time.GetTimestamp()));
+        Assert.Equal(50, _clock.MillisecondsToNext(_time.GetTimestamp()));
         _path.Dequeue()();
-        Assert.Equal(0, _clock.MillisecondsToNext(_time.Now));
-        Assert.True(_clock.TryTake(_time.Now));
+        Assert.Equal(0, _clock.MillisecondsToNext(_time.GetTimestamp()));
+        Assert.True(_clock.TryTake(_time.GetTimestamp()));
         Assert.Equal(TimeSpan.FromMilliseconds(200), _clock.Paused);
     }
 
@@ -57,9 +57,9 @@ public sealed class TickClockTests
     public void Take_MessagesNeverMoveAgain_TimePassesSlowly()
     {
         var ticks = 0;
-        for (_time.Now = 0; _time.Now < 10_000; _time.Now += 10)
+        for (; _time.Now.TotalMilliseconds < 10_000; _time.Advance(TimeSpan.FromMilliseconds(10)))
         {
-            ticks += _clock.TryTake(_time.Now) ? 1 : 0;
+            ticks += _clock.TryTake(_time.GetTimestamp()) ? 1 : 0;
         }
 
         Assert.Equal(1 + (10_000 / 450), ticks);
@@ -73,6 +73,6 @@ public sealed class TickClockTests
             arrives();
         }
 
-        return _clock.TryTake(_time.Now);
+        return _clock.TryTake(_time.GetTimestamp());
     }
 }
