@@ -1,0 +1,1 @@
+../../../Lab/assets/clock.c
