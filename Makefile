@@ -1,8 +1,6 @@
 # `make demo` and `make test` are all that a clean clone needs; `make help` lists the rest.
 .DEFAULT_GOAL := help
-.PHONY: help deps deps-demo build swap-load simulate history test format docs proto-lint publish demo up down clean \
-	fuzz lock lock-check vulnerable sbom reproducible
-.PHONY: deps-demo $(shell awk -F ':' '/^[a-z-]+:.*## / { print $$1 }' Makefile)
+.PHONY: deps-demo deps-monitoring deps-runner $(shell awk -F ':' '/^[a-z-]+:.*## / { print $$1 }' Makefile)
 
 # Several checkouts may build at the same time: no build server is left behind to mix them up.
 export MSBUILDDISABLENODEREUSE := 1
@@ -21,11 +19,17 @@ deps: ## Install the Debian packages that are missing, or say which.
 deps-demo:
 	@packaging/deps demo $(if $(filter etcd,$(STORE)),etcd-server)
 
+deps-runner:
+	@packaging/deps python3
+
 deps-monitoring:
 	@packaging/deps demo prometheus
 
-build: ## Build everything.
+build: ## Build everything but the benchmarks.
 	dotnet build Microkernel.sln
+
+build-benchmarks: ## Build the benchmarks; each has a script `run` in bench/.
+	for project in bench/*/*.csproj; do dotnet build $$project || exit; done
 
 simulate: publish ## Simulate clusters under faults: SEEDS=1000000 of them, or REPLAY=SEED of a failure.
 	@$(LAB_PROGRAM) simulate \
@@ -50,8 +54,17 @@ chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn 
 		$(if $(FIRST),--first $(FIRST)) $(if $(ROUND),--round $(ROUND)) \
 		$(if $(LOAD),--load $(LOAD)) $(if $(FAULTS),--faults "$(FAULTS)") $(if $(OTHER_CORE),--other-core $(OTHER_CORE))
 
-test: ## Build, check and test everything; the last line counts.
-	@tests/run
+test: deps-runner ## The quick tier: checks, unit tests, scenarios, some seeds and a few stories on clusters; the last line counts.
+	@tests/run quick
+
+test-full: deps-runner ## All other tests, for hours; PARTS="fencing etcd" runs some of the parts that `make test-parts` lists.
+	@tests/run $(or $(PARTS),--all)
+
+test-changed: deps-runner ## The parts that your changes touch, or those since BASE=COMMIT; WITHIN=MINUTES runs what fits.
+	@tests/run --changed $(if $(BASE),--base $(BASE)) $(if $(WITHIN),--within $(WITHIN))
+
+test-parts: deps-runner ## List the parts of `make test-full`.
+	@tests/run --list --all
 
 cuts: deps-demo publish ## Cut the network between two nodes CUTS=100 times: one survives each time; half an hour.
 	dotnet build tests/EndToEnd.Tests
@@ -62,23 +75,17 @@ night: deps-demo publish ## Play a night of 20 failures, and find each cause wit
 	dotnet build tests/EndToEnd.Tests
 	MICROKERNEL_NIGHT_ROUNDS=3 artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*PlayedNightTests" --output detailed
 
-lab-image: deps ## Build the image of the lab's virtual machines, once; it is kept in ~/.cache/microkernel-lab.
-	@dotnet build tests/Lab -v quiet -nologo && dotnet artifacts/bin/Lab/debug/lab.dll image
+lab-image: deps publish ## Build the image of the lab's virtual machines, once; it is kept in ~/.cache/microkernel-lab.
+	@$(LAB_PROGRAM) image
 
-lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME runs tests of that name, LAB=short what `make test` does.
-ifeq ($(LAB),short)
-	@$(MACHINE_TESTS)
-else
+lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME runs the tests of that name.
 	@echo "Building the programs of the packages (artifacts/dist), as emulated processors are slow to compile ..."
 	@dotnet msbuild packaging/dist.proj -nologo -maxCpuCount -verbosity:quiet
 	@MICROKERNEL_PROGRAMS="$$(ls -d $(CURDIR)/artifacts/dist/publish/*/* | paste -sd:)" $(MACHINE_TESTS) --explicit on \
 		$(if $(ONLY),--filter-method "*$(ONLY)*")
-endif
 
-released: deps publish ## Upgrade running clusters of released version 9a3c6d8, which is built first; some minutes.
-	@packaging/build-released 9a3c6d8
-	dotnet build tests/EndToEnd.Tests
-	artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*ReleasedDataTests" --output detailed
+released: deps-runner ## Upgrade running clusters of released version 9a3c6d8, which is built first; some minutes.
+	@tests/run released
 
 released-names: ## Write down what users of VERSION=x.y.z rely on, before it is tagged (tests/Released).
 	@test -n "$(VERSION)" || { echo "usage: make released-names VERSION=x.y.z"; exit 2; }
@@ -143,6 +150,7 @@ fuzz: ## Fuzz every parser of outside input for MINUTES=n (default 10), anew eac
 		artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*.FuzzTests"
 
 lock: ## Write packages.lock: every package that is restored, with its hash.
+	for project in Microkernel.sln bench/*/*.csproj; do dotnet restore $$project || exit; done
 	@packaging/supply-chain lock
 
 lock-check: ## Fail where a restored package is not in packages.lock.

@@ -1,0 +1,95 @@
+"""What the runner promises. `make test` runs these."""
+import contextlib
+import io
+import math
+import os
+import tempfile
+import time
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from . import changes, parts, programs, session
+
+TABLE = """
+skips = [{ reason = "OLD_CASES", unless_variable = "OLD_CASES" }]
+kinds.cluster = { paths = ["src/Core/*"] }
+preparations.image = { command = "true", minutes = 5 }
+[parts]
+quick = { about = "", minutes = 3, tests = ["PowerTests.Host_Killed"] }
+machines = { about = "", minutes = 9, kinds = ["cluster"], tests = ["Machines"], needs = ["image"], round = 2 }
+power = { about = "", minutes = 2, kinds = ["cluster"], tests = ["PowerTests"] }
+stories = { about = "", minutes = 4, kinds = ["cluster"], tests = ["Whole.Tests"], paths = ["tests/Lab/*"] }
+"""
+
+
+class PartsTests(unittest.TestCase):
+    table = parts.parse(TABLE)
+
+    def test_a_test_belongs_to_the_part_that_names_it_most_closely(self):
+        for test, part in [("Unit.Tests.Our.NewTests.It_Works", "quick"),
+                           ("Whole.Tests.Our.NewTests.It_Works", "stories"),
+                           ("Whole.Tests.Our.Machines.NewTests.It_Works", "machines"),
+                           ("Whole.Tests.Our.PowerTests.Host_Off_IsGone", "power"),
+                           ("Whole.Tests.Our.PowerTests.Host_Killed_IsGone", "quick"),
+                           ("Whole.Tests.Our.PowerTests.Host_KilledTwice_IsGone", "power"),
+                           ("Whole.Tests.Our.MorePowerTests.Host_Killed_IsGone", "stories")]:
+            self.assertEqual(part, self.table.part_of(test), test)
+
+    def test_a_name_that_no_test_has_is_a_fault(self):
+        faults = list(self.table.faults(["Whole.Tests.Our.PowerTests.Host_Killed_IsGone"]))
+        self.assertEqual(["part machines names 'Machines', and there is no such test"], faults)
+
+    def test_touched_parts_come_by_weight_and_machines_last(self):
+        def touched(weights):
+            return [part.name for part in changes.touched(self.table.parts.values(), weights, {})]
+
+        self.assertEqual([], touched({"docs/a.md": 1}))
+        self.assertEqual(["stories"], touched({"tests/Lab/Hosts/Host.cs": 1}))
+        self.assertEqual(["stories", "power", "machines"], touched({"src/Core/A.cs": 1, "tests/Lab/Lab.cs": 0.5}))
+
+
+class ReportTests(unittest.TestCase):
+    @staticmethod
+    def judge(result, reason=""):
+        report = f'<a><test name="A.B" type="A" method="B" result="{result}"><reason>{reason}</reason></test></a>'
+        return programs.judge(parts.parse(TABLE), report, ["A.B"])
+
+    def test_a_failure_and_an_unexpected_skip_fail(self):
+        self.assertEqual("1 passed, 0 failed", self.judge("Pass").counts())
+        self.assertEqual("0 passed, 1 failed", self.judge("Fail").counts())
+        self.assertEqual("0 passed, 1 failed", self.judge("Skip", "etcd is not installed").counts())
+
+    def test_a_skip_for_outside_data_is_expected_only_while_none_is_named(self):
+        self.assertEqual("0 passed, 0 failed", self.judge("Skip", "OLD_CASES names no folder").counts())
+        with mock.patch.dict(os.environ, OLD_CASES="/nowhere"):
+            self.assertEqual("0 passed, 1 failed", self.judge("Skip", "OLD_CASES names no folder").counts())
+
+    def test_a_test_that_was_not_run_fails(self):
+        self.assertEqual(["A.B\nwas not run"], programs.judge(parts.parse(TABLE), "<a/>", ["A.B"]).failures)
+
+
+class SessionTests(unittest.TestCase):
+    def setUp(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.multiple(session, LOGS=folder, ROOT=folder))
+        self.enterContext(mock.patch.object(session.Session, "build", return_value=True))
+        self.output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+
+    def test_parts_that_do_not_fit_are_named_and_fail_nothing(self):
+        table = parts.parse(TABLE)
+        table.parts["power"].commands = ["true"]
+        code = session.Session(table, within_minutes=10).run([], [table.parts["machines"], table.parts["power"]])
+        self.assertEqual(0, code)
+        self.assertEqual(['Touched, and left for lack of time: make test-full PARTS="machines"', "1 passed, 0 failed"],
+                         self.output.getvalue().splitlines()[-2:])
+
+    def test_a_part_that_the_time_runs_out_on_is_left_and_fails_nothing(self):
+        run = session.Session(parts.parse(TABLE))
+        self.assertFalse(run.run_part(parts.Part("slow", "", 1, commands=["sleep 600"]), time.monotonic() + 0.2))
+        self.assertEqual([], run.total.failures)
+
+    def test_a_part_that_hangs_fails(self):
+        run = session.Session(parts.parse(TABLE))
+        run.run_part(parts.Part("slow", "", 0.001, commands=["sleep 600"]), math.inf)
+        self.assertEqual(["slow hangs: see slow"], run.total.failures)
