@@ -10,14 +10,15 @@ namespace Microkernel.Import.CrmShell;
 /// </summary>
 internal sealed partial class CrmScript
 {
-    // Variables that double themselves would fill the memory.
-    private const int ValueLengthMax = 4096;
+    // Characters that all variables of a file may add: those that double themselves would fill the memory.
+    private const int ExpandedMax = 1_000_000;
 
     // Attributes of the crm shell, which scripts often write without the backslash that they need.
     private static readonly string[] OwnWords = ["$id", "$role"];
 
     private readonly Dictionary<string, string> _variables = new(StringComparer.Ordinal);
     private (string End, bool Expands)? _document;
+    private long _expanded;
 
     /// <summary>Returns the lines of a command as crm gets them; none for what is the script's own.</summary>
     /// <exception cref="DamagedSourceException">It has a variable or a command whose value is not known.</exception>
@@ -57,7 +58,7 @@ internal sealed partial class CrmScript
         try
         {
             value = assignment.Groups["indent"].Length == 0 && Word().Match(Expand((text, number), hasQuotes: true).Text) is
-            { Success: true, Length: <= ValueLengthMax } word ? word.Groups["text"].Value : null;
+            { Success: true } word ? word.Groups["text"].Value : null;
         }
         catch (DamagedSourceException)
         {
@@ -85,7 +86,13 @@ internal sealed partial class CrmScript
             }
             else if (quote != '\'' && text[at] is '$' or '`' && Substitution().Match(text, at) is { Success: true } found)
             {
-                result.Append(ValueOf(found, line.Number));
+                var value = ValueOf(found, line.Number);
+                if ((_expanded += value.Length) > ExpandedMax)
+                {
+                    throw new DamagedSourceException($"The variables add more than {ExpandedMax} characters", line.Number, at + 1);
+                }
+
+                result.Append(value);
                 at += found.Length - 1;
             }
             else

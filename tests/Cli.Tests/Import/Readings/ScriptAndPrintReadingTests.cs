@@ -101,6 +101,16 @@ public class ScriptAndPrintReadingTests
         Assert.Equal(address is null, result.Report.Any(e => e.Severity == ImportSeverity.LeftOut));
     }
 
+    [Fact]
+    public void Script_VariableDoublesItself_LosesItsValueBeforeItFillsTheMemory()
+    {
+        var doubling = string.Concat(Enumerable.Repeat("X=$X$X\n", 64));
+
+        var result = Importer.Import($"crm configure primitive other Dummy\nX=x\n{doubling}crm configure {Address} ip=$X\n", "setup.sh");
+
+        Assert.Contains("The variable X has no value", result.ToText(), StringComparison.Ordinal);
+    }
+
     private static ResourceSpec Resource(ImportResult result) => result.Objects.Single(o => o.Resource is not null).Resource;
 
     private static string PathOf(string name) => Path.Combine(AppContext.BaseDirectory, "Readings", name);
