@@ -76,6 +76,12 @@ public sealed record RaftStatus
     /// </summary>
     public bool MayTakeOver { get; init; }
 
+    /// <summary>
+    /// It is the only voter and does not lead: its host was off, and another member, which may have been recovered
+    /// meanwhile, has not answered.
+    /// </summary>
+    public bool IsWaitingForOthers { get; init; }
+
     /// <summary>This member leads and a majority stands behind it.</summary>
     public bool IsQuorateLeader => Role == RaftRole.Leader && HasQuorum;
 }

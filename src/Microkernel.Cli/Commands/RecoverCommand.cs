@@ -45,7 +45,12 @@ internal sealed class RecoverCommand : ClusterCommand
         session.Print(
             answer, [$"Node/{answer.OffNode}"],
             () => session.Out.WriteLine(
-                $"This node continues alone; {answer.OffNode} is recorded as off; it votes again once it is back."));
+                $"This node continues alone; {answer.OffNode} is recorded as off; it votes again once it is back."
+                + (answer.MayDropChanges
+                    ? $"\nThe cluster's state continues from revision {answer.Revision}. If {answer.OffNode} ran alone after that, "
+                        + "what it changed then (objects, secrets, keys in the store) is dropped when it returns, and what its "
+                        + "resources wrote to its own disks is not here."
+                    : "")));
         return ExitCodes.Ok;
     }
 }

@@ -45,6 +45,8 @@ internal sealed class DataDirectory : IDisposable
 
     public Identity Identity { get; }
 
+    public DroppedHistory Dropped => new(_files, Path);
+
     /// <summary>The directory has no identity yet.</summary>
     public bool IsNew { get; private set; }
 

@@ -84,19 +84,38 @@ internal sealed partial class MemberRuntime
             return;
         }
 
-        LogFailed(_logger, exception);
+        if (exception is SupersededException superseded)
+        {
+            LogSuperseded(_logger, superseded.SurvivorId, superseded.Entries, superseded.Folder);
+        }
+        else
+        {
+            LogFailed(_logger, exception);
+        }
+
         _ = Task.Run(() => ShutDownAsync(exception));
     }
 
-    private void RefuseDirectory(string reason)
+    /// <summary>Leaves in the directory what the next start must know of why this one ends; answers why it does.</summary>
+    private Exception? NoteEnd(Exception? cause)
     {
         try
         {
-            _storage.Directory.Refuse(reason);
+            if (cause is LostEntriesException)
+            {
+                _storage.Directory.Refuse(cause.Message);
+            }
+            else if (cause is SupersededException superseded)
+            {
+                _storage.Directory.Dropped.Mark(superseded.Restart);
+            }
+
+            return cause;
         }
         catch (IOException exception)
         {
             LogFailed(_logger, exception);
+            return cause is SupersededException ? exception : cause;
         }
     }
 
@@ -109,11 +128,7 @@ internal sealed partial class MemberRuntime
         _applier.Stop(StopTimeout);
         _desk.FailAll(cause ?? new OperationCanceledException());
         await Status.StopAsync();
-        if (cause is LostEntriesException lost)
-        {
-            RefuseDirectory(lost.Message);
-        }
-
+        cause = NoteEnd(cause);
         _storage.Dispose();
         if (cause is null)
         {

@@ -41,4 +41,9 @@ internal sealed partial class MemberRuntime
     [LoggerMessage(9, LogLevel.Warning,
         "Taking over from member {FencedId}: {Proof}, confirmed by {ConfirmedBy}.", EventName = "Takeover")]
     private static partial void LogTakeover(ILogger logger, ulong fencedId, FenceProofKind proof, string confirmedBy);
+
+    [LoggerMessage(10, LogLevel.Warning,
+        "Member {SurvivorId} was recovered without {Entries} entries of this member: the log is set aside in {Folder}.",
+        EventName = "Superseded")]
+    private static partial void LogSuperseded(ILogger logger, ulong survivorId, ulong entries, string folder);
 }

@@ -130,6 +130,7 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
         GrantsLeases = options.LeaseReads,
         LeaseDuration = options.LeaseReads ? LeaseDuration(options, time) : 0,
         Id = options.Id,
+        WasOff = options.WasOff,
         ElectionTicks = options.ElectionTicks,
         ElectionTicksMax = options.EffectiveElectionTicksMax,
         HeartbeatTicks = options.HeartbeatTicks,

@@ -30,6 +30,7 @@ internal sealed class MemberStorage : IDisposable
         var directory = DataDirectory.Open(files, options, time);
         try
         {
+            directory.Dropped.SetAside(DataDirectory.LogName, DataDirectory.SnapshotName);
             var snapshots = new SnapshotStore(files, directory.SnapshotPath);
             var logOptions = new WriteAheadLogOptions
             {
@@ -39,6 +40,7 @@ internal sealed class MemberStorage : IDisposable
             var (log, recovered) = WriteAheadLog.Open(files, directory.LogPath, logOptions, random);
             using var newest = snapshots.OpenNewest();
             var restored = log.Join(recovered, newest?.Metadata);
+            restored = restored with { HardState = directory.Dropped.Begin(log) ?? restored.HardState };
             return new MemberStorage(directory, log, snapshots, Complete(directory, log, restored, options));
         }
         catch

@@ -36,6 +36,7 @@ internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
             IsDiskStalled = node.IsWriteStalled,
             ElectionTimeout = node.ElectionTicks * tickInterval,
             MayTakeOver = node.HasMetPeer,
+            IsWaitingForOthers = node.IsWaitingForOthers,
         };
         if (!sameMembership)
         {

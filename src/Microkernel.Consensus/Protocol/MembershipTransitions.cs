@@ -17,6 +17,15 @@ internal static class MembershipTransitions
         _ => throw new InvalidMembershipChangeException("change: nothing is set."),
     };
 
+    /// <summary>The membership that the last of some recoveries begins with: its survivor alone votes.</summary>
+    public static Configuration Recovered(Membership before, IList<Recovery> recoveries) => new()
+    {
+        Members = { before.Configuration.Members },
+        Voters = { recoveries[^1].SurvivorId },
+        Learners = { before.All.Where(id => id != recoveries[^1].SurvivorId).Order() },
+        Recoveries = { recoveries },
+    };
+
     private static Membership Begin(Membership current, MembershipTransition transition)
     {
         if (current.IsJoint)
@@ -60,7 +69,7 @@ internal static class MembershipTransitions
         var isInAll = configuration.Voters.Contains(takeover.SurvivorId)
             && (!current.IsJoint || configuration.OutgoingVoters.Contains(takeover.SurvivorId));
         if (takeover.SurvivorId == takeover.FencedId || !isInAll
-            || !voters.SetEquals([takeover.SurvivorId, takeover.FencedId]))
+            || !voters.IsSubsetOf([takeover.SurvivorId, takeover.FencedId]))
         {
             throw new InvalidMembershipChangeException(
                 $"takeover: members {takeover.SurvivorId} and {takeover.FencedId} are not the only two voters.");
@@ -70,7 +79,7 @@ internal static class MembershipTransitions
         next.Voters.Clear();
         next.Voters.Add(takeover.SurvivorId);
         next.OutgoingVoters.Clear();
-        next.Learners.AddRange(next.NextLearners.Append(takeover.FencedId).Except(next.Learners).ToList());
+        next.Learners.AddRange(voters.Where(id => id == takeover.FencedId).Except(next.Learners).ToList());
         next.NextLearners.Clear();
         return new Membership(next);
     }
@@ -148,7 +157,7 @@ internal static class MembershipTransitions
             }
 
             IEnumerable<ulong> outgoing = joint ? start.Voters : [];
-            var next = new Configuration { Voters = { _voters }, OutgoingVoters = { outgoing } };
+            var next = new Configuration { Voters = { _voters }, OutgoingVoters = { outgoing }, Recoveries = { start.Recoveries } };
             foreach (var id in _learners)
             {
                 (next.OutgoingVoters.Contains(id) ? next.NextLearners : next.Learners).Add(id);

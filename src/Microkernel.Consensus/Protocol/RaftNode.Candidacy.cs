@@ -63,7 +63,11 @@ internal sealed partial class RaftNode
         if (_now - _timerStartedTick >= TimeoutTicks)
         {
             LeaderId = 0;
-            if (MayStand && !IsPromised)
+            if (IsWaitingForOthers)
+            {
+                AskOthers();
+            }
+            else if (MayStand && !IsPromised)
             {
                 AskForPreVotes();
             }

@@ -76,7 +76,7 @@ internal sealed partial class RaftNode
 
     private void SwitchMembership(Membership membership)
     {
-        _membership = membership;
+        _membership = membership = InEpoch(membership);
         if (_ballot is not null && !membership.IsVoter(_options.Id))
         {
             // It learned meanwhile that it has no vote any more: elected, it would lead a cluster it is no part of.

@@ -8,7 +8,7 @@ internal sealed partial class RaftNode
     /// <summary>Takes in one message from another member.</summary>
     public void Step(Message message)
     {
-        if (message.To != Id || message.From == Id)
+        if (message.To != Id || message.From == Id || !AdmitEpoch(message))
         {
             return;
         }

@@ -47,7 +47,7 @@ internal sealed partial class RaftNode
         }
     }
 
-    /// <summary>Begins a takeover.</summary>
+    /// <summary>Begins a takeover; on an operator's confirmation, a recovery.</summary>
     /// <exception cref="InvalidMembershipChangeException">The takeover is not allowed; nothing was changed.</exception>
     public void TakeOver(Takeover takeover)
     {
@@ -55,12 +55,24 @@ internal sealed partial class RaftNode
         var hasProof = takeover.Proof is { Kind: not FenceProofKind.Unspecified };
         _options.Defects.Plant(PlantedDefects.TakeOverWithoutProof, ref hasProof, true);
         Require(hasProof, "takeover.proof: there is no proof that the other member is off.");
-        var isCurrent = _hasMetPeer || takeover.Proof?.Kind == FenceProofKind.OperatorConfirmed;
+        Require(!IsWriteStalled, "takeover: the disk does not answer.");
+        if (takeover.Proof?.Kind == FenceProofKind.OperatorConfirmed)
+        {
+            Recover(takeover.FencedId);
+            return;
+        }
+
+        var isCurrent = _hasMetPeer;
         _options.Defects.Plant(PlantedDefects.TakeOverWithoutMeeting, ref isCurrent, true);
         Require(isCurrent, "takeover: this member has not met the other since it started.");
-        Require(!IsWriteStalled, "takeover: the disk does not answer.");
-        Require(!HasOpenChange(), "takeover: a membership change is in progress.");
-        MembershipTransitions.Apply(_membership, new ConfigurationChange { Takeover = takeover });
+        Require(_membership.IsVoter(takeover.FencedId), $"takeover.fenced_id: member {takeover.FencedId} does not vote.");
+
+        // Whichever of them the other has applied, it committed nothing without this member.
+        foreach (var membership in MembershipsAhead(_log.LastIndex).Prepend(_membership))
+        {
+            MembershipTransitions.Apply(membership, new ConfigurationChange { Takeover = takeover });
+        }
+
         Stand(isTransfer: false, takeover);
     }
 
@@ -79,24 +91,6 @@ internal sealed partial class RaftNode
         AdoptTakeovers();
     }
 
-    /// <summary>
-    /// Tells whether a change of who votes has begun that this member cannot see the end of. The end of a joint
-    /// configuration is none: if both of its majorities contain this member, it has all that was committed.
-    /// </summary>
-    private bool HasOpenChange()
-    {
-        for (var index = _handedOut + 1; index <= _log.LastIndex; index++)
-        {
-            if (_log[index].Configuration is { ChangeCase: not ConfigurationChange.ChangeOneofCase.Identity } change
-                && !(_membership.IsJoint && change.ChangeCase == ConfigurationChange.ChangeOneofCase.End))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
     private static void Require(bool condition, string otherwise)
     {
         if (!condition)
@@ -106,16 +100,15 @@ internal sealed partial class RaftNode
     }
 
     /// <summary>
-    /// Lets a takeover in the log take effect. Unlike other configurations it counts from its place in the log on, for
-    /// the majority that would commit it first is just what is missing. Changes before it are committed: it is not
-    /// made otherwise.
+    /// Lets a takeover or a recovery in the log take effect. Unlike other configurations it counts from its place in the
+    /// log on, for the majority that would commit it first is just what is missing.
     /// </summary>
     private void AdoptTakeovers()
     {
         _takeoverIndex = 0;
         for (var index = _log.LastIndex; index > _handedOut && _takeoverIndex == 0; index--)
         {
-            if (_log[index].Configuration?.ChangeCase == ConfigurationChange.ChangeOneofCase.Takeover)
+            if (_log[index].Configuration is { Takeover: not null } or { Bootstrap.Recoveries.Count: > 0 })
             {
                 _takeoverIndex = index;
             }
@@ -125,17 +118,17 @@ internal sealed partial class RaftNode
     }
 
     /// <summary>The applied membership with the changes in the log up to an index.</summary>
-    private Membership MembershipAt(ulong through)
+    private Membership MembershipAt(ulong through) => MembershipsAhead(through).LastOrDefault(_applied);
+
+    private IEnumerable<Membership> MembershipsAhead(ulong through)
     {
         var membership = _applied;
         for (var index = _handedOut + 1; index <= through; index++)
         {
             if (_log[index].Configuration is { } change)
             {
-                membership = MembershipTransitions.Apply(membership, change);
+                yield return membership = MembershipTransitions.Apply(membership, change);
             }
         }
-
-        return membership;
     }
 }

@@ -29,7 +29,8 @@ internal sealed partial class RaftNode
     /// <summary>Holds committed entries back while the caller is busy with earlier ones.</summary>
     public bool PauseHandOut { get; set; }
 
-    private bool IsHardStateNew => _term != _writtenHardState.Term || _votedFor != _writtenHardState.VotedFor;
+    private bool IsHardStateNew => _term != _writtenHardState.Term || _votedFor != _writtenHardState.VotedFor
+        || (_awaited is not null && !ReferenceEquals(_awaited, _writtenHardState.Awaited));
 
     private bool HasWrite => IsHardStateNew || _snapshotToWrite is not null || _nextToWrite <= _log.LastIndex;
 
@@ -82,7 +83,7 @@ internal sealed partial class RaftNode
         if (IsHardStateNew || _log.Committed > _writtenHardState.Commit)
         {
             // The commit index alone is not worth a write: the next leader tells it again.
-            _writtenHardState = new HardState { Term = _term, VotedFor = _votedFor, Commit = _log.Committed };
+            _writtenHardState = new HardState { Term = _term, VotedFor = _votedFor, Commit = _log.Committed, Awaited = _awaited };
             var votedFor = _votedFor;
             _options.Defects.Plant(PlantedDefects.ForgetVote, ref votedFor, 0UL);
             frame.HardState = new HardState(_writtenHardState) { VotedFor = votedFor };
@@ -180,6 +181,7 @@ internal sealed partial class RaftNode
         message.To = to;
         message.From = _options.Id;
         message.Term = term;
+        message.Epoch = Epoch;
         queue.Add(message);
     }
 

@@ -44,6 +44,7 @@ internal sealed partial class RaftNode
         _votedFor = _term == restored.HardState.Term ? restored.HardState.VotedFor : 0;
         _log.CommitTo(Math.Max(restored.HardState.Commit, start.Index));
         _writtenHardState = restored.HardState;
+        _awaited = restored.HardState.Awaited;
         _applied = _snapshot is null ? Membership.Empty : new Membership(_snapshot.Configuration);
         _membership = _applied;
         _stable = _log.LastIndex;

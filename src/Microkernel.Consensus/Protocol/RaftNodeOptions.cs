@@ -60,6 +60,12 @@ internal sealed record RaftNodeOptions
     /// </summary>
     public long LeaseDuration { get; init; }
 
+    /// <summary>
+    /// The host was off since the member was last in a quorum, so another may have been recovered meanwhile: as the only
+    /// voter it does not lead before it has heard the others.
+    /// </summary>
+    public bool WasOff { get; init; }
+
     /// <summary>Defects for the simulator to find; without effect in the programs that are shipped.</summary>
     public PlantedDefects Defects { get; init; }
 }

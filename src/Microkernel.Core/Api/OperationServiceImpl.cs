@@ -1,6 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Consensus;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
@@ -85,6 +84,8 @@ internal sealed class OperationServiceImpl(
             Reason = request.Reason.Length > 0 ? request.Reason : "an operator asked for it",
             Time = time.GetUtcNow().ToTimestamp(),
         };
+        if (takeover is not null) await takeover.FenceAsync(request.Node, wish.Reason, ct);
+        snapshot = tracker.Current;
         while (true)
         {
             // It is off already: a wish would wait for it to come back. DRBD asks so, of the peer whose loss it has just seen.
@@ -114,6 +115,11 @@ internal sealed class OperationServiceImpl(
         if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard)
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"heartbeats of {request.Node} arrive: it is not off"));
+        if (takeover?.CanContinueWithout(request.Node) == true)
+        {
+            await takeover.RecoverAsync();
+            return new ConfirmFencedResponse();
+        }
         var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
         if (state is MemberState.Online or MemberState.Offline)
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
@@ -153,24 +159,9 @@ internal sealed class OperationServiceImpl(
         return new ConfirmFencedResponse();
     }
 
-    public override async Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context)
-    {
-        if (takeover is null)
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                "the cluster's state is kept in an external etcd: recover that one"));
-        try
-        {
-            return new RecoverResponse { OffNode = await takeover.RecoverAsync(context.CancellationToken) };
-        }
-        catch (InvalidMembershipChangeException e)
-        {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition, e.Message));
-        }
-        catch (ProposalException e)
-        {
-            throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
-        }
-    }
+    public override Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context) =>
+        takeover?.RecoverAsync() ?? throw new RpcException(new Status(StatusCode.FailedPrecondition,
+            "the cluster's state is kept in an external etcd: recover that one"));
 
     public override async Task<CleanupResponse> Cleanup(CleanupRequest request, ServerCallContext context)
     {

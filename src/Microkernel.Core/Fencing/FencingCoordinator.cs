@@ -54,78 +54,6 @@ internal sealed partial class FencingCoordinator(
         }
     }
 
-    /// <summary>
-    /// Fences the other of two voters, so that this node may go on alone. Nothing is written before that: there is no
-    /// quorum. Until all is recorded, nobody else judges or fences the node.
-    /// </summary>
-    /// <param name="node">The node.</param>
-    /// <param name="alone">This node's authority.</param>
-    /// <param name="isWanted">Whether the node is still lost; asked after each delay.</param>
-    /// <param name="takeOver">Takes over, given the devices that verified the node off.</param>
-    /// <param name="ct">Ends it early.</param>
-    /// <returns>What went wrong; null when this node has taken over.</returns>
-    public async Task<string?> FenceToTakeOverAsync(
-        string node, LeaderToken alone, Func<bool> isWanted, Func<string, Task> takeOver, CancellationToken ct)
-    {
-        if (!_underWay.TryAdd(node, 0)) return "it is being fenced already";
-        try
-        {
-            const string Reason = "it is lost, and with it the quorum of two";
-            events.Record(MembershipEvents.FencingStarted(node, Reason));
-            var snapshot = tracker.Current;
-            if (HeadStart.Of(snapshot, self.Node, node) is { Ticks: > 0 } wait)
-            {
-                await Task.Delay(wait, time, ct);
-                if (!isWanted()) return "its heartbeats arrive again";
-            }
-            var began = time.GetTimestamp();
-            var record = NewRecord(node, Reason);
-            var level = await levels.TakePowerAsync(snapshot, node, alone, record.Shots, ct, isWanted);
-            var took = time.GetElapsedTime(began);
-            if (level is null)
-            {
-                var problem = Problems(snapshot, node, record);
-                if (problem.Length == 0) problem = "its heartbeats arrive again";
-                metrics.Ended(record);
-                events.Record(MembershipEvents.FencingFailed(node, problem));
-                return problem;
-            }
-            (record.Took, record.VerifiedOff) = (Duration.FromTimeSpan(took), true);
-            var devices = DevicesOf(level);
-            events.Record(MembershipEvents.FencingSucceeded(node, devices, took));
-            await takeOver(devices);
-            await RecordProofAsync(node, null, level, took, ct);
-            await PowerOnAsync(snapshot, node, level, alone, record, ct);
-            metrics.Ended(record);
-            await history.AddAsync(record, ct);
-            return null;
-        }
-        finally
-        {
-            _underWay.TryRemove(node, out _);
-        }
-    }
-
-    /// <summary>Records an operator's word that a node is off, given when there was no quorum.</summary>
-    public async Task RecordConfirmedAsync(string node, CancellationToken ct)
-    {
-        var now = time.GetUtcNow().ToTimestamp();
-        await writer.TryAsync([],
-        [
-            StateWriter.Put(StateKeys.Member(node), new MemberRecord
-            {
-                State = MemberState.Offline,
-                Since = now,
-                Reason = "an operator confirmed that it is off",
-                Incarnation = tracker.Current.Members.GetValueOrDefault(node)?.Incarnation ?? "",
-                Proof = new FenceProof { Time = now, ConfirmedByHand = true },
-            }),
-            StateWriter.Delete(StateKeys.FenceRequest(node)),
-            StateWriter.Delete(StateKeys.FenceResult(node)),
-            StateWriter.Delete(StateKeys.Shot(node)),
-        ], ct);
-    }
-
     private FencingRecord NewRecord(string node, string reason) => new()
     {
         Node = node,
@@ -168,8 +96,13 @@ internal sealed partial class FencingCoordinator(
             await PowerOnAsync(snapshot, node, level, leader, record, ct);
         }
         metrics.Ended(record);
+        await RecordAsync(record, ct);
+    }
+
+    private async Task RecordAsync(FencingRecord record, CancellationToken ct)
+    {
         await history.AddAsync(record, ct);
-        await audit.WriteAsync(audit.Begin("fence", "Node/" + node, reason, succeeded: record.VerifiedOff));
+        await audit.WriteAsync(audit.Begin("fence", "Node/" + record.Node, record.Reason, succeeded: record.VerifiedOff));
     }
 
     private static string Problems(ClusterSnapshot snapshot, string node, FencingRecord record) =>

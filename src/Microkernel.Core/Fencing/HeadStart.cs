@@ -14,12 +14,15 @@ internal static class HeadStart
     /// <param name="snapshot">What both had last seen of the cluster.</param>
     /// <param name="self">The node that would shoot.</param>
     /// <param name="target">The other one.</param>
-    public static TimeSpan Of(ClusterSnapshot snapshot, string self, string target)
+    public static TimeSpan Of(ClusterSnapshot snapshot, string self, string target) =>
+        Yields(snapshot, self, target) ? snapshot.Cluster.PriorityFencingDelay : TimeSpan.Zero;
+
+    /// <summary>Whether a node lets the other of two shoot first.</summary>
+    public static bool Yields(ClusterSnapshot snapshot, string self, string target)
     {
         var (own, others) = (WeightOf(snapshot, self), WeightOf(snapshot, target));
         // Both compare the same, so exactly one of them waits.
-        var yields = own != others ? own < others : string.CompareOrdinal(self, target) > 0;
-        return yields ? snapshot.Cluster.PriorityFencingDelay : TimeSpan.Zero;
+        return own != others ? own < others : string.CompareOrdinal(self, target) > 0;
     }
 
     private static long WeightOf(ClusterSnapshot snapshot, string node) => Activity.On(snapshot, node)

@@ -1,50 +1,84 @@
 using Microkernel.Consensus;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.Fencing;
 
 /// <summary>What is known when a node asks itself whether to take over.</summary>
 /// <param name="Status">What consensus says.</param>
-/// <param name="Peer">What the rings say of the other voter; null when nothing.</param>
+/// <param name="Snapshot">The store, as both last had it.</param>
+/// <param name="Self">This node.</param>
+/// <param name="Other">The other of the two.</param>
+/// <param name="Peer">What the rings say of the other; null when nothing.</param>
 /// <param name="Listening">How long this node's heartbeat driver has listened; null when it does not.</param>
 /// <param name="SinceAnswer">How long ago the other's core last answered; null when it never has.</param>
-/// <param name="Timeout">How long a node is silent before it is lost.</param>
-/// <param name="FencingEnabled">Whether the cluster fences at all.</param>
+/// <param name="Apart">How long the two cores have not worked together; zero while they do.</param>
 internal sealed record TakeoverInput(
-    RaftStatus Status, PeerState? Peer, TimeSpan? Listening, TimeSpan? SinceAnswer, TimeSpan Timeout,
-    bool FencingEnabled);
+    RaftStatus Status, ClusterSnapshot Snapshot, string Self, string Other, PeerChange? Peer, TimeSpan? Listening,
+    TimeSpan? SinceAnswer, TimeSpan Apart);
 
 /// <summary>
-/// Decides whether one of two voters may fence the other in order to go on alone. Pure. It is the only case in which a
-/// node fences without being a leader that a quorum elected.
+/// Decides whether one of two voters may fence the other in order to go on alone, by the rules that a leader follows. Pure. It is
+/// the only case in which a node fences without being a leader that a quorum elected.
 /// </summary>
 internal static class TakeoverPolicy
 {
-    /// <summary>The other of exactly two voters; null when there are more, or fewer, or this one is none.</summary>
+    /// <summary>
+    /// The other of two members without which this one has no quorum: a voter, or for a sole voter the member that it waits
+    /// for. Null where more vote, or nobody is needed.
+    /// </summary>
     public static ulong? Other(RaftStatus status)
     {
-        var voters = status.Voters.Union(status.OutgoingVoters).ToList();
-        return voters.Count == 2 && status.Voters.Contains(status.Id)
-            && (status.OutgoingVoters.Count == 0 || status.OutgoingVoters.Contains(status.Id))
-            ? voters.Single(id => id != status.Id)
+        var voters = status.Voters.Union(status.OutgoingVoters).Where(id => id != status.Id).ToList();
+        return voters.Count == 1 ? voters[0]
+            : voters.Count == 0 && status.IsWaitingForOthers ? status.Learners[0]
             : null;
     }
 
-    /// <summary>Says what stands against it; null when nothing does.</summary>
-    public static string? Objection(TakeoverInput input)
+    /// <summary>Whether this member has all that the two committed, so that nothing is lost if it continues alone.</summary>
+    public static bool HasAll(RaftStatus status) => status.MayTakeOver && status.Voters.Contains(status.Id) &&
+        (status.OutgoingVoters.Count == 0 || status.OutgoingVoters.Contains(status.Id));
+
+    /// <summary>Says why this node cannot take over even when an operator asks for it; null when it can.</summary>
+    public static string? Obstacle(TakeoverInput input)
     {
         var status = input.Status;
-        if (Other(status) is null) return "this node is not one of exactly two voters";
-        if (status.HasQuorum) return "there is a quorum";
-        if (!status.MayTakeOver) return "this node has not met the other since it started";
-        if (status.IsDiskStalled) return "this node's disk does not answer";
-        if (!input.FencingEnabled) return "fencing is switched off";
-        if (input.Listening is not { } listening) return "no heartbeat driver listens, so nothing follows from silence";
-        if (input.SinceAnswer < input.Timeout) return "the other's core answered just now";
-        // It said goodbye: whoever switches a node off in order does not want it fenced.
-        if (input.Peer == PeerState.Left) return "the other left in order";
-        if (input.Peer != PeerState.Silent && (input.Peer is not null || listening < input.Timeout * 2))
-            return "heartbeats of the other arrive";
-        return null;
+        if (status.IsWaitingForOthers) return $"it was off, and {input.Other} may have been recovered meanwhile";
+        if (!status.MayTakeOver) return $"it has not met {input.Other} since it started, which may have continued alone";
+        if (!HasAll(status)) return $"it has no vote, and {input.Other} may have continued alone";
+        if (status.IsDiskStalled) return "its own disk does not answer";
+        return status.Members.FirstOrDefault(member => member.IsWitness && status.Voters.Contains(member.Id)) is { } witness
+            ? $"{witness.Name} is a witness, which neither fences nor is fenced"
+            : null;
     }
+
+    /// <summary>Says why this node does not take over by itself, though the other may be lost; null when it does.</summary>
+    public static string? Objection(TakeoverInput input) =>
+        Obstacle(input) ?? (!input.Snapshot.Cluster.FencingEnabled ? "fencing is switched off"
+            : Maintenance.HoldsFencing(input.Snapshot, input.Other) ? "maintenance holds the fencing back"
+            : input.Snapshot.Find(Object.SpecOneofCase.Node, input.Self) is { Node.Leave: true } ? "it is being shut down itself"
+            : null);
+
+    /// <summary>Says why the other is lost; null while it is not.</summary>
+    public static string? Loss(TakeoverInput input)
+    {
+        var cluster = input.Snapshot.Cluster;
+        if (!input.Status.HasQuorum && IsSilent(input) && !(input.SinceAnswer < cluster.HeartbeatTimeout))
+            return "it is lost, and with it the quorum of two";
+        // Two cores that live count the same time, and would power each other off.
+        var mayShootBack = input.Peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });
+        var yields = mayShootBack && HeadStart.Yields(input.Snapshot, input.Self, input.Other);
+        return input.Apart >= cluster.CoreTimeout * (yields ? 1.5 : 1)
+            ? $"its core has not worked with this one for {input.Apart.TotalSeconds:F0} s"
+            : null;
+    }
+
+    /// <summary>A driver that just began to listen has heard nobody yet.</summary>
+    private static bool IsSilent(TakeoverInput input) => input.Listening is { } listening && input.Peer?.State switch
+    {
+        PeerState.Silent => true,
+        PeerState.Heard or PeerState.Left => false,
+        _ => listening >= input.Snapshot.Cluster.HeartbeatTimeout * 2,
+    };
 }

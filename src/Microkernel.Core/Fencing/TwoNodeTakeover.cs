@@ -1,9 +1,12 @@
 using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Core.Events;
+using Microkernel.Core.Load;
 using Microkernel.Core.State;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
 using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
+using RecoverResponse = Microkernel.V1.RecoverResponse;
 
 namespace Microkernel.Core.Fencing;
 
@@ -11,7 +14,10 @@ namespace Microkernel.Core.Fencing;
 /// Lets one of two voters go on alone: when the other is lost, and with it the quorum, a fence device has to verify it
 /// off; only then does this node become the only voter. Nothing else counts, no timeout and no silence.
 /// </summary>
-internal sealed partial class TwoNodeTakeover : BackgroundService
+internal sealed partial class TwoNodeTakeover(
+    IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers, ClusterTracker tracker,
+    FencingCoordinator fencing, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
+    : BackgroundService
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
 
@@ -21,51 +27,85 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
     private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
-    private readonly IRaftMember _raft;
-    private readonly NodeIdentity _self;
-    private readonly MemberDirectory _members;
-    private readonly IQuorum _quorum;
-    private readonly PeerTable _peers;
-    private readonly ClusterTracker _tracker;
-    private readonly FencingCoordinator _fencing;
-    private readonly EventRecorder _events;
-    private readonly TimeProvider _time;
-    private readonly ILogger<TwoNodeTakeover> _logger;
+    private long _apartTicks;
+    private volatile Failure? _failure;
 
-    public TwoNodeTakeover(
-        IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers, ClusterTracker tracker,
-        FencingCoordinator fencing, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
+    /// <summary>The other of two nodes while this one has no quorum without it, and why it does not continue alone.</summary>
+    public (string Other, string Reason)? Waiting =>
+        Look() is not { Status.HasQuorum: false } input ? null
+        : TakeoverPolicy.Objection(input) is { } objection ? (input.Other, objection)
+        : _failure is { } failure ? (input.Other, $"fencing failed: {failure.Problem}")
+        : null;
+
+    /// <summary>Whether the quorum is lost with a node, and this one could continue without it and lose nothing.</summary>
+    public bool CanContinueWithout(string node) =>
+        Look() is { Status.HasQuorum: false } input && input.Other == node && TakeoverPolicy.Obstacle(input) is null;
+
+    /// <summary>Fences the other of two because it is asked for, unless there is a quorum that can do so.</summary>
+    /// <exception cref="RpcException">ABORTED: it was not verified off.</exception>
+    public async Task FenceAsync(string node, string reason, CancellationToken ct)
     {
-        (_raft, _self, _members, _quorum, _peers, _tracker) = (raft, self, members, quorum, peers, tracker);
-        (_fencing, _events, _time, _logger) = (fencing, events, time, logger);
+        while (CanContinueWithout(node) && fencing.IsShooting(node)) await Task.Delay(LookInterval, time, ct);
+        if (!CanContinueWithout(node)) return;
+        // Once the node is off, this one must continue, whether or not the caller still waits.
+        var problem = await TryAsync(node, reason, () => CanContinueWithout(node), CancellationToken.None);
+        if (problem is not null && !raft.Status.HasQuorum)
+            throw new RpcException(new Status(StatusCode.Aborted, $"{node} could not be verified off: {problem}"));
+    }
+
+    /// <summary>Goes on alone because an operator confirms that the other of two is off.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: it cannot be done, or need not be. UNAVAILABLE: it was begun and
+    /// not finished in time.</exception>
+    public async Task<RecoverResponse> RecoverAsync()
+    {
+        static RpcException Refusal(string why) => new(new Status(StatusCode.FailedPrecondition, why));
+        if (raft.Status.HasQuorum) throw Refusal("there is a quorum: nothing is to be recovered");
+        var input = Look() ?? throw Refusal($"{raft.Status.Voters.Count} nodes vote: only one of exactly two can continue alone");
+        var node = input.Other;
+        if (input.Peer?.State == Microkernel.Driver.V1.PeerState.Heard) throw Refusal($"heartbeats of {node} arrive: it is not off");
+        var response = new RecoverResponse
+        {
+            OffNode = node,
+            Revision = input.Snapshot.Revision,
+            MayDropChanges = !TakeoverPolicy.HasAll(input.Status),
+        };
+        try
+        {
+            await fencing.ConfirmToTakeOverAsync(
+                node, () => TakeOverAsync(node, FenceProofKind.OperatorConfirmed, "an operator", CancellationToken.None));
+        }
+        catch (InvalidMembershipChangeException e)
+        {
+            throw Refusal(e.Message);
+        }
+        catch (ProposalException e)
+        {
+            throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
+        }
+        events.Record(MembershipEvents.Recovered(self.Node, node, response.Revision, response.MayDropChanges));
+        return response;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(LookInterval, _time);
-        var (failures, wasReady) = (0, false);
+        using var timer = new PeriodicTimer(LookInterval, time);
+        var apart = new AwakeStopwatch(time, IdleInterval);
+        var wasReady = false;
         try
         {
             while (await timer.WaitForNextTickAsync(stoppingToken))
             {
-                var status = _raft.Status;
-                var other = TakeoverPolicy.Other(status);
-                var period = other is null ? IdleInterval : LookInterval;
+                var status = raft.Status;
+                var isPair = TakeoverPolicy.Other(status) is not null;
+                var period = isPair ? LookInterval : IdleInterval;
                 if (timer.Period != period) timer.Period = period;
-                var isReady = other is not null && status.MayTakeOver;
-                if (isReady && !wasReady) LogReady(_logger);
+                var isReady = isPair && TakeoverPolicy.HasAll(status);
+                if (isReady && !wasReady) LogReady(logger);
                 wasReady = isReady;
-                if (other is null || status.HasQuorum || Objection() is not null) continue;
-                var node = NameOf(other.Value);
-                if (await TryAsync(node, stoppingToken) is not { } problem)
-                {
-                    failures = 0;
-                    continue;
-                }
-                var wait = RetryMin * Math.Pow(2, Math.Min(failures++, 10));
-                wait = wait < RetryMax ? wait : RetryMax;
-                LogFailed(_logger, node, problem, wait);
-                await Task.Delay(wait, _time, stoppingToken);
+                if (status.HasQuorum) apart.Restart();
+                Volatile.Write(ref _apartTicks, apart.Look().Ticks);
+                if (Loss() is { } loss) await FenceLostAsync(loss.Node, loss.Reason, stoppingToken);
+                else if (status.HasQuorum) await ForgetFailuresAsync(stoppingToken);
             }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -74,34 +114,31 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
         }
     }
 
-    /// <summary>Goes on alone because an operator says that all others are off; answers which node that is.</summary>
-    /// <exception cref="InvalidMembershipChangeException">It cannot be done, or need not be.</exception>
-    /// <exception cref="RaftUnavailableException">It was begun and not finished in time.</exception>
-    public async Task<string> RecoverAsync(CancellationToken ct)
+    private async Task FenceLostAsync(string node, string reason, CancellationToken ct)
     {
-        var status = _raft.Status;
-        if (TakeoverPolicy.Other(status) is not { } other)
-            throw new InvalidMembershipChangeException(
-                $"{status.Voters.Count} nodes vote: only one of exactly two can continue alone");
-        if (status.HasQuorum) throw new InvalidMembershipChangeException("there is a quorum: nothing is to be recovered");
-        var node = NameOf(other);
-        if (_peers.Find(node)?.Change.State == Microkernel.Driver.V1.PeerState.Heard)
-            throw new InvalidMembershipChangeException($"heartbeats of {node} arrive: it is not off");
-        await TakeOverAsync(node, FenceProofKind.OperatorConfirmed, "an operator", ct);
-        await _fencing.RecordConfirmedAsync(node, ct);
-        _events.Record(MembershipEvents.Recovered(_self.Node, node));
-        return node;
+        var before = _failure;
+        if (fencing.IsShooting(node) || before is not null && time.GetElapsedTime(before.At) < before.Wait) return;
+        if (await TryAsync(node, reason, () => Loss() is not null, ct) is not { } problem) return;
+        var wait = before is null ? RetryMin : before.Wait * 2 < RetryMax ? before.Wait * 2 : RetryMax;
+        _failure = new Failure(problem, time.GetTimestamp(), wait);
+        LogFailed(logger, node, problem, wait);
     }
 
-    private async Task<string?> TryAsync(string node, CancellationToken ct)
+    private Task ForgetFailuresAsync(CancellationToken ct)
+    {
+        _failure = null;
+        return fencing.RecordUnwrittenAsync(ct);
+    }
+
+    private async Task<string?> TryAsync(string node, string reason, Func<bool> isWanted, CancellationToken ct)
     {
         try
         {
-            return await _fencing.FenceToTakeOverAsync(
-                node, LeaderToken.Alone(_raft.Status.Term), () => Objection() is null,
+            return await fencing.FenceToTakeOverAsync(
+                node, reason, LeaderToken.Alone(raft.Status.Term), isWanted,
                 device => TakeOverAsync(node, FenceProofKind.VerifiedOff, device, ct), ct);
         }
-        catch (Exception e) when (e is InvalidMembershipChangeException or ProposalException or Grpc.Core.RpcException)
+        catch (Exception e) when (e is InvalidMembershipChangeException or ProposalException or RpcException)
         {
             return e.Message;
         }
@@ -113,26 +150,28 @@ internal sealed partial class TwoNodeTakeover : BackgroundService
         {
             Kind = kind,
             ConfirmedBy = by,
-            ConfirmedAt = _time.GetUtcNow().ToTimestamp(),
+            ConfirmedAt = time.GetUtcNow().ToTimestamp(),
         };
-        await _raft.TakeOverAsync(_members.Get(node).Id, proof, ct);
-        _events.Record(MembershipEvents.TookOver(_self.Node, node, by));
+        await raft.TakeOverAsync(members.Get(node).Id, proof, ct);
+        events.Record(MembershipEvents.TookOver(self.Node, node, by));
     }
 
-    private string? Objection()
+    /// <summary>The other node and why it is to be fenced; null when it is not.</summary>
+    private (string Node, string Reason)? Loss() =>
+        Look() is { } input && TakeoverPolicy.Loss(input) is { } reason && TakeoverPolicy.Objection(input) is null
+            ? (input.Other, reason)
+            : null;
+
+    /// <summary>What is known now; null where this node is not one of two.</summary>
+    private TakeoverInput? Look()
     {
-        var status = _raft.Status;
-        if (TakeoverPolicy.Other(status) is not { } other) return "this node is not one of exactly two voters";
-        if (NameOf(other) is not { Length: > 0 } node) return "the other voter has no name";
-        var cluster = _tracker.Current.Cluster;
-        return TakeoverPolicy.Objection(new TakeoverInput(
-            status,
-            _peers.Find(node)?.Change.State,
-            _peers.ListeningSince is { } since ? _time.GetElapsedTime(since) : null,
-            _quorum.SinceAnswer(node),
-            cluster.HeartbeatTimeout,
-            cluster.FencingEnabled));
+        var status = raft.Status;
+        if (TakeoverPolicy.Other(status) is not { } id || members.Find(id)?.Name is not { } other) return null;
+        return new TakeoverInput(
+            status, tracker.Current, self.Node, other, peers.Find(other)?.Change,
+            peers.ListeningSince is { } since ? time.GetElapsedTime(since) : null, quorum.SinceAnswer(other),
+            status.HasQuorum ? TimeSpan.Zero : new TimeSpan(Volatile.Read(ref _apartTicks)));
     }
 
-    private string NameOf(ulong id) => _members.Find(id)?.Name ?? "";
+    private sealed record Failure(string Problem, long At, TimeSpan Wait);
 }

@@ -1,7 +1,9 @@
 using Grpc.AspNetCore.Web;
+using Microkernel.Consensus;
 using Microkernel.Core.Api;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
+using Microkernel.Core.Events;
 using Microkernel.Core.Metrics;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
@@ -29,6 +31,24 @@ internal static class CoreHost
     /// program that shall go on in its place, where there is one.
     /// </summary>
     public static async Task<(int ExitCode, string? Successor)> RunAsync(CoreOptions options, CancellationToken ct)
+    {
+        SupersededException? dropped = null;
+        while (true)
+        {
+            try
+            {
+                return await RunAsync(options, dropped, ct);
+            }
+            catch (SupersededException e)
+            {
+                // All that this core knows is of the history that is dropped.
+                dropped = e;
+            }
+        }
+    }
+
+    private static async Task<(int ExitCode, string? Successor)> RunAsync(
+        CoreOptions options, SupersededException? dropped, CancellationToken ct)
     {
         Directory.CreateDirectory(options.DataDirectory);
         var time = TimeProvider.System;
@@ -64,8 +84,19 @@ internal static class CoreHost
         SocketAccess.Restrict(options.Socket, options.SocketGroup);
         using var notice = new SystemdNotice();
         notice.Ready();
-        await Task.WhenAny(app.WaitForShutdownAsync(ct), store.Completion);
+        if (dropped is not null)
+            app.Services.GetRequiredService<EventRecorder>().Record(MembershipEvents.HistoryDropped(
+                options.Node, members.Find(dropped.SurvivorId)?.Name ?? $"node {dropped.SurvivorId}", dropped.Entries,
+                Path.Combine(RaftStart.Options(options).DataDirectory, dropped.Folder)));
+        var shutdown = app.WaitForShutdownAsync(ct);
+        await Task.WhenAny(shutdown, store.Completion);
         if (!store.Completion.IsFaulted) return (0, await EndAsync(app));
+        if (store.Completion.Exception.GetBaseException() is SupersededException superseded)
+        {
+            app.Lifetime.StopApplication();
+            await shutdown;
+            throw superseded;
+        }
         await Console.Error.WriteLineAsync($"microkerneld: {store.Completion.Exception.GetBaseException().Message}");
         return (1, null);
     }

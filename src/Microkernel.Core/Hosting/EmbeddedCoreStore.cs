@@ -41,9 +41,18 @@ internal sealed class EmbeddedCoreStore : CoreStore
         CancellationToken ct)
     {
         var store = new EmbeddedCoreStore(options, security, time, loggers);
+        var mark = new QuorumMark(
+            options.DataDirectory, Path.GetDirectoryName(Path.GetFullPath(options.Socket))!, NodeIdentityFactory.ReadBootId());
+        var raft = RaftStart.Options(options, priority.RaiseThread);
+        raft.WasOff = mark.WasOff();
         store._raft = await RaftMember.StartAsync(
-            RaftStart.Options(options, priority.RaiseThread), store._stateMachine,
-            new ContactTransport(store._transport, store._answers), time, loggers, ct);
+            raft, store._stateMachine, new ContactTransport(store._transport, store._answers), time, loggers, ct);
+        void Mark(RaftStatus status)
+        {
+            if (status.HasQuorum) mark.Set();
+        }
+        store._raft.StatusChanged += Mark;
+        Mark(store._raft.Status);
         return store;
     }
 

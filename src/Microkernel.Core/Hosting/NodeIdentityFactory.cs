@@ -16,7 +16,7 @@ internal static class NodeIdentityFactory
             ?.InformationalVersion.Split('+')[0] ?? "unknown";
 
     /// <summary>random(4): a new one at each boot. Missing in some containers; then nothing is concluded from it.</summary>
-    private static string ReadBootId()
+    public static string ReadBootId()
     {
         const string Path = "/proc/sys/kernel/random/boot_id";
         return File.Exists(Path) ? File.ReadAllText(Path).Trim() : "";

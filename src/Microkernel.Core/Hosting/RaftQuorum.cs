@@ -29,15 +29,20 @@ internal sealed class RaftQuorum : IQuorum, IDisposable
 
     public string Leader => _members.Find(_raft.Status.LeaderId)?.Name ?? "";
 
-    public int Voters => _raft.Status.Voters.Count;
+    public int Voters => Voting.Count();
 
     public TimeSpan? SinceAnswer(string node) =>
         _members.Find(node) is { } found ? _answers.SinceAnswer(found.Id) : null;
 
     public bool IsNeeded(string node) =>
-        Voters == 2 && _members.Find(node) is { } found && _raft.Status.Voters.Contains(found.Id);
+        Voters == 2 && _members.Find(node) is { } found && Voting.Contains(found.Id);
 
     public bool WitnessesHandBack => true;
+
+    /// <summary>A vote that is being taken away counts until the change has ended.</summary>
+    private IEnumerable<ulong> Voting => _raft.Status is var status && status.OutgoingVoters.Count > 0
+        ? status.Voters.Union(status.OutgoingVoters)
+        : status.Voters;
 
     public async Task HandOverAsync(string node, CancellationToken ct)
     {

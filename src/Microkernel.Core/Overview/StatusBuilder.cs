@@ -16,7 +16,7 @@ namespace Microkernel.Core.Overview;
 /// <summary>Puts together what an operator asks first, from what this node knows.</summary>
 internal sealed class StatusBuilder(
     ClusterTracker tracker, IQuorum quorum, PeerTable peers, TransitionBoard board, PlanReader plans,
-    OwnKnowledge own, NodeIdentity self, TimeProvider time)
+    OwnKnowledge own, NodeIdentity self, TimeProvider time, TwoNodeTakeover? takeover = null)
 {
     private readonly QuorumLoss _loss = new(quorum, time);
 
@@ -46,6 +46,10 @@ internal sealed class StatusBuilder(
         response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice).Select(device =>
             DeviceOf(snapshot, device)));
         if (quorum.Problem is { } problem) response.Problems.Add(problem);
+        if (takeover?.Waiting is var (other, reason))
+            response.Problems.Add(ProblemFinder.Make(ProblemKind.TwoNodes, "Node", other,
+                $"{self.Node} does not continue without {other}: {reason}.",
+                $"Bring {other} back. If it is broken, see that it is off, then on {self.Node}: mkctl recover --i-know-the-others-are-off"));
         response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore));
         return response;
     }

@@ -120,16 +120,18 @@ internal sealed partial class LeaderController : RetryingService
         var before = _tracker.Current;
         var record = new LeaderRecord { Node = _self.Node, Term = term };
         var changes = new List<Etcdserverpb.RequestOp> { StateWriter.Put(StateKeys.Leader, record) };
+        var unchanged = new List<Etcdserverpb.Compare> { StateWriter.AtRevision(StateKeys.Leader, before.LeaderRevision) };
         foreach (var node in Formation.Unmet(before, _self.Node, _self.BootId))
         {
+            // An operator may be confirming it off just now.
+            unchanged.Add(StateWriter.AtRevision(StateKeys.Member(node), before.MemberRevisions[node]));
             var unmet = before.Members[node].Clone();
             (unmet.State, unmet.Reason) = (MemberState.Unspecified, "no heartbeats since this leader's host was off");
             changes.Add(StateWriter.Put(StateKeys.Member(node), unmet));
             // Who is there reports anew at once.
             changes.Add(StateWriter.Delete(StateKeys.Report(node)));
         }
-        var revision = await _writer.TryAsync(
-            [StateWriter.AtRevision(StateKeys.Leader, before.LeaderRevision)], changes, ct);
+        var revision = await _writer.TryAsync(unchanged, changes, ct);
         if (revision is null)
         {
             // This node's view was behind; it follows on and comes back here.

@@ -1,75 +1,108 @@
+using Google.Protobuf;
 using Microkernel.Consensus;
 using Microkernel.Core.Fencing;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Microkernel.Model;
+using Microkernel.Model.Manifests;
 
 namespace Microkernel.Core.Tests.Membership;
 
 public sealed class TakeoverPolicyTests
 {
+    private static readonly PeerChange Heard = new() { State = PeerState.Heard, CoreAttached = true };
+
     private static readonly TakeoverInput Lost = new(
-        new RaftStatus { Id = 1, Voters = [1, 2], MayTakeOver = true },
-        PeerState.Silent,
-        TimeSpan.FromMinutes(1),
-        TimeSpan.FromSeconds(10),
-        TimeSpan.FromMilliseconds(500),
-        FencingEnabled: true);
+        new RaftStatus { Id = 1, Voters = [1, 2], MayTakeOver = true }, ClusterSnapshot.Empty, "a", "b",
+        new PeerChange { State = PeerState.Silent }, Listening: TimeSpan.FromMinutes(1), SinceAnswer: TimeSpan.FromSeconds(10),
+        Apart: TimeSpan.FromSeconds(1));
 
     [Fact]
-    public void Objection_OtherOfTwoIsLost_IsNone() => Assert.Null(TakeoverPolicy.Objection(Lost));
+    public void Other_Silent_IsLostAndFenced()
+    {
+        Assert.NotNull(TakeoverPolicy.Loss(Lost));
+        Assert.Null(TakeoverPolicy.Objection(Lost));
+    }
 
     [Fact]
-    public void Objection_ThreeVoters_TheyNeedNone() => Objects(
-        "exactly two voters", Lost with { Status = Lost.Status with { Voters = [1, 2, 3] } });
+    public void Other_OfThreeVoters_IsNone() => Assert.Null(TakeoverPolicy.Other(Lost.Status with { Voters = [1, 2, 3] }));
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, 2UL)]
+    public void Other_OfASoleVoter_IsWhomItWaitsFor(bool waits, object? other) => Assert.Equal(
+        (ulong?)other, TakeoverPolicy.Other(Lost.Status with { Voters = [1], Learners = [2], IsWaitingForOthers = waits }));
+
+    [Theory]
+    [InlineData(1UL, true)]
+    [InlineData(2UL, false)]
+    public void HasAll_WhileASecondVoterComesBack_OnlyTheOneInBothSets(ulong self, bool hasAll) =>
+        Assert.Equal(hasAll, TakeoverPolicy.HasAll(Lost.Status with { Id = self, OutgoingVoters = [1] }));
 
     [Fact]
-    public void Objection_OnlyALearner_IsNoVoter() => Objects(
-        "exactly two voters", Lost with { Status = Lost.Status with { Voters = [2], Learners = [1] } });
+    public void Objection_OnlyALearner_MayLackEntries() => Objects(
+        "no vote", Lost with { Status = Lost.Status with { Voters = [2], Learners = [1] } });
 
     [Fact]
-    public void Objection_Quorum_NeedsNoTakeover() => Objects(
-        "there is a quorum", Lost with { Status = Lost.Status with { HasQuorum = true } });
-
-    [Fact]
-    public void Objection_FreshlyBooted_WaitsForAll() => Objects(
-        "not met the other", Lost with { Status = Lost.Status with { MayTakeOver = false } });
+    public void Objection_FreshlyBooted_WaitsForTheOther() => Objects(
+        "not met b", Lost with { Status = Lost.Status with { MayTakeOver = false } });
 
     [Fact]
     public void Objection_OwnDiskStuck_StaysAway() => Objects(
         "disk does not answer", Lost with { Status = Lost.Status with { IsDiskStalled = true } });
 
     [Fact]
-    public void Objection_FencingOff_HasNoProof() => Objects("switched off", Lost with { FencingEnabled = false });
-
-    [Fact]
-    public void Objection_NoHeartbeatDriver_SilenceMeansNothing() => Objects(
-        "no heartbeat driver", Lost with { Listening = null });
-
-    [Fact]
-    public void Objection_CoreAnswered_IsAlive() => Objects(
-        "answered just now", Lost with { SinceAnswer = TimeSpan.FromMilliseconds(100) });
-
-    [Fact]
-    public void Objection_LeftInOrder_IsNotShot() => Objects("left in order", Lost with { Peer = PeerState.Left });
-
-    [Fact]
-    public void Objection_Heard_IsAlive() => Objects("heartbeats of the other arrive", Lost with { Peer = PeerState.Heard });
-
-    [Fact]
-    public void Objection_DriverJustBeganToListen_IsGivenTime() => Objects(
-        "heartbeats of the other arrive", Lost with { Peer = null, Listening = TimeSpan.FromMilliseconds(600) });
-
-    [Fact]
-    public void Objection_NeverHeardSinceTheDriverStarted_IsNone() => Assert.Null(
-        TakeoverPolicy.Objection(Lost with { Peer = null, Listening = TimeSpan.FromSeconds(2) }));
+    public void Objection_Witness_FencesNobody() => Objects(
+        "witness", Lost with { Status = Lost.Status with { Members = [new RaftPeer(1, "a", [], true)] } });
 
     [Theory]
-    [InlineData(1UL, 2UL)]
-    [InlineData(2UL, null)]
-    public void Other_WhileASecondVoterComesBack_OnlyTheOneInBothSetsMay(ulong self, object? other)
+    [InlineData("Cluster", "cluster", "fencingEnabled: false", "switched off")]
+    [InlineData("Cluster", "cluster", "maintenance: true", "maintenance")]
+    [InlineData("Node", "b", "maintenance: true", "maintenance")]
+    [InlineData("Node", "a", "leave: true", "shut down")]
+    public void Objection_WhatHoldsALeaderBack_HoldsOneOfTwoBackButNotAnOperator(string kind, string name, string spec, string expected)
     {
-        var status = new RaftStatus { Id = self, Voters = [1, 2], OutgoingVoters = [1] };
+        var declared = ManifestReader.Read($"kind: {kind}\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}").Single().Object;
+        var input = Lost with { Snapshot = ClusterSnapshot.Empty.With(ObjectCodec.Key(declared), declared.ToByteString(), 1) };
 
-        Assert.Equal((ulong?)other, TakeoverPolicy.Other(status));
+        Objects(expected, input);
+        Assert.Null(TakeoverPolicy.Obstacle(input));
+    }
+
+    [Fact]
+    public void Loss_Quorum_IsNone() => Assert.Null(TakeoverPolicy.Loss(Lost with { Status = Lost.Status with { HasQuorum = true } }));
+
+    [Fact]
+    public void Loss_CoreAnswered_IsNone() => Assert.Null(TakeoverPolicy.Loss(Lost with { SinceAnswer = TimeSpan.FromMilliseconds(100) }));
+
+    [Theory]
+    [InlineData(0.6, false)]
+    [InlineData(2, true)]
+    public void Loss_NeverHeard_TheDriverIsGivenTime(double listening, bool isLost) => Assert.Equal(
+        isLost, TakeoverPolicy.Loss(Lost with { Peer = null, Listening = TimeSpan.FromSeconds(listening) }) is not null);
+
+    [Fact]
+    public void Loss_NoHeartbeatDriver_TakesTheCoreTimeout() => IsLostAfter(30, Lost with { Peer = null, Listening = null });
+
+    [Fact]
+    public void Loss_LeftAndKeptItsVote_TakesTheCoreTimeout() =>
+        IsLostAfter(30, Lost with { Self = "c", Peer = new PeerChange { State = PeerState.Left } });
+
+    [Fact]
+    public void Loss_HeardWithoutItsCore_TakesTheCoreTimeout() =>
+        IsLostAfter(30, Lost with { Self = "c", Peer = new PeerChange { State = PeerState.Heard } });
+
+    [Fact]
+    public void Loss_BothCoresLive_OneOfThemWaitsLonger()
+    {
+        IsLostAfter(30, Lost with { Peer = Heard });
+        IsLostAfter(45, Lost with { Self = "b", Other = "a", Peer = Heard });
+    }
+
+    private static void IsLostAfter(int seconds, TakeoverInput input)
+    {
+        Assert.Null(TakeoverPolicy.Loss(input with { Apart = TimeSpan.FromSeconds(seconds - 1) }));
+        Assert.NotNull(TakeoverPolicy.Loss(input with { Apart = TimeSpan.FromSeconds(seconds) }));
     }
 
     private static void Objects(string expected, TakeoverInput input) =>

@@ -44,6 +44,11 @@ public sealed class ClusterTests(ITestOutputHelper output)
         @"(n\d) +the Monitor of (\w+) reports NotRunning for Ok(?:(?!\2 is active).)*?\1 +\2 is stopped",
         Enumerable.Range(11, SeedsMax), "--hosts", "2", "--hazards", "Lies,StaleData");
 
+    [Theory]
+    [InlineData("TwoNodes")]
+    public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
+        Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));
+
     /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
     [Fact]
     public async Task Mistakes_Planted_AreAllFound()

@@ -15,11 +15,31 @@ internal sealed class SafetyOracle
     private readonly List<ulong> _committedBy = [];
     private readonly HashSet<ProposalId> _appliedProposals = [];
     private readonly HashSet<ProposalId> _refusedProposals = [];
+    private readonly HashSet<ulong> _epochs = [];
+    private Microkernel.Raft.V1.Recovery _epoch = new();
 
     /// <summary>The highest index that was applied anywhere.</summary>
-    public ulong LastApplied => (ulong)_applied.Count;
+    public ulong LastApplied => _epoch.LastIndex + (ulong)_applied.Count;
 
-    public Entry Applied(ulong index) => _applied[(int)index - 1];
+    public Entry Applied(ulong index) => _applied[PlaceOf(index)];
+
+    /// <summary>
+    /// Tells whether a member has the history that counts. A recovery begins a new one, and gives up the promises that
+    /// were made before.
+    /// </summary>
+    public bool IsCurrent(RaftNode node)
+    {
+        var epoch = node.Membership.Configuration.Recoveries.LastOrDefault();
+        if (epoch is not null && _epochs.Add(epoch.Id))
+        {
+            _epoch = epoch;
+            _leaderOfTerm.Clear();
+            _applied.Clear();
+            _committedBy.Clear();
+        }
+
+        return (epoch?.Id ?? 0) == _epoch.Id;
+    }
 
     /// <summary>Election safety and leader completeness: called when a member leads.</summary>
     public void Leads(RaftNode node)
@@ -35,7 +55,7 @@ internal sealed class SafetyOracle
         // A candidate may learn late that it won, and lead a term that others have left: it lacks what was committed
         // since.
         foreach (var entry in _applied.Where(entry =>
-            entry.Index > node.Log.Base.Index && _committedBy[(int)entry.Index - 1] < node.Term))
+            entry.Index > node.Log.Base.Index && _committedBy[PlaceOf(entry.Index)] < node.Term))
         {
             Check(
                 node.Log.TermAt(entry.Index) == entry.Term,
@@ -47,6 +67,11 @@ internal sealed class SafetyOracle
     /// <summary>State-machine safety: called when a member applies an entry, at the latest in the given term.</summary>
     public void Applies(ulong member, Entry entry, ulong term)
     {
+        if (entry.Index <= _epoch.LastIndex)
+        {
+            return;
+        }
+
         if (entry.Index <= LastApplied)
         {
             Check(
@@ -120,6 +145,8 @@ internal sealed class SafetyOracle
             }
         }
     }
+
+    private int PlaceOf(ulong index) => (int)(index - _epoch.LastIndex - 1);
 
     private static int? NumberOf(Entry entry) =>
         entry.PayloadCase == Entry.PayloadOneofCase.Command ? KeyValueCommand.Decode(entry.Command).Number : null;

@@ -1,4 +1,5 @@
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Scenarios;
 
 namespace Simulation.Cluster;
 
@@ -21,6 +22,9 @@ internal sealed record ClusterOptions
 
     /// <summary>A mistake that each core makes.</summary>
     public PlantedMistake Mistake { get; init; }
+
+    /// <summary>What happens in the place of random faults; null: none.</summary>
+    public Scenario? Scenario { get; init; }
 
     /// <summary>Tells what happens in words; slow.</summary>
     public bool IsTold { get; init; }

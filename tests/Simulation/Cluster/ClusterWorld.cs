@@ -5,6 +5,7 @@ using Simulation.Checks;
 using Simulation.Cluster.Checks;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
+using Simulation.Cluster.Scenarios;
 using Simulation.Members;
 using Simulation.World;
 
@@ -42,7 +43,7 @@ internal sealed class ClusterWorld
             TickFactor = RaftTickMs / 10,
             Machine = _ => NextStore!,
         });
-        SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0;
+        SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0 && options.Scenario is null;
         Hosts = [.. Enumerable.Range(1, count).Select(id => new SimulatedHost(this, (uint)id))];
         Truth = new Truth(this);
         Moods = new Moods(this);
@@ -66,6 +67,9 @@ internal sealed class ClusterWorld
 
     /// <summary>Whether the kernels of the hosts share locks, as with a file system that several mount.</summary>
     public bool SharesLocks { get; }
+
+    /// <summary>Whether heartbeats pass where the network is cut, as behind a firewall that shuts only the cores' port.</summary>
+    public bool CutsSpareRings { get; set; }
 
     public SharedLocks Locks { get; } = new();
 
@@ -102,6 +106,12 @@ internal sealed class ClusterWorld
 
         RunUntil(60_000, () => Operator.HasDeclared || DeclareIfLed());
         SafetyOracle.Check(Operator.HasDeclared, "liveness", "the cluster does not form");
+        if (_options.Scenario is { } scenario)
+        {
+            scenario.Play(new Script(this));
+            return;
+        }
+
         var faults = new ClusterFaults(this);
         faults.Begin();
         RunUntil(NowMs + _options.FaultsMs, null);

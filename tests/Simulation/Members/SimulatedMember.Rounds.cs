@@ -18,7 +18,7 @@ internal sealed partial class SimulatedMember
             HandOut(Node.TakeReady());
         }
 
-        if (Node.Role == RaftRole.Leader)
+        if (Node.Role == RaftRole.Leader && _world.Oracle.IsCurrent(Node))
         {
             _world.Oracle.Leads(Node);
             CheckResigns();
@@ -122,7 +122,11 @@ internal sealed partial class SimulatedMember
                 RefuseBefore(entry.Term);
             }
 
-            _world.Oracle.Applies(Id, entry, Node.Term);
+            if (_world.Oracle.IsCurrent(Node))
+            {
+                _world.Oracle.Applies(Id, entry, Node.Term);
+            }
+
             var answer = Machine.Apply(entry);
             _position = new Position(entry.Index, entry.Term);
             if (entry.PayloadCase == Entry.PayloadOneofCase.Configuration)

@@ -19,6 +19,10 @@ internal sealed partial class SimulatedMember
 
     private WriteAheadLog _log = null!;
     private SnapshotStore _snapshots = null!;
+    private DroppedHistory? _dropped;
+
+    /// <summary>Whether a recovery has made it drop its history.</summary>
+    public bool HasDropped => _dropped is not null;
 
     /// <summary>Takes a snapshot and compacts the log.</summary>
     public void TakeSnapshot() => WhenRunning(() =>
@@ -55,10 +59,12 @@ internal sealed partial class SimulatedMember
 
     private void Recover(Configuration initial)
     {
+        _dropped?.SetAside(LogDirectory[1..], SnapshotDirectory[1..]);
         _snapshots = new SnapshotStore(Disk, SnapshotDirectory);
         (_log, var recovered) = WriteAheadLog.Open(Disk, LogDirectory, LogOptions, _random);
         using var newest = _snapshots.OpenNewest();
         var restored = _log.Join(recovered, newest?.Metadata);
+        restored = restored with { HardState = _dropped?.Begin(_log) ?? restored.HardState };
         if (restored.HardState.Term == 0 && newest is null && !_joins)
         {
             var frame = RestoredState.Bootstrap(initial);
@@ -88,6 +94,7 @@ internal sealed partial class SimulatedMember
     private RaftNodeOptions NodeOptions() => new()
     {
         Id = Id,
+        WasOff = WasOff,
         Defects = _world.Options.Defects,
         AppendBytesMax = _appendBytesMax,
         WindowMessagesMax = 4,

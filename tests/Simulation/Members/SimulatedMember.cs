@@ -84,6 +84,9 @@ internal sealed partial class SimulatedMember
     /// <summary>It is not to come back, though others count on it.</summary>
     public bool IsLeftDown { get; set; }
 
+    /// <summary>Its host was off since it was last in a quorum; what its next start is told.</summary>
+    public bool WasOff { get; set; }
+
     /// <summary>How long a write takes at most.</summary>
     public int WriteMsMax { get; set; } = 5;
 
@@ -248,6 +251,12 @@ internal sealed partial class SimulatedMember
         catch (SimulatedPowerLossException)
         {
             Crash();
+        }
+        catch (SupersededException exception)
+        {
+            _dropped = new DroppedHistory(Disk, "/");
+            _dropped.Mark(exception.Restart);
+            Kill();
         }
         catch (DamagedStorageException) when (Disk.IsRotten)
         {

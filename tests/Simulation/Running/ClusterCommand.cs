@@ -3,6 +3,7 @@ using System.Globalization;
 using Simulation.Checks;
 using Simulation.Cluster;
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Scenarios;
 
 namespace Simulation.Running;
 
@@ -30,9 +31,10 @@ internal static class ClusterCommand
             AllowMultipleArgumentsPerToken = true,
         };
         var keepGoing = new Option<bool>("--keep-going") { Description = "Name each seed that fails, and do not stop at the first." };
+        var scenario = new Option<string?>("--scenario") { Description = "Play the scripts whose names begin so, each under the seeds." };
         var command = new Command("cluster", "Whole cluster managers: real cores, models of drivers, faults of every kind.")
         {
-            seeds, first, threads, replay, hosts, hazards, mistake, planted, keepGoing,
+            seeds, first, threads, replay, hosts, hazards, mistake, planted, keepGoing, scenario,
         };
         command.SetAction((parsed, ct) =>
         {
@@ -46,6 +48,12 @@ internal static class ClusterCommand
             if (parsed.GetValue(planted) is { Length: > 0 } mistakes)
             {
                 return Task.FromResult(mistakes.Count(one => !IsFound(one, options)));
+            }
+
+            if (parsed.GetValue(scenario) is { } name)
+            {
+                var isReplay = parsed.GetValue(replay) is not null;
+                return Task.FromResult(Play(name, options, isReplay ? 1 : (int)parsed.GetValue(seeds), isReplay));
             }
 
             if (parsed.GetValue(replay) is not null)
@@ -71,6 +79,27 @@ internal static class ClusterCommand
             return Task.FromResult(failure is null ? 0 : 1);
         });
         return command;
+    }
+
+    private static int Play(string name, ClusterOptions options, int seeds, bool isTold)
+    {
+        var scenarios = Scenario.All.Where(one => one.Name.StartsWith(name, StringComparison.Ordinal)).ToList();
+        var failures = 0;
+        foreach (var scenario in scenarios)
+        {
+            var played = options with { Scenario = scenario, Hosts = scenario.Hosts, Hazards = Hazards.None };
+            if (isTold)
+            {
+                Console.WriteLine(string.Join('\n', Replay(played).Story));
+            }
+
+            var found = Enumerable.Range(options.Seed, seeds).Select(seed => InOneLine(played with { Seed = seed }))
+                .FirstOrDefault(failure => failure is not null);
+            Console.WriteLine($"{scenario.Name}: {found ?? "as it should be"}");
+            failures += found is null ? 0 : 1;
+        }
+
+        return scenarios.Count == 0 ? throw new ArgumentException($"--scenario: no name begins with '{name}'") : failures;
     }
 
     private static bool IsFound(string planted, ClusterOptions options)

@@ -97,7 +97,7 @@ internal sealed class SimulationWorld
         Trace("all faults end");
         _isHealed = true;
         _faults.End();
-        var recovery = new Recovery(this, _random);
+        var recovery = new Checks.Recovery(this, _random);
         recovery.Heal();
         RunUntil(Options.FaultsMs + 1700);
         new SimulatedClient(this, 9, _random).ReadAll();
@@ -198,7 +198,7 @@ internal sealed class SimulationWorld
     private void CompareLogs()
     {
         SimulatedMember? last = null;
-        foreach (var member in Active)
+        foreach (var member in Active.Where(member => Oracle.IsCurrent(member.Node)))
         {
             if (last is not null && (last.Node.Log.Last, member.Node.Log.Last) is var ends
                 && _compared.GetValueOrDefault((last.Id, member.Id)) != ends)

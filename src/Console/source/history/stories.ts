@@ -41,7 +41,7 @@ const triggers = new Set(["NodeSilent", "NodeLost", "FencingStarted", "MonitorFa
 
 const steps = new Set([
   ...triggers, "FencingSucceeded", "FencingFailed", "FencingConfirmed", "PowerOnFailed", "TookOver", "RecoveredByOperator",
-  "LeaderElected", "QuorumLost", "CutOffFromStorage", "OperationStarted", "OperationSucceeded", "OperationFailed",
+  "HistoryDropped", "LeaderElected", "QuorumLost", "CutOffFromStorage", "OperationStarted", "OperationSucceeded", "OperationFailed",
 ]);
 
 /** Ends what a lost node may still run. */

@@ -1,3 +1,4 @@
+using Microkernel.Consensus.Protocol;
 using Simulation.Checks;
 
 namespace Simulation.Cluster.Checks;
@@ -16,7 +17,7 @@ internal sealed class Elections
             return;
         }
 
-        var term = world.Hosts.Max(host => host.Member.HasStarted ? host.Member.Node.Term : 0);
+        var term = world.Hosts.Max(host => host.Member.HasStarted ? host.Member.Node.Term % RaftNode.EpochTerms : 0);
         SafetyOracle.Check(term <= _term + TermsMax, "leadership comes to rest", $"{term - _term} terms in {WindowMs / 1000} s");
         (_sinceMs, _term) = (world.NowMs, term);
     }

@@ -27,6 +27,12 @@ internal sealed class SimulatedHost
 
     public bool HasPower { get; private set; }
 
+    /// <summary>It does not come on, whoever gives it power.</summary>
+    public bool IsBroken { get; set; }
+
+    /// <summary>Its core does not start.</summary>
+    public bool IsCoreBroken { get; set; }
+
     /// <summary>How wrong its time of day is.</summary>
     public TimeSpan ClockOffset { get; set; }
 
@@ -54,7 +60,7 @@ internal sealed class SimulatedHost
     /// <summary>Switches the power on; the processes come with the boot.</summary>
     public void PowerOn()
     {
-        if (HasPower)
+        if (HasPower || IsBroken)
         {
             return;
         }
@@ -80,6 +86,7 @@ internal sealed class SimulatedHost
 
         _world.Tell(Name, $"loses its power: {why}");
         HasPower = false;
+        Member.WasOff = true;
         _world.Truth.PoweredOff(this);
         Locks.PowerOff();
         Drivers.ForEach(driver => driver.Process.End());
@@ -223,7 +230,7 @@ internal sealed class SimulatedHost
 
     private void StartCore()
     {
-        if (Core is not null)
+        if (Core is not null || IsCoreBroken)
         {
             return;
         }

@@ -105,6 +105,7 @@ internal sealed class SimulatedRaft : IRaftMember
         if (_reader.Read(_member.Node))
         {
             var status = _reader.Current;
+            _member.WasOff &= !status.HasQuorum;
             _process.Post(_ => StatusChanged?.Invoke(status), null);
         }
     }

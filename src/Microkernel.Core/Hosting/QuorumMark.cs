@@ -1,0 +1,32 @@
+namespace Microkernel.Core.Hosting;
+
+/// <summary>
+/// Remembers that this node was in a quorum, for as long as its host stays on. An operator recovers the other of two nodes only
+/// while this one is off: a core that finds the mark has missed no recovery.
+/// </summary>
+/// <param name="dataDirectory">Outlasts a boot.</param>
+/// <param name="runDirectory">Is emptied by a boot.</param>
+/// <param name="bootId">Of the host's kernel, for where it is not.</param>
+internal sealed class QuorumMark(string dataDirectory, string runDirectory, string bootId)
+{
+    private readonly string _mark = Path.Combine(runDirectory, "had-quorum");
+    private readonly string _isKept = Path.Combine(dataDirectory, "marks-quorum");
+
+    /// <summary>Tells, at a start, whether the host was off since the mark was set.</summary>
+    public bool WasOff()
+    {
+        if (File.Exists(_isKept)) return !File.Exists(_mark) || File.ReadAllText(_mark) != bootId;
+        // Earlier versions set no mark, and their upgrade must not be an outage.
+        using var file = new FileStream(_isKept, FileMode.Create);
+        file.Flush(flushToDisk: true);
+        Set();
+        return false;
+    }
+
+    /// <summary>Sets the mark.</summary>
+    public void Set()
+    {
+        Directory.CreateDirectory(runDirectory);
+        if (!File.Exists(_mark) || File.ReadAllText(_mark) != bootId) File.WriteAllText(_mark, bootId);
+    }
+}
