@@ -11,11 +11,18 @@ namespace Microkernel.Core.Api;
 /// <summary>Takes the leader's orders for this node.</summary>
 internal sealed class NodeServiceImpl(
     LocalNode node, ClusterTracker tracker, Shooter shooter, Unfenced unfenced, NodeIdentity self,
-    TermGuard terms) : NodeService.NodeServiceBase
+    TermGuard terms, IQuorum quorum) : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
         Microkernel.Node.V1.ExecuteRequest request, ServerCallContext context) =>
         node.ExecuteAsync(request, context.CancellationToken);
+
+    public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context) =>
+        Task.FromResult(new CheckResponse
+        {
+            Revision = tracker.Current.Revision,
+            Obstacle = quorum.IsStalled ? "waits for its disk" : quorum.HasQuorum ? "" : "has no quorum",
+        });
 
     public override async Task<ShootResponse> Shoot(ShootRequest request, ServerCallContext context)
     {

@@ -49,7 +49,8 @@ internal sealed class AttributeDampening
             _held.Remove(name);
             return null;
         }
-        if (!_held.TryGetValue(name, out var held)) _held[name] = held = (now + dampening, before);
+        // The time of day may have been set back since.
+        if (!_held.TryGetValue(name, out var held) || held.Until > now + dampening) _held[name] = held = (now + dampening, before);
         if (now < held.Until) return held.Values;
         _held.Remove(name);
         return null;

@@ -44,12 +44,14 @@ internal sealed class DriverAbsence(DriverHost drivers, TimeProvider time)
     public AbsenceKind Of(string agent)
     {
         var agentClass = agent.Split(':')[0];
+        var now = time.GetUtcNow();
         var absent = drivers.Drivers
             .Where(driver => driver.State is not (DriverState.Active or DriverState.Observer) &&
                 driver.Handshake?.AgentClasses.Contains(agentClass) != false)
             .Select(driver => new AbsentDriver(
-                driver.Handshake is null || driver.IsAbandoned || !drivers.HasSocket(driver), driver.Since));
-        return Judge([.. absent], time.GetElapsedTime(_began), time.GetUtcNow());
+                driver.Handshake is null || driver.IsAbandoned || !drivers.HasSocket(driver),
+                now - time.GetElapsedTime(driver.Standing.Began)));
+        return Judge([.. absent], time.GetElapsedTime(_began), now);
     }
 
     /// <summary>Judges by the drivers that may be the one that is missed. Pure.</summary>

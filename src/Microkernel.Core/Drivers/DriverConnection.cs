@@ -37,7 +37,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         _time = time;
         _logger = logger;
         Name = Path.GetFileName(Path.GetDirectoryName(socketPath)) ?? "";
-        _standing = new DriverStanding(DriverState.Unreachable, "not greeted yet", time.GetUtcNow(), 0);
+        _standing = new DriverStanding(DriverState.Unreachable, "not greeted yet", time.GetUtcNow(), 0, time.GetTimestamp());
         Known = new DriverKnowledge(time);
         (var line, _channel) = sockets.Open(socketPath, process => ServedBy = process);
         var invoker = new DriverCallInvoker(line);
@@ -224,7 +224,8 @@ internal sealed partial class DriverConnection : IAsyncDisposable
     {
         var before = _standing;
         var now = new DriverStanding(
-            state, reason, state == before.State ? before.Since : _time.GetUtcNow(), generation ?? before.Generation);
+            state, reason, state == before.State ? before.Since : _time.GetUtcNow(), generation ?? before.Generation,
+            state == before.State ? before.Began : _time.GetTimestamp());
         if (now == before) return;
         _standing = now;
         if (state != before.State) LogStateChanged(_logger, Name, SocketPath, state, reason);

@@ -1,3 +1,4 @@
+using Grpc.Core.Interceptors;
 using System.Threading.Channels;
 using Microkernel.Driver;
 
@@ -18,7 +19,7 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
     public DriverLine Open(string path, Action<int> served)
     {
         var channel = DriverSocketChannel.Open(path, peer => served(peer.ProcessId));
-        return new DriverLine(channel.CreateCallInvoker(), channel);
+        return new DriverLine(channel.Intercept(new MonotonicDeadlines(time)), channel);
     }
 
     public async IAsyncEnumerable<IReadOnlySet<string>> WatchAsync(

@@ -7,4 +7,5 @@ namespace Microkernel.Core.Drivers;
 /// <param name="Reason">Why it cannot be used; otherwise empty.</param>
 /// <param name="Since">When it came into this state.</param>
 /// <param name="Generation">Generation under which it acts or observes; 0 before it was greeted.</param>
-internal sealed record DriverStanding(DriverState State, string Reason, DateTimeOffset Since, ulong Generation);
+/// <param name="Began">The same moment by the monotonic clock.</param>
+internal sealed record DriverStanding(DriverState State, string Reason, DateTimeOffset Since, ulong Generation, long Began);

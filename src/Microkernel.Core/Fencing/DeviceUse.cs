@@ -65,7 +65,8 @@ internal sealed class DeviceUse(
     {
         var helper = snapshot.Members.Where(member =>
                 member.Value.State == MemberState.Online && member.Key != target && member.Key != self.Node)
-            .Select(member => member.Key).Order(StringComparer.Ordinal).FirstOrDefault();
+            .Select(member => member.Key).OrderByDescending(node => CanFence(snapshot, node))
+            .ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
         if (helper is null) return (false, "no node with a fencing driver is online");
         shot.By = helper;
         var token = leader.Next();
@@ -87,6 +88,10 @@ internal sealed class DeviceUse(
         shot.Advisory = response.Advisory;
         return (response.Succeeded, response.Reason);
     }
+
+    private static bool CanFence(ClusterSnapshot snapshot, string node) =>
+        snapshot.Reports.GetValueOrDefault(node)?.Drivers.Any(driver =>
+            driver.State == (int)Microkernel.V1.DriverState.Active && driver.Capabilities.Contains((int)Capability.Fencing)) == true;
 
     private static string OperationId(FencingToken token) => $"fence-{token.Term}-{token.Step}";
 

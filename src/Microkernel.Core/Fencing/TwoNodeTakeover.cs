@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Core.Events;
+using Microkernel.Core.Hosts;
 using Microkernel.Core.Load;
 using Microkernel.Core.State;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
@@ -16,7 +17,7 @@ namespace Microkernel.Core.Fencing;
 /// </summary>
 internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers, ClusterTracker tracker,
-    FencingCoordinator fencing, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
+    CoreWatch cores, FencingCoordinator fencing, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
     : BackgroundService
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
@@ -170,7 +171,8 @@ internal sealed partial class TwoNodeTakeover(
         return new TakeoverInput(
             status, tracker.Current, self.Node, other, peers.Find(other)?.Change,
             peers.ListeningSince is { } since ? time.GetElapsedTime(since) : null, quorum.SinceAnswer(other),
-            status.HasQuorum ? TimeSpan.Zero : new TimeSpan(Volatile.Read(ref _apartTicks)));
+            // A follower whose disk hangs answers its leader, and lets it commit nothing.
+            status.HasQuorum ? cores.Of(other)?.For ?? TimeSpan.Zero : new TimeSpan(Volatile.Read(ref _apartTicks)));
     }
 
     private sealed record Failure(string Problem, long At, TimeSpan Wait);

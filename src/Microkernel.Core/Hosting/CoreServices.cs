@@ -92,6 +92,7 @@ internal static class CoreServices
         services.AddSingleton<Func<IWatchdogDevice>>(() => LinuxWatchdog.Open(options.Watchdog, options.WatchdogTimeout));
         AddHosted<HeartbeatConfigurator>(services);
         AddHosted<Departure>(services);
+        AddHosted<HandOverGuard>(services);
         AddHosted<RecordKeeper>(services);
         AddHosted<GrantKeeper>(services);
         AddReportSources(services);
@@ -158,6 +159,8 @@ internal static class CoreServices
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<Departure>());
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<WatchdogFeeder>());
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<Unfenced>());
+        AddHosted<CoreWatch>(services);
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<CoreWatch>());
         AddHosted<HostWatch>(services);
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<HostWatch>());
     }

@@ -37,6 +37,8 @@ internal sealed class RaftQuorum : IQuorum, IDisposable
     public bool IsNeeded(string node) =>
         Voters == 2 && _members.Find(node) is { } found && Voting.Contains(found.Id);
 
+    public bool IsStalled => _raft.Status.IsDiskStalled;
+
     public bool WitnessesHandBack => true;
 
     /// <summary>A vote that is being taken away counts until the change has ended.</summary>

@@ -19,10 +19,11 @@ namespace Microkernel.Core.Membership;
 /// <param name="CoreDetached">How long a node's heartbeats have come without its core; null when its core is there.</param>
 /// <param name="SinceAnswer">How long ago a node's core last answered this leader; null when it never has.</param>
 /// <param name="Fencing">Whether a shot at a node is under way.</param>
+/// <param name="Core">What this leader's checks say of a node's core; null when nothing.</param>
 internal sealed record MembershipInput(
     ClusterSnapshot Snapshot, string Self, DateTimeOffset Now, TimeSpan? Listening, TimeSpan Leading,
     Func<string, PeerChange?> Peer, Func<string, bool> Straggles, Func<string, TimeSpan?> CoreDetached, Func<string, TimeSpan?> SinceAnswer,
-    Func<string, bool> Fencing);
+    Func<string, bool> Fencing, Func<string, CoreCondition?> Core);
 
 /// <summary>A change of what the leader holds of a node.</summary>
 internal sealed record MemberChange(string Node, MemberRecord Before, MemberRecord After);
@@ -72,17 +73,42 @@ internal static class MembershipPolicy
         var witness = node.Node.Role == NodeRole.Witness;
         if (report is { Left: true } && before.State == MemberState.Online && report.Incarnation == before.Incarnation)
             return (MemberState.Offline, "it stopped all that it ran and left");
-        if (input.Listening is not { } listening)
-            return report is { Left: false } && !input.Snapshot.OfKind(Object.SpecOneofCase.Ring).Any() &&
-                (before.State == MemberState.Unspecified ||
-                    (before.State != MemberState.Unclean && before.Incarnation != report.Incarnation && mayJoin))
-                ? (MemberState.Online, "it reported; no ring is declared, so its loss would not be seen")
-                : null;
+        if (before.State == MemberState.Online && Fault(input, name) is { } fault)
+            return (witness ? MemberState.Offline : MemberState.Unclean, fault);
+        if (input.Listening is not { } listening) return JudgeWithoutRings(input, name, before, report, mayJoin, witness);
 
         var peer = input.Peer(name);
         return peer is { State: PeerState.Heard } && !(before.Proof is not null && input.Straggles(name))
             ? mayJoin ? JudgeHeard(input, name, before, report, peer!, witness) : null
             : JudgeSilent(input, name, before, peer, listening, witness);
+    }
+
+    /// <summary>Says what is wrong with a core that has not worked for too long; null where nothing is.</summary>
+    private static string? Fault(MembershipInput input, string name)
+    {
+        var bound = input.Snapshot.Cluster.CoreTimeout;
+        // A leader that reaches nobody first tries to hand over.
+        if (LeaderFitness.ReachesNobody(input.Snapshot, input.Self, input.Core, TimeSpan.Zero)) bound *= 2;
+        return input.Core(name) is { } core && core.HasFailed(bound) ? $"its core {core.Fault}, for {core.For.TotalSeconds:F0} s now" : null;
+    }
+
+    /// <summary>No heartbeat driver listens: all that is known is whether cores answer.</summary>
+    private static (MemberState, string)? JudgeWithoutRings(
+        MembershipInput input, string name, MemberRecord before, NodeReport? report, bool mayJoin, bool witness)
+    {
+        var hasRings = input.Snapshot.OfKind(Object.SpecOneofCase.Ring).Any();
+        var isNew = before.Incarnation != report?.Incarnation;
+        if (!hasRings && report is { Left: false } &&
+            (before.State == MemberState.Unspecified || (before.State != MemberState.Unclean && isNew && mayJoin)))
+            return (MemberState.Online, "it reported; no ring is declared, so its loss would be seen late");
+        // The driver may be about to listen.
+        if (input.Leading < input.Snapshot.Cluster.PostJoinDelay) return null;
+        if (hasRings && before.State == MemberState.Unspecified && Fault(input, name) is { } fault)
+            return (witness ? MemberState.Offline : MemberState.Unclean, fault);
+        return report is { Left: false } && mayJoin && input.Core(name) is { Fault: null } &&
+            (isNew || before.Proof is null && !WasShot(input, name))
+            ? (MemberState.Online, "its core answers")
+            : null;
     }
 
     private static (MemberState, string)? JudgeHeard(
@@ -105,6 +131,10 @@ internal static class MembershipPolicy
         if (report is null || report.Left || (peer.CoreEpoch != 0 && peer.CoreEpoch != report.CoreEpoch)) return null;
         if (before.State == MemberState.Offline && before.Incarnation == report.Incarnation && before.Proof is not null)
             return (MemberState.Unclean, "its heartbeats arrive though it was recorded as off: fencing did not hold");
+        // Heartbeats alone do not bring back a node that may have been lost for its core.
+        if ((before.State == MemberState.Unclean || witness && before.State == MemberState.Offline) &&
+            before.Incarnation == report.Incarnation && (input.Core(name) is not { Fault: null } || input.CoreDetached(name) is not null))
+            return null;
         return before.State == MemberState.Unclean && before.Incarnation == report.Incarnation && WasShot(input, name)
             ? null
             : (MemberState.Online, before.State == MemberState.Unclean ? "its heartbeats arrive again" : "its heartbeats arrive and its core reported");

@@ -54,6 +54,19 @@ internal static class HeartbeatProblems
         }
     }
 
+    /// <summary>The online nodes whose cores are there and do not work.</summary>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="failing">What the leader's checks say.</param>
+    /// <param name="missing">How long a node's core has been missing; null while it is there.</param>
+    public static IEnumerable<Problem> FailingCores(
+        ClusterSnapshot snapshot, IDictionary<string, FailingCore> failing, Func<string, TimeSpan?> missing) => failing
+        .Where(core => snapshot.Members.GetValueOrDefault(core.Key)?.State == MemberState.Online && !(missing(core.Key) > CoreReturnTime))
+        .OrderBy(core => core.Key, StringComparer.Ordinal)
+        .Select(core => ProblemFinder.Make(ProblemKind.CoreMissing, "Node", core.Key,
+            $"The core of {core.Key} {core.Value.Reason}: what runs there is not known. After "
+            + $"{snapshot.Cluster.CoreTimeout.TotalSeconds:F0} s the node is fenced, unless it is a witness.",
+            $"Check that the cores reach each other on their TCP port, and look at the log of microkerneld on {core.Key}."));
+
     private static void AddKeys(List<Problem> problems, ClusterSnapshot snapshot)
     {
         if (snapshot.HeartbeatKey is not { } key || (key.Next is null && key.Former is null)) return;

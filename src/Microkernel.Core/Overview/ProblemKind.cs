@@ -13,6 +13,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
     public static readonly ProblemKind
         QuorumLost = new("MK-QUORUM-LOST", Severity.Critical),
         TwoNodes = new("MK-TWO-NODES", Severity.Critical),
+        Certificate = new("MK-CERTIFICATE", Severity.Critical),
         Store = new("MK-STORE", Severity.Critical),
         WaitingForAll = new("MK-WAITING-FOR-ALL", Severity.Critical),
         NodeUnclean = new("MK-NODE-UNCLEAN", Severity.Critical),
@@ -46,6 +47,6 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         QuorumLost, Store, WaitingForAll, NodeUnclean, FenceDevice, DriverMissing, DriverUnreachable, ResourceFailed,
         ResourceDown, ResourceMultiple, SharedIdentity, NoLeader, NodeOffline, WitnessLost, Maintenance,
         FencingDisabled, NoFencing, CoreMissing, FenceDeviceSlow, ResourceFailures, RingFault, Heartbeat, DiskFull,
-        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes,
+        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate,
     ];
 }

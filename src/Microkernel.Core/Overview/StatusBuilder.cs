@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Fencing;
+using Microkernel.Core.Hosts;
 using Microkernel.Core.Membership;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
@@ -10,13 +11,15 @@ using Microkernel.Node.V1;
 using Microkernel.V1;
 using NodeState = Microkernel.V1.NodeState;
 using Object = Microkernel.V1.Object;
+using TlsEnds = Microkernel.Security.TlsEnds;
 
 namespace Microkernel.Core.Overview;
 
 /// <summary>Puts together what an operator asks first, from what this node knows.</summary>
 internal sealed class StatusBuilder(
     ClusterTracker tracker, IQuorum quorum, PeerTable peers, TransitionBoard board, PlanReader plans,
-    OwnKnowledge own, NodeIdentity self, TimeProvider time, TwoNodeTakeover? takeover = null)
+    OwnKnowledge own, CoreWatch cores, NodeIdentity self, TimeProvider time, TwoNodeTakeover? takeover = null,
+    TlsEnds? tls = null)
 {
     private readonly QuorumLoss _loss = new(quorum, time);
 
@@ -50,12 +53,17 @@ internal sealed class StatusBuilder(
             response.Problems.Add(ProblemFinder.Make(ProblemKind.TwoNodes, "Node", other,
                 $"{self.Node} does not continue without {other}: {reason}.",
                 $"Bring {other} back. If it is broken, see that it is off, then on {self.Node}: mkctl recover --i-know-the-others-are-off"));
-        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore));
+        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore)
+            .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))
+            .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow()))
+            .OrderByDescending(found => found.Severity));
         return response;
     }
 
     private DateTimeOffset? CoreGone(string node) =>
-        MissingCore(node) is { } missing && missing > HeartbeatProblems.CoreReturnTime ? time.GetUtcNow() - missing : null;
+        MissingCore(node) is { } missing && missing > HeartbeatProblems.CoreReturnTime ? time.GetUtcNow() - missing
+        : cores.Failing.TryGetValue(node, out var failing) ? failing.Since.ToDateTimeOffset()
+        : null;
 
     private TimeSpan? MissingCore(string node) =>
         peers.Find(node)?.CoreDetachedSince is { } since ? time.GetElapsedTime(since) : null;

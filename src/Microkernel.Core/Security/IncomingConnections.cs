@@ -43,12 +43,12 @@ internal sealed class IncomingConnections
     public void Remove(ConnectionContext connection) => _live.TryRemove(connection.ConnectionId, out _);
 
     /// <summary>Ends the connections whose certificate is no longer good; answers how many.</summary>
-    public int EndDistrusted(IReadOnlySet<string> revoked, DateTimeOffset now)
+    public int EndDistrusted(IReadOnlySet<string> revoked, TlsIdentity identity, DateTimeOffset now)
     {
         var ended = 0;
         foreach (var (caller, notAfter, connection) in _live.Values)
         {
-            if (!(caller.Serial.Length > 0 && revoked.Contains(caller.Serial)) && !(notAfter <= now)) continue;
+            if (!(caller.Serial.Length > 0 && revoked.Contains(caller.Serial)) && !identity.HasExpired(caller.Serial, notAfter, now)) continue;
             connection.Abort(new ConnectionAbortedException("the certificate is no longer good"));
             ended++;
         }

@@ -66,6 +66,7 @@ internal static class MethodRules
 
         new("/microkernel.node.v1.NodeService/Execute", Nodes),
         new("/microkernel.node.v1.NodeService/Shoot", Nodes),
+        new("/microkernel.node.v1.NodeService/Check", Nodes),
         new("/microkernel.node.v1.TrustService/PutDataKeys", Nodes),
         new("/microkernel.node.v1.TrustService/GetDataKeys", Nodes),
         new("/microkernel.raft.v1.RaftService/Deliver", Nodes),

@@ -1,16 +1,17 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
+using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
 using Microkernel.Core.State;
 
 namespace Microkernel.Core.Security;
 
 /// <summary>Clients over the network; a node's addresses are tried in turn.</summary>
-internal sealed class NodeClients(MemberDirectory members, PeerDialer dialer) : INodeClients, IDisposable
+internal sealed class NodeClients(MemberDirectory members, PeerDialer dialer, TimeProvider time) : INodeClients, IDisposable
 {
     private readonly ConcurrentDictionary<string, GrpcChannel> _channels = new();
 
-    public CallInvoker To(string node) => _channels.GetOrAdd(node, Open).CreateCallInvoker();
+    public CallInvoker To(string node) => _channels.GetOrAdd(node, Open).Intercept(new MonotonicDeadlines(time));
 
     public void Dispose()
     {

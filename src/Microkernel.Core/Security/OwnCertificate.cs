@@ -1,3 +1,4 @@
+using System.Security.Cryptography.X509Certificates;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
 using Microkernel.Security;
@@ -16,7 +17,7 @@ internal sealed class OwnCertificate(
         : null;
 
     /// <summary>
-    /// Renews when two thirds of its time are over, or another authority issues now; answers whether it did.
+    /// Renews when two thirds of its time are over, it was made by a clock that was ahead, or another authority issues now; answers whether it did.
     /// </summary>
     public async Task<bool> RenewIfDueAsync(CancellationToken ct)
     {
@@ -24,8 +25,12 @@ internal sealed class OwnCertificate(
             AuthorityKeeper.IssuerIn(tracker.Current) is not { } issuer)
             return false;
         var (begin, end) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime());
-        var isOld = time.GetUtcNow().UtcDateTime > begin + ((end - begin) * 2 / 3);
+        var now = time.GetUtcNow().UtcDateTime;
+        var isOld = now < begin || now > begin + ((end - begin) * 2 / 3);
         if (!isOld && AuthorityFingerprint == AuthorityKeeper.FingerprintOf(issuer)) return false;
+        // By a clock that is wrong by years nothing valid can be issued.
+        using var issuing = X509CertificateLoader.LoadCertificate(issuer.Certificate.Span);
+        if (now < issuing.NotBefore.ToUniversalTime() || now > issuing.NotAfter.ToUniversalTime()) return false;
 
         using var request = new KeyRequest();
         var hosts = members.Find(self.Node)?.Addresses.Select(address => PeerDialer.Split(address).Host) ?? [];

@@ -82,8 +82,10 @@ internal sealed partial class TrustFollower : BackgroundService
             _revoked = snapshot.Revoked.Keys.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
             _tls.Identity.Revoke(_revoked);
         }
+        // An operator's PKI has its own rules.
+        _tls.Identity.ExemptFromExpiry(snapshot.Authority is null ? [] : snapshot.Trust.Values.Select(trust => trust.Serial));
         var now = _time.GetUtcNow();
-        var ended = _incoming.EndDistrusted(_revoked, now);
+        var ended = _incoming.EndDistrusted(_revoked, _tls.Identity, now);
         if (ended > 0) LogEnded(_logger, ended);
         _tls.EndDistrusted(_revoked, now);
     }

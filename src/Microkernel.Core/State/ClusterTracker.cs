@@ -19,12 +19,16 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
     private readonly List<(long Revision, Signal Reached)> _waiters = [];
     private volatile ClusterSnapshot _current = ClusterSnapshot.Empty;
     private CancellationTokenSource _overdue = new();
+    private long _lastChange;
 
     /// <summary>The snapshot changed.</summary>
     public event Action? Changed;
 
     /// <summary>What this node has of the store.</summary>
     public ClusterSnapshot Current => _current;
+
+    /// <summary>Revision of the last change that was followed: every node gets that far, unlike to the store's newest.</summary>
+    public long LastChange => Volatile.Read(ref _lastChange);
 
     /// <summary>Waits until this node has a revision.</summary>
     public async Task<ClusterSnapshot> WaitForAsync(long revision, CancellationToken ct)
@@ -74,6 +78,7 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
                     change.Kv.Key.ToStringUtf8(),
                     change.Type == Mvccpb.Event.Types.EventType.Put ? change.Kv.Value : null,
                     change.Kv.ModRevision);
+            if (response.Events.Count > 0) Volatile.Write(ref _lastChange, response.Events[^1].Kv.ModRevision);
             Publish(snapshot with { Revision = Math.Max(snapshot.Revision, response.Header.Revision) });
         }
         throw new InvalidOperationException("the watch ended");

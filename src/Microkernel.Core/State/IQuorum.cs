@@ -35,6 +35,9 @@ internal interface IQuorum
     /// <summary>Whether the others could decide nothing if a node were switched off: it is one of two that vote.</summary>
     bool IsNeeded(string node) => false;
 
+    /// <summary>Whether this node's disk does not answer, so that it takes no change of the store.</summary>
+    bool IsStalled => false;
+
     /// <summary>What keeps the group from deciding, where it says so; null when nothing does.</summary>
     Problem? Problem => null;
 }

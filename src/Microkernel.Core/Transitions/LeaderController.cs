@@ -3,6 +3,7 @@ using Grpc.Core;
 using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.History;
+using Microkernel.Core.Hosts;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
@@ -39,6 +40,7 @@ internal sealed partial class LeaderController : RetryingService
     private readonly SecretVault _vault;
     private readonly StateWriter _writer;
     private readonly PeerTable _peers;
+    private readonly CoreWatch _cores;
     private readonly FencingCoordinator _fencing;
     private readonly Unfencer _unfencer;
     private readonly TransitionExecutor _executor;
@@ -58,13 +60,13 @@ internal sealed partial class LeaderController : RetryingService
     public LeaderController(
         MemberDirectory members, IQuorum quorum, ClusterTracker tracker, SecretVault vault, StateWriter writer, PeerTable peers,
         FencingCoordinator fencing, Unfencer unfencer, TransitionExecutor executor, TransitionBoard board, PlanHistory plans,
-        NodeIdentity self,
+        CoreWatch cores, NodeIdentity self,
         EventRecorder events, TimeProvider time, ILogger<LeaderController> logger)
         : base(time, RetryInterval)
     {
         (_members, _quorum, _tracker, _vault, _writer, _peers, _fencing) = (members, quorum, tracker, vault, writer, peers, fencing);
         (_unfencer, _executor, _board, _plans, _self, _events) = (unfencer, executor, board, plans, self, events);
-        (_time, _logger) = (time, logger);
+        (_cores, _time, _logger) = (cores, time, logger);
         _stragglers = new Stragglers(peers, time);
         _quorum.Changed += _signal.Set;
         _tracker.Changed += _signal.Set;
@@ -234,7 +236,7 @@ internal sealed partial class LeaderController : RetryingService
             _time.GetElapsedTime(since),
             node => _peers.Find(node)?.Change, _stragglers.Include,
             node => _peers.Find(node)?.CoreDetachedSince is { } detached ? _time.GetElapsedTime(detached) : null,
-            _quorum.SinceAnswer, _fencing.IsUnderWay);
+            _quorum.SinceAnswer, _fencing.IsUnderWay, _cores.Of);
         var changes = MembershipPolicy.Evaluate(input);
         if (changes.Count == 0) return;
         var writes = new List<Etcdserverpb.RequestOp>();

@@ -17,13 +17,13 @@ internal sealed class LiveConnections
         }
     }
 
-    public void EndDistrusted(IReadOnlySet<string> revoked, DateTimeOffset now)
+    public void End(Func<PeerIdentity, bool> isDistrusted)
     {
         List<SslStream> ended = [];
         lock (_lock)
         {
             foreach (var (peer, reference) in _live)
-                if ((revoked.Contains(peer.Serial) || peer.NotAfter <= now) && reference.TryGetTarget(out var stream))
+                if (isDistrusted(peer) && reference.TryGetTarget(out var stream))
                     ended.Add(stream);
             _live.RemoveAll(item => !IsOpen(item.Stream));
         }

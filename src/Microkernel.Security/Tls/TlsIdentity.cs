@@ -12,6 +12,7 @@ public sealed class TlsIdentity
     private readonly TlsFiles _files;
     private readonly Lock _lock = new();
     private volatile State _state;
+    private volatile FrozenSet<string> _timeless = FrozenSet<string>.Empty;
 
     private TlsIdentity(TlsFiles files, State state) => (_files, _state) = (files, state);
 
@@ -52,6 +53,15 @@ public sealed class TlsIdentity
         lock (_lock) _state = _state with { Revoked = serials.ToFrozenSet(StringComparer.OrdinalIgnoreCase) };
     }
 
+    /// <summary>
+    /// Says which certificates count whatever the time of day, by serial number: those that the members use now, which
+    /// cannot be renewed before the members have met.
+    /// </summary>
+    public void ExemptFromExpiry(IEnumerable<string> serials) => _timeless = serials.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Tells whether a certificate that was accepted has expired since.</summary>
+    public bool HasExpired(string serial, DateTimeOffset? notAfter, DateTimeOffset now) => notAfter <= now && !_timeless.Contains(serial);
+
     /// <summary>Judges a certificate that somebody shows.</summary>
     /// <param name="shown">The certificate; null for none.</param>
     /// <param name="chain">What was sent along with it.</param>
@@ -66,6 +76,7 @@ public sealed class TlsIdentity
         judged.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
         judged.ChainPolicy.DisableCertificateDownloads = true;
         judged.ChainPolicy.CustomTrustStore.AddRange(state.Authorities.ToArray());
+        if (_timeless.Contains(shown.SerialNumber)) judged.ChainPolicy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid;
         if (chain is not null)
             foreach (var element in chain.ChainElements.Skip(1))
                 judged.ChainPolicy.ExtraStore.Add(element.Certificate);

@@ -132,6 +132,39 @@ public class MembershipPolicyTests
         Assert.Equal(MemberState.Unclean, change.After.State);
     }
 
+    [Theory]
+    [InlineData(NodeRole.Member, 29, null)]
+    [InlineData(NodeRole.Member, 30, MemberState.Unclean)]
+    [InlineData(NodeRole.Witness, 30, MemberState.Offline)]
+    public void Evaluate_HeardAndItsCoreFails_IsLostAfterCoreTimeout(NodeRole role, int seconds, object? state) =>
+        Assert.Equal(state, WithCore(Online("b", "b1", role), new CoreCondition("does not answer", TimeSpan.FromSeconds(seconds))));
+
+    [Fact]
+    public void Evaluate_UncleanAndHeard_IsOnlineOnlyWhenItsCoreWorks()
+    {
+        var lost = Member("b", "b1", MemberState.Unclean);
+
+        Assert.Null(WithCore(lost, null));
+        Assert.Null(WithCore(lost, new CoreCondition("does not answer", TimeSpan.Zero)));
+        Assert.Equal(MemberState.Online, WithCore(lost, CoreCondition.Works));
+    }
+
+    [Fact]
+    public void Evaluate_NoOtherCoreAnswers_TheLeaderSuspectsItselfFirst()
+    {
+        var snapshot = Online("b", "b1");
+        snapshot = snapshot.Declared(new Object { Metadata = new ObjectMeta { Name = "c" }, Node = new NodeSpec { Id = 3 } }) with
+        {
+            Members = snapshot.Members.Add("c", snapshot.Members["b"]),
+        };
+        var failing = new CoreCondition("does not answer", TimeSpan.FromSeconds(31));
+
+        Assert.Null(WithCore(snapshot, failing));
+        Assert.Equal(
+            "b", LeaderFitness.Successor(snapshot, "a", Succession.Heirs(snapshot, "a", new ManualQuorum()), node => node == "a" ? null : failing)?.Heir);
+        Assert.Equal(MemberState.Unclean, WithCore(snapshot, failing with { For = TimeSpan.FromSeconds(60) }));
+    }
+
     [Fact]
     public void Evaluate_ReportOfAnEarlierCore_IsNotBelieved() =>
         Assert.Empty(Evaluate(Cluster().Reported("b", "b1", epoch: 1), Heard("b", epoch: 2)));
@@ -309,9 +342,14 @@ public class MembershipPolicyTests
         [
             .. MembershipPolicy.Evaluate(new MembershipInput(
                 snapshot, "a", Now, listening, leading ?? TimeSpan.FromMinutes(1), peer, _ => straggles,
-                node => node == "b" ? coreDetached : null, _ => sinceAnswer, fencing ?? (_ => false)))
+                node => node == "b" ? coreDetached : null, _ => sinceAnswer, fencing ?? (_ => false), _ => CoreCondition.Works))
             .Where(change => change.Node != "a"),
         ];
+
+    private static MemberState? WithCore(ClusterSnapshot snapshot, CoreCondition? core) => MembershipPolicy.Evaluate(new MembershipInput(
+            snapshot, "a", Now, TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), Heard("b"), _ => false, _ => null, _ => null, _ => false,
+            _ => core))
+        .SingleOrDefault(change => change.Node == "b")?.After.State;
 
     private static Func<string, PeerChange?> Heard(string node, ulong epoch = 0) =>
         name => name == node

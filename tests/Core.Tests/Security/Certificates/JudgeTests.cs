@@ -46,6 +46,22 @@ public sealed class JudgeTests : IDisposable
     }
 
     [Fact]
+    public void Judge_ExpiredAndInUseByAMember_AcceptsItUnlessRevokedOrOfAStranger()
+    {
+        var expired = _pki.Identity(Role.Node, "n2", at: TestPki.Now - TimeSpan.FromHours(3), lifetime: TimeSpan.FromHours(1)).Certificate!;
+        using var stranger = new TestPki();
+        var foreign = stranger.Identity(Role.Node, "n2").Certificate!;
+        var node = _pki.Identity(Role.Node, "n1");
+        node.ExemptFromExpiry([expired.SerialNumber, foreign.SerialNumber]);
+
+        Assert.Equal(TlsRefusal.None, node.Judge(expired, null, "office").Refusal);
+        Assert.False(node.HasExpired(expired.SerialNumber, expired.NotAfter, TestPki.Now));
+        Assert.Equal(TlsRefusal.UnknownAuthority, node.Judge(foreign, null, "office").Refusal);
+        node.Revoke([expired.SerialNumber]);
+        Assert.Equal(TlsRefusal.Revoked, node.Judge(expired, null, "office").Refusal);
+    }
+
+    [Fact]
     public void Judge_OtherCluster_Refuses() => Assert.Equal(
         TlsRefusal.OtherCluster,
         _pki.Identity(Role.Node, "n1").Judge(_pki.Identity(Role.Node, "n1", "factory").Certificate, null, "office").Refusal);

@@ -13,6 +13,7 @@ using Microkernel.Core.Groups;
 using Microkernel.Core.Heartbeat;
 using Microkernel.Core.History;
 using Microkernel.Core.Hosting;
+using Microkernel.Core.Hosts;
 using Microkernel.Core.Load;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
@@ -120,7 +121,9 @@ internal sealed class SimulatedCore
         Run<AttributeWriter>();
         Run<HeartbeatConfigurator>();
         Run<Departure>();
+        Run<HandOverGuard>();
         Run<RecordKeeper>();
+        Run<CoreWatch>();
         if (world.Misreading.Mistake != PlantedMistake.NobodyWatches)
         {
             Run<RecurringMonitors>();

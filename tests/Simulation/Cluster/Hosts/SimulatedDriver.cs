@@ -85,7 +85,7 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
             Version = _version,
             InstanceId = _instance,
             ProtocolVersion = 1,
-            Capabilities = { Capability.Resources, Capability.Fencing, Capability.Heartbeat },
+            Capabilities = { Capability.Resources, Capability.Fencing, _host.HasHeartbeats ? [Capability.Heartbeat] : Array.Empty<Capability>() },
             AgentClasses = { "model", "fence" },
             Generation = Generation,
             Activation = Activation,

@@ -33,6 +33,9 @@ internal sealed class SimulatedHost
     /// <summary>Its core does not start.</summary>
     public bool IsCoreBroken { get; set; }
 
+    /// <summary>Whether the drivers that start from now on send and hear heartbeats.</summary>
+    public bool HasHeartbeats { get; set; } = true;
+
     /// <summary>How wrong its time of day is.</summary>
     public TimeSpan ClockOffset { get; set; }
 
