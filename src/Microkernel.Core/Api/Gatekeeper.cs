@@ -1,9 +1,11 @@
+using Grpc.AspNetCore.Server;
 using Grpc.Core;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Security;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Microkernel.Core.Api;
 
@@ -15,6 +17,12 @@ internal sealed partial class Gatekeeper(
     ClusterTracker tracker, CallRates rates, SecurityMetrics metrics, TimeProvider time, ILogger<Gatekeeper> logger)
 {
     private const string TokenScheme = "Bearer ";
+
+    /// <summary>How often the token of an open stream is compared with the clock.</summary>
+    private static readonly TimeSpan ExpiryInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a stream has to end in order before it is broken off.</summary>
+    private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Handles a request of the API's listeners.</summary>
     public Task PassAsync(HttpContext context, RequestDelegate next)
@@ -40,7 +48,7 @@ internal sealed partial class Gatekeeper(
         {
             caller = named;
             context.Features.Set(named);
-            if (rule.Allows(named.Role)) return next(context);
+            if (rule.Allows(named.Role)) return IsStream(context) ? StreamAsync(context, next) : next(context);
         }
         metrics.CallRefused(caller.Role);
         LogRefused(logger, path, caller.Name, caller.Role.Text(), caller.Origin);
@@ -49,6 +57,41 @@ internal sealed partial class Gatekeeper(
         return caller.Role == Role.None
             ? RefuseAsync(context, StatusCode.Unauthenticated, WhyUnknown(caller))
             : RefuseAsync(context, StatusCode.PermissionDenied, $"{caller.Name} is {caller.Role.Text()}: {path} is for {Names(rule)}");
+    }
+
+    private static bool IsStream(HttpContext context) =>
+        context.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method.Type is not (null or MethodType.Unary);
+
+    /// <summary>Serves a stream for as long as its token is good.</summary>
+    private async Task StreamAsync(HttpContext context, RequestDelegate next)
+    {
+        string? authorization = context.Request.Headers.Authorization;
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
+        context.RequestAborted = ending.Token;
+        var changed = new Signal();
+        tracker.Changed += changed.Set;
+        var call = next(context);
+        try
+        {
+            while (!call.IsCompleted && FromToken(authorization, "") is not null)
+                await Task.WhenAny(call, changed.WaitAsync(ExpiryInterval, time, CancellationToken.None));
+        }
+        finally
+        {
+            tracker.Changed -= changed.Set;
+        }
+        if (call.IsCompleted)
+        {
+            await call;
+            return;
+        }
+        await ending.CancelAsync();
+        await call.WaitAsync(EndTimeout, time).Ended();
+        var hasEnded = call.IsCompleted;
+        if (!hasEnded) context.Abort();
+        await call;
+        var trailers = context.Response.HasStarted ? context.Features.Get<IHttpResponseTrailersFeature>()?.Trailers : context.Response.Headers;
+        if (hasEnded && trailers is not null) SetStatus(trailers, StatusCode.Unauthenticated, "the token has expired or was deleted");
     }
 
     /// <summary>Finds who a token was given to; null when it is not good.</summary>
@@ -87,8 +130,13 @@ internal sealed partial class Gatekeeper(
     {
         // gRPC over HTTP/2: "Trailers-Only".
         context.Response.ContentType = "application/grpc";
-        context.Response.Headers["grpc-status"] = ((int)code).ToString(System.Globalization.CultureInfo.InvariantCulture);
-        context.Response.Headers["grpc-message"] = StatusMessage.Encode(detail);
+        SetStatus(context.Response.Headers, code, detail);
         return Task.CompletedTask;
+    }
+
+    private static void SetStatus(IHeaderDictionary trailers, StatusCode code, string detail)
+    {
+        trailers["grpc-status"] = ((int)code).ToString(System.Globalization.CultureInfo.InvariantCulture);
+        trailers["grpc-message"] = StatusMessage.Encode(detail);
     }
 }

@@ -121,6 +121,35 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
             async () => (await AsGrafana("get", "node")).ExitCode != 0, "a token that was deleted and is refused");
     }
 
+    [Theory]
+    [InlineData("1h", true)]
+    [InlineData("10s", false)]
+    public async Task ApiToken_DeletedOrExpired_EndsItsOpenStream(string lifetime, bool isDeleted)
+    {
+        // Says when the first status has come, then how the stream ended.
+        const string Follow = """
+            import grpc, pathlib, sys
+            address, authorities, token, opened = sys.argv[1:]
+            channel = grpc.secure_channel(
+                address, grpc.ssl_channel_credentials(open(authorities, "rb").read()), [("grpc.ssl_target_name_override", "localhost")])
+            try:
+                for _ in channel.unary_stream("/microkernel.v1.ClusterService/WatchStatus")(
+                        b"", timeout=60, metadata=[("authorization", "Bearer " + token)]):
+                    pathlib.Path(opened).touch()
+            except grpc.RpcError as e:
+                print(e.code().name, e.details())
+            """;
+        var before = await TokensAsync();
+        var token = (await cluster.AsAdminAsync("token", "create", "--role", "viewer", "--lifetime", lifetime, "-o", "name")).Succeeded();
+        var opened = Path.Combine(cluster.Directory, "opened-" + lifetime);
+        var following = cluster.RunPythonAsync(Follow, cluster.First.Address, cluster.First.Pki.Authorities, token.Output.Trim(), opened);
+        await Eventually.TrueAsync(() => Task.FromResult(File.Exists(opened)), "a stream that is open");
+
+        if (isDeleted) (await cluster.AsAdminAsync("token", "delete", Assert.Single((await TokensAsync()).Except(before)))).Succeeded();
+
+        Assert.Equal("UNAUTHENTICATED the token has expired or was deleted", (await following).Succeeded().Output.Trim());
+    }
+
     [Fact]
     public async Task Revoke_LiveFollower_EndsOnAnotherNode()
     {
