@@ -44,6 +44,11 @@ internal static class CommandTree
             new NodeRemoveCommand(environment),
             new NodeReplaceCommand(environment),
         });
+        root.Add(new Command("cluster", "All nodes at once.")
+        {
+            new ClusterSwitchCommand(stops: true, environment),
+            new ClusterSwitchCommand(stops: false, environment),
+        });
         root.Add(new FenceCommand(environment));
         root.Add(new RecoverCommand(environment));
         root.Add(new CleanupCommand(environment));

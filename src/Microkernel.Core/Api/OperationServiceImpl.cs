@@ -19,7 +19,7 @@ namespace Microkernel.Core.Api;
 /// <summary>Takes what operators ask for: each wish is written to the store, where the leader finds it.</summary>
 internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanReader plans, PeerTable peers,
-    FencingHistory history, AuditTrail trail, EventRecorder events, NodeIdentity self, TimeProvider time,
+    FencingHistory history, LeaveRequests leaves, AuditTrail trail, EventRecorder events, NodeIdentity self, TimeProvider time,
     TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
@@ -54,12 +54,9 @@ internal sealed class OperationServiceImpl(
 
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
     {
-        var node = NodeOf(tracker.Current, request.Node).Clone();
-        if (node.Node.Leave == request.Leave) return new SetLeaveResponse();
-        node.Node.Leave = request.Leave;
-        await ChangeAsync(node, request.Leave ? "leave" : "rejoin", context);
-        events.Record(EventFactory.About("Node", request.Node, "LeaveChanged", Severity.Info,
-            request.Leave ? $"{request.Node} is to leave the cluster" : $"{request.Node} is to join again"));
+        var snapshot = tracker.Current;
+        await leaves.SetAsync(
+            request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)], request.Leave, context);
         return new SetLeaveResponse();
     }
 

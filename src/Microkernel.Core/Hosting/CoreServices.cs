@@ -92,6 +92,8 @@ internal static class CoreServices
         services.AddSingleton<Func<IWatchdogDevice>>(() => LinuxWatchdog.Open(options.Watchdog, options.WatchdogTimeout));
         AddHosted<HeartbeatConfigurator>(services);
         AddHosted<Departure>(services);
+        services.AddSingleton<LeaveWish>();
+        AddHosted<LeaveRequests>(services);
         AddHosted<HandOverGuard>(services);
         AddHosted<RecordKeeper>(services);
         AddHosted<GrantKeeper>(services);

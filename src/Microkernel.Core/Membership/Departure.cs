@@ -9,7 +9,7 @@ namespace Microkernel.Core.Membership;
 
 /// <summary>
 /// Takes this node out of the cluster in order when its Node object says so: once it runs nothing, and another one
-/// leads, it says so itself, and nobody fences it.
+/// leads or none is left, it says so itself, and nobody fences it.
 /// </summary>
 internal sealed partial class Departure : BackgroundService, IReportSource
 {
@@ -84,7 +84,8 @@ internal sealed partial class Departure : BackgroundService, IReportSource
 
     private async Task<bool> TryLeaveAsync(CancellationToken ct)
     {
-        if (!_quorum.IsLeader)
+        var heir = Succession.Heirs(_tracker.Current, _self.Node, _quorum).FirstOrDefault();
+        if (!_quorum.IsLeader || heir is null)
         {
             Become(left: true);
             return true;
@@ -93,8 +94,7 @@ internal sealed partial class Departure : BackgroundService, IReportSource
         Become(left: false);
         try
         {
-            if (Succession.Heirs(_tracker.Current, _self.Node, _quorum).FirstOrDefault() is { Node.Leave: false } heir)
-                await _quorum.HandOverAsync(heir.Name(), ct);
+            if (!heir.Node.Leave) await _quorum.HandOverAsync(heir.Name(), ct);
         }
         catch (RpcException e)
         {

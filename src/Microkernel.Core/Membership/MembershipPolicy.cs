@@ -34,6 +34,8 @@ internal sealed record MemberChange(string Node, MemberRecord Before, MemberReco
 /// </summary>
 internal static class MembershipPolicy
 {
+    private const string HasLeft = "it stopped all that it ran and left";
+
     /// <summary>Changes that follow from the input; none when all is as recorded.</summary>
     public static IReadOnlyList<MemberChange> Evaluate(MembershipInput input)
     {
@@ -44,6 +46,8 @@ internal static class MembershipPolicy
             var before = input.Snapshot.Members.GetValueOrDefault(name) ?? new MemberRecord();
             var report = input.Snapshot.Reports.GetValueOrDefault(name);
             if (Judge(input, node, before, report) is not { } verdict) continue;
+            if (verdict.State == MemberState.Unclean && LastHosts.WaitFor(input, name, before) is { } wait)
+                verdict = (MemberState.Unspecified, wait);
             var incarnation = verdict.State == MemberState.Online ? report!.Incarnation : before.Incarnation;
             if (verdict.State == before.State && incarnation == before.Incarnation) continue;
             changes.Add(new MemberChange(name, before, new MemberRecord
@@ -52,8 +56,10 @@ internal static class MembershipPolicy
                 Since = input.Now.ToTimestamp(),
                 Reason = verdict.Reason,
                 Incarnation = incarnation,
+                MayBeShutDown = verdict.State == MemberState.Unspecified,
             }));
         }
+        LastHosts.Mark(input, changes);
         return changes;
     }
 
@@ -63,7 +69,10 @@ internal static class MembershipPolicy
         var name = node.Metadata.Name;
         var mayJoin = before.State == MemberState.Online ||
             !Unfencing.MustReboot(input.Snapshot, name) && !Unfencing.Missing(input.Snapshot, name).Any();
-        if (name == input.Self) return report is null || !mayJoin ? null : (MemberState.Online, "it leads");
+        if (name == input.Self)
+            return report is { Left: true } ? (MemberState.Offline, HasLeft)
+                : report is null || !mayJoin ? null
+                : (MemberState.Online, "it leads");
         if (input.Fencing(name)) return null;
         // One that left in order has power as well; only one that was seen to be off is off.
         if (input.Snapshot.FenceRequests.TryGetValue(name, out var request) &&
@@ -72,7 +81,7 @@ internal static class MembershipPolicy
 
         var witness = node.Node.Role == NodeRole.Witness;
         if (report is { Left: true } && before.State == MemberState.Online && report.Incarnation == before.Incarnation)
-            return (MemberState.Offline, "it stopped all that it ran and left");
+            return (MemberState.Offline, HasLeft);
         if (before.State == MemberState.Online && Fault(input, name) is { } fault)
             return (witness ? MemberState.Offline : MemberState.Unclean, fault);
         if (input.Listening is not { } listening) return JudgeWithoutRings(input, name, before, report, mayJoin, witness);

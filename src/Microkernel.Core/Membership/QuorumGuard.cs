@@ -17,7 +17,7 @@ internal sealed partial class QuorumGuard : BackgroundService
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly IQuorum _quorum;
-    private readonly ClusterTracker _tracker;
+    private readonly LeaveWish _wish;
     private readonly LocalResources _local;
     private readonly ResourceRunner _runner;
     private readonly NodeIdentity _self;
@@ -27,10 +27,10 @@ internal sealed partial class QuorumGuard : BackgroundService
     private readonly Signal _signal = new();
 
     public QuorumGuard(
-        IQuorum quorum, ClusterTracker tracker, LocalResources local, ResourceRunner runner, NodeIdentity self,
+        IQuorum quorum, LeaveWish wish, LocalResources local, ResourceRunner runner, NodeIdentity self,
         EventRecorder events, TimeProvider time, ILogger<QuorumGuard> logger)
     {
-        (_quorum, _tracker, _local, _runner) = (quorum, tracker, local, runner);
+        (_quorum, _wish, _local, _runner) = (quorum, wish, local, runner);
         (_self, _events, _time, _logger) = (self, events, time, logger);
         _quorum.Changed += _signal.Set;
         _local.Changed += _signal.Set;
@@ -52,7 +52,7 @@ internal sealed partial class QuorumGuard : BackgroundService
                     continue;
                 }
                 var since = lost.Look();
-                if (since >= QuorumLossPolicy.PatienceOf(_tracker.Current, _self.Node) && NextOrder() is not null)
+                if (since >= QuorumLossPolicy.PatienceOf(_wish.Snapshot, _self.Node) && NextOrder() is not null)
                 {
                     if (!told) _events.Record(MembershipEvents.QuorumLost(_self.Node, since));
                     told = true;
@@ -68,7 +68,7 @@ internal sealed partial class QuorumGuard : BackgroundService
     }
 
     private ResourceOrder? NextOrder() =>
-        _tracker.Current is { Cluster.NoQuorumPolicy: not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore) } snapshot &&
+        _wish.Snapshot is { Cluster.NoQuorumPolicy: not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore) } snapshot &&
         QuorumLossStops.Of(snapshot, _self.Node, _local.MaybeActive()) is [var next, ..]
             ? next
             : null;

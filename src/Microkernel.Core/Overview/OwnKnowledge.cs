@@ -1,12 +1,16 @@
 using Microkernel.Core.Drivers;
+using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 
 namespace Microkernel.Core.Overview;
 
 /// <summary>What this node knows of itself, which without a quorum gets to no store.</summary>
-internal sealed class OwnKnowledge(LocalResources local, DriverHost drivers, NodeIdentity self)
+internal sealed class OwnKnowledge(LocalResources local, DriverHost drivers, LeaveWish wish, NodeIdentity self)
 {
+    /// <summary>Whether this node, which has had no quorum for some time, is to leave and may be switched off.</summary>
+    public bool MayPowerOff(TimeSpan withoutQuorum) => PowerOff.IsHarmlessAlone(wish.Snapshot, self.Node, local.MaybeActive(), withoutQuorum);
+
     /// <summary>The store as it would be if it had taken what this node knows of itself.</summary>
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot)
     {

@@ -11,14 +11,20 @@ namespace Microkernel.Core.Overview;
 /// </summary>
 internal static class PowerOff
 {
-    /// <summary>Whether nothing is lost with a node, as far as this one knows.</summary>
-    public static bool IsHarmless(ClusterSnapshot snapshot, string node, IQuorum quorum, string self)
+    /// <summary>An election is over by then, and the others would miss the node.</summary>
+    private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(3);
+
+    /// <summary>Whether a node without quorum has stopped all that it is going to.</summary>
+    public static bool IsHarmlessAlone(
+        ClusterSnapshot snapshot, string self, IReadOnlyList<(string Resource, ResourceRecord Record)> active, TimeSpan withoutQuorum) =>
+        withoutQuorum >= ElectionTime && Departure.IsWantedOf(snapshot, self) && QuorumLossStops.Of(snapshot, self, active).Count == 0;
+
+    /// <summary>Whether nothing is lost with a node, as far as one with a quorum knows.</summary>
+    public static bool IsHarmless(ClusterSnapshot snapshot, string node, IQuorum quorum)
     {
         if (!Departure.IsWantedOf(snapshot, node)) return false;
         if (snapshot.ResourcesByNode[node].Any(pair => Activity.IsPossible(pair.Value))) return false;
-        if (!quorum.HasQuorum) return node == self;
-        return snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Offline
-            ? !quorum.IsNeeded(node)
-            : quorum.Leader == node && !Succession.Heirs(snapshot, node, quorum).Any();
+        return snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Offline &&
+            (quorum.Leader == node ? !Succession.Heirs(snapshot, node, quorum).Any() : !quorum.IsNeeded(node));
     }
 }

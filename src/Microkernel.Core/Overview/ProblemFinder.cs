@@ -98,6 +98,12 @@ internal static class ProblemFinder
             problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
                 $"{node.Name} is offline: {node.Reason}.", "Find out why it was lost, then power it on; it joins by itself."));
         }
+        else if (node.State == NodeState.Unknown && snapshot.Members.GetValueOrDefault(node.Name) is { MayBeShutDown: true })
+        {
+            problems.Add(Make(ProblemKind.WaitingForAll, "Node", node.Name,
+                $"Nothing starts before {node.Name} is back or fenced: {node.Reason}.",
+                $"Power it on. To continue without it now: mkctl fence {node.Name}"));
+        }
         else if (node.State == NodeState.Unknown)
         {
             problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,

@@ -9,6 +9,7 @@ internal sealed class QuorumLoss
     private readonly TimeProvider _time;
     private readonly Lock _lock = new();
     private DateTimeOffset? _since;
+    private long _began;
 
     public QuorumLoss(IQuorum quorum, TimeProvider time)
     {
@@ -22,7 +23,13 @@ internal sealed class QuorumLoss
         get
         {
             lock (_lock)
+            {
+                if (_since is null) _began = _time.GetTimestamp();
                 return _since = _quorum.HasQuorum ? null : _since ?? _time.GetUtcNow();
+            }
         }
     }
+
+    /// <summary>How long it has had none; null while it has one.</summary>
+    public TimeSpan? Duration => Since is null ? null : _time.GetElapsedTime(Volatile.Read(ref _began));
 }

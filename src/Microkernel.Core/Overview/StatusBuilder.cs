@@ -87,7 +87,7 @@ internal sealed class StatusBuilder(
             Reason = ReasonOf(snapshot, name, member, report, unprobed),
             Version = report?.Version ?? "",
             CoreEpoch = report?.CoreEpoch ?? 0,
-            MayPowerOff = PowerOff.IsHarmless(snapshot, name, quorum, self.Node),
+            MayPowerOff = _loss.Duration is { } alone ? name == self.Node && own.MayPowerOff(alone) : PowerOff.IsHarmless(snapshot, name, quorum),
         };
         foreach (var (attribute, value) in NodeAttributes.Of(snapshot, node)) status.Attributes[attribute] = value;
         status.Groups.Add(Departure.GroupsOf(snapshot, name));

@@ -252,7 +252,9 @@ internal sealed partial class LeaderController : RetryingService
             StateKeys.Member(change.Node), snapshot.MemberRevisions.GetValueOrDefault(change.Node)));
         if (await _writer.TryAsync([leader.Comparison, .. unchanged], writes, ct) is not { } revision) return;
         await _tracker.WaitForAsync(revision, ct);
-        foreach (var change in changes) Tell(change);
+        foreach (var change in changes)
+            if (change.After.State != change.Before.State || change.After.Incarnation != change.Before.Incarnation)
+                Tell(change);
     }
 
     private void Tell(MemberChange change)

@@ -47,6 +47,38 @@ public class OperationTests
         Assert.Equal(new SetLeaveRequest { Node = "vapp1", Leave = leave }, Assert.Single(cluster.Requests));
     }
 
+    [Theory]
+    [InlineData("stop", true)]
+    [InlineData("start", false)]
+    public async Task ClusterStopAndStart_AsksOnceForAllNodes_AndWaitsForEach(string command, bool leave)
+    {
+        await using var cluster = await ScriptedCluster.StartAsync();
+        var looks = 0;
+        cluster.Answer<SetLeaveRequest>(_ => new SetLeaveResponse());
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse
+        {
+            Nodes = { new NodeStatus { Name = "vapp1", MayPowerOff = ++looks > 2, State = looks > 2 ? NodeState.Online : NodeState.Joining } },
+        });
+
+        var run = await cluster.RunAsync("cluster", command, "--wait");
+
+        Assert.Equal((ExitCodes.Ok, 3), (run.ExitCode, looks));
+        Assert.Equal(new SetLeaveRequest { AllNodes = true, Leave = leave }, Assert.Single(cluster.Requests.OfType<SetLeaveRequest>()));
+    }
+
+    [Fact]
+    public async Task ClusterStop_AnUnmanagedResourceRuns_IsRefusedAndNamesIt()
+    {
+        await using var cluster = await ScriptedCluster.StartAsync();
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Resources = { new ResourceStatus { Name = "db", Nodes = { "vapp1" } } } });
+
+        var run = await cluster.RunAsync("cluster", "stop");
+
+        Assert.Equal(ExitCodes.Refused, run.ExitCode);
+        Assert.Contains("  db\n", run.Error, StringComparison.Ordinal);
+        Assert.Empty(cluster.Requests.OfType<SetLeaveRequest>());
+    }
+
     [Fact]
     public async Task NodeDown_WithoutAName_IsTheNodeOfThisHost()
     {

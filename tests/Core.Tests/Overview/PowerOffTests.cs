@@ -13,8 +13,11 @@ public class PowerOffTests
     private readonly ManualQuorum _quorum = new() { Leader = "a" };
 
     [Fact]
-    public void LastHost_LeadsAndRunsNothing_MayBeSwitchedOff() =>
-        Assert.True(IsHarmless(Hosts(("a", Leave: true, MemberState.Online), ("b", Leave: true, MemberState.Offline)), "a"));
+    public void LastHost_Leads_MayBeSwitchedOffWhenItHasRecordedThatItLeft()
+    {
+        Assert.False(IsHarmless(Hosts(("a", Leave: true, MemberState.Online), ("b", Leave: true, MemberState.Offline)), "a"));
+        Assert.True(IsHarmless(Hosts(("a", Leave: true, MemberState.Offline), ("b", Leave: true, MemberState.Offline)), "a"));
+    }
 
     [Fact]
     public void Leader_OtherHostIsThere_HandsOverFirst() =>
@@ -45,19 +48,21 @@ public class PowerOffTests
     }
 
     [Fact]
-    public void HostWithoutQuorum_RunsNothing_MayBeSwitchedOff()
+    public void HostWithoutQuorum_MayBeSwitchedOffWhenItHasStoppedWhatItCanAndNoElectionIsUnderWay()
     {
-        _quorum.HasQuorum = false;
         var hosts = Hosts(("a", Leave: true, MemberState.Online), ("b", Leave: true, MemberState.Online));
+        var minute = TimeSpan.FromMinutes(1);
 
-        Assert.True(IsHarmless(hosts, "a"));
-        Assert.False(PowerOff.IsHarmless(hosts, "b", _quorum, self: "a"), "Who knows what b runs?");
+        Assert.True(PowerOff.IsHarmlessAlone(hosts, "a", [], minute));
+        Assert.True(PowerOff.IsHarmlessAlone(hosts, "a", [("db", new ResourceRecord { State = RecordedState.StopFailed })], minute));
+        Assert.False(PowerOff.IsHarmlessAlone(hosts, "a", [("db", new ResourceRecord { State = RecordedState.Started })], minute));
+        Assert.False(PowerOff.IsHarmlessAlone(hosts, "a", [], TimeSpan.FromSeconds(1)));
     }
 
     [Fact]
     public void Host_InService_IsMissed() => Assert.False(IsHarmless(Hosts(("a", Leave: false, MemberState.Online)), "a"));
 
-    private bool IsHarmless(ClusterSnapshot hosts, string node) => PowerOff.IsHarmless(hosts, node, _quorum, self: node);
+    private bool IsHarmless(ClusterSnapshot hosts, string node) => PowerOff.IsHarmless(hosts, node, _quorum);
 
     private static ClusterSnapshot Hosts(params (string Name, bool Leave, MemberState State)[] hosts)
     {

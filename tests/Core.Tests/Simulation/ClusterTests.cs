@@ -46,6 +46,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData("TwoNodes")]
+    [InlineData("Shutdowns")]
     [InlineData("FailingCores")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));

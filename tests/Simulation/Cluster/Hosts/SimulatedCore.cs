@@ -121,6 +121,7 @@ internal sealed class SimulatedCore
         Run<AttributeWriter>();
         Run<HeartbeatConfigurator>();
         Run<Departure>();
+        Run<LeaveRequests>();
         Run<HandOverGuard>();
         Run<RecordKeeper>();
         Run<CoreWatch>();
