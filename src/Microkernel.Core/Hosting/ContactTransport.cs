@@ -1,14 +1,37 @@
 using Microkernel.Consensus;
+using Microkernel.Core.State;
 using Microkernel.Raft.V1;
 
 namespace Microkernel.Core.Hosting;
 
-/// <summary>Raft's transport, which takes down who answers.</summary>
-internal sealed class ContactTransport(IRaftTransport inner, AnswerTimes answers) : IRaftTransport
+/// <summary>Raft's transport, which records who answers and who is refused, and tries the members on their rings too.</summary>
+internal sealed class ContactTransport(IRaftTransport inner, AnswerTimes answers, RefusedMembers refused) : IRaftTransport
 {
-    public void Start(IRaftReceiver receiver) => inner.Start(new Receiver(answers, receiver));
+    private readonly Lock _lock = new();
+    private IReadOnlyCollection<RaftPeer> _peers = [];
+    private ClusterSnapshot _rings = ClusterSnapshot.Empty;
 
-    public void SetPeers(IReadOnlyCollection<RaftPeer> peers) => inner.SetPeers(peers);
+    public void Start(IRaftReceiver receiver) => inner.Start(new Receiver(answers, refused, receiver));
+
+    public void SetPeers(IReadOnlyCollection<RaftPeer> peers)
+    {
+        lock (_lock)
+        {
+            _peers = [.. peers];
+            inner.SetPeers([.. _peers.Select(peer => peer with { Addresses = RingAddresses.AddTo(peer.Name, peer.Addresses, _rings) })]);
+        }
+    }
+
+    /// <summary>Takes the rings of a snapshot.</summary>
+    public void Follow(ClusterSnapshot snapshot)
+    {
+        lock (_lock)
+        {
+            if (_rings.ObjectsRevision == snapshot.ObjectsRevision) return;
+            _rings = ClusterSnapshot.Empty with { Objects = snapshot.Objects, ObjectsRevision = snapshot.ObjectsRevision };
+            SetPeers(_peers);
+        }
+    }
 
     public void Send(Message message) => inner.Send(message);
 
@@ -17,7 +40,7 @@ internal sealed class ContactTransport(IRaftTransport inner, AnswerTimes answers
 
     public ValueTask DisposeAsync() => inner.DisposeAsync();
 
-    private sealed class Receiver(AnswerTimes answers, IRaftReceiver member) : IRaftReceiver
+    private sealed class Receiver(AnswerTimes answers, RefusedMembers refused, IRaftReceiver member) : IRaftReceiver
     {
         public string ClusterId => member.ClusterId;
 
@@ -25,7 +48,12 @@ internal sealed class ContactTransport(IRaftTransport inner, AnswerTimes answers
 
         public ulong StorageId => member.StorageId;
 
-        public string? RefusalOf(ulong memberId, ulong storageId) => member.RefusalOf(memberId, storageId);
+        public string? RefusalOf(ulong memberId, ulong storageId)
+        {
+            var refusal = member.RefusalOf(memberId, storageId);
+            refused.Note(memberId, refusal is not null);
+            return refusal;
+        }
 
         public void ReportRefused(ulong byMemberId, string reason) => member.ReportRefused(byMemberId, reason);
 

@@ -22,6 +22,8 @@ internal sealed class EmbeddedCoreStore : CoreStore
     private readonly StoreStateMachine _stateMachine;
     private readonly GrpcRaftTransport _transport;
     private readonly AnswerTimes _answers;
+    private readonly RefusedMembers _refused = new();
+    private readonly ContactTransport _contacts;
     private RaftMember _raft = null!;
 
     private EmbeddedCoreStore(CoreOptions options, CoreSecurity security, TimeProvider time, ILoggerFactory loggers)
@@ -30,6 +32,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         _stateMachine = new StoreStateMachine(time);
         _transport = new GrpcRaftTransport(security.RaftTransport(options.RaftElection), time, loggers);
         _answers = new AnswerTimes(time);
+        _contacts = new ContactTransport(_transport, _answers, _refused);
     }
 
     public override IMemberLog Members => new RaftMemberLog(_raft);
@@ -45,8 +48,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
             options.DataDirectory, Path.GetDirectoryName(Path.GetFullPath(options.Socket))!, NodeIdentityFactory.ReadBootId());
         var raft = RaftStart.Options(options, priority.RaiseThread);
         raft.WasOff = mark.WasOff();
-        store._raft = await RaftMember.StartAsync(
-            raft, store._stateMachine, new ContactTransport(store._transport, store._answers), time, loggers, ct);
+        store._raft = await RaftMember.StartAsync(raft, store._stateMachine, store._contacts, time, loggers, ct);
         void Mark(RaftStatus status)
         {
             if (status.HasQuorum) mark.Set();
@@ -72,7 +74,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
             (store, provider) => store.Gate = new StoreGate(provider.GetRequiredService<AuditTrail>));
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
-        services.AddSingleton<IQuorum, RaftQuorum>();
+        services.AddSingleton<IQuorum, RaftQuorum>().AddSingleton<IReportSource>(_refused);
         CoreServices.AddHosted<TwoNodeTakeover>(services);
         CoreServices.AddHosted<VoterUpkeep>(services);
     }
@@ -81,6 +83,8 @@ internal sealed class EmbeddedCoreStore : CoreStore
     {
         app.MapGrpcService<RaftTransportService>();
         app.MapEtcdApi();
+        var tracker = app.Services.GetRequiredService<ClusterTracker>();
+        tracker.Changed += () => _contacts.Follow(tracker.Current);
     }
 
     public override ValueTask DisposeAsync() => _raft.DisposeAsync();

@@ -76,6 +76,11 @@ internal static class ProblemFinder
     private static void AddNode(
         List<Problem> problems, NodeStatus node, IReadOnlyCollection<string> missing, ClusterSnapshot snapshot)
     {
+        if (snapshot.Reports.Any(report => report.Value.RefusedMembers.Contains(node.Id) &&
+            snapshot.Members.GetValueOrDefault(report.Key)?.State == Node.V1.MemberState.Online))
+            problems.Add(Make(ProblemKind.DataDirectory, "Node", node.Name,
+                $"{node.Name} came back with an empty or another data directory, and is refused: it has lost its log and its votes.",
+                $"Mount its own directory again; if that is gone: mkctl node replace {node.Name}"));
         if (node.State == NodeState.Unclean)
         {
             var held = Maintenance.HoldsFencing(snapshot, node.Name)

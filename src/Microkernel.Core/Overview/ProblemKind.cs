@@ -14,6 +14,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         QuorumLost = new("MK-QUORUM-LOST", Severity.Critical),
         TwoNodes = new("MK-TWO-NODES", Severity.Critical),
         Certificate = new("MK-CERTIFICATE", Severity.Critical),
+        DataDirectory = new("MK-DATA-DIRECTORY", Severity.Critical),
         Store = new("MK-STORE", Severity.Critical),
         WaitingForAll = new("MK-WAITING-FOR-ALL", Severity.Critical),
         NodeUnclean = new("MK-NODE-UNCLEAN", Severity.Critical),
@@ -47,6 +48,6 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         QuorumLost, Store, WaitingForAll, NodeUnclean, FenceDevice, DriverMissing, DriverUnreachable, ResourceFailed,
         ResourceDown, ResourceMultiple, SharedIdentity, NoLeader, NodeOffline, WitnessLost, Maintenance,
         FencingDisabled, NoFencing, CoreMissing, FenceDeviceSlow, ResourceFailures, RingFault, Heartbeat, DiskFull,
-        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate,
+        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate, DataDirectory,
     ];
 }

@@ -28,12 +28,12 @@ internal sealed class AuthorityKeeper(
     /// <summary>SHA-256 of an authority's certificate.</summary>
     public static string FingerprintOf(StoredAuthority stored) => Convert.ToHexStringLower(SHA256.HashData(stored.Certificate.Span));
 
-    /// <summary>Issues a certificate and returns it with what is to be written of it.</summary>
+    /// <summary>Issues a certificate, by the authority that issues unless one is given, and returns it with what is to be written of it.</summary>
     /// <exception cref="RpcException">The operator's PKI is used, or the authority's key cannot be opened.</exception>
     public (X509Certificate2 Certificate, RequestOp Record) Issue(
-        Role role, string name, PublicKey key, IEnumerable<string> hosts, TimeSpan lifetime)
+        Role role, string name, PublicKey key, IEnumerable<string> hosts, TimeSpan lifetime, StoredAuthority? by = null)
     {
-        var stored = IssuerIn(tracker.Current) ?? throw new RpcException(new Status(StatusCode.FailedPrecondition,
+        var stored = by ?? IssuerIn(tracker.Current) ?? throw new RpcException(new Status(StatusCode.FailedPrecondition,
             "this cluster has no authority of its own: its certificates come from the operator's PKI"));
         using var authority = Open(stored);
         var certificate = authority.Issue(

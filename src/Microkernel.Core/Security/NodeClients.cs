@@ -2,12 +2,14 @@ using System.Collections.Concurrent;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
+using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
 
 namespace Microkernel.Core.Security;
 
 /// <summary>Clients over the network; a node's addresses are tried in turn.</summary>
-internal sealed class NodeClients(MemberDirectory members, PeerDialer dialer, TimeProvider time) : INodeClients, IDisposable
+internal sealed class NodeClients(MemberDirectory members, ClusterTracker tracker, PeerDialer dialer, TimeProvider time)
+    : INodeClients, IDisposable
 {
     private readonly ConcurrentDictionary<string, GrpcChannel> _channels = new();
 
@@ -16,6 +18,12 @@ internal sealed class NodeClients(MemberDirectory members, PeerDialer dialer, Ti
     public void Dispose()
     {
         foreach (var channel in _channels.Values) channel.Dispose();
+    }
+
+    private ClusterMember Find(string node)
+    {
+        var member = members.Get(node);
+        return member with { Addresses = RingAddresses.AddTo(node, member.Addresses, tracker.Current) };
     }
 
     private GrpcChannel Open(string node)
@@ -29,7 +37,7 @@ internal sealed class NodeClients(MemberDirectory members, PeerDialer dialer, Ti
             {
                 KeepAlivePingDelay = TimeSpan.FromSeconds(1),
                 KeepAlivePingTimeout = TimeSpan.FromSeconds(1),
-                ConnectCallback = async (_, ct) => await dialer.ConnectAsync(members.Get(node), ct),
+                ConnectCallback = async (_, ct) => await dialer.ConnectAsync(Find(node), ct),
             },
         });
     }

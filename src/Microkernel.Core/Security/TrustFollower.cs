@@ -48,6 +48,7 @@ internal sealed partial class TrustFollower : BackgroundService
             {
                 ReloadChangedFiles();
                 FollowRevocations();
+                _own.EndServingOld();
                 FollowAuthorities();
                 if (_quorum.HasQuorum && _tracker.Current.Revision > 0) await WriteAsync(stoppingToken);
             }
@@ -105,6 +106,7 @@ internal sealed partial class TrustFollower : BackgroundService
     {
         await _authority.FoundAsync(ct);
         var snapshot = _tracker.Current;
+        await _own.ServeOldAsync(ct);
         if (await _own.RenewIfDueAsync(ct)) LogRenewed(_logger, _tls.Identity.Certificate!.SerialNumber);
         var record = new TrustRecord
         {

@@ -27,7 +27,7 @@ public sealed class TlsEnds(
     /// </param>
     public SslServerAuthenticationOptions Incoming(Action<TlsRefusal>? outdated = null) => new()
     {
-        ServerCertificateContext = identity.Own ?? throw new InvalidOperationException("A server needs a certificate."),
+        ServerCertificateContext = identity.Served ?? throw new InvalidOperationException("A server needs a certificate."),
         EnabledSslProtocols = SslProtocols.Tls13,
         ClientCertificateRequired = true,
         // A resumed session would not see what was revoked since.

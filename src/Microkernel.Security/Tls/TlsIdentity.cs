@@ -12,6 +12,7 @@ public sealed class TlsIdentity
     private readonly TlsFiles _files;
     private readonly Lock _lock = new();
     private volatile State _state;
+    private volatile SslStreamCertificateContext? _served;
     private volatile FrozenSet<string> _timeless = FrozenSet<string>.Empty;
 
     private TlsIdentity(TlsFiles files, State state) => (_files, _state) = (files, state);
@@ -26,6 +27,8 @@ public sealed class TlsIdentity
     public IReadOnlyList<X509Certificate2> Authorities => _state.Authorities;
 
     internal SslStreamCertificateContext? Own => _state.Own;
+
+    internal SslStreamCertificateContext? Served => _served ?? Own;
 
     /// <summary>Reads the files.</summary>
     /// <exception cref="IOException">One cannot be read or used.</exception>
@@ -46,6 +49,11 @@ public sealed class TlsIdentity
         lock (_lock) _state = State.Read(_files, _state.Revoked);
         Changed?.Invoke();
     }
+
+    /// <summary>Shows callers another certificate than the own one from now on; null for the own one again.</summary>
+    public void Serve(X509Certificate2? certificate) => _served = certificate is null
+        ? null
+        : SslStreamCertificateContext.Create(certificate, [.. Authorities], offline: true);
 
     /// <summary>Says which certificates are refused although they are valid, by serial number.</summary>
     public void Revoke(IEnumerable<string> serials)

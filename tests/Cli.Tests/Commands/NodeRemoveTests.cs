@@ -1,4 +1,7 @@
+using Microkernel.Cli.Commands;
 using Microkernel.Cli.Tests.Cluster;
+using Microkernel.Model;
+using Microkernel.Model.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands;
@@ -59,6 +62,26 @@ public class NodeRemoveTests
             [typeof(SetStandbyRequest), typeof(DeleteRequest), typeof(LeaveRequest)],
             cluster.Server.Requests.Select(request => request.GetType())
                 .Where(type => type != typeof(GetStatusRequest) && type != typeof(ListRequest)));
+    }
+
+    [Fact]
+    public void NodePart_SecretsListedWithoutValues_AreNoDependentsNorIsWhatUsesThem()
+    {
+        var all = ManifestReader.Read(
+            Declared + """
+
+            ---
+            kind: Secret
+            metadata: { name: db }
+            spec: { values: { password: x } }
+            ---
+            kind: Resource
+            metadata: { name: db }
+            spec: { agent: 'ocf:heartbeat:Dummy', secretParameters: { password: { secret: db, key: password } } }
+            """).Select(manifest => manifest.Object).ToList();
+        all.Single(o => o.Secret is not null).Secret.Values.Clear();
+
+        Assert.Equal(["FencingLevel/vapp2-1"], NodePart.Of("vapp2", all).Dependents.Select(o => o.Title()));
     }
 
     [Theory]

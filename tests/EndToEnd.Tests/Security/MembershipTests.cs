@@ -13,6 +13,7 @@ public sealed partial class MembershipTests
         await using var cluster = new SecureCluster();
         await cluster.InitializeAsync();
 
+        await cluster.IssueAsync("bob", "admin");
         (await cluster.AsAdminAsync("cert", "rotate-ca")).Succeeded();
         var tooEarly = await cluster.AsAdminAsync("cert", "rotate-ca");
         Assert.Equal(4, tooEarly.ExitCode);
@@ -20,7 +21,9 @@ public sealed partial class MembershipTests
             async () => (await cluster.AsAdminAsync("cert", "rotate-ca", "--finish")).Error.Contains("lock you out", StringComparison.Ordinal),
             "every node has a certificate of the new authority, without a restart, and only the caller has not");
         (await cluster.AsAdminAsync("cert", "renew")).Succeeded();
+        (await cluster.AsAsync("bob", cluster.Nodes[1], "cert", "renew")).Succeeded();
         (await cluster.AsAdminAsync("cert", "rotate-ca", "--finish")).Succeeded();
+        (await cluster.AsAsync("bob", cluster.First, "get", "node")).Succeeded();
         var authorities = (await cluster.AsAdminAsync("cert", "list")).Succeeded().Output.Split('\n')
             .Where(line => line.StartsWith("authority", StringComparison.Ordinal));
         Assert.Single(authorities);
