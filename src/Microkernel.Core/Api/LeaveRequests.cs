@@ -35,6 +35,7 @@ internal sealed partial class LeaveRequests(
             wish.Leaves = leave;
             return;
         }
+        if (!quorum.HasQuorum && nodes.All(node => node.Node.Leave == leave)) return;
         try
         {
             var audit = trail.Begin(context, nodes is [var one] ? one.Title() : "all nodes", leave ? "leave" : "rejoin");
