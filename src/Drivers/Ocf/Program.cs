@@ -39,8 +39,11 @@ builder.AddOption(ocfRoot).AddOption(initDirectory).AddOption(stateDirectory)
 builder.AddResources(setup => new OcfAgentClass(
     setup.Value(ocfRoot), new ClusterFolder(setup.Value(stateDirectory), setup.State, setup.Session)));
 builder.AddResources(setup => new LsbAgentClass(setup.Value(initDirectory)));
-builder.AddResources(setup => new SystemdAgentClass(setup.Value(systemdDirectory), setup.Value(systemBus)));
-builder.AddResources(setup => new ServiceAgentClass(
-    new LsbAgentClass(setup.Value(initDirectory)),
-    new SystemdAgentClass(setup.Value(systemdDirectory), setup.Value(systemBus))));
+SystemdAgentClass? units = null;
+builder.AddResources(Units);
+builder.AddResources(setup => new ServiceAgentClass(new LsbAgentClass(setup.Value(initDirectory)), Units(setup)));
 return await builder.RunAsync(args);
+
+SystemdAgentClass Units(DriverSetup setup) => units ??= new SystemdAgentClass(
+    setup.Value(systemdDirectory), setup.Value(systemBus),
+    new ResourceNotes(Path.Combine(setup.Value(stateDirectory), "units")), setup);

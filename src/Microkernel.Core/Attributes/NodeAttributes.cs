@@ -15,6 +15,7 @@ internal static class NodeAttributes
     private const string PromotionPrefix = "promotion:";
     private const string ProgressPrefix = "progress:";
     private const string UniquePrefix = "unique:";
+    private const string BootPrefix = "boot:";
     private const string ClusterPrefix = "cluster:";
 
     /// <summary>Attributes that drivers told and that still mean something, by node.</summary>
@@ -70,6 +71,9 @@ internal static class NodeAttributes
             !uint.TryParse(share, NumberStyles.None, CultureInfo.InvariantCulture, out var percent)) return null;
         return new InstanceProgress { Percent = Math.Min(percent, 100), Activity = activity };
     }
+
+    /// <summary>The command that keeps a host from starting a resource when it boots; null when the host does not.</summary>
+    public static string? BootRemedyAt(ClusterSnapshot snapshot, ResourceOnNode at) => ToldOf(snapshot, at, BootPrefix);
 
     /// <summary>How good it would be to promote a resource on a node; null when nothing was told.</summary>
     public static int? PromotionScoreOf(IReadOnlyDictionary<string, string> attributes, string resource) =>

@@ -1,11 +1,13 @@
+using Microkernel.Core.Attributes;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
+using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.Overview;
 
-/// <summary>The problems of hosts: their disks and clocks.</summary>
+/// <summary>The problems of hosts: their disks, their clocks, and what they start by themselves.</summary>
 internal static class HostProblems
 {
     /// <summary>Adds what online nodes report.</summary>
@@ -18,6 +20,10 @@ internal static class HostProblems
                 problems.Add(ProblemFinder.Make(ProblemKind.DiskFull, "Node", node,
                     $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",
                     "Free space there; 'mkctl doctor' on that node shows the directory and what is left."));
+            foreach (var resource in snapshot.OfKind(Object.SpecOneofCase.Resource).Select(each => each.Name()))
+                if (NodeAttributes.BootRemedyAt(snapshot, new ResourceOnNode(node, resource)) is { } command)
+                    problems.Add(ProblemFinder.Make(ProblemKind.StartsAtBoot, "Resource", resource,
+                        $"{node} starts {resource} by itself when it boots: it may then run on two nodes.", $"On {node}: {command}"));
             // Of a node that no longer leads the comparison is old.
             if (snapshot.Leader?.Node != node) continue;
             foreach (var (other, seconds) in report.ClockOffsets.OrderBy(pair => pair.Key, StringComparer.Ordinal))

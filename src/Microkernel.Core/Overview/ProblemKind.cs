@@ -38,6 +38,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         RingFault = new("MK-RING-FAULT", Severity.Warning),
         Heartbeat = new("MK-HEARTBEAT", Severity.Warning),
         DiskFull = new("MK-DISK-FULL", Severity.Critical),
+        StartsAtBoot = new("MK-STARTS-AT-BOOT", Severity.Warning),
         Clock = new("MK-CLOCK", Severity.Warning),
         KeyRotation = new("MK-KEY-ROTATION", Severity.Info),
         NodeLeft = new("MK-NODE-LEFT", Severity.Info);
@@ -48,6 +49,6 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         QuorumLost, Store, WaitingForAll, NodeUnclean, FenceDevice, DriverMissing, DriverUnreachable, ResourceFailed,
         ResourceDown, ResourceMultiple, SharedIdentity, NoLeader, NodeOffline, WitnessLost, Maintenance,
         FencingDisabled, NoFencing, CoreMissing, FenceDeviceSlow, ResourceFailures, RingFault, Heartbeat, DiskFull,
-        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate, DataDirectory,
+        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate, DataDirectory, StartsAtBoot,
     ];
 }

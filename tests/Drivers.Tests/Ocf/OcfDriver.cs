@@ -18,12 +18,14 @@ public static class OcfDriver
         var driver = await TestDriver.StartAsync(builder => builder
             .AddResources(setup => new OcfAgentClass(ocfRoot, new ClusterFolder(state, setup.State, setup.Session)))
             .AddResources(_ => new LsbAgentClass(initDirectory))
-            .AddResources(_ => new SystemdAgentClass(systemdDirectory, systemBus))
-            .AddResources(_ => new ServiceAgentClass(
-                new LsbAgentClass(initDirectory), new SystemdAgentClass(systemdDirectory, systemBus))));
+            .AddResources(Units)
+            .AddResources(setup => new ServiceAgentClass(new LsbAgentClass(initDirectory), Units(setup))));
         await driver.GreetAsync();
         await driver.ActivateAsync(1);
         return driver;
+
+        SystemdAgentClass Units(DriverSetup setup) =>
+            new(systemdDirectory, systemBus, new ResourceNotes(Path.Combine(state, "units")), setup);
     }
 
     /// <summary>Makes a request with an operation id of its own.</summary>

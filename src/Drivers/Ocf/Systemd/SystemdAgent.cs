@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
@@ -5,14 +6,15 @@ using Tmds.DBus.Protocol;
 
 namespace Microkernel.Drivers.Ocf;
 
-/// <summary>One unit of systemd, run as Pacemaker runs it: systemd does the work, the cluster alone decides.</summary>
-internal sealed class SystemdAgent(string name, string unit, SystemdBus bus, UnitOverride own) : IResourceAgent
+/// <summary>A unit of systemd as a resource: systemd does the work, the cluster alone decides.</summary>
+internal sealed class SystemdAgent(string name, SystemdUnit unit, BootWatch boot) : IResourceAgent
 {
-    /// <summary>Time between two looks at a unit that is on its way.</summary>
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MonitorTimeout = TimeSpan.FromSeconds(100);
 
-    /// <summary>What Pacemaker gives each action of a unit.</summary>
-    private static readonly TimeSpan ActionTimeout = TimeSpan.FromSeconds(100);
+    /// <summary>How long a description or a check waits for a systemd that does not answer.</summary>
+    private static readonly TimeSpan QuestionPatience = TimeSpan.FromSeconds(3);
+
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Errors of systemd that another try on this node does not change.</summary>
     private static readonly string[] Lasting =
@@ -26,21 +28,20 @@ internal sealed class SystemdAgent(string name, string unit, SystemdBus bus, Uni
     {
         try
         {
-            var timeout = Duration.FromTimeSpan(ActionTimeout);
-            var state = await bus.ReadAsync(unit, cancellationToken);
+            var (summary, timeouts) = await RetryAsync(unit.DescribeAsync, QuestionPatience, cancellationToken);
             return new Agent
             {
                 Name = name,
-                Summary = state.Description,
+                Summary = summary,
                 Actions =
                 {
-                    new AgentAction { Name = "start", Timeout = timeout },
-                    new AgentAction { Name = "stop", Timeout = timeout },
+                    new AgentAction { Name = "start", Timeout = timeouts.Start.ToDuration() },
+                    new AgentAction { Name = "stop", Timeout = timeouts.Stop.ToDuration() },
                     new AgentAction
                     {
-                        Name = "monitor", Timeout = timeout, Interval = Duration.FromTimeSpan(TimeSpan.FromMinutes(1)),
+                        Name = "monitor", Timeout = MonitorTimeout.ToDuration(), Interval = TimeSpan.FromMinutes(1).ToDuration(),
                     },
-                    new AgentAction { Name = "reload", Timeout = timeout },
+                    new AgentAction { Name = "reload", Timeout = timeouts.Start.ToDuration() },
                 },
             };
         }
@@ -55,9 +56,8 @@ internal sealed class SystemdAgent(string name, string unit, SystemdBus bus, Uni
     {
         try
         {
-            return (await bus.ReadAsync(unit, cancellationToken)).StartsAtBoot
-                ? [new ParameterProblem { Message = AtBoot, Warning = true }]
-                : [];
+            var warnings = await RetryAsync(unit.CheckAsync, QuestionPatience, cancellationToken);
+            return [.. warnings.Select(warning => new ParameterProblem { Message = warning, Warning = true })];
         }
         catch (DBusExceptionBase e)
         {
@@ -71,18 +71,12 @@ internal sealed class SystemdAgent(string name, string unit, SystemdBus bus, Uni
             throw new AgentArgumentException("parameters", "expected none: a unit of systemd takes no parameters");
         if (AgentTest.ActionOf(operation) is not null)
             return new ResourceResult(
-                Outcome.Failed, ResourceState.Unspecified, $"systemd runs it: see 'systemctl status {unit}' on that node");
+                Outcome.Failed, ResourceState.Unspecified, $"systemd runs it: see 'systemctl status {unit.Name}' on that node");
+        boot.Watch(operation.Resource, unit.Name);
         try
         {
-            return operation.Action switch
-            {
-                ResourceAction.Start => await StartAsync(cancellationToken),
-                ResourceAction.Stop => await StopAsync(cancellationToken),
-                ResourceAction.Monitor => await MonitorAsync(operation, cancellationToken),
-                ResourceAction.Reload => await ReloadAsync(cancellationToken),
-                _ => new ResourceResult(
-                    Outcome.FailedHere, ResourceState.Unspecified, $"units of systemd have no action {operation.Action}"),
-            };
+            // Ends before the operation does, so that the result names the cause and not a timeout.
+            return await RetryAsync(ct => ActAsync(operation, ct), operation.Timeout * 0.8, cancellationToken);
         }
         catch (DBusErrorReplyException e) when (Lasting.Any(error => e.ErrorName.EndsWith($".{error}", StringComparison.Ordinal)))
         {
@@ -94,63 +88,30 @@ internal sealed class SystemdAgent(string name, string unit, SystemdBus bus, Uni
         }
     }
 
-    private string AtBoot =>
-        $"systemd starts {unit} when the host boots, whatever the cluster says: run 'systemctl disable {unit}' on each node";
-
-    private async Task<ResourceResult> StartAsync(CancellationToken ct)
+    private Task<ResourceResult> ActAsync(ResourceOperation operation, CancellationToken ct) => operation.Action switch
     {
-        if (own.Write(unit)) await bus.ReloadAsync(ct);
-        var job = await bus.RunJobAsync("StartUnit", unit, ct);
-        var (found, state) = await SettledAsync(ct);
-        if (found.State == ResourceState.Started) return found with { Reason = state.StartsAtBoot ? AtBoot : "" };
-        var why = job == "done"
-            ? "it ended at once, or a condition in it does not hold"
-            : $"systemd's job ended with \"{job}\"";
-        return new ResourceResult(
-            Outcome.Failed, found.State, $"{unit} is {state.Active} after its start: {why}; see 'journalctl -u {unit}'");
-    }
+        ResourceAction.Start => unit.StartAsync(ct),
+        ResourceAction.Stop => unit.StopAsync(ct),
+        // Only a recurring monitor shows that the cluster keeps the unit on this node.
+        ResourceAction.Monitor => unit.MonitorAsync(operation.Meta.GetValueOrDefault("interval", "") is not ("" or "0"), ct),
+        ResourceAction.Reload => unit.ReloadAsync(ct),
+        _ => Task.FromResult(new ResourceResult(
+            Outcome.FailedHere, ResourceState.Unspecified, $"units of systemd have no action {operation.Action}")),
+    };
 
-    private async Task<ResourceResult> StopAsync(CancellationToken ct)
+    /// <summary>Repeats what fails because systemd is off the bus, as during `systemctl daemon-reexec`.</summary>
+    private static async Task<T> RetryAsync<T>(Func<CancellationToken, Task<T>> act, TimeSpan patience, CancellationToken ct)
     {
-        var job = "done";
-        // Also a unit that does not run: a start of it may wait, which the stop replaces. What systemd does not know it cannot stop.
-        if (await bus.ReadAsync(unit, ct) is not { Load: "not-found", Active: "inactive" })
-            job = await bus.RunJobAsync("StopUnit", unit, ct);
-        var (found, state) = await SettledAsync(ct);
-        if (found.State != ResourceState.Stopped)
-            return new ResourceResult(
-                Outcome.Failed, ResourceState.Failed,
-                $"{unit} is {state.Active} after its stop: systemd's job ended with \"{job}\"; see 'journalctl -u {unit}'");
-        // From here on it is systemd's again.
-        if (own.Remove(unit)) await bus.ReloadAsync(ct);
-        return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
-    }
-
-    private async Task<ResourceResult> MonitorAsync(ResourceOperation operation, CancellationToken ct)
-    {
-        var (found, _) = await SettledAsync(ct);
-        // A unit that ran already when the cluster took it over was not started by it.
-        var isKept = operation.Meta.TryGetValue("interval", out var interval) && interval is not ("" or "0");
-        if (isKept && found.State == ResourceState.Started && own.Write(unit)) await bus.ReloadAsync(ct);
-        return found;
-    }
-
-    private async Task<ResourceResult> ReloadAsync(CancellationToken ct)
-    {
-        var job = await bus.RunJobAsync("ReloadUnit", unit, ct);
-        return job == "done"
-            ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
-            : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
-    }
-
-    /// <summary>Waits until the unit is not on its way any more.</summary>
-    private async Task<(ResourceResult Found, UnitState State)> SettledAsync(CancellationToken ct)
-    {
-        while (true)
+        for (var waited = Stopwatch.StartNew(); ; await Task.Delay(RetryInterval, ct))
         {
-            var state = await bus.ReadAsync(unit, ct);
-            if (state.Judge() is { } found) return (found, state);
-            await Task.Delay(LookInterval, ct);
+            try
+            {
+                return await act(ct);
+            }
+            catch (DBusExceptionBase e) when (SystemdBus.IsAbsence(e) && waited.Elapsed < patience)
+            {
+                // Each action may be begun again.
+            }
         }
     }
 }

@@ -2,20 +2,26 @@ using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Ocf;
 
-/// <summary>Agents "systemd:NAME", the units of this host: services, and with their endings sockets, mounts, timers and paths.</summary>
-internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
+/// <summary>
+/// Agents "systemd:NAME", the units of this host: services, and with their endings sockets, mounts, timers, paths and targets.
+/// </summary>
+internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposable
 {
     private readonly UnitFiles _files;
     private readonly SystemdBus _bus;
     private readonly UnitOverride _override;
+    private readonly BootWatch _boot;
 
     /// <param name="folder">Folder of units that last until the next boot.</param>
     /// <param name="address">The bus on which systemd is found.</param>
-    public SystemdAgentClass(string folder, string address)
+    /// <param name="notes">Keeps the unit of each resource.</param>
+    /// <param name="setup">The driver's state and clock.</param>
+    public SystemdAgentClass(string folder, string address, ResourceNotes notes, DriverSetup setup)
     {
         if (!Path.IsPathRooted(folder))
             throw new ArgumentException($"--systemd-dir: got \"{folder}\", expected an absolute path");
         (_files, _bus, _override) = (new UnitFiles(folder), new SystemdBus(address), new UnitOverride(folder));
+        _boot = new BootWatch(_files, notes, setup.State, setup.Time);
     }
 
     public string Name => "systemd";
@@ -24,6 +30,8 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
 
     public IResourceAgent? Find(string agent) =>
         _files.Find(agent[(agent.IndexOf(':', StringComparison.Ordinal) + 1)..]) is { } unit
-            ? new SystemdAgent(agent, unit, _bus, _override)
+            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override), _boot)
             : null;
+
+    public void Dispose() => _boot.Dispose();
 }

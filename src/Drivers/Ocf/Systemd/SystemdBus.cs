@@ -17,23 +17,52 @@ internal sealed class SystemdBus(string address)
     private const string Unit = Service + ".Unit";
     private const string Properties = "org.freedesktop.DBus.Properties";
 
+    /// <summary>How long a job is waited for before systemd is asked whether it still has it.</summary>
+    private static readonly TimeSpan JobLookInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>Errors that the bus gives in the place of a systemd that is not on it.</summary>
+    private static readonly string[] Absences = ["NoReply", "ServiceUnknown", "NameHasNoOwner", "Disconnected", "TimedOut", "Spawn."];
+
+    /// <summary>Whether a call failed because systemd or the bus is not there, and not because systemd refused it.</summary>
+    public static bool IsAbsence(DBusExceptionBase error) => error is not DBusErrorReplyException reply
+        || Absences.Any(name => reply.ErrorName.StartsWith("org.freedesktop.DBus.Error." + name, StringComparison.Ordinal));
+
     /// <summary>Gets what a unit does now; systemd loads it where it has not.</summary>
     public async Task<UnitState> ReadAsync(string unit, CancellationToken ct)
     {
         using var connection = await ConnectAsync(ct);
-        var path = await connection.CallMethodAsync(
-            Call(connection, Path, Manager, "LoadUnit", unit), (message, _) => message.GetBodyReader().ReadObjectPathAsString())
-            .WaitAsync(ct);
-        var all = await connection.CallMethodAsync(
-            Call(connection, path, Properties, "GetAll", Unit),
-            (message, _) => message.GetBodyReader().ReadDictionaryOfStringToVariantValue()).WaitAsync(ct);
+        var all = await PropertiesAsync(connection, unit, Unit, ct);
         string Text(string name) => all.TryGetValue(name, out var value) ? value.GetString() : "";
-        return new UnitState(Text("LoadState"), Text("ActiveState"), Text("SubState"))
+        string[] Texts(string name) => all.TryGetValue(name, out var value) ? value.GetArray<string>() : [];
+        return new UnitState(unit, Text("LoadState"), Text("ActiveState"))
         {
-            HasJob = all.TryGetValue("Job", out var job) && job.GetItem(0).GetUInt32() != 0,
+            HasJob = JobOf(all) != 0,
             FileState = Text("UnitFileState"),
             Description = Text("Description"),
+            DropIns = Texts("DropInPaths"),
+            Parts = Texts("ConsistsOf"),
+            Wanted = [.. Texts("Wants"), .. Texts("Requires"), .. Texts("BindsTo")],
         };
+    }
+
+    /// <summary>Gets how long systemd gives a unit; nothing for the kinds that run no program.</summary>
+    public async Task<UnitTimeouts> ReadTimeoutsAsync(string unit, CancellationToken ct)
+    {
+        var kind = System.IO.Path.GetExtension(unit) switch
+        {
+            UnitFiles.Service => "Service",
+            ".socket" => "Socket",
+            ".mount" => "Mount",
+            _ => null,
+        };
+        if (kind is null) return default;
+        using var connection = await ConnectAsync(ct);
+        var all = await PropertiesAsync(connection, unit, $"{Service}.{kind}", ct);
+        ulong Time(string name) => all.TryGetValue(name, out var value) || all.TryGetValue("TimeoutUSec", out value) ? value.GetUInt64() : 0;
+        int Commands(params string[] names) => names.Sum(name => all.TryGetValue(name, out var value) ? value.Count : 0);
+        return UnitTimeouts.Of(
+            Time("TimeoutStartUSec"), Time("TimeoutStopUSec"),
+            Commands("ExecStartPre", "ExecStart", "ExecStartPost"), Commands("ExecStopPre", "ExecStop", "ExecStopPost"));
     }
 
     /// <summary>Has systemd do a job with a unit, in place of any other that waits, and waits for its end.</summary>
@@ -51,7 +80,7 @@ internal sealed class SystemdBus(string address)
             (Notification<(string, string)> notification) =>
             {
                 if (notification.HasValue) removed.Writer.TryWrite(notification.Value);
-                else removed.Writer.TryComplete(notification.CompletionReason);
+                else removed.Writer.TryComplete();
             },
             ObserverFlags.EmitOnConnectionClosed | ObserverFlags.EmitOnConnectionFailed).AsTask().WaitAsync(ct);
         // Without a subscriber systemd keeps its signals to itself.
@@ -59,10 +88,22 @@ internal sealed class SystemdBus(string address)
         var job = await connection.CallMethodAsync(
             Call(connection, Path, Manager, method, unit, "replace"),
             (message, _) => message.GetBodyReader().ReadObjectPathAsString()).WaitAsync(ct);
-        await foreach (var (ended, result) in removed.Reader.ReadAllAsync(ct))
-            if (ended == job)
-                return result;
-        throw new DBusConnectionClosedException($"the connection to systemd ended during {method} of {unit}");
+        for (var isQueued = true; ;)
+        {
+            while (removed.Reader.TryRead(out var ended))
+                if (ended.Job == job)
+                    return ended.Result;
+            // The signal is lost if the job ends while systemd is off the bus.
+            if (!isQueued) throw new DBusConnectionClosedException($"systemd was away when {method} of {unit} ended");
+            try
+            {
+                isQueued = await removed.Reader.WaitToReadAsync(ct).AsTask().WaitAsync(JobLookInterval, ct);
+            }
+            catch (TimeoutException)
+            {
+                isQueued = job == $"{Path}/job/{JobOf(await PropertiesAsync(connection, unit, Unit, ct))}";
+            }
+        }
     }
 
     /// <summary>Has systemd read its unit files anew.</summary>
@@ -71,6 +112,19 @@ internal sealed class SystemdBus(string address)
         using var connection = await ConnectAsync(ct);
         await connection.CallMethodAsync(Call(connection, Path, Manager, "Reload")).WaitAsync(ct);
     }
+
+    private static async Task<Dictionary<string, VariantValue>> PropertiesAsync(
+        DBusConnection connection, string unit, string @interface, CancellationToken ct)
+    {
+        var path = await connection.CallMethodAsync(
+            Call(connection, Path, Manager, "LoadUnit", unit), (message, _) => message.GetBodyReader().ReadObjectPathAsString())
+            .WaitAsync(ct);
+        return await connection.CallMethodAsync(
+            Call(connection, path, Properties, "GetAll", @interface),
+            (message, _) => message.GetBodyReader().ReadDictionaryOfStringToVariantValue()).WaitAsync(ct);
+    }
+
+    private static uint JobOf(Dictionary<string, VariantValue> unit) => unit.TryGetValue("Job", out var job) ? job.GetItem(0).GetUInt32() : 0;
 
     private async Task<DBusConnection> ConnectAsync(CancellationToken ct)
     {

@@ -9,11 +9,16 @@ internal sealed partial class UnitFiles(string folder)
     /// <summary>How names of services end; units that are named without an ending are services.</summary>
     public const string Service = ".service";
 
-    private static readonly string[] Kinds = [Service, ".socket", ".mount", ".timer", ".path"];
+    /// <summary>How names of targets end.</summary>
+    public const string Target = ".target";
+
+    private const string Local = "/etc/systemd/system";
+
+    private static readonly string[] Kinds = [Service, ".socket", ".mount", ".timer", ".path", Target];
 
     private static readonly string[] Folders =
     [
-        "/etc/systemd/system", "/run/systemd/transient", "/run/systemd/generator.early", "/run/systemd/generator",
+        Local, "/run/systemd/transient", "/run/systemd/generator.early", "/run/systemd/generator",
         "/usr/local/lib/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system", "/run/systemd/generator.late",
     ];
 
@@ -34,6 +39,11 @@ internal sealed partial class UnitFiles(string folder)
         var template = Instance().Replace(unit, "@");
         return Search.Any(place => Exists(place, unit) || Exists(place, template)) ? unit : null;
     }
+
+    /// <summary>Whether `systemctl enable` has hung a unit on another one.</summary>
+    public bool IsEnabled(string unit) => new[] { Local, folder }.Where(Directory.Exists)
+        .SelectMany(Directory.EnumerateDirectories)
+        .Any(links => Path.GetExtension(links) is ".wants" or ".requires" && Exists(links, unit));
 
     private IEnumerable<string> Search =>
         Directory.Exists(folder) ? Folders.Prepend(folder).Where(Directory.Exists) : [];

@@ -4,32 +4,41 @@ namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
 /// Keeps systemd from acting on a unit by itself while the cluster runs it: a drop-in, gone with the next boot. systemd does not
-/// restart the unit, and at shutdown stops it after the cluster has.
+/// restart the unit, and at shutdown leaves it running until the cluster has stopped it.
 /// </summary>
 /// <param name="folder">Folder of units that last until the next boot, /run/systemd/system.</param>
 internal sealed class UnitOverride(string folder)
 {
-    private const string Name = "50-microkernel.conf";
+    // Drop-ins apply in the order of their names, whatever their folder: this one must follow `systemctl edit`'s override.conf.
+    private const string Name = "zzz-microkernel.conf";
 
-    /// <summary>Writes the drop-in of a unit; false when it is there.</summary>
-    public bool Write(string unit)
+    // An earlier driver may have left it.
+    private const string EarlierName = "50-microkernel.conf";
+
+    /// <summary>Writes the drop-in of a unit; returns whether systemd has yet to read it.</summary>
+    public bool Write(UnitState unit)
     {
-        var path = PathOf(unit);
-        if (File.Exists(path)) return false;
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        var text = "[Unit]\nBefore=microkerneld.service microkernel-node.service\n";
-        if (unit.EndsWith(UnitFiles.Service, StringComparison.Ordinal)) text += "\n[Service]\nRestart=no\n";
-        WholeFile.Write(path, text);
-        return true;
+        var path = PathOf(unit, Name);
+        if (!File.Exists(path))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            var text = "[Unit]\nBefore=microkerneld.service microkernel-node.service\n";
+            if (unit.Name.EndsWith(UnitFiles.Service, StringComparison.Ordinal))
+                text += "\n[Service]\nRestart=no\nRestartForceExitStatus=\n";
+            WholeFile.Write(path, text);
+        }
+        return !HasRead(unit, Name);
     }
 
-    /// <summary>Removes the drop-in of a unit; false when there is none.</summary>
-    public bool Remove(string unit)
+    /// <summary>Removes the drop-in of a unit; returns whether systemd still applies it.</summary>
+    public bool Remove(UnitState unit)
     {
-        if (!File.Exists(PathOf(unit))) return false;
-        File.Delete(PathOf(unit));
-        return true;
+        string[] names = [Name, EarlierName];
+        foreach (var path in names.Select(name => PathOf(unit, name)).Where(File.Exists)) File.Delete(path);
+        return names.Any(name => HasRead(unit, name));
     }
 
-    private string PathOf(string unit) => Path.Combine(folder, unit + ".d", Name);
+    private static bool HasRead(UnitState unit, string name) => unit.DropIns.Any(path => Path.GetFileName(path) == name);
+
+    private string PathOf(UnitState unit, string name) => Path.Combine(folder, unit.Name + ".d", name);
 }

@@ -4,10 +4,10 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>What a unit does, in systemd's words (org.freedesktop.systemd1(5), "Unit Objects").</summary>
+/// <param name="Name">Its full name, as it was asked for.</param>
 /// <param name="Load">LoadState, as "loaded", "not-found" or "masked".</param>
 /// <param name="Active">ActiveState, as "active" or "deactivating".</param>
-/// <param name="Sub">SubState, as "running" or "auto-restart".</param>
-internal sealed record UnitState(string Load, string Active, string Sub)
+internal sealed record UnitState(string Name, string Load, string Active)
 {
     /// <summary>Whether a job of the unit waits or is under way.</summary>
     public bool HasJob { get; init; }
@@ -18,6 +18,21 @@ internal sealed record UnitState(string Load, string Active, string Sub)
     /// <summary>The unit's own text for people.</summary>
     public string Description { get; init; } = "";
 
+    /// <summary>Paths of the drop-ins that systemd has read for it.</summary>
+    public IReadOnlyList<string> DropIns { get; init; } = [];
+
+    /// <summary>The units that say PartOf= of it: they stop when it is stopped.</summary>
+    public IReadOnlyList<string> Parts { get; init; } = [];
+
+    /// <summary>The units that start when it is started.</summary>
+    public IReadOnlyList<string> Wanted { get; init; } = [];
+
+    /// <summary>Whether it runs.</summary>
+    public bool Runs => Active is "active" or "reloading" or "refreshing";
+
+    /// <summary>Whether it does not run, and no job can change that.</summary>
+    public bool IsAtRest => Active is "inactive" or "failed" && !HasJob;
+
     /// <summary>Whether systemd starts the unit when the host boots, whatever the cluster says.</summary>
     public bool StartsAtBoot => FileState is "enabled" or "enabled-runtime";
 
@@ -27,9 +42,9 @@ internal sealed record UnitState(string Load, string Active, string Sub)
     /// </summary>
     public ResourceResult? Judge() => Active switch
     {
-        "active" or "reloading" or "refreshing" => new ResourceResult(Outcome.Ok, ResourceState.Started),
+        _ when Runs => new ResourceResult(Outcome.Ok, ResourceState.Started),
         // Its start waits for something else: it may run at any moment.
-        "inactive" when HasJob => null,
+        "inactive" or "failed" when HasJob => null,
         "inactive" when Load == "not-found" =>
             new ResourceResult(Outcome.FailedHere, ResourceState.Stopped, "systemd has no such unit here"),
         "inactive" => new ResourceResult(Outcome.NotRunning, ResourceState.Stopped),

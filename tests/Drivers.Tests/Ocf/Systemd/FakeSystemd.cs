@@ -118,7 +118,7 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
             _ => "active",
         };
         unit.Job = 0;
-        if (!_subscribers.IsEmpty) _connection.TrySendMessage(Removed(id, unit.Name, fails ? "failed" : "done"));
+        if (!_subscribers.IsEmpty && unit["X-SignalLost"] != $"{unit.Jobs}") _connection.TrySendMessage(Removed(id, unit.Name, fails ? "failed" : "done"));
     }
 
     private MessageBuffer Removed(uint id, string unit, string result)
@@ -147,7 +147,7 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
         {
             ["LoadState"] = unit.Load,
             ["ActiveState"] = unit.Active,
-            ["SubState"] = "",
+            ["DropInPaths"] = VariantValue.Array(unit.DropIns),
             ["UnitFileState"] = unit["X-FileState"],
             ["Description"] = unit["Description"],
             ["Job"] = VariantValue.Struct(unit.Job, new ObjectPath("/")),

@@ -23,6 +23,9 @@ internal sealed class FakeUnit(string name, string folder)
     /// <summary>Lets a job that its file holds ("X-Hold=yes") go on.</summary>
     public TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <summary>Paths of the drop-ins that were read.</summary>
+    public string[] DropIns { get; private set; } = [];
+
     public string this[string setting] => _settings.GetValueOrDefault(setting, "");
 
     /// <summary>Reads its files; what systemd knows of a unit changes only so.</summary>
@@ -37,8 +40,8 @@ internal sealed class FakeUnit(string name, string folder)
             Load = "not-found";
             return;
         }
-        var dropIns = Directory.Exists(file + ".d") ? Directory.GetFiles(file + ".d", "*.conf").Order() : Enumerable.Empty<string>();
-        _settings = dropIns.Prepend(file).SelectMany(File.ReadLines).Select(line => line.Split('=', 2))
+        DropIns = Directory.Exists(file + ".d") ? [.. Directory.GetFiles(file + ".d", "*.conf").Order()] : [];
+        _settings = DropIns.Prepend(file).SelectMany(File.ReadLines).Select(line => line.Split('=', 2))
             .Where(parts => parts.Length == 2).GroupBy(parts => parts[0]).ToDictionary(same => same.Key, same => same.Last()[1]);
         Load = this["X-Masked"] == "yes" ? "masked" : "loaded";
     }

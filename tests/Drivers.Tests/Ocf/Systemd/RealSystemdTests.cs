@@ -20,6 +20,9 @@ public sealed class RealSystemdTests : IAsyncLifetime
         Write("once", "Type=oneshot\nExecStart=/bin/true");
         Write("slow", $"ExecStart=/bin/sleep 600\nExecStop=/bin/sh -c 'while ! [ -e {_folder.File("go")} ]; do sleep 0.1; done'");
         Write("late", "Type=notify\nExecStart=/bin/sleep 600");
+        Write("patient", "ExecStart=/bin/sleep 600\nExecStop=/bin/true\nTimeoutStartSec=40\nTimeoutStopSec=300\n[Unit]\nPartOf=shop.target");
+        Write("typo", "ExecStrat=/bin/sleep 600");
+        await File.WriteAllTextAsync(Path.Combine(Units, "shop.target"), "[Unit]\nWants=patient.service once.service\n", Cancel);
         _systemd = UserManager.Start(_folder);
         try
         {
@@ -87,6 +90,43 @@ public sealed class RealSystemdTests : IAsyncLifetime
         var masked = await ActAsync("off", ResourceAction.Start);
         Assert.Equal(Outcome.FailedHere, masked.Outcome);
         Assert.Contains("masked", masked.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Stop_OfAUnitWithATypoInItsFile_Succeeds()
+    {
+        Assert.SkipWhen(UserManager.Obstacle is not null, UserManager.Obstacle ?? "");
+
+        await ExpectAsync("typo", ResourceAction.Start, Outcome.FailedHere, ResourceState.Unspecified);
+        await ExpectAsync("typo", ResourceAction.Stop, Outcome.Ok, ResourceState.Stopped);
+    }
+
+    [Theory]
+    [InlineData("patient")]
+    [InlineData("shop.target")]
+    public async Task Description_OfAUnit_AdvisesMoreTimeThanSystemdGivesIt(string unit)
+    {
+        Assert.SkipWhen(UserManager.Obstacle is not null, UserManager.Obstacle ?? "");
+
+        var described = await _driver!.Driver.DescribeAgentAsync(
+            new DescribeAgentRequest { Agent = "systemd:" + unit }, cancellationToken: Cancel);
+
+        var seconds = described.Agent.Actions.ToDictionary(action => action.Name, action => action.Timeout.Seconds);
+        Assert.Equal((40 + 20, 300 + 300 + 20), (seconds["start"], seconds["stop"]));
+    }
+
+    [Fact]
+    public async Task Target_IsJudgedByItsParts_AndWarnsOfWhatItWouldLeaveRunning()
+    {
+        Assert.SkipWhen(UserManager.Obstacle is not null, UserManager.Obstacle ?? "");
+
+        var check = await _driver!.Resources.ValidateAsync(new ValidateRequest { Agent = "systemd:shop.target" }, cancellationToken: Cancel);
+        Assert.Contains("starts once.service and does not stop", Assert.Single(check.Problems).Message, StringComparison.Ordinal);
+
+        await ExpectAsync("patient", ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+        await ExpectAsync("shop.target", ResourceAction.Monitor, Outcome.Failed, ResourceState.Failed);
+        await ExpectAsync("shop.target", ResourceAction.Stop, Outcome.Ok, ResourceState.Stopped);
+        await ExpectAsync("patient", ResourceAction.Monitor, Outcome.NotRunning, ResourceState.Stopped);
     }
 
     private string Units => _folder.File("systemd/user");

@@ -140,8 +140,39 @@ public sealed class SystemdAgentTests : IAsyncLifetime
     {
         Write(Web, "");
         _systemd.Dispose();
+        var monitor = OcfDriver.Request("systemd:web", ResourceAction.Monitor);
+        monitor.Timeout = TimeSpan.FromSeconds(2).ToDuration();
 
-        await ExpectAsync(ResourceAction.Monitor, Outcome.Failed, ResourceState.Unspecified);
+        var ended = await _driver.Resources.ExecuteAsync(monitor, cancellationToken: Cancel);
+
+        Assert.Equal(ResourceState.Unspecified, ended.State);
+        Assert.True(ended.Outcome is Outcome.Failed or Outcome.TimedOut, $"{ended}");
+    }
+
+    [Fact]
+    public async Task Start_WhoseEndSystemdDoesNotSignal_IsAskedForAgain()
+    {
+        Write(Web, "X-SignalLost=1");
+
+        await ExpectAsync(ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+
+        Assert.Equal(2, _systemd.Unit(Web).Jobs);
+    }
+
+    [Fact]
+    public async Task Stop_OfAUnitWithTheDropInOfAnEarlierDriver_RemovesItBeforeTheJob()
+    {
+        Write(Web, "X-Hold=yes");
+        Directory.CreateDirectory(Path.Combine(Units, Web + ".d"));
+        Write($"{Web}.d/50-microkernel.conf", "Before=microkerneld.service");
+        _systemd.Unit(Web).Active = "active";
+
+        var stop = _driver.ActAsync("systemd:web", ResourceAction.Stop);
+        await Eventually.TrueAsync(() => _systemd.Unit(Web).Jobs > 0, "the stop is queued");
+
+        Assert.Equal("", _systemd.Unit(Web)["Before"]);
+        _systemd.Unit(Web).Held.SetResult();
+        Assert.Equal(ResourceState.Stopped, (await stop).State);
     }
 
     [Fact]
