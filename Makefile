@@ -1,6 +1,6 @@
 # `make demo` and `make test` are all that a clean clone needs; `make help` lists the rest.
 .DEFAULT_GOAL := help
-.PHONY: deps-demo deps-monitoring deps-runner $(shell awk -F ':' '/^[a-z-]+:.*## / { print $$1 }' Makefile)
+.PHONY: deps-demo deps-deb deps-monitoring deps-runner $(shell awk -F ':' '/^[a-z-]+:.*## / { print $$1 }' Makefile)
 
 # Several checkouts may build at the same time: no build server is left behind to mix them up.
 export MSBUILDDISABLENODEREUSE := 1
@@ -114,22 +114,29 @@ console: ## Build the console for browsers, which the nodes of `make up` serve; 
 publish: ## Publish the daemons and mkctl to artifacts/publish.
 	@packaging/publish
 
-deb: deps ## Build the Debian packages: artifacts/deb/*.deb.
+deps-deb:
+	@packaging/deps debhelper help2man gcc libc6-dev mmdebstrap nodejs npm
+
+deb: deps-deb ## Build the Debian packages: artifacts/deb/*.deb.
 	@packaging/build-deb
 
 deb-test: deb publish ## Install the packages into a clean Debian 12 and 13, check them there, and run the demo from them.
+	@packaging/deps lintian
 	@packaging/lint deb
 	@packaging/test-packages deb bookworm
 	@packaging/test-packages deb trixie
 
 rpm: deb ## Build the RPM packages: artifacts/rpm/*.rpm.
+	@packaging/deps python3 rpm
 	@packaging/build-rpm
 
 rpm-test: rpm publish ## Install them by rpm into a root with an old C library, check them there, and run the demo from them.
+	@packaging/deps rpmlint
 	@packaging/lint rpm
 	@packaging/test-packages rpm bullseye
 
 repository: rpm ## Lay the packages out for apt and dnf, signed with gpg's KEY=FINGERPRINT: artifacts/repository.
+	@packaging/deps apt-utils createrepo-c gpg
 	@packaging/build-repository $(KEY)
 
 demo: deps-demo publish ## Fail an imported cluster over, on three hosts made of namespaces, and time it; STORE=etcd on etcd.
@@ -165,7 +172,8 @@ sbom: ## List what the programs contain: artifacts/sbom/microkernel.cdx.json (Cy
 reproducible: ## Build the release programs twice, in two directories, and compare every file.
 	@packaging/reproducible
 
-release: deps ## Build the release of this commit twice, with the same bytes: artifacts/release; its version is that of its tag.
+release: deps-deb ## Build the release of this commit twice, with the same bytes: artifacts/release; its version is that of its tag.
+	@packaging/deps python3 rpm
 	@packaging/reproducible packaging/build-release artifacts/release
 
 clean: down ## Remove everything that was built.
