@@ -6,6 +6,7 @@ using Microkernel.EndToEnd.Networks;
 using Microkernel.EndToEnd.Power;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Site;
+using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd;
@@ -31,7 +32,8 @@ public sealed class Lab : IAsyncDisposable
         RelaySocket = $"/proc/{site.Launcher}/cwd/{SiteDaemon.RelaySocket}";
         Links = new LinkFaults(this);
         _hosts = topology.Hosts.ToDictionary(
-            h => h.Name, h => h.Machine is null ? new Host(this, h) : new VirtualMachine(this, h));
+            h => h.Name,
+            h => h.HasSystemd ? new SystemdHost(this, h) : h.Machine is null ? new Host(this, h) : new VirtualMachine(this, h));
     }
 
     /// <summary>Gets the folder of the lab: disks, logs, sockets.</summary>
@@ -117,6 +119,11 @@ public sealed class Lab : IAsyncDisposable
         await _site.EndAsync();
         _launcher?.Dispose();
         Links.Dispose();
+        foreach (var host in _hosts.Values.OfType<SystemdHost>())
+        {
+            new HostControlGroup(host.Home).Remove();
+        }
+
         if (!KeepDirectory)
         {
             System.IO.Directory.Delete(Directory, recursive: true);

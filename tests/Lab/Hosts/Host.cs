@@ -36,6 +36,12 @@ public class Host
     /// <summary>Gets the power button of the host.</summary>
     public BmcClient Bmc => _lab.Bmc;
 
+    /// <summary>Gets the options of nsenter(1) that lead into the host.</summary>
+    private protected virtual IReadOnlyList<string> Namespaces => ["--net", "--pid", "--mount", "--uts", "--ipc"];
+
+    /// <summary>Gets the environment of commands on the host, as NAME=VALUE.</summary>
+    private protected virtual IEnumerable<string> Variables => HostEnvironment.Variables.Select(v => $"{v.Key}={v.Value}");
+
     /// <summary>Boots the host unless it is on, and starts its services.</summary>
     public virtual Task TurnOnAsync(CancellationToken cancellationToken = default) =>
         Bmc.TurnOnAsync(Name, cancellationToken);
@@ -46,7 +52,7 @@ public class Host
 
     /// <summary>Kills the host at once, as a power cut does: one SIGKILL of its first process.</summary>
     /// <returns>When the signal was sent, by the monotonic clock.</returns>
-    public async Task<long> KillAsync(CancellationToken cancellationToken = default)
+    public virtual async Task<long> KillAsync(CancellationToken cancellationToken = default)
     {
         using var first = Process.GetProcessById(await FirstProcessAsync(cancellationToken));
         var sent = Stopwatch.GetTimestamp();
@@ -86,10 +92,6 @@ public class Host
     private async Task<IReadOnlyList<string>> LineAsync(IReadOnlyList<string> line, CancellationToken cancellationToken)
     {
         var first = await FirstProcessAsync(cancellationToken);
-        return
-        [
-            .. _lab.Enter(first, "--net", "--pid", "--mount", "--uts", "--ipc"),
-            "env", "-i", .. HostEnvironment.Variables.Select(v => $"{v.Key}={v.Value}"), .. line,
-        ];
+        return [.. _lab.Enter(first, [.. Namespaces]), "env", "-i", .. Variables, .. line];
     }
 }

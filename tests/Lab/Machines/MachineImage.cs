@@ -17,8 +17,16 @@ public static class MachineImage
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
     private static readonly Lazy<string> Folder = new(FindFolder);
 
-    private static string Suite =>
+    /// <summary>Gets Debian's release.</summary>
+    internal static string Suite =>
         Environment.GetEnvironmentVariable(SuiteVariable) is { Length: > 0 } set ? set : "bookworm";
+
+    /// <summary>Gets the folder of all images.</summary>
+    internal static string Cache => Path.Combine(
+        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } set
+            ? set
+            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
+        "microkernel-lab");
 
     /// <summary>Gets the folder of the image, whether it is built or not.</summary>
     public static string Directory => Folder.Value;
@@ -42,8 +50,7 @@ public static class MachineImage
     /// <exception cref="CommandFailedException">It cannot be built; the message has the tool's words.</exception>
     public static async Task PrepareAsync(CancellationToken cancellationToken = default)
     {
-        System.IO.Directory.CreateDirectory(Directory);
-        await using var turn = await LockAsync(cancellationToken);
+        await using var turn = await LockAsync(Directory, cancellationToken);
         if (!Exists)
         {
             string[] build = ["sh", LabPaths.Asset("machine/build-image"), Suite, Directory];
@@ -56,15 +63,16 @@ public static class MachineImage
         }
     }
 
-    // Several runs of the tests may want it at the same time.
-    private static async Task<FileStream> LockAsync(CancellationToken cancellationToken)
+    /// <summary>Makes a folder and waits for its lock: several runs of the tests may want to fill it at the same time.</summary>
+    internal static async Task<FileStream> LockAsync(string folder, CancellationToken cancellationToken)
     {
+        System.IO.Directory.CreateDirectory(folder);
         while (true)
         {
             try
             {
                 return new FileStream(
-                    Path.Combine(Directory, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+                    Path.Combine(folder, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
             }
             catch (IOException)
             {
@@ -75,12 +83,9 @@ public static class MachineImage
 
     private static string FindFolder()
     {
-        var cache = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } set
-            ? set
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
         var parts = System.IO.Directory.EnumerateFiles(LabPaths.Asset("machine")).Order(StringComparer.Ordinal)
             .Select(File.ReadAllText);
-        return Path.Combine(cache, "microkernel-lab", Hash(string.Concat(parts.Append(Suite))));
+        return Path.Combine(Cache, Hash(string.Concat(parts.Append(Suite))));
     }
 
     /// <summary>Returns a short name for a text.</summary>

@@ -42,6 +42,9 @@ public static class ProcFs
     /// <summary>Returns the id of the parent of a process; 0 when it has none here or is gone.</summary>
     public static int Parent(int pid) => Status(pid, "PPid:").Select(Parse).FirstOrDefault();
 
+    /// <summary>Returns the name of the program that a process runs; null when it is gone.</summary>
+    public static string? Name(int pid) => Status(pid, "Name:").FirstOrDefault();
+
     /// <summary>Returns the children of a process.</summary>
     public static IReadOnlyList<int> Children(int pid) => [.. Processes().Where(p => Parent(p) == pid)];
 

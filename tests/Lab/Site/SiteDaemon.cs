@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Text;
 using System.Text.Json;
 using Microkernel.EndToEnd.Power;
+using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Site;
@@ -35,7 +36,7 @@ public static class SiteDaemon
             await ListenAsync(BmcSocket, AnswerAsync, cancellationToken),
             await ListenAsync(RelaySocket, Relay.ConnectAsync, cancellationToken),
         ];
-        foreach (var machine in topology.Hosts.Where(h => h.Machine is not null && h.Networks.Count > 0))
+        foreach (var machine in topology.Hosts.Where(h => (h.Machine is not null || h.HasSystemd) && h.Networks.Count > 0))
         {
             await IpmiSimulator.StartAsync(machine, topology, cancellationToken);
         }
@@ -47,6 +48,8 @@ public static class SiteDaemon
             {
             }
 
+            // Their control groups would outlast the site.
+            await Task.WhenAll(hosts.Values.OfType<SystemdChassis>().Select(host => host.TurnOffAsync(cancellationToken)));
             return;
         }
 
@@ -56,8 +59,9 @@ public static class SiteDaemon
             await stream.WriteAsync(Encoding.UTF8.GetBytes(await bmc.AnswerAsync(line, token) + '\n'), token);
     }
 
-    private static IChassis ChassisOf(HostSpec host, LabTopology topology) => host.Machine is null
-        ? new Chassis(host, topology, Environment.CurrentDirectory)
+    private static IChassis ChassisOf(HostSpec host, LabTopology topology) =>
+        host.HasSystemd ? new SystemdChassis(host, topology, Environment.CurrentDirectory)
+        : host.Machine is null ? new Chassis(host, topology, Environment.CurrentDirectory)
         : new MachineChassis(host, topology, Environment.CurrentDirectory);
 
     private static async Task<Task> ListenAsync(

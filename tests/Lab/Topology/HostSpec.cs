@@ -9,6 +9,9 @@ public sealed record HostSpec(string Name, int Number, IReadOnlyList<string> Net
     /// <summary>Gets what it is as a virtual machine; null for a host made of namespaces.</summary>
     public MachineSpec? Machine { get; init; }
 
+    /// <summary>Gets whether it is a Debian of its own that systemd boots, on the machine's kernel.</summary>
+    public bool HasSystemd { get; init; }
+
     /// <summary>Returns the name of the switch port that a network cable of this host is plugged into.</summary>
     public string PortOn(string network) => $"{Name}-{network}";
 }

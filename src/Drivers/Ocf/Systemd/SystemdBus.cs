@@ -58,7 +58,8 @@ internal sealed class SystemdBus(string address)
         if (kind is null) return default;
         using var connection = await ConnectAsync(ct);
         var all = await PropertiesAsync(connection, unit, $"{Service}.{kind}", ct);
-        ulong Time(string name) => all.TryGetValue(name, out var value) || all.TryGetValue("TimeoutUSec", out value) ? value.GetUInt64() : 0;
+        ulong Time(string name) =>
+            all.TryGetValue(name, out var value) || all.TryGetValue("TimeoutUSec", out value) ? value.GetUInt64() : 0;
         int Commands(params string[] names) => names.Sum(name => all.TryGetValue(name, out var value) ? value.Count : 0);
         return UnitTimeouts.Of(
             Time("TimeoutStartUSec"), Time("TimeoutStopUSec"),
@@ -124,7 +125,8 @@ internal sealed class SystemdBus(string address)
             (message, _) => message.GetBodyReader().ReadDictionaryOfStringToVariantValue()).WaitAsync(ct);
     }
 
-    private static uint JobOf(Dictionary<string, VariantValue> unit) => unit.TryGetValue("Job", out var job) ? job.GetItem(0).GetUInt32() : 0;
+    private static uint JobOf(Dictionary<string, VariantValue> unit) =>
+        unit.TryGetValue("Job", out var job) ? job.GetItem(0).GetUInt32() : 0;
 
     private async Task<DBusConnection> ConnectAsync(CancellationToken ct)
     {

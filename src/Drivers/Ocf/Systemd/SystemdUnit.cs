@@ -90,7 +90,8 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
     {
         var all = await WaitAsync(withParts: IsTarget, one => one.Judge() is not null, ct);
         var unit = all[0];
-        var odd = all.Skip(1).FirstOrDefault(part => unit.Runs ? part.Active == "failed" && unit.Wanted.Contains(part.Name) : part.Runs);
+        var odd = all.Skip(1).FirstOrDefault(
+            part => unit.Runs ? part.Active == "failed" && unit.Wanted.Contains(part.Name) : part.Runs);
         var found = odd is null ? unit.Judge()! : new ResourceResult(
             Outcome.Failed, ResourceState.Failed,
             $"{name} is {unit.Active}, and its part {odd.Name} is {odd.Active}; see 'journalctl -u {odd.Name}'");

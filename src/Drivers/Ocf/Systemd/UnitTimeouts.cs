@@ -29,5 +29,7 @@ internal readonly record struct UnitTimeouts(TimeSpan Start, TimeSpan Stop)
     private static TimeSpan Bounded(TimeSpan time) => time < Longest ? time : Longest;
 
     private static TimeSpan Times(ulong microseconds, int steps) =>
-        microseconds is 0 or ulong.MaxValue ? Unlimited : TimeSpan.FromMicroseconds(Math.Min(microseconds, Longest.TotalMicroseconds) * steps);
+        microseconds is 0 or ulong.MaxValue
+            ? Unlimited
+            : TimeSpan.FromMicroseconds(Math.Min(microseconds, Longest.TotalMicroseconds) * steps);
 }

@@ -118,7 +118,8 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
             _ => "active",
         };
         unit.Job = 0;
-        if (!_subscribers.IsEmpty && unit["X-SignalLost"] != $"{unit.Jobs}") _connection.TrySendMessage(Removed(id, unit.Name, fails ? "failed" : "done"));
+        if (!_subscribers.IsEmpty && unit["X-SignalLost"] != $"{unit.Jobs}")
+            _connection.TrySendMessage(Removed(id, unit.Name, fails ? "failed" : "done"));
     }
 
     private MessageBuffer Removed(uint id, string unit, string result)

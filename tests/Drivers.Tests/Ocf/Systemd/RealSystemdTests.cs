@@ -20,7 +20,8 @@ public sealed class RealSystemdTests : IAsyncLifetime
         Write("once", "Type=oneshot\nExecStart=/bin/true");
         Write("slow", $"ExecStart=/bin/sleep 600\nExecStop=/bin/sh -c 'while ! [ -e {_folder.File("go")} ]; do sleep 0.1; done'");
         Write("late", "Type=notify\nExecStart=/bin/sleep 600");
-        Write("patient", "ExecStart=/bin/sleep 600\nExecStop=/bin/true\nTimeoutStartSec=40\nTimeoutStopSec=300\n[Unit]\nPartOf=shop.target");
+        Write("patient",
+            "ExecStart=/bin/sleep 600\nExecStop=/bin/true\nTimeoutStartSec=40\nTimeoutStopSec=300\n[Unit]\nPartOf=shop.target");
         Write("typo", "ExecStrat=/bin/sleep 600");
         await File.WriteAllTextAsync(Path.Combine(Units, "shop.target"), "[Unit]\nWants=patient.service once.service\n", Cancel);
         _systemd = UserManager.Start(_folder);
@@ -120,7 +121,8 @@ public sealed class RealSystemdTests : IAsyncLifetime
     {
         Assert.SkipWhen(UserManager.Obstacle is not null, UserManager.Obstacle ?? "");
 
-        var check = await _driver!.Resources.ValidateAsync(new ValidateRequest { Agent = "systemd:shop.target" }, cancellationToken: Cancel);
+        var check = await _driver!.Resources.ValidateAsync(
+            new ValidateRequest { Agent = "systemd:shop.target" }, cancellationToken: Cancel);
         Assert.Contains("starts once.service and does not stop", Assert.Single(check.Problems).Message, StringComparison.Ordinal);
 
         await ExpectAsync("patient", ResourceAction.Start, Outcome.Ok, ResourceState.Started);

@@ -1,0 +1,40 @@
+namespace Microkernel.EndToEnd.Tests.Systemd;
+
+/// <summary>`apt remove` on a host that serves.</summary>
+[Collection(nameof(TwoSystemdHosts))]
+public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(kept, hosts: 2)
+{
+    [Theory]
+    [InlineData("'microkernel*' mkctl")]
+    [InlineData("microkernel-driver-heartbeat")]
+    [InlineData("microkernel-driver-ocf")]
+    public async Task Remove_OfWhatTheHostServesWith_MovesTheServiceAndFencesNobody(string packages)
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+        var other = cluster.Beside(first);
+
+        await first.ShellAsync($"apt-get remove --yes {packages}", Cancellation);
+
+        await cluster.ServingAsync(other: first);
+        await cluster.AssertRunsOnlyOnAsync(other);
+        await SystemdCluster.WaitForAsync(
+            other, status => status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT"), $"{first.Name} has left in order");
+        await first.ShellAsync("apt-get install --yes --no-install-recommends microkernel; systemctl start microkernel-node", Cancellation);
+        await cluster.WaitUntilWholeAsync();
+        await cluster.AssertUnhurtAsync(other);
+    }
+
+    [Fact]
+    public async Task Remove_OfADriverThatNoResourceUses_LeavesTheServiceWhereItIs()
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+
+        await first.ShellAsync("apt-get install --yes microkernel-driver-xen; apt-get remove --yes microkernel-driver-xen", Cancellation);
+
+        await cluster.WaitUntilWholeAsync();
+        await cluster.AssertRunsOnlyOnAsync(first);
+        await cluster.AssertUnhurtAsync(first);
+    }
+}

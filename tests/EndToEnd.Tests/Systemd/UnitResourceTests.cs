@@ -1,0 +1,118 @@
+using Microkernel.EndToEnd.Systemd;
+using Microkernel.V1;
+
+namespace Microkernel.EndToEnd.Tests.Systemd;
+
+/// <summary>Units as resources, with what systemd and administrators do to them.</summary>
+[Collection(nameof(TwoSystemdHosts))]
+public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept, hosts: 2)
+{
+    [Fact]
+    public async Task DaemonReexec_DuringMonitorsAndMoves_IsNoFailure()
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+
+        const string Reexecs = "while [ ! -e /srv/shared/enough ]; do systemctl daemon-reexec || true; sleep 0.5; done";
+        var upgrades = Task.WhenAll(cluster.Hosts.Select(host => host.ShellAsync(Reexecs, Cancellation)));
+        await first.ShellAsync($"mkctl move site --wait; mkctl move site --to {first.Name} --wait; touch /srv/shared/enough", Cancellation);
+        await upgrades;
+
+        Assert.Equal(first, await cluster.ServingAsync());
+        await cluster.AssertUnhurtAsync(first);
+    }
+
+    [Fact]
+    public async Task Crash_OfAUnitThatWasEditedToRestartAlways_IsRecoveredByTheCluster()
+    {
+        await using var cluster = await SystemdCluster.StartAsync(prepare: Edit("counter.service", "[Service]\nRestart=always"));
+        var first = await cluster.ServingAsync();
+
+        await first.ShellAsync("systemctl kill --signal=KILL counter", Cancellation);
+
+        await SystemdCluster.WaitForAsync(
+            first, status => status.Resources.Any(one => one is { Name: "counter", Failures.Count: > 0, State: RunState.Started }),
+            "the crash counted, and the unit started again");
+        Assert.DoesNotContain(
+            "Scheduled restart job", await first.ShellAsync("journalctl --unit counter", Cancellation), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Unit_EnabledOnTheOtherNode_IsAProblemUntilItIsDisabled()
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+        var other = cluster.Beside(first);
+
+        await other.ShellAsync("systemctl enable counter", Cancellation);
+
+        var reported = await SystemdCluster.WaitForAsync(first, status => status.Problems.Any(IsAtBoot), "a problem");
+        var problem = Assert.Single(reported.Problems, IsAtBoot);
+        Assert.Equal($"On {other.Name}: systemctl disable counter.service", problem.Remedy);
+        await other.ShellAsync("systemctl disable counter", Cancellation);
+        await SystemdCluster.WaitForAsync(first, status => !status.Problems.Any(IsAtBoot), "the problem gone");
+
+        static bool IsAtBoot(Problem problem) => problem.Code == "MK-STARTS-AT-BOOT";
+    }
+
+    [Fact]
+    public async Task Target_WhosePartStopsSlowly_StartsElsewhereOnlyAfterThat()
+    {
+        await using var cluster = await SystemdCluster.StartAsync(unit: "shop.target", prepare: $"""
+            printf '[Unit]\nWants=counter.service\n' >/etc/systemd/system/shop.target
+            {Edit("counter.service", "[Unit]\nPartOf=shop.target\n[Service]\nExecStop=sleep 5")}
+            """);
+        var first = await cluster.ServingAsync();
+
+        await first.ShellAsync("mkctl move site --wait", Cancellation);
+        await (await cluster.ServingAsync(other: first)).RebootAsync(Cancellation);
+
+        Assert.Equal(first, await cluster.ServingAsync());
+        await cluster.AssertUnhurtAsync(first);
+    }
+
+    [Fact]
+    public async Task Move_OfAUnitThatNeeds25SecondsToStop_WaitsAsLongAsTheUnitSays()
+    {
+        await using var cluster = await SystemdCluster.StartAsync(prepare: Edit("counter.service", "[Service]\nExecStop=sleep 25"));
+        var first = await cluster.ServingAsync();
+
+        await first.ShellAsync("mkctl move site --wait", Cancellation);
+
+        await cluster.AssertRunsOnlyOnAsync(await cluster.ServingAsync(other: first));
+        await cluster.AssertUnhurtAsync(first);
+    }
+
+    [Fact]
+    public async Task Reboot_WhatAgentsSayTheyNeed_StopsAfterTheResources()
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+        const string Look = "[Service]\nExecStopPost=-sh -c 'systemctl is-active needed libpod-1.scope >/srv/shared/seen'";
+        await first.ShellAsync(Edit("counter.service", Look, folder: "/run"), Cancellation);
+        // As VirtualDomain does for libvirtd, and podman for a container.
+        await first.ShellAsync("""
+            systemd-run --unit needed sleep infinity
+            systemd-run systemd-run --scope --unit libpod-1 sleep infinity
+            until systemctl is-active libpod-1.scope; do sleep 0.1; done
+            OCF_ROOT=/usr/lib/ocf; set +e; . $OCF_ROOT/lib/heartbeat/ocf-shellfuncs
+            systemd_drop_in 99-test After needed.service
+            """, Cancellation);
+
+        await first.RebootAsync(Cancellation);
+
+        var next = await cluster.ServingAsync(other: first);
+        Assert.Equal("active\nactive", await next.ShellAsync("cat /srv/shared/seen", Cancellation));
+        Assert.Equal(SystemdHost.Reboot, first.BootEnds[^1]);
+        await cluster.AssertUnhurtAsync(next);
+    }
+
+    /// <summary>Returns commands that do what `systemctl edit` does.</summary>
+    private static string Edit(string unit, string text, string folder = "/etc") => $"""
+        mkdir -p {folder}/systemd/system/{unit}.d
+        cat >{folder}/systemd/system/{unit}.d/override.conf <<'END'
+        {text}
+        END
+        systemctl daemon-reload
+        """;
+}

@@ -1,0 +1,55 @@
+using Microkernel.EndToEnd.Machines;
+using Microkernel.EndToEnd.Processes;
+
+namespace Microkernel.EndToEnd.Systemd;
+
+/// <summary>What hosts with systemd are made of: Debian's root, and our packages for them to install.</summary>
+/// <remarks>Each is made once, in a folder named after what it is made from.</remarks>
+public static class SystemdImage
+{
+    /// <summary>The user of this machine who is root on the hosts; the first of a range that systemd keeps for containers.</summary>
+    internal const string FirstUser = "1878982656";
+
+    /// <summary>Where hosts see <c>artifacts/publish</c>.</summary>
+    internal const string ProgramsOnHost = "/opt/microkernel";
+
+    private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
+    private static readonly string BuildRoot = LabPaths.Asset("systemd/build-root");
+    private static readonly string Packaging = Path.Combine(LabPaths.Repository, "packaging");
+
+    /// <summary>Gets the root that each host's own disk lies over.</summary>
+    public static string Root { get; } = Path.Combine(
+        MachineImage.Cache, $"systemd-{MachineImage.Hash(File.ReadAllText(BuildRoot) + MachineImage.Suite)}", "root");
+
+    /// <summary>Gets the folder of the packages, with an index for apt.</summary>
+    public static string Packages { get; } = Path.Combine(LabPaths.Repository, "artifacts", "lab-packages", MachineImage.Hash(
+        string.Concat(Directory.EnumerateFiles(Packaging, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+            .Select(File.ReadAllText))));
+
+    /// <summary>Returns what this machine lacks for such hosts, in words for the user; null when nothing.</summary>
+    public static string? Missing()
+    {
+        string[] tools = ["systemd-nspawn", "mmdebstrap", "dh", "ipmi_sim"];
+        string[] missing = [.. tools.Where(tool => !LabRequirements.IsInstalled(tool))];
+        return !Environment.IsPrivilegedProcess ? "Hosts with systemd need root."
+            : missing.Length > 0 ? $"Hosts with systemd need {string.Join(", ", missing)}: run 'make deps'."
+            : HostControlGroup.Own() is null ? "Hosts with systemd need cgroup v2."
+            : null;
+    }
+
+    /// <summary>Makes the root and the packages unless they are there. The programs must be published.</summary>
+    /// <exception cref="CommandFailedException">One cannot be made; the message has the tool's words.</exception>
+    public static Task PrepareAsync(CancellationToken cancellationToken = default) => Task.WhenAll(
+        MakeAsync(Root, ["sh", BuildRoot, MachineImage.Suite, Path.GetDirectoryName(Root)!, FirstUser], cancellationToken),
+        MakeAsync(
+            Path.Combine(Packages, "Packages"), [Path.Combine(Packaging, "link-deb"), Packages, ProgramsOnHost], cancellationToken));
+
+    private static async Task MakeAsync(string result, string[] line, CancellationToken cancellationToken)
+    {
+        await using var turn = await MachineImage.LockAsync(Path.GetDirectoryName(result)!, cancellationToken);
+        if (!Path.Exists(result))
+        {
+            (await Command.RunAsync(line, null, BuildTimeout, cancellationToken)).EnsureSuccess();
+        }
+    }
+}
