@@ -15,6 +15,10 @@ namespace Microkernel.EndToEnd.Tests.Systemd;
 public sealed class SystemdCluster : IAsyncDisposable
 {
     private const string Address = "10.1.4.150";
+
+    // `mkctl init` saves a connection that may reach any node.
+    private const string OwnCore = "--server=unix:///run/microkernel/core.sock";
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan RequestInterval = TimeSpan.FromMilliseconds(100), RequestTimeout = TimeSpan.FromSeconds(2);
 
@@ -104,7 +108,7 @@ public sealed class SystemdCluster : IAsyncDisposable
     public async Task AssertUnhurtAsync(SystemdHost observer)
     {
         Assert.All(Hosts, host => Assert.DoesNotContain(SystemdHost.PowerCut, host.BootEnds));
-        var events = EventsJson.Parse(await observer.ShellAsync("mkctl events --output json", Cancellation));
+        var events = EventsJson.Parse(await observer.ShellAsync($"mkctl events --output json {OwnCore}", Cancellation));
         Assert.Contains(events, happened => happened.Code == "OperationStarted");
         Assert.DoesNotContain(events, happened => happened.Code is "FencingStarted" or "FencingSucceeded" or "OperationFailed");
         Assert.Distinct(Numbers);
@@ -143,7 +147,7 @@ public sealed class SystemdCluster : IAsyncDisposable
     {
         try
         {
-            var said = (await host.ExecuteAsync(["mkctl", "status", "--output", "json"], null, Cancellation)).Output;
+            var said = (await host.ExecuteAsync(["mkctl", "status", "--output", "json", OwnCore], null, Cancellation)).Output;
             return said.StartsWith('{') ? JsonParser.Default.Parse<GetStatusResponse>(said) : null;
         }
         catch (InvalidOperationException)
@@ -159,16 +163,16 @@ public sealed class SystemdCluster : IAsyncDisposable
         var invitation = await Hosts[0].ShellAsync("mkctl init office", Cancellation);
         var joins = invitation.Split('\n', StringSplitOptions.TrimEntries)
             .Where(line => line.StartsWith("mkctl join ", StringComparison.Ordinal));
-        // A user namespace gives no real-time priority, so a busy machine delays heartbeats.
-        await Hosts[0].ShellAsync("mkctl set cluster heartbeatTimeout=10s", Cancellation);
+        // A user namespace gives no real-time priority, so a busy machine delays heartbeats, and the start of a core.
+        await Hosts[0].ShellAsync("mkctl set cluster heartbeatTimeout=10s postJoinDelay=2m", Cancellation);
         foreach (var (host, join) in Hosts.Skip(1).Zip(joins)) await host.ShellAsync(join, Cancellation);
+        await WaitUntilWholeAsync();
         foreach (var host in Hosts)
             await Hosts[0].ShellAsync(
                 $"echo {IpmiSimulator.Password} | mkctl create fence-device bmc-{host.Name} fence_ipmilan "
                 + $"--node {host.Name} --secret password "
                 + $"ip={IpmiSimulator.AddressOf(host.Spec, _lab.Topology)} username={IpmiSimulator.User} lanplus=1 cipher=3",
                 Cancellation);
-        await WaitUntilWholeAsync();
     }
 
     private async Task<SystemdCluster> OrEndAsync(Func<Task> step)

@@ -93,7 +93,7 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
         // As VirtualDomain does for libvirtd, and podman for a container.
         await first.ShellAsync("""
             systemd-run --unit needed sleep infinity
-            systemd-run systemd-run --scope --unit libpod-1 sleep infinity
+            systemd-run --property DefaultDependencies=no systemd-run --scope --unit libpod-1 sleep infinity
             until systemctl is-active libpod-1.scope; do sleep 0.1; done
             OCF_ROOT=/usr/lib/ocf; set +e; . $OCF_ROOT/lib/heartbeat/ocf-shellfuncs
             systemd_drop_in 99-test After needed.service
