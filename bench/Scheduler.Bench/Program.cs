@@ -46,7 +46,8 @@ return 0;
     if (size <= 100_000)
     {
         var cib = SampleCib.Write(objects, input);
-        ofCib = Measurement.Of(() => CibSimulation.Plan(cib, new CibSimulationOptions())).ToString();
+        ofCib = Measurement.Of(() => Microkernel.Scheduling.Scheduler.Plan(
+            SavedCluster.Read(cib, new CibSimulationOptions()).Input)).ToString();
         if (comparesPacemaker && !gaveUp)
         {
             var seconds = CrmSimulate.Run(cib, limit);

@@ -1,105 +1,126 @@
-using System.Xml;
-using System.Xml.Linq;
-using Microkernel.Import;
 using Microkernel.Model;
 using Microkernel.Scheduling;
-using Microkernel.Scheduling.Replaying;
 
 namespace Microkernel.Replay;
 
-/// <summary>
-/// Plans what Pacemaker's cluster information base asks for, and plays it to its end. The configuration is read by what
-/// imports it too, and comes into the scheduler as that of a running cluster does.
-/// </summary>
+/// <summary>Plays a saved state as a running cluster would: plans, carries the plan out, and plans again until it is at
+/// rest. Every action succeeds.</summary>
 public static class CibSimulation
 {
-    /// <summary>Plays one transition, every action of which succeeds.</summary>
-    /// <param name="cib">The CIB: configuration and status, as XML.</param>
-    /// <param name="options">What happens before, and when it is.</param>
-    /// <exception cref="XmlException">It is no XML.</exception>
-    /// <exception cref="FormatException">It is no CIB, or an option names what is not there.</exception>
-    public static SimulationResult Run(string cib, CibSimulationOptions options) => Replayer.Run(Read(cib, options));
+    private const int PlansMax = 20;
 
-    /// <summary>Plays a transition, and then what is still to be done.</summary>
+    /// <summary>Returns what is done, and the state that it leads to.</summary>
     /// <param name="cib">The CIB: configuration and status, as XML.</param>
     /// <param name="options">What happens before, and when it is.</param>
-    /// <returns>The second transition; it has no actions where the first one led to rest.</returns>
-    /// <exception cref="XmlException">It is no XML.</exception>
+    /// <exception cref="System.Xml.XmlException">It is no XML.</exception>
     /// <exception cref="FormatException">It is no CIB, or an option names what is not there.</exception>
-    public static SimulationResult RunTwice(string cib, CibSimulationOptions options)
+    public static SimulationResult Run(string cib, CibSimulationOptions options)
     {
-        var saved = Read(cib, options);
-        Replayer.Run(saved);
-        return Replayer.Run(saved);
-    }
-
-    /// <summary>Plans one transition, and tells what decided where each primitive goes.</summary>
-    /// <param name="cib">The CIB: configuration and status, as XML.</param>
-    /// <param name="options">What happens before, and when it is.</param>
-    /// <exception cref="XmlException">It is no XML.</exception>
-    /// <exception cref="FormatException">It is no CIB, or an option names what is not there.</exception>
-    public static PlannedTransition Plan(string cib, CibSimulationOptions options) => Replayer.Plan(Read(cib, options));
-
-    private static SavedCluster Read(string cib, CibSimulationOptions options)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        var root = Parse(cib);
-        var time = options.Now ?? LatestChange(root);
-        var configuration = SavedConfiguration.Read(cib, time);
-        var saved = new SavedCluster
+        var (plans, end) = Play(SavedCluster.Read(cib, options));
+        var actions = plans.SelectMany(p => p.Actions).ToList();
+        return new SimulationResult(
+            StateReport.Nodes(end.Input.Nodes),
+            [.. actions.Where(a => a.Kind == ActionKind.Fence).Select(a => a.Node).Order(StringComparer.Ordinal)],
+            end.Places(),
+            [
+                .. actions.Select(
+                    a => new SimulatedAction(ActionNames.Of(a.Kind), SavedObjects.Bare(a.Resource), a.Node, a.Reason)),
+                .. StateReport.Shutdowns(end.Objects, end.Input.Nodes),
+            ])
         {
-            Configuration = ClusterConfiguration.InOrder(configuration.Objects),
-            Properties = configuration.Objects.First(o => o.Cluster is not null).Metadata.Annotations,
-
-            // Those that a constraint only names were no members.
-            Nodes = [.. configuration.Objects.Where(o => o.Node is not null && o.Metadata.Annotations.ContainsKey("id"))],
-            Cib = root,
-            Time = time,
-            Names = configuration.Names,
-            Obstacles =
-            [
-                .. configuration.Tickets.Where(t => !IsGranted(root, t.Ticket)).Select(
-                    t => new SavedObstacle(t.Resource, $"ticket {t.Ticket} is not granted", t.IsForPromotion)),
-            ],
-            Notes =
-            [
-                .. configuration.Bundles.Select(
-                    b => $"bundle {b} is not planned: containers that the cluster makes are not known here"),
-            ],
+            Notes = plans[^1].Actions.Count == 0 ? end.Notes
+                : [.. end.Notes, $"the cluster is not at rest after {PlansMax} plans"],
         };
-        options.FailedNodes.ToList().ForEach(saved.LoseNode);
-        options.FailedOperations.ToList().ForEach(saved.FailOperation);
-        return saved;
     }
 
-    // Nothing outside of the text is ever fetched.
-    private static XElement Parse(string text)
+    /// <summary>Returns what is done, with what each step waits for. A mark stands between two plans.</summary>
+    /// <inheritdoc cref="Run"/>
+    public static IReadOnlyList<PlannedStep> Steps(string cib, CibSimulationOptions options)
     {
-        var settings = new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null };
-        using var reader = XmlReader.Create(new StringReader(text), settings);
-        var root = XDocument.Load(reader).Root;
-        if (root?.Name.LocalName != "cib" || root.Element("configuration") is null)
+        var steps = new List<PlannedStep>();
+        foreach (var plan in Play(SavedCluster.Read(cib, options)).Plans.Where(p => p.Actions.Count > 0))
         {
-            throw new FormatException("The file is no CIB: its root is not <cib> with a <configuration>.");
+            if (steps.Count > 0)
+            {
+                steps.Add(new PlannedStep(
+                    steps.Count + 1, "plan again", "", "", IsMark: true, "the plan before is carried out",
+                    [.. steps.Select(s => s.Number).Except(steps.SelectMany(s => s.After))]));
+            }
+
+            var before = steps.Count;
+            steps.AddRange(plan.Actions.Select(a => new PlannedStep(
+                before + a.Id, a.Kind == ActionKind.Probe ? "probe" : ActionNames.Of(a.Kind), a.Resource, a.Node,
+                IsMark: false, a.Reason,
+                a.After.Count == 0 && before > 0 ? [before] : [.. a.After.Select(id => before + id)])));
         }
 
-        if (root.Element("status") is null)
+        return steps;
+    }
+
+    /// <summary>Tells what decides where the parts of a resource, group or clone go.</summary>
+    /// <param name="saved">The state.</param>
+    /// <param name="name">A resource, an instance as "web:1", a group, a clone or a tag.</param>
+    public static SavedExplanation Explain(SavedCluster saved, string name)
+    {
+        ArgumentNullException.ThrowIfNull(saved);
+        var parts = saved.Objects.PartsOf(name).ToList();
+        var explanations = Scheduler.Plan(saved.Input).Placements
+            .Where(p => p.Resource == name || parts.Contains(SavedObjects.Bare(p.Resource)))
+            .OrderBy(p => parts.IndexOf(SavedObjects.Bare(p.Resource)))
+            .Select(p => Scheduler.Explain(saved.Input, p.Resource)).ToList();
+        var notices = explanations.Where(e => e.Placement.Node is not null).SelectMany(e => e.Notices);
+        return new SavedExplanation(
+            [.. explanations.Select(ChoiceOf)],
+            [.. notices.Select(n => n.Message).Distinct()],
+            saved.Notes,
+            [.. saved.Objects.Names]);
+    }
+
+    private static (List<Plan> Plans, SavedCluster End) Play(SavedCluster state)
+    {
+        var plans = new List<Plan>();
+        if (state.Input is { Quorate: false, Forming: false }
+            && state.Objects.Cluster.NoQuorumPolicy == V1.NoQuorumPolicy.Fence)
         {
-            root.Add(new XElement("status"));
+            plans.Add(SelfFencing(state.Input));
+            state = state.After(plans[0].Actions);
         }
 
-        return root;
+        // Even an empty first plan may be followed by another: operations that were under way end meanwhile.
+        while (plans.Count < 2 || (plans[^1].Actions.Count > 0 && plans.Count < PlansMax))
+        {
+            plans.Add(Scheduler.Plan(state.Input));
+            state = state.After(plans[^1].Actions);
+        }
+
+        return (plans, state);
     }
 
-    // Without a time of its own a saved state is judged as of when it was saved.
-    private static DateTimeOffset LatestChange(XElement root) =>
-        long.TryParse(root.Attribute("execution-date")?.Value, out var seconds) && seconds > 0
-            ? DateTimeOffset.FromUnixTimeSeconds(seconds) : DateTimeOffset.UnixEpoch;
-
-    private static bool IsGranted(XElement root, string ticket)
+    // The nodes do this by their watchdogs, without any scheduler.
+    private static Plan SelfFencing(SchedulerInput input) => new()
     {
-        var state = root.Elements("status").Elements("tickets").Elements("ticket_state")
-            .FirstOrDefault(t => t.Attribute("id")?.Value == ticket);
-        return state?.Attribute("granted")?.Value == "true" && state.Attribute("standby")?.Value != "true";
-    }
+        Actions =
+        [
+            .. input.Nodes.Where(n => n.Condition == NodeCondition.Online).Select((node, i) => new PlannedAction
+            {
+                Id = i + 1,
+                Kind = ActionKind.Fence,
+                Node = node.Name,
+                Reason = "there is no quorum, and the policy is to fence",
+            }),
+        ],
+        Placements = [],
+        Notices = [],
+        FulfilledMoves = [],
+    };
+
+    private static PlacementChoice ChoiceOf(Explanation why) => new(
+        why.Placement.Resource,
+        why.Placement.Node,
+        why.Placement.Node is null ? why.Placement.Reason : "",
+        [
+            .. why.Nodes.Select(n => new NodeWorth(n.Node, n.Score, n.CannotRun,
+                [.. n.Contributions.Where(c => c.Reason != n.CannotRun)
+                    .Select(c => $"{Scores.Format(c.Score)} by {c.Reason}")])),
+        ]);
 }

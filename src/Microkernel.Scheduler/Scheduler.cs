@@ -4,19 +4,37 @@ namespace Microkernel.Scheduling;
 
 /// <summary>
 /// Decides what runs where. Pure and deterministic: the same input gives the same plan, whatever order its lists have.
-/// Words and scores mean what they mean in Pacemaker.
+/// Three steps: the status says what is, the layout what shall be, the transition how to get there.
 /// </summary>
 public static class Scheduler
 {
     /// <summary>Plans the next transition.</summary>
-    /// <exception cref="ArgumentException">A node is there twice, or a resource was seen twice on a node.</exception>
-    public static Plan Plan(SchedulerInput input) => new Planner(input, traced: null).Plan();
+    /// <exception cref="ArgumentException">There are more than 64 nodes, a node is there twice, or a resource was seen
+    /// twice on a node.</exception>
+    public static Plan Plan(SchedulerInput input) => Decide(input).Plan;
 
     /// <summary>Tells why a resource is where the plan puts it.</summary>
     /// <param name="input">What the plan depends on.</param>
     /// <param name="resource">A declared resource, or an instance of a clone as "web:1"; for the name of a group or
     /// clone its first part.</param>
     /// <exception cref="ArgumentException">No such resource, or the input is not valid.</exception>
-    public static Explanation Explain(SchedulerInput input, string resource) =>
-        new Planner(input, resource).Explain(resource);
+    public static Explanation Explain(SchedulerInput input, string resource)
+    {
+        var (plan, layout) = Decide(input);
+        return new Explainer(layout, plan).Explain(resource);
+    }
+
+    private static (Plan Plan, Layout Layout) Decide(SchedulerInput input)
+    {
+        ArgumentNullException.ThrowIfNull(input);
+        var status = StatusReader.Read(input);
+        while (true)
+        {
+            var layout = new Layout(status);
+            var transition = new Transition(layout);
+            // A placement may count on a resource not being stopped. Where the way there stops it after all, that is
+            // noted in the status, for good, and all is placed again.
+            if (!transition.Corrects()) return (PlanWriter.Write(layout, transition), layout);
+        }
+    }
 }

@@ -6,7 +6,6 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Plans;
 using Microkernel.Replay;
-using Microkernel.Scheduling.Replaying;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands;
@@ -40,27 +39,27 @@ internal sealed class GraphCommand : ClusterCommand
     {
         var dot = _input.IsOfCluster(session)
             ? ToDot(await PlanView.AskAsync(session, _input.Question(session), cancellation))
-            : ToDot(_input.Use(session, CibSimulation.Plan));
+            : ToDot(_input.Use(session, CibSimulation.Steps));
         session.Out.Write(session.Value(_svg) ? await DrawAsync(dot, cancellation) : dot);
         return ExitCodes.Ok;
     }
 
-    private static string ToDot(GetPlanResponse plan) => ToDot(new PlannedTransition(
+    private static string ToDot(GetPlanResponse plan) => ToDot(
         [.. plan.Actions.Select(a => new PlannedStep((int)a.Id, a.Operation, a.Resource, a.Node, false, a.Reason,
-            [.. a.After.Select(id => (int)id)]))], [], []));
+            [.. a.After.Select(id => (int)id)]))]);
 
-    private static string ToDot(PlannedTransition plan)
+    private static string ToDot(IReadOnlyList<PlannedStep> steps)
     {
         var text = new StringBuilder(
             "digraph transition {\n  rankdir=LR;\n  node [shape=box, fontname=\"sans-serif\"];\n");
-        foreach (var step in plan.Steps)
+        foreach (var step in steps)
         {
             var label = string.Join(' ', new[] { step.Operation, step.Resource, step.Node }.Where(p => p.Length > 0));
             var style = step.IsMark ? ", style=dashed, color=gray" : "";
             text.Append(null, $"  s{step.Number} [label={Quote(label)}, tooltip={Quote(step.Reason)}{style}];\n");
         }
 
-        foreach (var step in plan.Steps)
+        foreach (var step in steps)
         {
             foreach (var before in step.After.Distinct())
             {

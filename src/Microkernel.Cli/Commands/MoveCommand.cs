@@ -78,18 +78,26 @@ internal sealed class MoveCommand : ClusterCommand
     {
         List<ResourceStatus> Moved(GetStatusResponse status) =>
             [.. status.Resources.Where(resource => request.Resource == resource.Name || request.Resource == resource.Group)];
-        bool IsThere(ResourceStatus resource) => resource.State == RunState.Started && (answer.Node.Length > 0
-            ? resource.Nodes.Contains(answer.Node)
-            : !before.Resources.Where(old => old.Name == resource.Name).SelectMany(old => old.Nodes)
-                .Intersect(resource.Nodes).Any());
+        // Of a clone it is the promoted role that moves.
+        List<string> Places(ResourceStatus resource) => resource.Cloned
+            ? [.. resource.Instances.Where(one => one is { Promoted: true, State: RunState.Started }).Select(one => one.Node)]
+            : resource.State == RunState.Started ? [.. resource.Nodes] : [];
+        bool IsThere(ResourceStatus resource) => Places(resource) is { Count: > 0 } now && (answer.Node.Length > 0
+            ? now.Contains(answer.Node)
+            : resource.Cloned ? now.Except(Before(resource).SelectMany(Places)).Any()
+            : !Before(resource).SelectMany(old => old.Nodes).Intersect(now).Any());
+        IEnumerable<ResourceStatus> Before(ResourceStatus resource) => before.Resources.Where(old => old.Name == resource.Name);
         var status = await WaitOption.UntilAsync(
             session, $"Moving {request.Resource}",
             status => Moved(status).FirstOrDefault(resource => !IsThere(resource)) is { } late
-                ? $"{late.Name} is {late.State.ToString().ToLowerInvariant()} on {string.Join(' ', late.Nodes)}"
+                ? (late.Cloned ? $"{late.Name} is promoted on {string.Join(' ', Places(late).DefaultIfEmpty("no node"))}"
+                    : $"{late.Name} is {late.State.ToString().ToLowerInvariant()} on {string.Join(' ', late.Nodes)}")
+                    + (late.Reason.Length > 0 ? $" ({late.Reason})" : "")
                 : null,
             cancellation);
-        var places = string.Join(", ", Moved(status).SelectMany(resource => resource.Nodes).Distinct());
+        var places = string.Join(", ", Moved(status).SelectMany(Places).Distinct());
+        var does = Moved(status).Exists(resource => resource.Cloned) ? "is promoted" : "runs";
         session.Print(
-            answer, [$"Resource/{request.Resource}"], () => session.Out.WriteLine($"{request.Resource} runs on {places}."));
+            answer, [$"Resource/{request.Resource}"], () => session.Out.WriteLine($"{request.Resource} {does} on {places}."));
     }
 }

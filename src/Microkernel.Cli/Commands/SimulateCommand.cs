@@ -2,7 +2,6 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Output;
 using Microkernel.Cli.Plans;
 using Microkernel.Replay;
-using Microkernel.Scheduling.Replaying;
 
 namespace Microkernel.Cli.Commands;
 

@@ -6,7 +6,6 @@ using Microkernel.Cli.Output;
 using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.Replay;
-using Microkernel.Scheduling.Replaying;
 
 namespace Microkernel.Cli.Commands;
 
@@ -79,13 +78,11 @@ internal sealed class WhyCommand : ClusterCommand
 
     private int ExplainSaved(CommandSession session, string name)
     {
-        var plan = _input.Use(session, CibSimulation.Plan);
-        var parts = plan.Wholes.GetValueOrDefault(name);
-        var choices = plan.Choices.Where(c => c.Resource == name || parts?.Contains(c.Resource) == true
-            || c.Resource.StartsWith(name + ":", StringComparison.Ordinal)).ToList();
+        var why = CibSimulation.Explain(_input.Use(session, SavedCluster.Read), name);
+        var choices = why.Choices;
         if (choices.Count == 0)
         {
-            var near = NearestName.Find(name, plan.Choices.Select(c => c.Resource.Split(':')[0]).Concat(plan.Wholes.Keys));
+            var near = NearestName.Find(name, why.Names);
             throw new CommandFailure(ExitCodes.NotFound, $"There is no resource, group or clone {name}.",
                 near is null ? null : $"Did you mean {near}?");
         }
@@ -101,14 +98,12 @@ internal sealed class WhyCommand : ClusterCommand
             Show(session, choice, session.Value(_notOn));
         }
 
-        var goNowhere = choices.Where(c => c.Node is null).Select(c => c.Resource).ToHashSet(StringComparer.Ordinal);
-        foreach (var held in plan.HeldUp.Where(h => choices.Exists(
-            c => !goNowhere.Contains(c.Resource) && h.StartsWith(c.Resource + " ", StringComparison.Ordinal))))
+        foreach (var held in why.HeldUp)
         {
             session.Out.WriteLine(SafeText.Line(held));
         }
 
-        foreach (var note in plan.Notes)
+        foreach (var note in why.Notes)
         {
             session.Out.WriteLine(session.Ink.Paint(SafeText.Line($"note: {note}"), Tone.Uneasy));
         }

@@ -2,7 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Microkernel.Model.Manifests;
-using Microkernel.Scheduling.Replaying;
+using Microkernel.Replay;
 
 namespace Microkernel.Cli.Output;
 

@@ -2,10 +2,8 @@ using System.Security.Cryptography;
 using System.Text;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
-using Microkernel.Scheduling;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
-using PlannedAction = Microkernel.Scheduling.PlannedAction;
 
 namespace Microkernel.Core.Fencing;
 
@@ -54,18 +52,6 @@ internal static class Unfencing
         level.Devices.Any(step => IsNeeded(snapshot, step.Device))
             ? snapshot.Reports.GetValueOrDefault(node)?.BootId ?? ""
             : "";
-
-    /// <summary>Whether an action would have a node run more before its devices have let it in.</summary>
-    public static bool Holds(ClusterSnapshot snapshot, PlannedAction action)
-    {
-        var node = action.Kind switch
-        {
-            ActionKind.Start or ActionKind.Promote or ActionKind.MigrateFrom => action.Node,
-            ActionKind.MigrateTo => action.Peer,
-            _ => "",
-        };
-        return node.Length > 0 && Missing(snapshot, node).Any();
-    }
 
     /// <summary>Stands for all that a device is told about a node.</summary>
     public static string Fingerprint(ClusterSnapshot snapshot, string node, FencingStep step)

@@ -195,13 +195,14 @@ internal sealed partial class LeaderController : RetryingService
     private Plan PlanOf(ClusterSnapshot snapshot, DateTimeOffset now)
     {
         var (underWay, quorate) = (_board.UnderWayKeys, _quorum.HasQuorum);
+        var holds = _executor.Holds(snapshot);
         if (quorate && _last is { } last && last.Snapshot == snapshot && last.UnderWay.SetEquals(underWay) &&
-            !_inputs.IsAnythingHeldBack && !(now >= last.Plan.RecheckAt))
+            holds.SetEquals(_board.Holds) && !_inputs.IsAnythingHeldBack && !(now >= last.Plan.RecheckAt))
             return last.Plan;
-        var input = _inputs.Build(snapshot, quorate, underWay, now);
-        var plan = Reloads.AddTo(Scheduler.Plan(input), snapshot, underWay);
+        var input = _inputs.Build(snapshot, quorate, underWay, now) with { Holds = [.. holds] };
+        var plan = Scheduler.Plan(input);
         _last = quorate ? (snapshot, underWay, plan) : null;
-        _board.Planned(plan);
+        _board.Planned(plan, input.Holds);
         _plans.Planned(input, plan, snapshot);
         return plan;
     }

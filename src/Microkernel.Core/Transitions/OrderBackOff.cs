@@ -33,6 +33,9 @@ internal sealed class OrderBackOff(TimeProvider time)
     public bool Holds(ActionKey key, ClusterSnapshot snapshot) =>
         _failures.TryGetValue(key, out var last) && last.IsOf(key, snapshot) && time.GetElapsedTime(last.At) < last.Wait;
 
+    /// <summary>The orders that are still to wait.</summary>
+    public IEnumerable<ActionKey> Waiting(ClusterSnapshot snapshot) => _failures.Select(pair => pair.Key).Where(key => Holds(key, snapshot));
+
     private readonly record struct Failure(int Count, long At, TimeSpan Wait, long ObjectsRevision, NodeReport? Report)
     {
         public bool IsOf(ActionKey key, ClusterSnapshot snapshot) =>

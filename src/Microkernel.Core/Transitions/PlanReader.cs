@@ -14,7 +14,7 @@ internal sealed class PlanReader(ClusterTracker tracker, IQuorum quorum, Transit
     {
         var (snapshot, underWay) = (Suppositions.Apply(tracker.Current, request), board.UnderWayKeys);
         var input = InputOf(snapshot, underWay);
-        var plan = Reloads.AddTo(Scheduler.Plan(input), snapshot, underWay);
+        var plan = Scheduler.Plan(input);
         var response = PlanMessages.Of(plan);
         if (request.Explain.Length > 0) response.Explanations.Add(Explain(input, plan, snapshot, request.Explain));
         return response;
@@ -25,7 +25,7 @@ internal sealed class PlanReader(ClusterTracker tracker, IQuorum quorum, Transit
         quorum.IsLeader ? board.HeldUpResources : HeldUp.By(Scheduler.Plan(InputOf(tracker.Current, [])));
 
     private SchedulerInput InputOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay) =>
-        new SchedulerInputs().Build(snapshot, quorum.HasQuorum, underWay, time.GetUtcNow());
+        new SchedulerInputs().Build(snapshot, quorum.HasQuorum, underWay, time.GetUtcNow()) with { Holds = board.Holds };
 
     /// <summary>Of a group each member is explained, of a clone each instance.</summary>
     private static IEnumerable<PlacementExplanation> Explain(

@@ -22,24 +22,4 @@ internal static class Reloads
             else asBefore.Parameters.Remove(parameter);
         return DefinitionDigest.Of(asBefore) == record.Digest;
     }
-
-    /// <summary>The plan with what is to be reloaded besides.</summary>
-    public static Plan AddTo(Plan plan, ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay)
-    {
-        var first = plan.Actions.Count == 0 ? 0 : plan.Actions.Max(action => action.Id) + 1;
-        var due = snapshot.ResourcesByNode.SelectMany(records => records)
-            .Where(pair => IsDue(snapshot, pair.Key, pair.Value) &&
-                snapshot.Members.GetValueOrDefault(pair.Key.Node) is { State: MemberState.Online } member &&
-                member.Incarnation == pair.Value.Incarnation && pair.Value.Pending == PendingOrder.Unspecified)
-            .Select((pair, index) => new PlannedAction
-            {
-                Id = first + index,
-                Kind = ActionKind.Reload,
-                Node = pair.Key.Node,
-                Resource = pair.Key.Resource,
-                UnderWay = underWay.Contains(new ActionKey(ActionKind.Reload, pair.Key.Node, pair.Key.Resource)),
-                Reason = "its parameters changed, and its agent takes them without a restart",
-            }).ToList();
-        return due.Count == 0 ? plan : plan with { Actions = [.. plan.Actions, .. due] };
-    }
 }

@@ -30,10 +30,8 @@ internal static class ResourceObservations
                 !Refreshes.IsDue(snapshot, at, record)
                 ? StateOf(record)
                 : ObservedState.Unknown,
-            // What is reloaded next is not to be restarted.
-            Digest = Reloads.IsDue(snapshot, at, record)
-                ? DefinitionDigest.Of(snapshot.DeclarationOf(at.Resource)!.Resource)
-                : record.Digest,
+            Digest = record.Digest,
+            Reloadable = Reloads.IsDue(snapshot, at, record),
             FailureCount = unfit is null ? (int)record.Failures : 0,
             LastFailure = record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 }
                 ? new FailureRecord(FailedOperation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
@@ -47,9 +45,10 @@ internal static class ResourceObservations
             PromotionScore = NodeAttributes.PromotionScoreOf(attributes, at.Resource),
             MayBePromoted = record.Promoted,
             MigratedTo = Migrations.Ended(record),
+            MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,
             // A cleanup that its node has yet to hear of ends the waiting at once.
             LeftAt = snapshot.Cleanups.ContainsKey(at) ? null : record.LeftAt?.ToDateTimeOffset(),
-            Pending = isCurrent && record.Pending is not (PendingOrder.Unspecified or PendingOrder.Reload)
+            Pending = isCurrent && record.Pending != PendingOrder.Unspecified
                 ? OrderForms.Of(record.Pending).Planned
                 : PendingAt(at, record, underWay),
         };
@@ -92,7 +91,7 @@ internal static class ResourceObservations
     private static readonly ActionKind[] Pending =
     [
         ActionKind.Start, ActionKind.Stop, ActionKind.Promote, ActionKind.Demote, ActionKind.MigrateTo, ActionKind.MigrateFrom,
-        ActionKind.Probe,
+        ActionKind.Probe, ActionKind.Reload,
     ];
 
     private static FailureRecord FailureOf(OperationFailure failure) => new(

@@ -53,10 +53,14 @@ internal sealed class TransitionBoard(TimeProvider time)
         }
     }
 
-    public void Planned(Plan plan)
+    /// <summary>What could not be ordered when the last plan was made.</summary>
+    public IReadOnlyList<Hold> Holds { get; private set; } = [];
+
+    public void Planned(Plan plan, IReadOnlyList<Hold> holds)
     {
         lock (_lock)
         {
+            Holds = holds;
             _heldUp = HeldUp.By(plan);
             if (plan.Actions.Count == 0)
             {
@@ -95,7 +99,7 @@ internal sealed class TransitionBoard(TimeProvider time)
         lock (_lock)
         {
             _underWay.Clear();
-            _heldUp = HeldUp.None;
+            (_heldUp, Holds) = (HeldUp.None, []);
             _transition = null;
         }
     }

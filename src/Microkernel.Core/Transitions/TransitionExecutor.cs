@@ -27,13 +27,22 @@ internal sealed partial class TransitionExecutor(
     /// <summary>An action ended, or may be tried again.</summary>
     public event Action? Progressed;
 
+    /// <summary>What could not be ordered now if it were planned. The plan is made with these, and so shows them.</summary>
+    public HashSet<Hold> Holds(ClusterSnapshot snapshot)
+    {
+        var holds = _backOff.Waiting(snapshot).Select(key =>
+            new Hold(key.Kind, key.Node, key.Resource, "its last order could not be carried out, and is repeated after a pause")).ToHashSet();
+        foreach (var node in snapshot.Members.Keys)
+            if (AgainstFencing(node, snapshot) is { } reason) holds.Add(new Hold(ActionKind.Fence, node, "", reason));
+        return holds;
+    }
+
     /// <summary>Orders what can be ordered now and what its node has room for.</summary>
     public void Dispatch(Plan plan, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
     {
         _planned = plan.Actions;
         var underWay = board.UnderWayKeys;
-        var ready = plan.Actions.Where(action =>
-            !action.UnderWay && action.After.Count == 0 && !underWay.Contains(ActionKey.Of(action)) && !IsHeldUp(action, snapshot));
+        var ready = plan.Actions.Where(action => action.IsReady && !underWay.Contains(ActionKey.Of(action)));
         // What is told to all instances of a clone happens to all of them at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
         foreach (var action in Bounded(
@@ -51,11 +60,10 @@ internal sealed partial class TransitionExecutor(
     private static IEnumerable<PlannedAction> Bounded(IEnumerable<PlannedAction> actions, int limit, int underWay) =>
         limit == 0 ? actions : actions.Where(action => action.Kind == ActionKind.Fence || underWay++ < limit);
 
-    private bool IsHeldUp(PlannedAction action, ClusterSnapshot snapshot) =>
-        (action.Kind == ActionKind.Fence &&
-            (Maintenance.HoldsFencing(snapshot, action.Node) || fencing.IsShooting(action.Node) ||
-                fencing.Wait(action.Node) > TimeSpan.Zero || HasDecidingVote(action.Node, snapshot))) ||
-        Unfencing.Holds(snapshot, action) || _backOff.Holds(ActionKey.Of(action), snapshot);
+    private string? AgainstFencing(string node, ClusterSnapshot snapshot) =>
+        fencing.IsShooting(node) ? "another fencing of it is under way"
+        : fencing.Wait(node) > TimeSpan.Zero ? "its last fencing failed, and is tried again after a pause"
+        : HasDecidingVote(node, snapshot) ? "it answers again, and without its vote there is no quorum" : null;
 
     /// <summary>What an operator or a driver asked for is done all the same.</summary>
     private bool HasDecidingVote(string node, ClusterSnapshot snapshot) => !snapshot.FenceRequests.ContainsKey(node) && DecidingVote.IsOf(

@@ -23,6 +23,7 @@ public static class PlanInputReader
                 .. input.Moves.Select(move => new MoveWish(
                     move.Resource, move.HasTo ? move.To : null, move.HasFrom ? move.From : null)),
             ],
+            Holds = [.. input.Holds.Select(hold => new Hold(PlanWords.Read<ActionKind>(hold.Action), hold.Node, hold.Resource, hold.Reason))],
         };
     }
 
@@ -62,5 +63,9 @@ public static class PlanInputReader
         MigratedTo = seen.HasMigratedTo ? seen.MigratedTo : null,
         LeftAt = seen.LeftAt?.ToDateTimeOffset(),
         Pending = seen.Pending == PlanWords.None ? null : PlanWords.Read<ActionKind>(seen.Pending),
+        MigratingTo = seen.HasMigratingTo ? seen.MigratingTo : null,
+        DependsOn = seen.DependsOn,
+        MayNotFence = seen.MayNotFence,
+        Reloadable = seen.Reloadable,
     };
 }

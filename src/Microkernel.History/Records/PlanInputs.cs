@@ -21,6 +21,13 @@ public static class PlanInputs
             Objects = { objects.Where(item => item.SpecCase != V1.Object.SpecOneofCase.Secret) },
             Nodes = { input.Nodes.Select(Write) },
             Moves = { input.Moves.Select(Write) },
+            Holds =
+            {
+                input.Holds.Select(hold => new PlanInputHold
+                {
+                    Action = PlanWords.Write(hold.Kind), Node = hold.Node, Resource = hold.Resource, Reason = hold.Reason,
+                }),
+            },
         };
     }
 
@@ -54,7 +61,11 @@ public static class PlanInputs
             MayBePromoted = seen.MayBePromoted,
             LeftAt = seen.LeftAt?.ToTimestamp(),
             Pending = seen.Pending is { } pending ? PlanWords.Write(pending) : PlanWords.None,
+            DependsOn = { seen.DependsOn },
+            MayNotFence = seen.MayNotFence,
+            Reloadable = seen.Reloadable,
         };
+        if (seen.MigratingTo is { } destination) written.MigratingTo = destination;
         if (seen.Unfit is { } unfit) written.Unfit = unfit;
         if (seen.PromotionScore is { } score) written.PromotionScore = score;
         if (seen.MigratedTo is { } node) written.MigratedTo = node;

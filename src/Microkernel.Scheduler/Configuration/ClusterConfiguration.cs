@@ -11,72 +11,69 @@ namespace Microkernel.Scheduling;
 /// </summary>
 public sealed class ClusterConfiguration
 {
-    // Where they are sorted by name, it decides nothing in which order things are declared.
-    private ClusterConfiguration(IEnumerable<V1.Object> objects, bool isSorted)
+    private ClusterConfiguration(IEnumerable<V1.Object> objects)
     {
-        var bySpec = objects.ToLookup(o => o.SpecCase);
+        var bySpec = objects.OrderBy(o => o.Name(), StringComparer.Ordinal).ToLookup(o => o.SpecCase);
         Spec = bySpec[SpecOneofCase.Cluster].FirstOrDefault()?.Cluster ?? new ClusterSpec();
         Cluster = EffectiveCluster.Of(Spec);
-        Locations = [.. bySpec[SpecOneofCase.Location]];
-        Colocations = [.. bySpec[SpecOneofCase.Colocation]];
-        Orders = [.. bySpec[SpecOneofCase.Order]];
-        var grouped = new HashSet<string>(StringComparer.Ordinal);
+        var ungrouped = bySpec[SpecOneofCase.Resource].ToDictionary(o => o.Name(), StringComparer.Ordinal);
         var wholes = new List<DeclaredWhole>();
-        var specs = bySpec[SpecOneofCase.Resource].ToDictionary(o => o.Name(), StringComparer.Ordinal);
         foreach (var group in bySpec[SpecOneofCase.Group])
         {
-            var members = group.Group.Members.Where(m => specs.ContainsKey(m) && grouped.Add(m)).ToList();
-            if (members.Count > 0)
-            {
-                wholes.Add(new DeclaredWhole(group.Name(), group.Group,
-                    [.. members.Select(m => new DeclaredResource(specs[m], group, Cluster))]));
-            }
+            var members = new List<V1.Object>();
+            foreach (var name in group.Group.Members)
+                if (ungrouped.Remove(name, out var member)) members.Add(member);
+            if (members.Count > 0) wholes.Add(new DeclaredWhole(group, members, Cluster));
         }
 
-        wholes.AddRange(specs.Values.Where(o => !grouped.Contains(o.Name())).Select(o =>
-            new DeclaredWhole(o.Name(), null, [new DeclaredResource(o, null, Cluster)])));
-        Wholes = isSorted ? [.. wholes.OrderByDescending(w => w.Priority).ThenBy(w => w.Name, StringComparer.Ordinal)]
-            : InOrderOf(bySpec[SpecOneofCase.Resource], wholes);
-        var resources = Wholes.SelectMany(w => w.Members).ToList();
-        for (var i = 0; i < resources.Count; i++)
-        {
-            resources[i].Index = i;
-        }
+        wholes.AddRange(ungrouped.Values.Select(o => new DeclaredWhole(null, [o], Cluster)));
+        wholes.Sort((a, b) => string.CompareOrdinal(a.Name, b.Name));
+        Wholes = wholes.ToDictionary(w => w.Name, StringComparer.Ordinal);
+        ByName = wholes.SelectMany(w => w.Members).ToDictionary(r => r.Name, StringComparer.Ordinal);
+        new LinkReader(MembersOf).Read(wholes, bySpec);
 
-        Resources = resources.ToDictionary(r => r.Name, StringComparer.Ordinal);
-        UsesUtilization = resources.Exists(r => r.Spec.Utilization.Count > 0);
+        // Orders may run against colocations; then the second sorting has the last word.
+        var sorted = LeadersFirst(wholes.SelectMany(w => w.Members), r => r.Orders.SelectMany(o => o.Firsts)
+            .Concat(r.Colocations.Select(c => c.Leader)));
+        Resources = LeadersFirst(sorted, r => r.Colocations.Select(c => c.Leader));
+        for (var i = 0; i < Resources.Count; i++) Resources[i].Index = i;
     }
 
     internal ClusterSpec Spec { get; }
 
     internal EffectiveCluster Cluster { get; }
 
-    /// <summary>Gets groups, and resources that are in none: who is more important first, then by name.</summary>
-    internal IReadOnlyList<DeclaredWhole> Wholes { get; }
+    /// <summary>Gets all resources by name, but each after those that it follows.</summary>
+    internal IReadOnlyList<DeclaredResource> Resources { get; }
 
-    internal Dictionary<string, DeclaredResource> Resources { get; }
+    internal Dictionary<string, DeclaredResource> ByName { get; }
 
-    internal IReadOnlyList<V1.Object> Locations { get; }
-
-    internal IReadOnlyList<V1.Object> Colocations { get; }
-
-    internal IReadOnlyList<V1.Object> Orders { get; }
-
-    /// <summary>Gets whether any resource says what it needs of a node.</summary>
-    internal bool UsesUtilization { get; }
+    private Dictionary<string, DeclaredWhole> Wholes { get; }
 
     /// <summary>Reads the objects of a cluster; kinds that scheduling does not look at are passed over.</summary>
     /// <param name="objects">The declared objects, in any order, valid as a whole.</param>
-    public static ClusterConfiguration FromObjects(IEnumerable<V1.Object> objects) =>
-        new(objects.OrderBy(o => o.Name(), StringComparer.Ordinal), isSorted: true);
+    public static ClusterConfiguration FromObjects(IEnumerable<V1.Object> objects) => new(objects);
 
-    /// <summary>Reads the objects of a saved cluster, in which the order of the file decides between equals.</summary>
-    /// <param name="objects">The objects, in that order.</param>
-    public static ClusterConfiguration InOrder(IEnumerable<V1.Object> objects) => new(objects, isSorted: false);
+    /// <summary>Returns the resource of a name, or the members of the group; none where there is neither.</summary>
+    internal IReadOnlyList<DeclaredResource> MembersOf(string name) =>
+        Wholes.TryGetValue(name, out var whole) ? whole.Members : ByName.TryGetValue(name, out var one) ? [one] : [];
 
-    private static List<DeclaredWhole> InOrderOf(IEnumerable<V1.Object> resources, List<DeclaredWhole> wholes)
+    private static List<DeclaredResource> LeadersFirst(
+        IEnumerable<DeclaredResource> resources, Func<DeclaredResource, IEnumerable<DeclaredResource>> leadersOf)
     {
-        var places = resources.Select((r, i) => (Name: r.Name(), Place: i)).ToDictionary(r => r.Name, r => r.Place);
-        return [.. wholes.OrderBy(w => places[w.Members[0].Name])];
+        var (sorted, met) = (new List<DeclaredResource>(), new HashSet<DeclaredResource>());
+        var path = new Stack<(DeclaredResource Resource, IEnumerator<DeclaredResource> Leaders)>();
+        foreach (var resource in resources.Where(met.Add))
+        {
+            path.Push((resource, leadersOf(resource).GetEnumerator()));
+            while (path.TryPeek(out var top))
+            {
+                if (!top.Leaders.MoveNext()) sorted.Add(path.Pop().Resource);
+                else if (top.Leaders.Current is var leader && met.Add(leader))
+                    path.Push((leader, leadersOf(leader).GetEnumerator()));
+            }
+        }
+
+        return sorted;
     }
 }

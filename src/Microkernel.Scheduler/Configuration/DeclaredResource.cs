@@ -1,67 +1,72 @@
 using Microkernel.Model;
-using Microkernel.Scheduling.Engine;
 using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Internal;
 
-/// <summary>A declared resource with what its group and the cluster say filled in.</summary>
+/// <summary>A declared resource with what its group and the cluster say filled in, and the constraints on it.</summary>
 internal sealed class DeclaredResource
 {
     private readonly EffectiveCluster _cluster;
     private string? _digest;
 
-    public DeclaredResource(V1.Object declared, V1.Object? group, EffectiveCluster cluster)
+    public DeclaredResource(V1.Object declared, V1.Object? group, DeclaredWhole whole, EffectiveCluster cluster)
     {
-        (Object, _cluster) = (declared, cluster);
-        var spec = declared.Resource;
-        var effective = EffectiveResource.Of(spec, group?.Group, cluster);
-        Priority = effective.Priority;
-        Managed = effective.Managed && !spec.Maintenance && group is not { Group.Maintenance: true };
-        FailureTimeout = effective.FailureTimeout;
-        (TargetRole, TargetReason) = TargetOf(spec, group);
-        Settings = new ResourceSettings
-        {
-            Stickiness = effective.Stickiness,
-            MigrationThreshold = effective.MigrationThreshold,
-            AllowMigrate = spec.AllowMigrate,
-            Critical = !spec.HasCritical || spec.Critical,
-            AllowUnhealthyNodes = spec.AllowUnhealthyNodes,
-            Requires = spec.Requires == Requires.Unspecified ? Requires.Fencing : spec.Requires,
-            MultipleActive = spec.MultipleActive == MultipleActive.Unspecified
-                ? MultipleActive.StopStart : spec.MultipleActive,
-            Utilization = spec.Utilization,
-        };
+        (Object, Whole, Name, _cluster) = (declared, whole, declared.Name(), cluster);
+        Effective = EffectiveResource.Of(Spec, group?.Group, cluster);
+        Managed = Effective.Managed && !Spec.Maintenance && group is not { Group.Maintenance: true };
+        Disabled = Spec.TargetRole == TargetRole.Stopped ? new Reason(Why.Disabled)
+            : group?.Group.TargetRole == TargetRole.Stopped ? new Reason(Why.GroupDisabled, group.Name()) : null;
+        StaysUnpromoted = Spec.TargetRole == TargetRole.Unpromoted || group?.Group.TargetRole == TargetRole.Unpromoted;
     }
 
     public V1.Object Object { get; }
 
-    public string Name => Object.Name();
+    public DeclaredWhole Whole { get; }
 
-    /// <summary>Gets or sets the position among all declared resources.</summary>
+    public string Name { get; }
+
+    /// <summary>Gets or sets the position in <see cref="ClusterConfiguration.Resources"/>.</summary>
     public int Index { get; set; } = -1;
 
     public ResourceSpec Spec => Object.Resource;
 
-    public ResourceSettings Settings { get; }
+    public EffectiveResource Effective { get; }
 
-    public int Priority { get; }
+    public CloneSpec? Clone => Whole.Clone;
+
+    public bool IsPromotable => Clone?.Promotable is not null;
 
     public bool Managed { get; }
 
-    public TimeSpan? FailureTimeout { get; }
+    /// <summary>Gets why it shall not run; null where it shall.</summary>
+    public Reason? Disabled { get; }
 
-    /// <summary>Gets the role wanted; unknown: the best that it can have.</summary>
-    public ResourceRole TargetRole { get; }
+    public bool StaysUnpromoted { get; }
 
-    /// <summary>Gets why it shall have that role, as "its target role is Stopped"; empty where nobody said.</summary>
-    public string TargetReason { get; }
+    /// <summary>Gets whether it must never run twice; false where it is declared to require less than fencing.</summary>
+    public bool NeedsFencing => Spec.Requires is not (Requires.Quorum or Requires.Nothing);
 
     /// <summary>Gets the digest of agent and parameters.</summary>
     public string Digest => _digest ??= DefinitionDigest.Of(Spec);
 
+    /// <summary>Gets the locations that name it or its group; the score of a group's counts for the first member.</summary>
+    public List<(V1.Object Location, bool Counts)> Locations { get; } = [];
+
+    /// <summary>Gets the colocations in which it follows.</summary>
+    public List<Colocation> Colocations { get; } = [];
+
+    /// <summary>Gets the colocations in which it is followed.</summary>
+    public List<Colocation> Followers { get; } = [];
+
+    /// <summary>Gets the orders in which it comes second.</summary>
+    public List<Order> Orders { get; } = [];
+
+    /// <summary>Gets the orders in which it comes first.</summary>
+    public List<Order> Successors { get; } = [];
+
     /// <summary>Makes one that stands for what runs and is no longer declared.</summary>
-    public static DeclaredResource Gone(string name, EffectiveCluster cluster) =>
-        new(new V1.Object { Metadata = new ObjectMeta { Name = name }, Resource = new ResourceSpec() }, null, cluster);
+    public static DeclaredResource Gone(string name, bool managed, EffectiveCluster cluster) => new DeclaredWhole(
+        null, [new V1.Object { Metadata = new() { Name = name }, Resource = new() { Managed = managed } }], cluster).Members[0];
 
     /// <summary>Tells what a failure leads to.</summary>
     /// <param name="failed">What failed.</param>
@@ -86,16 +91,5 @@ internal sealed class DeclaredResource
             FailedOperation.MigrateTo => Operation.MigrateTo,
             _ => Operation.MigrateFrom,
         }, _cluster).OnFail;
-    }
-
-    private static (ResourceRole, string) TargetOf(ResourceSpec spec, V1.Object? group)
-    {
-        var role = group?.Group.TargetRole;
-        return spec.TargetRole == V1.TargetRole.Stopped ? (ResourceRole.Stopped, "its target role is Stopped")
-            : role == V1.TargetRole.Stopped
-                ? (ResourceRole.Stopped, $"the target role of group {group!.Name()} is Stopped")
-            : spec.TargetRole == V1.TargetRole.Unpromoted || role == V1.TargetRole.Unpromoted
-                ? (ResourceRole.Unpromoted, "its target role is Unpromoted")
-            : (ResourceRole.Unknown, "");
     }
 }

@@ -35,8 +35,9 @@ public sealed record NodeObservation
     /// <summary>Gets what it has for resources to use.</summary>
     public IReadOnlyDictionary<string, int> Capacity { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Gets whether its fence devices have let it in since it booted.</summary>
-    public bool Unfenced { get; init; }
+    /// <summary>Gets whether the fence devices that have to let it in have done so since it booted; until then nothing
+    /// begins there.</summary>
+    public bool Unfenced { get; init; } = true;
 
     /// <summary>Gets whether a fencing of it is under way.</summary>
     public bool FenceUnderWay { get; init; }

@@ -47,6 +47,19 @@ public sealed record ResourceObservation
 
     /// <summary>Gets the operation that was ordered and has not ended.</summary>
     public ActionKind? Pending { get; init; }
+
+    /// <summary>Gets where a pending <see cref="ActionKind.MigrateTo"/> takes it; null when that is not known.</summary>
+    public string? MigratingTo { get; init; }
+
+    /// <summary>Gets whether its definition has changed only in parameters that its agent takes without a restart.</summary>
+    public bool Reloadable { get; init; }
+
+    /// <summary>Gets the resources that it was started after, by the groups and orders of that time. On its node they
+    /// are stopped or demoted only after it, whatever is declared now. It never causes a stop.</summary>
+    public IReadOnlyList<string> DependsOn { get; init; } = [];
+
+    /// <summary>Gets whether its failure blocks it where it would have the node fenced: it has cost a node already.</summary>
+    public bool MayNotFence { get; init; }
 }
 
 /// <summary>What a resource needs of a node, as its agent told.</summary>

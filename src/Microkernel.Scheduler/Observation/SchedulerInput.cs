@@ -21,4 +21,7 @@ public sealed record SchedulerInput
 
     /// <summary>Gets the wishes to move that are not fulfilled yet; their order does not matter.</summary>
     public IReadOnlyList<MoveWish> Moves { get; init; } = [];
+
+    /// <summary>Gets the actions that cannot be ordered now; their order does not matter.</summary>
+    public IReadOnlyList<Hold> Holds { get; init; } = [];
 }

@@ -13,9 +13,9 @@ public sealed record Explanation(
 
 /// <summary>What a node is worth to a resource.</summary>
 /// <param name="Node">The node.</param>
-/// <param name="Score">Sum of the contributions; below 0 it cannot run there.</param>
+/// <param name="Score">Sum of the contributions; at -INFINITY it cannot run there.</param>
 /// <param name="CannotRun">Why it cannot run there whatever the score, as "in standby"; null when it can.</param>
-/// <param name="Resources">How many resources the node had when this one chose; fewer win a tie.</param>
+/// <param name="Resources">How many other resources the plan puts on the node; fewer win a tie.</param>
 /// <param name="Contributions">What makes up the score, in the order in which it was added.</param>
 public sealed record NodeScore(
     string Node, int Score, string? CannotRun, int Resources, IReadOnlyList<ScoreContribution> Contributions);

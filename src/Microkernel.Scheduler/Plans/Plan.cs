@@ -18,4 +18,8 @@ public sealed record Plan
 
     /// <summary>Gets when time alone may change the plan, as when a failure expires; null: never.</summary>
     public DateTimeOffset? RecheckAt { get; init; }
+
+    /// <summary>Gets whether the search has shown that no placement is better; false: it ran out of steps, and the
+    /// placement is the best that it found.</summary>
+    public bool IsProvenBest { get; init; }
 }

@@ -27,6 +27,12 @@ public sealed record PlannedAction
     /// for.</summary>
     public bool UnderWay { get; init; }
 
+    /// <summary>Gets what keeps it from being ordered besides <see cref="After"/>, in one sentence; null: nothing.</summary>
+    public string? HeldBy { get; init; }
+
+    /// <summary>Gets whether it is to be ordered now.</summary>
+    public bool IsReady => !UnderWay && After.Count == 0 && HeldBy is null;
+
     /// <summary>Gets the priority of the resource: where not all can begin at once, the highest begins first.</summary>
     public int Priority { get; init; }
 
@@ -62,8 +68,7 @@ public enum ActionKind
     /// </summary>
     MigrateFrom,
 
-    /// <summary>Has the resource take changed parameters without a restart. The scheduler never plans it: who carries a
-    /// plan out adds it, and until it is done tells the scheduler of no change.</summary>
+    /// <summary>Has the resource take changed parameters without a restart.</summary>
     Reload,
 
     /// <summary>Takes the node's power or storage away; it succeeds when the node is verified off.</summary>

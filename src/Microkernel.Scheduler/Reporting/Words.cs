@@ -8,6 +8,7 @@ public static class Words
     {
         1 => "once",
         2 => "twice",
+        >= Model.Scores.Infinity => "too often",
         _ => $"{count} times",
     };
 }

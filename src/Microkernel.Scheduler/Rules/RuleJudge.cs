@@ -2,7 +2,7 @@ using System.Globalization;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Scheduling.Rules;
+namespace Microkernel.Scheduling.Internal;
 
 /// <summary>Tells whether a node fulfils a declared condition.</summary>
 internal static class RuleJudge

@@ -1,6 +1,4 @@
-using Microkernel.Scheduling.Engine;
-
-namespace Microkernel.Scheduling.Rules;
+namespace Microkernel.Scheduling.Internal;
 
 /// <summary>What rules look at.</summary>
 /// <param name="Node">The node that is judged.</param>

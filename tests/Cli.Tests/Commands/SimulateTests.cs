@@ -113,7 +113,7 @@ public sealed class SimulateTests : IDisposable
         var web = await CommandRun.StartAsync("why", "web", "--cib", cib);
         var ip = await CommandRun.StartAsync("why", "ip", "--cib", cib);
 
-        Assert.Contains("fail-count 3, migration-threshold 2", web.Output, StringComparison.Ordinal);
+        Assert.Contains("3 times on n1, and its migration threshold is 2", web.Output, StringComparison.Ordinal);
         Assert.Contains("it must be with web, which runs nowhere (colocation c)", ip.Output, StringComparison.Ordinal);
     }
 

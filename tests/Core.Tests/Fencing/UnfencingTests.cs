@@ -2,10 +2,8 @@ using Microkernel.Core.Fencing;
 using Microkernel.Core.State;
 using Microkernel.Core.Tests.Membership;
 using Microkernel.Node.V1;
-using Microkernel.Scheduling;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
-using PlannedAction = Microkernel.Scheduling.PlannedAction;
 
 namespace Microkernel.Core.Tests.Fencing;
 
@@ -43,19 +41,15 @@ public class UnfencingTests
         Assert.Equal(["lun"], Unfencing.Missing(moved, "b"));
     }
 
-    [Theory]
-    [InlineData(ActionKind.Start, "b", "", true)]
-    [InlineData(ActionKind.Promote, "b", "", true)]
-    [InlineData(ActionKind.MigrateTo, "a", "b", true)]
-    [InlineData(ActionKind.Stop, "b", "", false)]
-    [InlineData(ActionKind.Probe, "b", "", false)]
-    [InlineData(ActionKind.Start, "a", "", false)]
-    public void Holds_NodeThatIsNotLetIn_RunsNothingMore(ActionKind kind, string node, string peer, bool held)
+    [Fact]
+    public void SchedulerInput_NodeThatIsNotLetIn_SaysSo()
     {
-        var action = new PlannedAction { Id = 1, Kind = kind, Node = node, Peer = peer, Resource = "fs", Reason = "" };
+        Assert.Equal(["b"], NotLetIn(Declared("fence_scsi")));
+        Assert.Empty(NotLetIn(LetIn(Declared("fence_scsi"))));
 
-        Assert.Equal(held, Unfencing.Holds(Declared("fence_scsi"), action));
-        Assert.False(Unfencing.Holds(LetIn(Declared("fence_scsi")), action));
+        static IEnumerable<string> NotLetIn(ClusterSnapshot snapshot) => new Microkernel.Core.Transitions.SchedulerInputs()
+            .Build(snapshot.Declared(new Object { Metadata = new() { Name = "b" }, Node = new() }), quorate: true, [], DateTimeOffset.UnixEpoch)
+            .Nodes.Where(node => !node.Unfenced).Select(node => node.Name);
     }
 
     [Fact]

@@ -96,9 +96,7 @@ public class ResourceObservationsTests
         after.Parameters["debug"] = "1";
         var snapshot = Snapshots.Online("a").Record("a", "db", record).Declare("db", o => o.Resource = after);
 
-        Assert.Equal(DefinitionDigest.Of(after), See(snapshot, "a", "db").Digest);
-        var plan = Reloads.AddTo(Nothing, snapshot, []);
-        Assert.Equal((ActionKind.Reload, "a", "db"), (plan.Actions[0].Kind, plan.Actions[0].Node, plan.Actions[0].Resource));
+        Assert.Equal([ActionKind.Reload], Planned(snapshot));
 
         Assert.All(
             [
@@ -106,11 +104,10 @@ public class ResourceObservationsTests
                 snapshot.Declare("all", o => o.Group = new GroupSpec { Members = { "db" }, Maintenance = true }),
                 snapshot.Declare("all", o => o.Group = new GroupSpec { Members = { "db" }, Managed = false }),
             ],
-            leftAlone => Assert.Empty(Reloads.AddTo(Nothing, leftAlone, []).Actions));
+            leftAlone => Assert.Empty(Planned(leftAlone)));
 
         after.Parameters["port"] = "2";
-        Assert.Equal(record.Digest, See(snapshot, "a", "db").Digest);
-        Assert.Empty(Reloads.AddTo(Nothing, snapshot, []).Actions);
+        Assert.Equal([ActionKind.Stop, ActionKind.Start], Planned(snapshot));
     }
 
     [Fact]
@@ -133,7 +130,8 @@ public class ResourceObservationsTests
         Assert.Equal(ObservedState.Unknown, See(snapshot, "a", "db").State);
     }
 
-    private static Plan Nothing { get; } = new() { Placements = [], Actions = [], Notices = [], FulfilledMoves = [] };
+    private static IEnumerable<ActionKind> Planned(ClusterSnapshot snapshot) => Scheduler
+        .Plan(new SchedulerInputs().Build(snapshot, quorate: true, [], DateTimeOffset.UnixEpoch)).Actions.Select(action => action.Kind);
 
     private static ResourceObservation See(
         ClusterSnapshot snapshot, string node, string resource, params ActionKey[] underWay)

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Microkernel.Scheduling.Tests.Conformance;
 
-/// <summary>The same CIB with constraints and states of nodes the other way round, which must not matter.</summary>
+/// <summary>The same CIB with its constraints the other way round, which must not matter.</summary>
 internal static class Shuffled
 {
     public static string Of(string xml)

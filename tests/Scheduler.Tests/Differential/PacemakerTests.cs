@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Microkernel.Replay;
 using Microkernel.Scheduling.Tests.Conformance;
 using Microkernel.Scheduling.Tests.Properties;
@@ -6,78 +5,54 @@ using Microkernel.Scheduling.Tests.Worlds;
 
 namespace Microkernel.Scheduling.Tests.Differential;
 
-/// <summary>Random clusters as they are declared and seen, exported for crm_simulate and planned by us.</summary>
+/// <summary>Random clusters, played by crm_simulate and by us.</summary>
 public class PacemakerTests
 {
-    private const int MaxPercentDifferent = 10;
-
     private static readonly int Clusters =
         int.TryParse(Environment.GetEnvironmentVariable("DIFFERENTIAL_CASES"), out var cases) ? cases : 100;
 
     [Fact]
-    public void Plan_RandomClusters_LeadWherePacemakersDo()
-    {
-        Assert.SkipUnless(CrmSimulate.IsInstalled, "crm_simulate (package pacemaker-cli-utils) is not installed");
-        var differences = Enumerable.Range(0, Clusters).Select(Compare).OfType<string>().ToList();
-        var summary = $"{differences.Count} of {Clusters} clusters differ";
-        if (Environment.GetEnvironmentVariable("DIFFERENTIAL_REPORT") is { Length: > 0 } file)
+    public void Simulate_RandomCibs_AgreeWithPacemaker() =>
+        Compare("cib", seed => new RandomCib(seed).Write(), maxPercentDifferent: 5);
+
+    // These are dense with constraints, also contradictory ones and ones on unmanaged resources.
+    [Fact]
+    public void Simulate_ExportedRandomClusters_AgreeWithPacemaker() =>
+        Compare("exported", seed => WorldCib.Of(WorldOf(seed)), maxPercentDifferent: 10);
+
+    [Fact]
+    public void Read_ExportedRandomClusters_ArePlannedAsTheClustersThemselves() =>
+        Assert.All(Enumerable.Range(0, Clusters).Select(WorldOf), world =>
         {
-            File.WriteAllLines($"{file}.declared", differences.Prepend(summary));
-        }
+            var saved = SavedCluster.Read(WorldCib.Of(world), new CibSimulationOptions { Now = world.Now });
 
-        Assert.True(differences.Count * 100 <= Clusters * MaxPercentDifferent,
-            $"{summary}; the first:\n{string.Join('\n', differences.Take(3))}");
-    }
+            Assert.Equal(PlacesOf(world.Input()), PlacesOf(saved.Input));
+        });
 
-    private static string? Compare(int seed)
+    private static IEnumerable<string> PlacesOf(SchedulerInput input) =>
+        Scheduler.Plan(input).Placements.Select(p => $"{p.Resource} {p.Node} {p.Promoted}");
+
+    private static World WorldOf(int seed)
     {
         var random = new Random(seed);
-        var world = PlainWorldGenerator.Make(new Tape([.. Enumerable.Range(0, 400).Select(_ => random.Next())]));
-        var story = world.ToString();
-        var cib = WorldCib.Of(world);
-        var (_, output, after) = CrmSimulate.Run(cib);
-        var expected = Expected(cib, output);
-        var plan = Scheduler.Plan(world.Input());
-        foreach (var action in plan.Actions)
-        {
-            world.Apply(action);
-        }
-
-        var different = world.Resources
-            .Where(r => !expected.Places.GetValueOrDefault(r, []).SequenceEqual(Places(world, r)))
-            .Select(r => $"{r}: Pacemaker [{string.Join(", ", expected.Places.GetValueOrDefault(r, []))}], ours "
-                + $"[{string.Join(", ", Places(world, r))}]").ToList();
-        if (different.Count == 0)
-        {
-            return null;
-        }
-
-        // What Pacemaker does in two transitions, as once a lost node's resources are known to be stopped, is often
-        // one here.
-        var later = Expected(cib, CrmSimulate.Run(after).Output);
-        if (world.Resources.All(r => later.Places.GetValueOrDefault(r, []).SequenceEqual(Places(world, r))))
-        {
-            return null;
-        }
-
-        // Where the engine says the same of the exported CIB, the difference is one of meaning, not of reading.
-        var played = CibSimulation.Run(cib, new CibSimulationOptions());
-        var isRead = world.Resources.All(r => Places(world, r).SequenceEqual(
-            played.Resources.GetValueOrDefault(r, []).Select(p => $"{p.Node} {p.Role}").Order(StringComparer.Ordinal)));
-        return $"seed {seed}{(isRead ? "" : " (read otherwise)")}: {string.Join("; ", different)}\n{story}{output}"
-            + PlanText.Of(plan);
+        return PlainWorldGenerator.Make(new Tape([.. Enumerable.Range(0, 400).Select(_ => random.Next())]));
     }
 
-    private static ExpectedState Expected(string cib, string output)
+    private static void Compare(string kind, Func<int, string> cibOf, int maxPercentDifferent)
     {
-        var root = XDocument.Parse(cib).Root!;
-        return ExpectedState.Read(output, clone => [.. root.Descendants("clone")
-            .Where(c => c.Attribute("id")!.Value == clone).Descendants("primitive")
-                .Select(p => p.Attribute("id")!.Value)]);
-    }
+        CrmSimulate.SkipUnlessInstalled();
+        var differences = Enumerable.Range(0, Clusters)
+            .SelectMany(seed => Comparison.Of(cibOf(seed), ConformanceCase.Today)
+                .Select(d => (Seed: seed, Measure: d.Key, d.Value))).ToList();
+        var report = string.Join('\n', differences.Select(d => $"seed {d.Seed} {d.Measure}: {d.Value}"));
+        if (Environment.GetEnvironmentVariable("DIFFERENTIAL_REPORT") is { Length: > 0 } folder)
+        {
+            File.WriteAllText(Path.Combine(Directory.CreateDirectory(folder).FullName, $"{kind}.txt"), report);
+            differences.ForEach(d => File.WriteAllText(Path.Combine(folder, $"{kind}-{d.Seed}.xml"), cibOf(d.Seed)));
+        }
 
-    private static IEnumerable<string> Places(World world, string resource) => world.NodesRunning(resource)
-        .Select(n => $"{n} " + (world.CloneOf(resource)?.Promotable is null ? "Started"
-            : world.At((n, resource)).State == ObservedState.Promoted ? "Promoted" : "Unpromoted"))
-        .Order(StringComparer.Ordinal);
+        var counts = differences.CountBy(d => d.Measure);
+        Assert.True(
+            counts.All(c => c.Key != Measure.Fencing && c.Value * 100 <= Clusters * maxPercentDifferent), report);
+    }
 }

@@ -1,85 +1,91 @@
-using System.Globalization;
-using System.Text;
-using Microkernel.Replay;
-using Microkernel.Scheduling.Engine;
+using Microkernel.Model;
+using Microkernel.Scheduling.Tests.Worlds;
+using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Tests.Properties;
 
-/// <summary>What a simulation costs grows with the saved state, and no faster: counted in steps and bytes, not by a clock.</summary>
+/// <summary>What a plan costs grows with the cluster, and no faster: counted in steps and bytes, not by a clock.</summary>
 public class GrowthTests
 {
-    private const int Small = 300;
+    private const int Small = 150;
     private const int Times = 10;
 
-    /// <summary>Something of the cost may grow a little faster, as sorting does.</summary>
-    private const double Allowed = 1.25 * Times;
+    /// <summary>Lists grow by doubling, so that one size may need up to twice as much for each entry as another.</summary>
+    private const double Allowed = 1.5 * Times;
 
     [Theory]
     [InlineData("pairs")]
     [InlineData("chain")]
     [InlineData("hub")]
+    [InlineData("cloned hub")]
     [InlineData("groups")]
     [InlineData("clones")]
-    [InlineData("templates")]
-    public void Simulate_TenTimesTheResources_CostsTenTimesAsMuch(string shape)
+    [InlineData("guests")]
+    public void Plan_TenTimesTheResources_CostsTenTimesAsMuch(string shape)
     {
         // The first run compiles, and fills caches.
-        CostOf(shape, Small, alsoAfterwards: false);
-        foreach (var alsoAfterwards in new[] { false, true })
-        {
-            var (few, many) = (CostOf(shape, Small, alsoAfterwards), CostOf(shape, Small * Times, alsoAfterwards));
+        CostsOf(shape, Small);
 
+        foreach (var (few, many) in CostsOf(shape, Small).Zip(CostsOf(shape, Small * Times)))
+        {
             Assert.InRange((double)many.Steps / few.Steps, 0, Allowed);
             Assert.InRange((double)many.Bytes / few.Bytes, 0, Allowed);
         }
     }
 
-    /// <param name="shape">What binds the resources.</param>
-    /// <param name="count">How many there are.</param>
-    /// <param name="alsoAfterwards">Whether the state in which all were started is planned for, too.</param>
-    private static (long Steps, long Bytes) CostOf(string shape, int count, bool alsoAfterwards)
+    /// <summary>Returns what it costs to start all, to find it at rest, and to recover from the loss of a node.</summary>
+    private static List<(long Steps, long Bytes)> CostsOf(string shape, int count)
     {
-        var cib = Write(shape, count);
-        var (steps, bytes) = (Steps.Count, GC.GetAllocatedBytesForCurrentThread());
-        var result = alsoAfterwards
-            ? CibSimulation.RunTwice(cib, new CibSimulationOptions())
-            : CibSimulation.Run(cib, new CibSimulationOptions());
-        Assert.Equal(alsoAfterwards, result.Actions.Count == 0);
-        return (Steps.Count - steps, GC.GetAllocatedBytesForCurrentThread() - bytes);
+        var (world, costs) = (Make(shape, count), new List<(long, long)>());
+        var (configuration, resources) = (ClusterConfiguration.FromObjects(world.Objects), world.Resources.ToList());
+        Assert.NotEmpty(Play());
+        Assert.Empty(Play());
+        world.Nodes["n1"] = world.Nodes["n1"] with { Condition = NodeCondition.Unclean };
+        Assert.NotEmpty(Play());
+        return costs;
+
+        IReadOnlyList<PlannedAction> Play()
+        {
+            var input = new SchedulerInput
+            {
+                Time = world.Now,
+                Quorate = true,
+                Configuration = configuration,
+                Nodes = [.. world.Nodes.Values.Select(node => node with { Resources = resources.ConvertAll(name => world.At((node.Name, name))) })],
+            };
+            var bytes = GC.GetAllocatedBytesForCurrentThread();
+            var plan = Scheduler.Plan(input);
+            bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
+            costs.Add((new Internal.Layout(Internal.StatusReader.Read(input)).Board.Steps, bytes));
+            Assert.DoesNotContain(plan.Notices, notice => notice.Code == "no-node");
+            foreach (var action in plan.Actions) world.Apply(action);
+            return plan.Actions;
+        }
     }
 
-    private static string Write(string shape, int count)
+    private static World Make(string shape, int count)
     {
-        var (resources, constraints) = (new StringBuilder(), new StringBuilder());
+        var world = new World();
+        foreach (var name in new[] { "n1", "n2", "n3" })
+            world.Nodes[name] = new NodeObservation
+            {
+                Name = name,
+                Condition = NodeCondition.Online,
+                Capacity = shape == "guests" ? new Dictionary<string, int> { ["memory"] = 2 * count } : [],
+            };
         for (var i = 0; i < count; i++)
         {
-            var primitive = shape == "templates" ? Text($"<primitive id='r{i}' template='t'/>")
-                : Text($"<primitive id='r{i}' class='ocf' provider='heartbeat' type='Dummy'/>");
-            resources.Append(shape switch
-            {
-                "groups" => (i % 3 == 0 ? Text($"<group id='g{i}'>") : "") + primitive + (i % 3 == 2 ? "</group>" : ""),
-                "clones" when i % 10 == 0 => Text($"<clone id='c{i}'>") + primitive + "</clone>",
-                _ => primitive,
-            });
-            var other = shape switch { "chain" => i - 1, "hub" => 0, "pairs" when i % 2 == 1 => i - 1, _ => -1 };
-            if (other >= 0 && other != i)
-            {
-                constraints.Append(Text($"<rsc_colocation id='c{i}' rsc='r{i}' with-rsc='r{other}' score='INFINITY'/>"))
-                    .Append(Text($"<rsc_order id='o{i}' first='r{other}' then='r{i}'/>"));
-            }
+            var resource = (world[$"r{i}"] = new V1.Object { Resource = World.PlainResource("d1") }).Resource;
+            resource.Utilization["memory"] = 1 + (i % 4);
+            if ((shape == "clones" && i % 10 == 0) || (shape == "cloned hub" && i == 0)) resource.Clone_ = new CloneSpec();
+            if (shape == "groups" && i % 3 == 2)
+                world[$"g{i}"] = new V1.Object { Group = new GroupSpec { Members = { $"r{i - 2}", $"r{i - 1}", $"r{i}" } } };
+            var other = shape switch { "chain" => i - 1, "hub" or "cloned hub" => 0, "pairs" when i % 2 == 1 => i - 1, _ => -1 };
+            if (other < 0 || other == i) continue;
+            world[$"c{i}"] = new V1.Object { Colocation = new() { Resource = $"r{i}", With = $"r{other}", Score = Scores.Infinity } };
+            world[$"o{i}"] = new V1.Object { Order = new() { First = $"r{other}", Then = $"r{i}" } };
         }
 
-        var nodes = Enumerable.Range(1, 3).ToList();
-        return $"""
-            <cib have-quorum="1" dc-uuid="1"><configuration>
-              <crm_config/><nodes>{string.Concat(nodes.Select(n => Text($"<node id='{n}' uname='n{n}'/>")))}</nodes>
-              <resources><template id="t" class="ocf" provider="heartbeat" type="Dummy"/>
-                <primitive id="fence" class="stonith" type="fence_x"/>{resources}</resources>
-              <constraints>{constraints}</constraints>
-            </configuration><status>{string.Concat(nodes.Select(n => Text(
-                $"<node_state id='{n}' uname='n{n}' in_ccm='true' crmd='online' join='member' expected='member'/>")))}</status></cib>
-            """;
+        return world;
     }
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,31 +1,21 @@
-using FsCheck;
-using FsCheck.Fluent;
+using Microkernel.Model.Validation;
 using Microkernel.Scheduling.Tests.Worlds;
 
 namespace Microkernel.Scheduling.Tests.Properties;
 
 public class PlanProperties
 {
-    // Odd and without a pattern, as the generator asks for (SplitMix).
-    private const ulong Gamma = 0x9E3779B97F4A7C15;
-
-    // Clusters tried by each property; a nightly run tries more.
-    private static readonly int Clusters =
-        int.TryParse(Environment.GetEnvironmentVariable("PROPERTY_CASES"), out var cases) ? cases : 2000;
-
-    // The same clusters each time, so that a change is judged by what it changes. PROPERTY_SEED=N tries others: some in ten
-    // thousand still break a rule (docs/scheduler-conformance.md).
-    private static readonly ulong Seed =
-        ulong.TryParse(Environment.GetEnvironmentVariable("PROPERTY_SEED"), out var seed) ? seed : 1;
+    [Fact]
+    public void Worlds_AsTheyAreGenerated_AreValid() => Trials.Check(Trials.Count / 10, tape =>
+        WorldGenerator.Make(tape) is var world && ObjectValidator.ValidateSet([.. world.Objects]) is [var problem, ..] ? $"{problem}\n{world}" : null);
 
     [Fact]
     public void Plan_CarriedOutInAnyOrderItAllows_KeepsEveryRuleAtEachStep() => Check(tape =>
     {
         var world = WorldGenerator.Make(tape);
         var plan = Scheduler.Plan(world.Input());
-        var cluster = world.ToString();
         var broken = new Watch(world, plan).Play(tape);
-        return broken is null ? null : $"{broken}\n{cluster}{PlanText.Of(plan)}";
+        return broken is null ? null : $"{broken}\n{WorldGenerator.Make(tape.Rewound())}{PlanText.Of(plan)}";
     });
 
     /// <summary>The leader plans anew while orders are carried out: what waited for them waits on.</summary>
@@ -63,7 +53,7 @@ public class PlanProperties
     public void Plan_AfterThePlanIsCarriedOut_IsEmpty() => Check(tape =>
     {
         var world = WorldGenerator.Make(tape);
-        var story = world.ToString();
+        var story = "";
         var last = 0;
         for (var round = 0; ; round++)
         {
@@ -75,12 +65,13 @@ public class PlanProperties
             }
 
             // A wish that is fulfilled ends, and what else was drawn along may go back. Where nobody had looked before,
-            // agents tell only then who may be promoted.
-            last = world.Moves.Count > 0 || plan.FulfilledMoves.Count > 0
-                || plan.Actions.Any(a => a.Kind == ActionKind.Probe) ? 1 : last;
+            // agents tell only then who may be promoted. What an order needs only for a start is free once that is done.
+            last = world.Moves.Count > 0 || plan.FulfilledMoves.Count > 0 || plan.Actions.Any(a => a.Kind == ActionKind.Probe
+                || (a.Kind == ActionKind.Start && world.Declared.Values.Any(o => o.Order is { Kind: V1.OrderKind.Mandatory, Symmetrical: false } order
+                    && world.WholeOf(order.Then) == world.WholeOf(a.Resource.Split(':')[0])))) ? 1 : last;
             if (round > last)
             {
-                return story;
+                return WorldGenerator.Make(tape.Rewound()) + story;
             }
 
             foreach (var action in plan.Actions)
@@ -132,15 +123,5 @@ public class PlanProperties
         return list;
     }
 
-    private static void Check(Func<Tape, string?> broken)
-    {
-        var tapes = ArbMap.Default.ArbFor<int[]>();
-        var deep = tapes.Generator.Resize(400).Select(t => t.Select(c => c & int.MaxValue).ToArray());
-        var property = Prop.ForAll(Arb.From(deep, tapes.Shrinker), choices =>
-        {
-            var rule = broken(new Tape(choices));
-            return (rule is null).Label(rule ?? "");
-        });
-        FsCheck.Check.One(Config.QuickThrowOnFailure.WithMaxTest(Clusters).WithEndSize(200).WithReplay(Seed, Gamma), property);
-    }
+    private static void Check(Func<Tape, string?> broken) => Trials.Check(Trials.Count, broken);
 }

@@ -1,13 +1,14 @@
 namespace Microkernel.Scheduling.Tests.Properties;
 
-/// <summary>Choices that FsCheck makes and shrinks: a shorter tape of smaller numbers gives a simpler
-/// cluster.</summary>
+/// <summary>Random choices: smaller numbers give a simpler cluster.</summary>
 internal sealed class Tape(int[] choices)
 {
     private int _next;
 
     /// <summary>Chooses from 0 to <paramref name="count"/> - 1; 0 when the tape is at its end.</summary>
     public int Below(int count) => _next < choices.Length ? (int)((uint)choices[_next++] % (uint)count) : 0;
+
+    public Tape Rewound() => new(choices);
 
     public bool OneIn(int count) => Below(count) == count - 1;
 

@@ -13,6 +13,7 @@ internal sealed class Watch
     private readonly HashSet<string> _leftAlone;
     private readonly List<(string Dependent, string Primary, int Score)> _colocations = [];
     private readonly List<(string First, string Then, bool Symmetrical, bool EachNode)> _orders = [];
+    private readonly List<(string First, string Then, bool Symmetrical, bool EachNode)> _roleOrders;
 
     public Watch(World world, Plan plan)
     {
@@ -33,7 +34,11 @@ internal sealed class Watch
             }
         }
 
+        _roleOrders = [.. world.Of(SpecOneofCase.Order).Select(o => o.Order)
+            .Where(o => o is { Kind: OrderKind.Mandatory, FirstAction: OrderAction.Promote })
+            .Select(o => (Last(o.First), First(o.Then), o.Symmetrical, IsNodeByNode(Last(o.First), First(o.Then))))];
         _colocations.AddRange(world.Of(SpecOneofCase.Colocation).Select(o => o.Colocation)
+            .Where(c => c.ResourceRole != Role.Promoted && c.WithRole != Role.Promoted)
             .Select(c => (First(c.Resource), Last(c.With), c.Score)));
         _orders.AddRange(world.Of(SpecOneofCase.Order).Select(o => o.Order).Where(o => o.Kind == OrderKind.Mandatory)
             .Select(o => (Last(o.First), First(o.Then), o.Symmetrical, IsNodeByNode(Last(o.First), First(o.Then)))));
@@ -58,6 +63,7 @@ internal sealed class Watch
                 ActionKind.Start => OnStart(action),
                 ActionKind.Stop => OnStop(action),
                 ActionKind.Promote => OnPromote(action),
+                ActionKind.Demote => OnDemote(action),
                 ActionKind.MigrateTo or ActionKind.MigrateFrom => OnMigrate(action),
                 ActionKind.Fence => OnFence(action),
                 _ => null,
@@ -135,6 +141,14 @@ internal sealed class Watch
             }
         }
 
+        foreach (var (first, _, _, eachNode) in _roleOrders.Where(order => order.Then == resource))
+        {
+            if (!Promoted(first).Any(n => !eachNode || n == start.Node))
+            {
+                return $"{first} is not promoted";
+            }
+        }
+
         foreach (var (dependent, primary, score) in _colocations.Where(c => Math.Abs(c.Score) == Scores.Infinity))
         {
             var other = dependent == resource ? primary : primary == resource ? dependent : null;
@@ -169,6 +183,13 @@ internal sealed class Watch
 
         return null;
     }
+
+    private string? OnDemote(PlannedAction demote) => _roleOrders
+        .Where(order => order.First == Bare(demote.Resource) && order.Symmetrical && IsFree(order.Then)
+            && Promoted(order.First).Count(n => !order.EachNode || n == demote.Node) == 1 && Promoted(order.First).Contains(demote.Node)
+            && _world.At((demote.Node, demote.Resource)).State == ObservedState.Promoted
+            && Running(order.Then).Any(n => !order.EachNode || n == demote.Node))
+        .Select(order => $"{order.Then} needs it promoted and runs").FirstOrDefault();
 
     private string? OnPromote(PlannedAction promote)
     {
@@ -248,12 +269,19 @@ internal sealed class Watch
     private IEnumerable<string> Well(string resource) => _world.NamesOf(resource).SelectMany(name => _world.NodesRunning(name)
         .Where(node => _world.At((node, name)).State is not (ObservedState.Failed or ObservedState.StopFailed) || Runs(node, name)));
 
+    private IEnumerable<string> Promoted(string resource) => _world.NamesOf(resource).SelectMany(name => _world.NodesRunning(name)
+        .Where(node => _world.At((node, name)) is { State: ObservedState.Promoted } or { MayBePromoted: true }));
+
     private bool IsLast(PlannedAction stop, bool onNode) => _world.NamesOf(Bare(stop.Resource)).All(name => _world
         .NodesRunning(name).All(n => (n, name) == (stop.Node, stop.Resource) || (onNode && n != stop.Node)));
 
     private static string Bare(string instance) => instance.Split(':')[0];
 
-    private string First(string name) => _world.Declared[name].Group is { } group ? group.Members[0] : name;
+    private string First(string name) => Meant(name) is { } group ? group.Members[0] : name;
 
-    private string Last(string name) => _world.Declared[name].Group is { } group ? group.Members[^1] : name;
+    private string Last(string name) => Meant(name) is { } group ? group.Members[^1] : name;
+
+    // A constraint on a member of a cloned group is one on the clone.
+    private GroupSpec? Meant(string name) =>
+        _world.Declared[name].Group ?? (_world.GroupOf(name)?.Group is { Clone_: not null } cloned ? cloned : null);
 }

@@ -1,5 +1,4 @@
 using Microkernel.Model;
-using Microkernel.Model.Validation;
 using Microkernel.Scheduling.Tests.Worlds;
 using Microkernel.V1;
 using static Microkernel.V1.Object;
@@ -13,15 +12,17 @@ internal static class WorldGenerator
 
     public static World Make(Tape tape)
     {
-        var world = new World { Quorate = !tape.OneIn(8) };
-        world.Cluster.FencingEnabled = !tape.OneIn(5);
-        world.Cluster.Maintenance = tape.OneIn(15);
+        // In a calm cluster few things are left alone, so that placement and order have more to decide.
+        var isCalm = tape.OneIn(3);
+        var world = new World { Quorate = isCalm || !tape.OneIn(8) };
+        world.Cluster.FencingEnabled = isCalm || !tape.OneIn(5);
+        world.Cluster.Maintenance = !isCalm && tape.OneIn(15);
         world.Cluster.NoQuorumPolicy =
             tape.Of(NoQuorumPolicy.Stop, NoQuorumPolicy.Freeze, NoQuorumPolicy.Ignore, NoQuorumPolicy.Demote);
         var isScarce = tape.OneIn(5);
         for (var i = 1 + tape.Below(4); i > 0; i--)
         {
-            AddNode(world, tape, i, isScarce);
+            AddNode(world, tape, i, isScarce, isCalm);
         }
 
         for (var i = 1 + tape.Below(7); i > 0; i--)
@@ -36,27 +37,27 @@ internal static class WorldGenerator
         }
 
         AddConstraints(world, tape);
-        AddObservations(world, tape);
+        AddObservations(world, tape, isCalm);
         return world;
     }
 
-    private static void AddNode(World world, Tape tape, int number, bool isScarce)
+    private static void AddNode(World world, Tape tape, int number, bool isScarce, bool isCalm)
     {
         var name = $"n{number}";
         world.Nodes[name] = new NodeObservation
         {
             Name = name,
             Id = (uint)number,
-            Condition = tape.Of(
+            Condition = isCalm && !tape.OneIn(8) ? NodeCondition.Online : tape.Of(
                 NodeCondition.Online, NodeCondition.Online, NodeCondition.Online, NodeCondition.Online,
                 NodeCondition.Unclean, NodeCondition.Offline, NodeCondition.Joining, NodeCondition.Unknown),
             Standby = tape.OneIn(8),
-            Maintenance = tape.OneIn(12),
-            Witness = tape.OneIn(12),
+            Maintenance = !isCalm && tape.OneIn(12),
+            Witness = !isCalm && tape.OneIn(12),
             Capacity = isScarce ? new Dictionary<string, int> { [Memory] = tape.Of(8, 4, 16) }
                 : new Dictionary<string, int>(),
         };
-        if (tape.OneIn(6))
+        if (!isCalm && tape.OneIn(6))
         {
             world.UnprobedNodes.Add(name);
         }
@@ -67,7 +68,8 @@ internal static class WorldGenerator
         var resource = World.PlainResource(tape.Of("d1", "d1", "d1", "d2"));
         resource.TargetRole = tape.OneIn(10) ? TargetRole.Stopped : TargetRole.Unspecified;
         resource.Managed = !tape.OneIn(12);
-        resource.Stickiness = tape.Of(100, 100, 1, Scores.Infinity);
+        resource.Stickiness = tape.Of(100, 100, 1, Scores.Infinity, 0);
+        resource.Critical = !tape.OneIn(8);
         resource.Priority = tape.Of(0, 0, 10);
         resource.MigrationThreshold = (uint)tape.Of(0, 1, 3);
         resource.AllowMigrate = tape.OneIn(4);
@@ -128,71 +130,90 @@ internal static class WorldGenerator
     private static void AddConstraints(World world, Tape tape)
     {
         string[] things = [.. world.Resources, .. world.Groups.Select(g => g.Name())];
-        string[] nodes = [.. world.Nodes.Keys];
-        for (var i = tape.Below(4); i > 0; i--)
+        string[] members = [.. world.Nodes.Values.Where(node => !node.Witness).Select(node => node.Name)];
+        for (var i = tape.Below(4); i > 0 && members.Length > 0; i--)
         {
-            AddIfValid(world, $"l{i}", new V1.Object
+            var resource = tape.Of(things);
+            world[$"l{i}"] = new V1.Object
             {
                 Location = new LocationSpec
                 {
-                    Resource = tape.Of(things),
-                    Node = tape.Of(nodes),
-                    Score = tape.Of(100, 500, Scores.MinusInfinity, Scores.Infinity),
+                    Resource = resource,
+                    Node = tape.Of(members),
+                    Score = tape.Of(100, 500, Scores.MinusInfinity, Scores.Infinity, -50),
+                    Role = RoleOf(resource),
                 },
-            });
+            };
         }
 
-        for (var i = tape.Below(4); i > 0; i--)
+        foreach (var (i, (with, resource)) in Pairs(world, tape, things).Index())
         {
             // Two rules for one pair contradict each other or are one too many.
-            var pair = new[] { tape.Of(things), tape.Of(things) };
-            var score = tape.Of(Scores.Infinity, Scores.Infinity, Scores.MinusInfinity, 200, -200);
-            if (!world.Of(SpecOneofCase.Colocation).Any(c =>
-                pair.Contains(c.Colocation.Resource) && pair.Contains(c.Colocation.With)))
+            if (world.Of(SpecOneofCase.Colocation).Any(c => world.WholeOf(c.Colocation.Resource) == world.WholeOf(resource)
+                && world.WholeOf(c.Colocation.With) == world.WholeOf(with)))
+                continue;
+            world[$"c{i}"] = new V1.Object
             {
-                AddIfValid(world, $"c{i}", new V1.Object
+                Colocation = new ColocationSpec
                 {
-                    Colocation = new ColocationSpec { Resource = pair[0], With = pair[1], Score = score },
-                });
-            }
+                    Resource = resource,
+                    With = with,
+                    Score = tape.Of(Scores.Infinity, Scores.Infinity, Scores.MinusInfinity, 200, -200),
+                    ResourceRole = RoleOf(resource),
+                    WithRole = RoleOf(with),
+                },
+            };
         }
 
-        for (var i = tape.Below(4); i > 0; i--)
+        foreach (var (i, (first, then)) in Pairs(world, tape, things).Index())
         {
-            AddIfValid(world, $"o{i}", new V1.Object
+            world[$"o{i}"] = new V1.Object
             {
                 Order = new OrderSpec
                 {
-                    First = tape.Of(things),
-                    Then = tape.Of(things),
+                    First = first,
+                    Then = then,
                     Kind = tape.OneIn(4) ? OrderKind.Optional : OrderKind.Mandatory,
                     Symmetrical = !tape.OneIn(4),
+                    FirstAction = RoleOf(first) == Role.Promoted ? OrderAction.Promote : OrderAction.Start,
+                    ThenAction = OrderAction.Start,
                 },
-            });
+            };
         }
+
+        Role RoleOf(string name) => (world[name].Group?.Clone_ ?? world.CloneOf(name)) is { Promotable: not null } && tape.OneIn(2)
+            ? Role.Promoted : Role.Unspecified;
     }
 
-    private static void AddIfValid(World world, string name, V1.Object constraint)
+    /// <summary>Returns a few pairs that make no circle.</summary>
+    private static List<(string Before, string After)> Pairs(World world, Tape tape, string[] things)
     {
-        world[name] = constraint;
-        if (ObjectValidator.ValidateSet([.. world.Objects]).Count > 0)
-        {
-            world.Declared.Remove(name);
-        }
+        var line = things.Select(thing => world.WholeOf(thing)).Distinct().ToList();
+        var pairs = Enumerable.Range(0, tape.Below(5)).Select(_ => (A: tape.Of(things), B: tape.Of(things))).ToList();
+        tape.Shuffle(line);
+        return [.. pairs.Where(pair => Place(pair.A) != Place(pair.B)).Select(pair => Place(pair.A) < Place(pair.B) ? pair : (pair.B, pair.A))];
+
+        int Place(string thing) => line.IndexOf(world.WholeOf(thing));
     }
 
-    private static void AddObservations(World world, Tape tape)
+    private static void AddObservations(World world, Tape tape, bool isCalm)
     {
         foreach (var resource in world.Resources.SelectMany(world.NamesOf).Append("orphan").ToList())
         {
+            var clone = world.CloneOf(resource.Split(':')[0]);
             // Usually active once, sometimes nowhere or twice.
-            for (var copies = tape.Of(1, 1, 1, 0, 2); copies > 0; copies--)
+            for (var copies = tape.Of(1, 1, 1, 0, 2) + (clone is { GloballyUnique: false } ? tape.Below(3) : 0); copies > 0; copies--)
             {
                 var node = tape.Of([.. world.Nodes.Keys]);
-                world.Seen[(node, resource)] = Observation(world, tape, resource);
+                var seen = isCalm && !tape.OneIn(10)
+                    ? new ResourceObservation { Resource = resource, State = ObservedState.Started, Digest = World.DigestOf("d1") }
+                    : Observation(world, tape, resource);
+                world.Seen[(node, resource)] = clone is not { Promotable: not null } || !tape.OneIn(3) ? seen
+                    : seen.State == ObservedState.Started ? seen with { State = ObservedState.Promoted }
+                    : seen with { MayBePromoted = seen.State == ObservedState.Failed };
             }
 
-            if (world.CloneOf(resource.Split(':')[0]) is { Promotable: not null })
+            for (var scores = clone is { Promotable: not null } ? 1 + tape.Below(3) : 0; scores > 0; scores--)
             {
                 world.PromotionScores[(tape.Of([.. world.Nodes.Keys]), resource)] = tape.Of(5, 100);
             }

@@ -12,7 +12,8 @@ internal sealed class Statements(World world)
     private static readonly string[] Flags =
     [
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
-        "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful",
+        "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly", "shut-out",
+        "noncritical",
     ];
 
     public void Do(string[] words)
@@ -40,6 +41,10 @@ internal sealed class Statements(World world)
                 break;
             case ["location" or "colocation" or "order", ..]:
                 Constrain(words);
+                break;
+            case ["hold", var kind, var resource, "on", var node, .. var why]:
+                world.Holds.Add(new Hold(
+                    Enum.Parse<ActionKind>(kind, ignoreCase: true), node, resource == "-" ? "" : resource, string.Join(' ', why)));
                 break;
             case ["quorum", var how]:
                 world.Quorate = how == "gained";
@@ -110,8 +115,10 @@ internal sealed class Statements(World world)
                     Kind = options.Contains("optional") ? OrderKind.Optional
                         : options.Contains("serialize") ? OrderKind.Serialize : OrderKind.Mandatory,
                     Symmetrical = !options.Contains("asymmetrical") && !options.Contains("serialize"),
-                    FirstAction = options.Contains("promoted") ? OrderAction.Promote : OrderAction.Unspecified,
-                    ThenAction = options.Contains("promoted") ? OrderAction.Start : OrderAction.Unspecified,
+                    FirstAction = options.Contains("promoted") ? OrderAction.Promote
+                        : options.Contains("demoted") ? OrderAction.Demote : OrderAction.Unspecified,
+                    ThenAction = options.Contains("promoted") ? OrderAction.Start
+                        : options.Contains("demoted") ? OrderAction.Stop : OrderAction.Unspecified,
                 },
             },
             _ => throw new FormatException($"Not a constraint: {string.Join(' ', words)}"),
@@ -137,6 +144,9 @@ internal sealed class Statements(World world)
                 world.Cluster.ShutdownLock = true;
                 world.Cluster.ShutdownLockLimit = Duration.FromTimeSpan(TimeSpan.FromMinutes(30));
                 break;
+            case "one-migration":
+                world.Cluster.MigrationLimit = 1;
+                break;
             case "maintenance" or "no-maintenance":
                 world.Cluster.Maintenance = option == "maintenance";
                 break;
@@ -156,6 +166,7 @@ internal sealed class Statements(World world)
             Leaving = options.Remove("leaving"),
             Maintenance = options.Remove("maintenance"),
             Witness = options.Remove("witness"),
+            Unfenced = !options.Remove("shut-out"),
             FenceUnderWay = options.Remove("fencing"),
             Capacity = options.Remove("memory", out var memory) ? new Dictionary<string, int> { ["memory"] = Score(memory) }
                 : new Dictionary<string, int>(),
@@ -173,6 +184,7 @@ internal sealed class Statements(World world)
         var resource = World.PlainResource(options.GetValueOrDefault("digest", "d1"));
         resource.TargetRole = options.ContainsKey("stopped") ? TargetRole.Stopped : TargetRole.Unspecified;
         resource.Managed = !options.ContainsKey("unmanaged");
+        resource.Critical = !options.ContainsKey("noncritical");
         resource.AllowMigrate = options.ContainsKey("migrates");
         resource.Stickiness = Score(options.GetValueOrDefault("stickiness", "100"));
         resource.Priority = Score(options.GetValueOrDefault("priority", "0"));
@@ -236,6 +248,9 @@ internal sealed class Statements(World world)
         FailureCount = Score(options.GetValueOrDefault("failures", "0")),
         MayBePromoted = options.ContainsKey("promoted"),
         Doubtful = options.ContainsKey("doubtful"),
+        Reloadable = options.ContainsKey("reloadable"),
+        MayNotFence = options.ContainsKey("costly"),
+        DependsOn = options.TryGetValue("after", out var after) ? after.Split(',') : [],
         Unfit = options.GetValueOrDefault("unfit")?.Replace('-', ' '),
         MigratedTo = options.GetValueOrDefault("moved-to"),
         Utilization = options.TryGetValue("memory", out var memory)

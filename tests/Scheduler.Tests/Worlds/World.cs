@@ -29,6 +29,8 @@ internal sealed class World
 
     public List<MoveWish> Moves { get; } = [];
 
+    public List<Hold> Holds { get; } = [];
+
     public bool Fencing => !Cluster.HasFencingEnabled || Cluster.FencingEnabled;
 
     public IEnumerable<string> Resources => Of(SpecOneofCase.Resource).Select(o => o.Name());
@@ -75,6 +77,8 @@ internal sealed class World
 
     public V1.Object? GroupOf(string resource) => Groups.FirstOrDefault(g => g.Group.Members.Contains(resource));
 
+    public string WholeOf(string name) => GroupOf(name)?.Name() ?? name;
+
     public CloneSpec? CloneOf(string resource) =>
         GroupOf(resource) is { } group ? group.Group.Clone_ : Declared.GetValueOrDefault(resource)?.Resource?.Clone_;
 
@@ -84,6 +88,7 @@ internal sealed class World
         Quorate = Quorate,
         Configuration = ClusterConfiguration.FromObjects(Objects),
         Moves = [.. Moves],
+        Holds = [.. Holds],
         Nodes = [.. Nodes.Values.Select(n => n with { Resources = [.. Observations(n.Name)] })],
     };
 
@@ -117,6 +122,7 @@ internal sealed class World
                 MayBePromoted = false,
             },
             ActionKind.MigrateTo => done with { MigratedTo = action.Peer },
+            ActionKind.Reload => done with { Digest = Started(key).Digest, Reloadable = false },
             _ => done,
         };
         if (action.Kind == ActionKind.Fence)
@@ -155,7 +161,9 @@ internal sealed class World
                 + $"witness {n.Witness} unprobed {UnprobedNodes.Contains(n.Name)} "
                 + string.Join(' ', n.Capacity.Select(c => $"{c.Key}={c.Value}"))),
             .. Declared.Values.Select(o => $"{o.Name()}: {o.Spec()}"),
-            .. Seen.Select(s => $"on {s.Key.Node}: {s.Value}"),
+            .. Seen.Select(s => $"{s.Key.Resource} on {s.Key.Node}: {s.Value.State} {s.Value.Pending}"
+                + (s.Value.MayBePromoted ? " promoted" : "") + (s.Value.LastFailure is not { } failure ? ""
+                    : $" {s.Value.FailureCount} failures, {failure.Operation} {failure.Scope} {Now - failure.Time} ago")),
             .. PromotionScores,
             .. Moves,
         ];

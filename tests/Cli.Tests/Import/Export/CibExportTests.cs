@@ -41,17 +41,18 @@ public class CibExportTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Export_Case_CrmSimulatePlacesAsWeDo(string name)
+    public async Task Export_Case_CrmSimulateRunsTheSameAndWeMoveNothing(string name)
     {
         Assert.SkipUnless(Pacemaker.IsInstalled, Missing);
         var cib = CibExport.ToXml(ImportCases.Import(name).Objects);
 
-        var theirs = await Pacemaker.PlacesAsync(cib);
+        var played = await Pacemaker.PlayAsync(cib);
 
-        var ours = CibSimulation.Run(cib, new CibSimulationOptions()).Resources
-            .Where(r => theirs.ContainsKey(r.Key))
-            .ToDictionary(r => r.Key, r => string.Join(' ', r.Value.Select(p => p.Node).Order(StringComparer.Ordinal)));
-        Assert.Equal(theirs.Select(p => $"{p.Key}: {p.Value}"), theirs.Keys.Select(k => $"{k}: {ours[k]}"));
+        // Which of equally good nodes is taken may differ.
+        var ours = CibSimulation.Run(cib, new CibSimulationOptions()).Resources;
+        Assert.All(Pacemaker.Places(XElement.Parse(played)), theirs => Assert.Equal(
+            theirs.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length, ours[theirs.Key].Count));
+        Assert.DoesNotContain(CibSimulation.Run(played, new CibSimulationOptions()).Actions, a => a.Operation != "monitor");
     }
 
     [Theory]

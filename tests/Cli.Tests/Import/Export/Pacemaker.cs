@@ -20,14 +20,18 @@ internal static class Pacemaker
     }
 
     /// <summary>Returns the nodes of each primitive after crm_simulate played the transition.</summary>
-    public static async Task<SortedDictionary<string, string>> PlacesAsync(string cib)
+    public static async Task<SortedDictionary<string, string>> PlacesAsync(string cib) =>
+        Places(XElement.Parse(await PlayAsync(cib)));
+
+    /// <summary>Returns the CIB after crm_simulate played the transition.</summary>
+    public static async Task<string> PlayAsync(string cib)
     {
         var after = Path.GetTempFileName();
         try
         {
             var (code, output) = await RunAsync("/usr/sbin/crm_simulate", cib, "-Q", "-S", "-O", after, "-x", "{}");
             Assert.True(code == 0, output);
-            return Places(XElement.Parse(await File.ReadAllTextAsync(after)));
+            return await File.ReadAllTextAsync(after);
         }
         finally
         {
@@ -59,7 +63,7 @@ internal static class Pacemaker
     }
 
     // The last operation of a resource on a node tells whether it runs there.
-    private static SortedDictionary<string, string> Places(XElement cib)
+    public static SortedDictionary<string, string> Places(XElement cib)
     {
         var places = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var primitive in cib.Descendants("primitive").Where(p => p.Attribute("class")?.Value != "stonith"))

@@ -4,7 +4,6 @@ using System.Xml.Linq;
 using Microkernel.Import.Export;
 using Microkernel.Model;
 using Microkernel.Replay;
-using Microkernel.Scheduling.Replaying;
 
 namespace Microkernel.Import.Tests.Plans;
 

@@ -1,6 +1,5 @@
 using Microkernel.Import.Export;
 using Microkernel.Replay;
-using Microkernel.Scheduling.Replaying;
 
 namespace Microkernel.Import.Tests.Readings;
 
@@ -43,21 +42,21 @@ public class ReplayedReadingTests
         Assert.NotEmpty(CibSimulation.Run(Read("pe-input-01.bz2"), new CibSimulationOptions()).Resources);
 
     [Theory]
-    [InlineData("fs", "fail-count INFINITY, migration-threshold 1")]
+    [InlineData("fs", "it failed too often on n1, and its migration threshold is 1")]
     [InlineData("ip", "it must be with fs, which runs nowhere (colocation c)")]
     [InlineData("v", "is promoted nowhere (colocation c2)")]
     [InlineData("solo", "its target role is Stopped")]
     public void Why_GoesNowhere_NamesTheCause(string resource, string cause)
     {
-        var choice = CibSimulation.Plan(Read("why-01.xml"), new CibSimulationOptions()).Choices.Single(c => c.Resource == resource);
+        var choice = Assert.Single(Why(resource));
 
         Assert.Null(choice.Node);
         Assert.Contains(cause, choice.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Why_NameOfAClone_StandsForItsInstances() => Assert.Equal(
-        ["s:0", "s:1"], CibSimulation.Plan(Read("why-01.xml"), new CibSimulationOptions()).Wholes["m"]);
+    public void Why_NameOfAClone_StandsForItsInstances() =>
+        Assert.Equal(["s:0", "s:1"], Why("m").Select(c => c.Resource));
 
     [Fact]
     public void Import_SetOfWhichAnyIsEnough_StartsWhatComesAfterIt()
@@ -84,6 +83,9 @@ public class ReplayedReadingTests
         Assert.Equal(
             result.Resources["disk"].Single(p => p.Role == "Promoted").Node, Assert.Single(result.Resources["fs"]).Node);
     }
+
+    private static IReadOnlyList<PlacementChoice> Why(string name) =>
+        CibSimulation.Explain(SavedCluster.Read(Read("why-01.xml"), new CibSimulationOptions()), name).Choices;
 
     private static string Read(string name) => SavedState.Read(File.ReadAllBytes(Path.Combine(Folder, name)));
 

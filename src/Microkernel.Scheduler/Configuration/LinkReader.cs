@@ -1,0 +1,151 @@
+using Microkernel.Model;
+using Microkernel.V1;
+using static Microkernel.V1.Object;
+
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Turns groups and constraints, with their sets, into what they say of two resources at a time.</summary>
+/// <param name="membersOf">The resource of a name, or the members of the group.</param>
+internal sealed class LinkReader(Func<string, IReadOnlyList<DeclaredResource>> membersOf)
+{
+    public void Read(IEnumerable<DeclaredWhole> wholes, ILookup<SpecOneofCase, V1.Object> objects)
+    {
+        foreach (var whole in wholes) ReadGroup(whole);
+        foreach (var location in objects[SpecOneofCase.Location])
+            foreach (var (i, member) in membersOf(location.Location.Resource).Index())
+                member.Locations.Add((location, i == 0));
+        foreach (var colocation in objects[SpecOneofCase.Colocation])
+            foreach (var (follower, leader) in ConstraintPairs.Of(colocation.Colocation))
+                ReadColocation(colocation, follower, leader);
+        foreach (var order in objects[SpecOneofCase.Order]) ReadOrder(order.Order, $"order {order.Name()}");
+    }
+
+    private static void ReadGroup(DeclaredWhole group)
+    {
+        for (var i = 1; i < group.Members.Count; i++)
+        {
+            var (before, member, source) = (group.Members[i - 1], group.Members[i], $"group {group.Name}");
+            var together = new Colocation(member, before, Scores.Infinity, source) { Influence = IsCritical(member) };
+            var after = new Order([before], ActionKind.Start, member, ActionKind.Start, OrderKind.Mandatory, source)
+            {
+                IsSymmetrical = true,
+            };
+            Add(together);
+            Add(after);
+            if (!member.IsPromotable) continue;
+            Add(together with { FollowerRole = Role.Promoted, LeaderRole = Role.Promoted });
+            Add(after with { FirstAction = ActionKind.Promote, ThenAction = ActionKind.Promote });
+        }
+    }
+
+    private void ReadColocation(V1.Object declared, string follower, string leader)
+    {
+        var spec = declared.Colocation;
+        var (followers, leaders) = (Meant(follower, leader), Meant(leader, follower));
+        var followerRole = SetOf(spec.Sets, follower)?.Role ?? spec.ResourceRole;
+        var leaderRole = SetOf(spec.Sets, leader)?.Role ?? spec.WithRole;
+        if (followers.Count == 0 || leaders.Count == 0 || followers[0].Whole == leaders[0].Whole
+            || followerRole == Role.Stopped || leaderRole == Role.Stopped)
+            return;
+        var link = new Colocation(followers[0], leaders[0], spec.Score, $"colocation {declared.Name()}")
+        {
+            FollowerRole = RoleOf(followers[0], followerRole),
+            LeaderRole = RoleOf(leaders[0], leaderRole),
+            Attribute = spec.NodeAttribute == "#uname" ? "" : spec.NodeAttribute,
+            Influence = spec.HasInfluence ? spec.Influence : IsCritical(followers[0]),
+        };
+        // To be with a group is to be with all of it, and to be apart from it is to be with none of it.
+        foreach (var (i, one) in followers.Index())
+        {
+            // The first member speaks for the others, unless it is not managed and so bound by nothing.
+            if (link.IsApart) foreach (var other in leaders) Add(link with { Follower = one, Leader = other });
+            else if (link.IsTogether && (i == 0 || (one.Managed && !followers[i - 1].Managed))) Add(link with { Follower = one, Leader = leaders[^1] });
+            else if (i == 0) Add(link);
+        }
+    }
+
+    private void ReadOrder(OrderSpec spec, string source)
+    {
+        // The members of a set of which one is enough go first together; all others each by itself.
+        var pairs = ConstraintPairs.Of(spec).GroupBy(pair => (pair.Then, Of: SetOf(spec.Sets, pair.First) is { } set
+            && !set.EffectiveRequireAll() && !set.Resources.Contains(pair.Then) ? set.Resources[0] + " or" : pair.First));
+        foreach (var pair in pairs)
+        {
+            var firsts = pair.Select(p => Meant(p.First, p.Then)).Where(members => members.Count > 0).ToList();
+            var thens = Meant(pair.Key.Then, pair.First().First);
+            if (firsts.Count == 0 || thens.Count == 0) continue;
+            var first = SetOf(spec.Sets, pair.First().First)?.Action ?? spec.FirstAction;
+            var then = SetOf(spec.Sets, pair.Key.Then)?.Action
+                ?? (spec.ThenAction == OrderAction.Unspecified ? first : spec.ThenAction);
+            var order = new Order([], KindOf(firsts[0][0], first), thens[0], KindOf(thens[0], then), spec.EffectiveKind(), source);
+            var oneIsEnough = firsts.Count > 1 || spec is { HasRequireAll: true, RequireAll: false };
+            if (!spec.EffectiveSymmetrical() || order.IsRising)
+            {
+                Add(order with { IsSymmetrical = spec.EffectiveSymmetrical() }, firsts, thens, oneIsEnough);
+                continue;
+            }
+
+            // Stops that are ordered both ways are an order of starts, read backwards.
+            var back = order with { FirstAction = Undoing(order.ThenAction), ThenAction = Undoing(order.FirstAction) };
+            foreach (var members in firsts) Add(back with { IsSymmetrical = back.IsRising }, [thens], members, false);
+            if (!back.IsRising) Add(order, firsts, thens, oneIsEnough);
+        }
+    }
+
+    private static void Add(
+        Order order, List<IReadOnlyList<DeclaredResource>> firsts, IReadOnlyList<DeclaredResource> thens, bool oneIsEnough)
+    {
+        var min = firsts[0][0].Whole == thens[0].Whole ? 0 : (int)(firsts[0][0].Clone?.Min ?? 0);
+        order = order with { Enough = order.IsRising ? Math.Max(min, oneIsEnough ? 1 : 0) : 0 };
+        // A group runs when its last member does, and what its first member depends on, all depend on.
+        foreach (var then in order.IsDependency ? thens.Take(1) : thens)
+        {
+            if (order.IsNeed) Add(order with { Firsts = [.. firsts.Select(members => members[^1])], Then = then });
+            else
+                foreach (var first in firsts.SelectMany(members => members))
+                    Add(order with { Firsts = [first], Then = then });
+        }
+    }
+
+    private static void Add(Order order)
+    {
+        if (order.Firsts.Contains(order.Then)) return;
+        order.Then.Orders.Add(order);
+        foreach (var first in order.Firsts) first.Successors.Add(order);
+    }
+
+    private static void Add(Colocation colocation)
+    {
+        colocation.Follower.Colocations.Add(colocation);
+        colocation.Leader.Followers.Add(colocation);
+    }
+
+    /// <summary>A member of a cloned group stands for the clone, but among the members themselves.</summary>
+    private IReadOnlyList<DeclaredResource> Meant(string name, string other) =>
+        membersOf(name) is [{ Clone: not null } member] && (membersOf(other) is not [var peer, ..] || peer.Whole != member.Whole)
+            ? member.Whole.Members : membersOf(name);
+
+    private static ResourceSet? SetOf(IEnumerable<ResourceSet> sets, string name) =>
+        sets.FirstOrDefault(set => set.Resources.Contains(name));
+
+    private static bool IsCritical(DeclaredResource resource) => !resource.Spec.HasCritical || resource.Spec.Critical;
+
+    private static Role RoleOf(DeclaredResource resource, Role said) =>
+        resource.IsPromotable && said is Role.Promoted or Role.Unpromoted ? said : Role.Started;
+
+    private static ActionKind KindOf(DeclaredResource resource, OrderAction said) => said switch
+    {
+        OrderAction.Promote when resource.IsPromotable => ActionKind.Promote,
+        OrderAction.Demote when resource.IsPromotable => ActionKind.Demote,
+        OrderAction.Stop or OrderAction.Demote => ActionKind.Stop,
+        _ => ActionKind.Start,
+    };
+
+    private static ActionKind Undoing(ActionKind kind) => kind switch
+    {
+        ActionKind.Start => ActionKind.Stop,
+        ActionKind.Stop => ActionKind.Start,
+        ActionKind.Promote => ActionKind.Demote,
+        _ => ActionKind.Promote,
+    };
+}

@@ -1,0 +1,106 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Grants the moves that operators asked for, unless one would stop something else or be undone at once.</summary>
+internal sealed class Moves(Layout layout)
+{
+    private readonly Dictionary<Party, NodeSet> _granted = [];
+
+    public List<MoveWish> Fulfilled { get; } = [];
+
+    public List<Notice> Notices { get; } = [];
+
+    private Status Status => layout.Status;
+
+    /// <summary>Tells whether a granted move takes a party away from a node.</summary>
+    public bool TakesFrom(Party party, int node) => _granted.TryGetValue(party, out var wanted) && !wanted.Has(node);
+
+    public void Consider(MoveWish wish)
+    {
+        if (Status.Input.Configuration.MembersOf(wish.Resource) is not [var first, ..] members)
+        {
+            Notices.Add(Internal.Notices.MoveOfNothing(wish));
+            Fulfilled.Add(wish);
+            return;
+        }
+
+        var (resource, isRole) = (Status[first], first.IsPromotable);
+        var wanted = wish.To is null ? NodeSet.All - NodeSet.Of(Status.NodeNamed(wish.AwayFrom)?.Index ?? -1)
+            : NodeSet.Of(Status.NodeNamed(wish.To)?.Index ?? -1);
+        var refusal = first.Clone is not null && !isRole ? new Reason(Why.CloneHasNoPlace)
+            : wanted.IsEmpty ? new Reason(Why.NoSuchNode) : Try(layout.Model.PartyOf(resource, isRole), isRole, wanted, wish.To is null);
+        var isThere = (first.Clone is null || isRole) && resource.Instances.Any(instance => Settled(instance, isRole).Meets(wanted))
+            && (wish.To is not null || resource.Instances.All(instance => ((isRole ? instance.Promoted : instance.Active) - wanted).IsEmpty));
+        // The wish has to last until the last member is there, or that would stay behind or pull the others back.
+        var haveArrived = members.SelectMany(member => Status[member].Instances).All(instance =>
+            (layout.NodesOf(instance, isRole) - Settled(instance, isRole)).IsEmpty && instance.MigratedFrom < 0);
+        if (isThere && (refusal is not null || haveArrived)) Fulfilled.Add(wish);
+        else if (refusal is not null) Notices.Add(Internal.Notices.MoveImpossible(wish, refusal));
+    }
+
+    private static NodeSet Settled(Instance instance, bool isRole) => isRole
+        ? instance.SteadyPromoted - instance.Pending(ActionKind.Promote)
+        : instance.Steady - instance.Pending(ActionKind.Start) - NodeSet.Of(instance.Destination);
+
+    /// <summary>Places a party on some nodes and leaves it so; or returns why not, and leaves all as it was.</summary>
+    private Reason? Try(Party party, bool isRole, NodeSet wanted, bool isAway)
+    {
+        var problem = layout.Model.ProblemOf(party.Resource);
+        var free = party.Choices.FindAll(choice => !choice.IsHeld);
+        var bound = isAway ? free : [.. free.Where(choice => choice.Allowed.Meets(wanted))
+            .OrderByDescending(choice => layout.NodesOf(choice.Instance, false).Meets(wanted)).Take(1)];
+        var (before, counts) = (problem.Save(), problem.Families.SelectMany(f => f.Parties).ToDictionary(p => p, p => p.PlacedCount));
+        Reason? refusal = null;
+        problem.Supposing(() =>
+        {
+            Bind();
+            refusal = IsGranted() ? Loss(party, counts) : layout.Obstacles.Among(party.Resource.Instances[0], isRole, wanted);
+        });
+        var after = problem.Save();
+        if (refusal is null)
+            problem.Supposing(() =>
+            {
+                problem.Arrive();
+                // Agents give the promoted instance their highest score, so those of today say nothing about then.
+                foreach (var choice in free)
+                    if (layout.Model.OptionsOf(choice.Instance, isRole).Reported is { } reported)
+                        choice.NodeScores = [.. choice.NodeScores.Zip(reported, (score, part) => score - part)];
+                var placed = party.Placed;
+                Solve();
+                if (!IsGranted())
+                    refusal = new Reason(Why.WouldGoBack, Node: Status.NamesOf(party.Placed)) { Text = Status.NamesOf(placed) };
+            });
+        problem.Restore(refusal is null ? after : before);
+        if (refusal is not null) return refusal;
+        // Later wishes and explanations start from this one.
+        foreach (var choice in bound) (choice.Allowed, choice.IsUrged) = (choice.Allowed & wanted, bound.Count == 1);
+        if (isAway || party.Max == 1) _granted[party] = wanted;
+        return null;
+
+        bool IsGranted() => party.Placed.Meets(wanted) && (!isAway || (party.Placed - wanted).IsEmpty);
+
+        void Bind()
+        {
+            foreach (var choice in bound) (choice.Allowed, choice.IsUrged) = (choice.Allowed & wanted, bound.Count == 1);
+            Solve();
+        }
+
+        void Solve()
+        {
+            problem.Optimizer.Refill(problem.Choices.Count);
+            problem.Solve();
+        }
+    }
+
+    /// <summary>Returns what would run without the move and not with it: of its own family, or of what runs now.</summary>
+    private Reason? Loss(Party moved, Dictionary<Party, int> counts)
+    {
+        var family = layout.Model.FamilyOf(moved.Resource);
+        var lost = counts.Where(count => count.Key.PlacedCount < count.Value).Select(count => count.Key)
+            .Where(party => family.Parties.Contains(party) || party.Choices.Exists(choice => choice.Home.Any)).MinBy(party => party.Position);
+        if (lost?.Choices.Find(choice => choice.Best < 0) is not { } choice) return null;
+        return new Reason(Why.WouldStop, choice.Instance.Name)
+        {
+            Cause = layout.Obstacles.At(choice.Instance, choice.IsRole, Status.Nodes[moved.Placed.First]),
+        };
+    }
+}

@@ -1,0 +1,14 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Where an instance may run, or be promoted, and what that is worth, before others are looked at.</summary>
+/// <param name="Allowed">The nodes that nothing of its own forbids.</param>
+/// <param name="Bans">Why usable nodes are not among them.</param>
+/// <param name="Scores">What each node is worth, without stickiness.</param>
+internal sealed record Options(NodeSet Allowed, Findings Bans, int[] Scores)
+{
+    /// <summary>Gets the nodes where it may continue, and could not begin again.</summary>
+    public NodeSet Precarious { get; init; }
+
+    /// <summary>Gets the part of <see cref="Scores"/> that its agent reports; null: none.</summary>
+    public int[]? Reported { get; init; }
+}

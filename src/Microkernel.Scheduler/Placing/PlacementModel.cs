@@ -1,0 +1,163 @@
+using Microkernel.V1;
+
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>A status as choices, the rules between them, and the separate problems that these make.</summary>
+internal sealed class PlacementModel
+{
+    private readonly Status _status;
+    private readonly Options[] _options;
+    private readonly Options?[] _roleOptions;
+    private readonly Party[] _parties;
+    private readonly Party?[] _roleParties;
+    private readonly Problem[] _problems;
+    private readonly Family[] _families;
+    private int _choices;
+
+    public PlacementModel(Status status, Optimizer optimizer)
+    {
+        var (admission, count) = (new Admission(status), status.Resources.Count);
+        (_status, _options, _roleOptions) = (status, new Options[status.Instances.Count], new Options?[status.Instances.Count]);
+        (_parties, _roleParties, _problems, _families) = (new Party[count], new Party?[count], new Problem[count], new Family[count]);
+        foreach (var instance in status.Instances)
+        {
+            var run = _options[instance.Index] = admission.ToRun(instance);
+            if (instance.Declared.IsPromotable) _roleOptions[instance.Index] = admission.ToPromote(instance, run);
+        }
+
+        foreach (var resource in status.Resources)
+        {
+            _parties[resource.Index] = Choose(resource, false);
+            if (resource.Declared.IsPromotable) _roleParties[resource.Index] = Choose(resource, true);
+        }
+
+        Separate(optimizer);
+        foreach (var resource in status.Resources) Tie(resource, ProblemOf(resource));
+    }
+
+    public List<Problem> Problems { get; } = [];
+
+    public int ChoiceCount => _choices;
+
+    public Options OptionsOf(Instance instance, bool isRole) => isRole ? _roleOptions[instance.Index]! : _options[instance.Index];
+
+    public Party PartyOf(Resource resource, bool isRole) => isRole ? _roleParties[resource.Index]! : _parties[resource.Index];
+
+    public Party PartyOf(Instance instance, bool isRole) => PartyOf(instance.Resource, isRole) is var all && instance.Resource.IsUnique
+        ? new Party(all, all.Choices.FindAll(choice => choice.Instance == instance)) : all;
+
+    /// <summary>Returns the party that a constraint on an instance means by a resource in a role.</summary>
+    public Party PartyOf(Instance? from, DeclaredResource resource, Role role)
+    {
+        var own = from is { Resource.IsUnique: true } && from.Declared.Whole == resource.Whole ? _status.TiedTo(from, resource)[0] : null;
+        return role == Role.Unpromoted ? new Party(Of(false).Root, Of(false).Choices, Of(true)) : Of(role == Role.Promoted);
+
+        Party Of(bool isRole) => own is null ? PartyOf(_status[resource], isRole) : PartyOf(own, isRole);
+    }
+
+    /// <summary>Returns the party that has to be there for what comes second in an order.</summary>
+    public Party FirstsOf(Instance? from, Order order)
+    {
+        var firsts = order.Firsts.Select(first =>
+            PartyOf(from, first, order.FirstIsRole && first.IsPromotable ? Role.Promoted : Role.Started)).ToList();
+        return firsts is [var one] ? one : new Party(firsts[0].Root, [.. firsts.SelectMany(first => first.Choices)]);
+    }
+
+    public Problem ProblemOf(Resource resource) => _problems[resource.Index];
+
+    public Family FamilyOf(Resource resource) => _families[resource.Index];
+
+    /// <summary>What is on one node at most is one choice among nodes; any other clone is a yes or no for each node.</summary>
+    private Party Choose(Resource resource, bool isRole)
+    {
+        var party = new Party(resource, isRole);
+        foreach (var instance in resource.Instances)
+        {
+            var (options, held) = (OptionsOf(instance, isRole), isRole ? instance.HeldPromoted : instance.Held);
+            var home = isRole ? instance.Promoted & instance.Home : instance.Home;
+            foreach (var node in held) Add(NodeSet.Of(node), NodeSet.Of(node), isHeld: true);
+            if (resource.IsAnonymous && party.Max > 1)
+                foreach (var node in options.Allowed - held) Add(NodeSet.Of(node), home & NodeSet.Of(node), isHeld: false);
+            else if (held.IsEmpty && party.Max > 0 && party.NodeMax > 0) Add(options.Allowed, home, isHeld: false);
+
+            void Add(NodeSet allowed, NodeSet at, bool isHeld) => party.Choices.Add(
+                new Choice(_choices++, instance, isRole, party) { Allowed = allowed, Home = at, NodeScores = options.Scores, IsHeld = isHeld });
+        }
+
+        if (party.Choices.Count > 1) party.Count = new CountRule(party);
+        return party;
+    }
+
+    private void Separate(Optimizer optimizer)
+    {
+        var count = _status.Resources.Count;
+        var (families, blocks, problems) = (new DisjointSets(count), new DisjointSets(count), new DisjointSets(count));
+        foreach (var resource in _status.Resources)
+        {
+            foreach (var link in resource.Declared.Colocations)
+            {
+                blocks.Join(resource.Index, link.Leader.Index);
+                if (link.Leader.Whole == link.Follower.Whole || (link is { IsTogether: true, Attribute: "" }
+                    && PartyOf(_status[link.Leader], link.LeaderRole == Role.Promoted).Max == 1))
+                    families.Join(resource.Index, link.Leader.Index);
+            }
+
+            foreach (var order in resource.Declared.Orders)
+                if (order.IsNeed) blocks.Join(order.Firsts.Select(first => first.Index).Append(resource.Index));
+        }
+
+        problems.Join(_status.Instances.Where(instance => instance.Needs is not null).Select(instance => blocks.Find(instance.Resource.Index)));
+        for (var i = 0; i < count; i++)
+        {
+            // The lowest of a set stands for it, and comes first here.
+            var problem = _problems[i] = _problems[problems.Find(blocks.Find(i))] ?? Added(Problems, new Problem(optimizer));
+            var family = _families[i] = _families[families.Find(i)] ?? Added(problem.Families, new Family(blocks.Find(i)));
+            foreach (var party in (ReadOnlySpan<Party?>)[_parties[i], _roleParties[i]])
+                foreach (var choice in party is null ? [] : Added(family.Parties, party).Choices)
+                    if (!choice.IsHeld) Added(problem.Choices, Added(family.Choices, choice));
+        }
+
+        static T Added<T>(List<T> list, T item)
+        {
+            list.Add(item);
+            return item;
+        }
+    }
+
+    private void Tie(Resource resource, Problem problem)
+    {
+        var declared = resource.Declared;
+        // Only what runs is promoted, and a group only where all of it does.
+        foreach (var instance in declared.IsPromotable ? resource.Instances : [])
+            foreach (var runs in new[] { instance, _status.TiedTo(instance, declared.Whole.Members[^1])[0] }.Distinct())
+                problem.Rules.Add(new NeedRule(PartyOf(instance, true), PartyOf(runs, false), Vicinity.SameNode, instance.HeldPromoted));
+        foreach (var link in declared.Colocations)
+            foreach (var from in Ends(link.Leader))
+                Tie(link, PartyOf(from, declared, link.FollowerRole), PartyOf(from, link.Leader, link.LeaderRole), problem);
+        foreach (var order in declared.Orders)
+            foreach (var from in order.IsNeed ? Ends(order.Firsts[0]) : [])
+            {
+                var then = PartyOf(from, declared, order.ThenIsRole ? Role.Promoted : Role.Started);
+                // What an order of starts alone has let begin may continue.
+                var exempt = order.IsSymmetrical ? then.Held : then.Choices.Select(choice => choice.Instance)
+                    .Aggregate(then.Held, (nodes, one) => nodes | (order.ThenIsRole ? one.SteadyPromoted : one.Steady));
+                var vicinity = order.IsPerNode ? Vicinity.SameNode : Vicinity.Anywhere;
+                problem.Rules.Add(new NeedRule(then, FirstsOf(from, order), vicinity, exempt, Math.Max(1, order.Enough)));
+            }
+
+        // Within a globally unique group a rule holds for each instance, else once for all.
+        Instance?[] Ends(DeclaredResource other) => resource.IsUnique && other.Whole == declared.Whole ? [.. resource.Instances] : [null];
+    }
+
+    private void Tie(Colocation link, Party follower, Party leader, Problem problem)
+    {
+        var vicinity = _status.VicinityOf(link);
+        PlacementRule rule = link.IsTogether ? new NeedRule(follower, leader, vicinity, follower.Held)
+            : link.IsApart ? new ApartRule(follower, leader, vicinity) : new Preference(follower, leader, vicinity, link);
+        problem.Rules.Add(rule);
+        // What runs is not moved for a mere preference of another, nor pushed aside by something that has failed.
+        if (!link.Influence || rule is Preference || (link.IsApart
+            && link.Follower.Whole.Members.Any(member => _status[member].Instances.Any(instance => instance.HasFailures))))
+            problem.WithoutInfluence.Add(rule);
+    }
+}

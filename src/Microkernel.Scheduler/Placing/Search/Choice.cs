@@ -1,0 +1,66 @@
+using Microkernel.Model;
+
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>One thing to decide: on which node, if any, a copy runs or is promoted.</summary>
+internal sealed class Choice(int id, Instance instance, bool isRole, Party party)
+{
+    /// <summary>A point of score outweighs any number of moves.</summary>
+    public const long Point = 1 << 20;
+
+    public int Id => id;
+
+    public Instance Instance => instance;
+
+    public bool IsRole => isRole;
+
+    /// <summary>Gets all choices of its resource and role.</summary>
+    public Party Party => party;
+
+    /// <summary>Gets whether it is decided already, as it is left alone.</summary>
+    public bool IsHeld { get; init; }
+
+    public NodeSet Allowed { get; set; }
+
+    /// <summary>Gets or sets where it is now.</summary>
+    public NodeSet Home { get; set; }
+
+    public required int[] NodeScores { get; set; }
+
+    /// <summary>Gets or sets whether placing it comes before all else, as for a move that an operator asked for.</summary>
+    public bool IsUrged { get; set; }
+
+    public List<PlacementRule> Rules { get; } = [];
+
+    public int[]? Needs => isRole ? null : instance.Needs;
+
+    /// <summary>Gets or sets its node in the best placement found so far; -1: none.</summary>
+    public int Best { get; set; } = -1;
+
+    /// <summary>Gets or sets the nodes that are still possible at this point of the search.</summary>
+    public NodeSet Domain { get; set; }
+
+    /// <summary>Gets or sets whether no node is still possible too.</summary>
+    public bool MayRest { get; set; } = true;
+
+    /// <summary>Gets or sets the highest value that is still possible.</summary>
+    public long Top { get; set; }
+
+    public bool IsFixed => MayRest ? Domain.IsEmpty : Domain.Count == 1;
+
+    /// <summary>Gets its node where that is certain at this point of the search; else -1.</summary>
+    public int Node => !MayRest && Domain.Count == 1 ? Domain.First : -1;
+
+    public int ScoreOn(int node) => node < 0 ? 0 : isRole || !Home.Has(node) ? NodeScores[node]
+        : Scores.Add(NodeScores[node], Math.Max(0, instance.Declared.Effective.Stickiness));
+
+    /// <summary>Returns what the search maximizes: the score, and below it whether no move is needed.</summary>
+    public long ValueOn(int node) => (ScoreOn(node) * Point) + (Home.Has(node) ? 1 : 0);
+
+    public long TopOf(NodeSet nodes, bool mayRest)
+    {
+        var top = mayRest ? 0 : long.MinValue;
+        foreach (var node in nodes) top = Math.Max(top, ValueOn(node));
+        return top;
+    }
+}

@@ -1,0 +1,51 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>How many choices of a clone are placed, in all and on each node. What is left alone may be more.</summary>
+internal sealed class CountRule : PlacementRule
+{
+    private readonly int _max;
+
+    public CountRule(Party party)
+        : base(party, party) => Most = _max = Math.Max(party.Max, party.Choices.Count(choice => choice.IsHeld));
+
+    /// <summary>Gets or sets how many the search under way has settled on at least.</summary>
+    public int Least { get; set; }
+
+    /// <summary>Gets or sets how many it has found to be possible at most.</summary>
+    public int Most { get; set; }
+
+    public void Reset() => (Least, Most) = (0, _max);
+
+    public override bool Enforce(Board board)
+    {
+        var room = int.MaxValue;
+        if (Leader.Resource.IsUnique && !EnforceNodeMax(board, out room)) return false;
+        var (must, may) = (0, 0);
+        foreach (var choice in Choices) (must, may) = (must + (choice.MayRest ? 0 : 1), may + (choice.Domain.Any ? 1 : 0));
+        if (must > Math.Min(Most, room) || Math.Min(may, room) < Least) return false;
+        if (must < Most && may > Least) return true;
+        foreach (var choice in Choices)
+            if (choice.MayRest && choice.Domain.Any && !board.Narrow(choice, must == Most ? NodeSet.None : NodeSet.All, must == Most))
+                return false;
+        return true;
+    }
+
+    private bool EnforceNodeMax(Board board, out int room)
+    {
+        Span<int> placed = stackalloc int[NodeSet.Limit];
+        room = 0;
+        foreach (var choice in Choices)
+            if (choice.Node >= 0) placed[choice.Node]++;
+        var full = NodeSet.None;
+        foreach (var node in Leader.Possible)
+        {
+            room += Math.Max(placed[node], Leader.NodeMax);
+            if (placed[node] >= Leader.NodeMax) full |= NodeSet.Of(node);
+        }
+
+        foreach (var choice in Choices)
+            if (choice.Node < 0 ? !board.Narrow(choice, NodeSet.All - full, true) : !choice.IsHeld && placed[choice.Node] > Leader.NodeMax)
+                return false;
+        return true;
+    }
+}

@@ -1,0 +1,83 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Something that ties choices to each other.</summary>
+internal abstract class PlacementRule
+{
+    protected PlacementRule(Party follower, Party leader)
+    {
+        (Follower, Leader) = (follower, leader);
+        Choices = follower == leader ? [.. follower.Choices]
+            : [.. follower.Choices, .. follower.Except?.Choices ?? [], .. leader.Choices, .. leader.Except?.Choices ?? []];
+        foreach (var choice in Choices) choice.Rules.Add(this);
+    }
+
+    public Party Follower { get; }
+
+    public Party Leader { get; }
+
+    public Choice[] Choices { get; }
+
+    public bool IsQueued { get; set; }
+
+    /// <summary>Gets whether it holds whatever is still to be decided.</summary>
+    public virtual bool IsSettled => false;
+
+    /// <summary>Takes from its choices what would break it; false where it is broken. It must notice that at the latest
+    /// when all are fixed.</summary>
+    public abstract bool Enforce(Board board);
+}
+
+/// <summary>The follower runs only in the vicinity of enough of the leader, except on some nodes.</summary>
+internal sealed class NeedRule(Party follower, Party leader, Vicinity vicinity, NodeSet exempt, int enough = 1)
+    : PlacementRule(follower, leader)
+{
+    public override bool IsSettled => vicinity == Vicinity.Anywhere
+        && Math.Max(Leader.Count?.Least ?? 0, Leader.Choices.Count(choice => !choice.MayRest)) >= enough;
+
+    public override bool Enforce(Board board)
+    {
+        var possible = enough > 1 && Math.Min(Leader.Max, Leader.Choices.Count(choice => choice.Domain.Any)) < enough
+            ? NodeSet.None : Leader.Possible;
+        if (!Follower.Forbid(board, NodeSet.All - vicinity.Around(possible) - exempt)) return false;
+        var (certain, unbound) = (Leader.Certain, exempt | (Follower.Except?.Possible ?? NodeSet.None));
+        foreach (var choice in Follower.Choices)
+        {
+            if (choice.MayRest || choice.Domain.Meets(unbound)) continue;
+            var around = vicinity.Around(choice.Domain);
+            if (!certain.Meets(around) && !Leader.Require(board, around)) return false;
+        }
+
+        return true;
+    }
+}
+
+/// <summary>The two are never in one vicinity, but where the follower is left alone and the leader is there already.</summary>
+internal sealed class ApartRule(Party follower, Party leader, Vicinity vicinity) : PlacementRule(follower, leader)
+{
+    private readonly NodeSet _exempt = follower.Held & vicinity.Around(
+        leader.Choices.Aggregate(leader.Held, (nodes, choice) => nodes | (choice.Home & choice.Instance.Steady)));
+
+    public override bool Enforce(Board board) => Follower.Forbid(board, vicinity.Around(Leader.Certain) - _exempt)
+        && Leader.Forbid(board, vicinity.Around(Follower.Certain - _exempt));
+}
+
+/// <summary>A score for each node on which the follower is in the vicinity of the leader. It forbids nothing.</summary>
+internal sealed class Preference(Party follower, Party leader, Vicinity vicinity, Colocation source) : PlacementRule(follower, leader)
+{
+    public Colocation Source => source;
+
+    public bool Counts { get; set; } = true;
+
+    public override bool IsSettled => !Counts;
+
+    /// <summary>Gets its score in the best placement.</summary>
+    public long Score => ScoreOf(Follower.Placed, Leader.Placed);
+
+    /// <summary>Gets the highest score that is still possible.</summary>
+    public long Top => source.Score > 0 ? ScoreOf(Follower.Possible, Leader.Possible) : ScoreOf(Follower.Certain, Leader.Certain);
+
+    public override bool Enforce(Board board) => true;
+
+    private long ScoreOf(NodeSet followers, NodeSet leaders) =>
+        (long)source.Score * Math.Min(Follower.Max, (followers & vicinity.Around(leaders)).Count);
+}

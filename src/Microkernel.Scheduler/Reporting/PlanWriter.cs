@@ -1,0 +1,117 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Writes a layout and the way there as a plan.</summary>
+internal sealed class PlanWriter(Layout layout)
+{
+    private static readonly string OnlyNode = $"{new Reason(Why.OnlyNode)}";
+    private static readonly string Stays = $"{new Reason(Why.Stays)}";
+    private static readonly string IsBest = $"{new Reason(Why.IsBest)}";
+
+    private readonly List<Placement> _placements = [];
+    private readonly List<Notice> _notices = [.. layout.Status.Notices, .. layout.Moves.Notices];
+
+    public static Plan Write(Layout layout, Transition transition)
+    {
+        var writer = new PlanWriter(layout);
+        foreach (var resource in layout.Status.Resources)
+            if (!resource.IsOrphan) writer.Place(resource);
+        writer._placements.Sort((a, b) => string.CompareOrdinal(a.Resource, b.Resource));
+        var actions = writer.ActionsOf(transition.Steps);
+        return new Plan
+        {
+            Placements = writer._placements,
+            Actions = actions,
+            Notices = [.. writer._notices.Distinct()],
+            FulfilledMoves = layout.Moves.Fulfilled,
+            RecheckAt = layout.Status.RecheckAt,
+            IsProvenBest = layout.Model.Problems.TrueForAll(problem => problem.IsProven),
+        };
+    }
+
+    private List<PlannedAction> ActionsOf(List<Step> steps)
+    {
+        var actions = new List<PlannedAction>(steps.Count);
+        var (lastReason, words) = ((Reason?)null, "");
+        foreach (var step in steps)
+        {
+            var (node, resource) = (layout.Status.Nodes[step.Node].Name, step.Instance?.Name ?? "");
+            if ((step.Obstacle ?? step.HeldBy) is { } why && (step.Obstacle is not null || step.Waits is null || why.Why == Why.NodeNotLetIn))
+                _notices.Add(Notices.HeldUp(step.Kind, resource, node, why));
+            if (step.Obstacle is not null) continue;
+            // Probes come by the thousand, with one reason for each node.
+            if (!ReferenceEquals(lastReason, step.Reason)) (lastReason, words) = (step.Reason, step.Reason.ToString());
+            actions.Add(new PlannedAction
+            {
+                Id = step.Id = actions.Count + 1,
+                Kind = step.Kind,
+                Node = node,
+                Resource = resource,
+                Peer = step.Peer < 0 ? "" : layout.Status.Nodes[step.Peer].Name,
+                After = step.After(),
+                UnderWay = step.IsUnderWay,
+                HeldBy = step.HeldBy?.ToString(),
+                Priority = step.Instance?.Declared.Effective.Priority ?? 0,
+                Reason = words,
+            });
+        }
+
+        return actions;
+    }
+
+    private void Place(Resource resource)
+    {
+        var unpromoted = WhyNonePromoted(resource);
+        foreach (var instance in resource.Instances)
+        {
+            var (nodes, promoted) = (layout.NodesOf(instance, false), layout.NodesOf(instance, true));
+            if (!resource.IsAnonymous)
+            {
+                _placements.Add(At(instance.Name, nodes.First));
+                continue;
+            }
+
+            // The members of a group have the same number on a node.
+            var all = resource.Declared.Whole.Members.Aggregate(NodeSet.None, (sum, member) =>
+                sum | layout.NodesOf(layout.Status[member].Instances[0], false)).Each().ToList();
+            for (var i = 0; i < Math.Max(resource.Max, all.Count); i++)
+                _placements.Add(At($"{instance.Name}:{i}", i < all.Count && nodes.Has(all[i]) ? all[i] : -1));
+
+            Placement At(string name, int node)
+            {
+                if (node < 0) return new Placement(name, null, $"{WhyNowhere(instance)}");
+                var why = WhyThere(instance, node);
+                return new Placement(name, layout.Status.Nodes[node].Name,
+                    unpromoted is null ? why : $"{new Reason(Why.NotPromoted) { Text = why, Cause = unpromoted }}", promoted.Has(node));
+            }
+        }
+    }
+
+    private string WhyThere(Instance instance, int node) => instance.Held.Has(node) ? $"{layout.Obstacles.LeftAlone(instance, node)}"
+        : layout.Model.OptionsOf(instance, false).Allowed.Count == 1 ? OnlyNode
+        : instance.Declared.Colocations.Find(link => link is { IsTogether: true, FollowerRole: not V1.Role.Promoted }) is { } link
+            ? $"{new Reason(Why.Follows, link.Leader.Name, Constraint: link.Source)}"
+        : instance.Home.Has(node) ? Stays : IsBest;
+
+    /// <summary>A notice is for what is wanted and held up itself: not for what waits for another, nor for a spare instance.</summary>
+    private Reason WhyNowhere(Instance instance)
+    {
+        var why = layout.Obstacles.Among(instance, false, NodeSet.All);
+        if (layout.Model.PartyOf(instance.Resource, false).PlacedCount > 0) return why;
+        if (why.Why is Why.MayRunOnLost or Why.MayRunOnUnmet) _notices.Add(Notices.HeldUp(ActionKind.Start, instance.Resource.Name, null, why));
+        else if (why.Why is Why.NoNode or Why.Locked or Why.NeedEachOther) _notices.Add(Notices.NoNode(instance.Resource.Name, why));
+        return why;
+    }
+
+    private Reason? WhyNonePromoted(Resource resource)
+    {
+        if (resource.PromotedMax == 0 || layout.Model.PartyOf(resource, true).PlacedCount > 0
+            || Array.Find(resource.Instances, one => layout.NodesOf(one, false).Any) is not { } instance
+            || layout.Obstacles.LeftAlone(instance) is not null)
+            return null;
+        var why = layout.Obstacles.Among(instance, true, layout.NodesOf(instance, false));
+        // Agents report their scores when they have started.
+        if (!resource.Declared.StaysUnpromoted && instance.Well.Any && resource.Declared == resource.Declared.Whole.Members[0])
+            _notices.Add(Notices.NonePromoted(resource.Name, why));
+        return why;
+    }
+}

@@ -1,0 +1,64 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Why something is so, as data; <see cref="Wording"/> makes the sentence.</summary>
+/// <param name="Why">What kind of reason it is.</param>
+/// <param name="Resource">The other resource that it names.</param>
+/// <param name="Node">The node that it names.</param>
+/// <param name="Constraint">The constraint or group that it comes from.</param>
+internal sealed record Reason(Why Why, string Resource = "", string Node = "", string Constraint = "")
+{
+    public string Text { get; init; } = "";
+
+    public long Number { get; init; }
+
+    public long Other { get; init; }
+
+    public DateTimeOffset Time { get; init; }
+
+    /// <summary>Gets whether the promoted role is meant.</summary>
+    public bool InRole { get; init; }
+
+    public Reason? Cause { get; init; }
+
+    public IReadOnlyList<Reason> Causes { get; init; } = [];
+
+    /// <summary>Gets whether it is only that something else runs nowhere, which has its own reason.</summary>
+    public bool IsOfLeader => Why is Why.LeaderNowhere or Why.FirstNowhere;
+
+    /// <summary>Gets whether it holds for each node that would do otherwise.</summary>
+    public bool IsOfAllNodes => Why is Why.MayRunOnLost or Why.MayRunOnUnmet or Why.Forming or Why.NoQuorum or Why.NoQuorumPolicy
+        or Why.Locked or Why.TooMany or Why.StaysUnpromoted;
+
+    public override string ToString() => Wording.Of(this);
+}
+
+/// <summary>The kinds of reasons; <see cref="Wording"/> shows what each means.</summary>
+internal enum Why
+{
+    // Of the cluster and its nodes.
+    FencingOff, ClusterInMaintenance, Forming, NoQuorum, NoQuorumPolicy, AllStopped,
+    NodeIsWitness, NodeOffline, NodeToBeFenced, NodeLost, NodeNotMet, NodeJoining, NodeInMaintenance, NodeLeaving, NodeInStandby,
+    NodeNotLetIn, NodeMayRunAnything, MayRunOnLost, MayRunOnUnmet,
+
+    // Of what is declared.
+    Disabled, GroupDisabled, StaysUnpromoted, NotPromotable, Orphan, Unmanaged, DefinitionChanged, Reloadable,
+    Location, BelowZero, Unhealthy, NotOptedIn, NotDiscovered, NoCapacity, Locked, NoPromotionScore, PromotionBelowZero,
+
+    // Of failures.
+    Failed, Doubtful, FailureFences, FailureEmpties, FailureStops, FailureBlocks, HasCostANode, FailedAndHeld, Unfit, Threshold,
+    FailedHereForGood, FailedForGood, StartFailureIsFatal, StartRetriedLater, PromotionRetriedLater, ActiveTwice, MigrationBrokeOff,
+
+    // Of other resources.
+    LeftAlone, Carries, HeldFollower, NeedsBroken, Apart, LeaderNowhere, LeaderElsewhere, FirstNowhere, FirstNotThere, NeedEachOther,
+    FirstInterrupted, KinCannot, AnotherInstance, TooMany, NoRoom, DoesNotRunThere, OthersComeFirst, NoNode, NoNodeToPromote,
+
+    // Of a placement.
+    OnlyNode, Follows, Stays, IsBest, NotPromoted, MovesTo, RoleMoves, ScoreIsHigher, BetterForOthers, MigratesElsewhere,
+    MovedByOperator, CloneHasNoPlace, NoSuchNode, WouldStop, WouldGoBack,
+
+    // Of an action.
+    OrderedBefore, NotKnown, Wanted, Restarted, MovesFrom, RanOnFenced, BestToPromote, MigratesLive, Migrated, WaitsFor, Circle, Held,
+
+    // Of a part of a score.
+    LocationScore, Health, Stickiness, PromotionScore, PreferenceScore, ScoreOfOther,
+}

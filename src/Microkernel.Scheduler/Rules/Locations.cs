@@ -1,0 +1,41 @@
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>What locations say of a resource on a node.</summary>
+internal static class Locations
+{
+    /// <summary>Returns the scores of the locations that name a node, or whose rules hold there.</summary>
+    public static IEnumerable<(int Score, bool IsForRole)> On(Status status, DeclaredResource resource, LocationSpec location, Node node)
+    {
+        if (location.Node == node.Name) yield return (location.Score, IsForRole(location.Role));
+        foreach (var rule in location.Rules)
+        {
+            if (!RuleJudge.Holds(rule.When, new RuleSubject(node, resource.Object, status.Input.Time, at => status.IsAhead(at)))) continue;
+            var score = rule.WorthCase != LocationRule.WorthOneofCase.ScoreAttribute ? rule.Score
+                : node.Attribute(rule.ScoreAttribute) is not { } text ? Scores.MinusInfinity
+                : Scores.TryParse(text, out var said) ? Scores.Add(said, 0) : 0;
+            yield return (score, IsForRole(rule.Role == Role.Unspecified ? location.Role : rule.Role));
+        }
+
+        bool IsForRole(Role role) => role == Role.Promoted && resource.IsPromotable;
+    }
+
+    /// <summary>Returns the nodes on which it is looked for.</summary>
+    public static NodeSet Discovered(Status status, DeclaredResource resource)
+    {
+        var (never, only) = (NodeSet.None, (NodeSet?)null);
+        foreach (var (declared, _) in resource.Locations)
+        {
+            if (declared.Location.Discovery == ResourceDiscovery.Never) never |= Named(status, resource, declared.Location);
+            if (declared.Location.Discovery == ResourceDiscovery.Exclusive)
+                only = only.GetValueOrDefault() | Named(status, resource, declared.Location);
+        }
+
+        return (only ?? NodeSet.All) - never;
+    }
+
+    private static NodeSet Named(Status status, DeclaredResource resource, LocationSpec location) =>
+        status.Where(node => On(status, resource, location, node).Any());
+}

@@ -1,0 +1,70 @@
+using Microkernel.V1;
+
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Holds what is left alone, and all that carries it.</summary>
+internal static class Carriers
+{
+    public static void Hold(Status status)
+    {
+        // A use passes through a resource that is not active: what is below it may carry what is above it.
+        var open = new Queue<(Instance User, NodeSet Nodes, bool IsPromoted)>();
+        var met = new HashSet<(Instance, NodeSet, bool)>();
+        foreach (var instance in status.Instances)
+        {
+            Settle(status, instance);
+            if (instance.Held.Any) open.Enqueue((instance, instance.Held, false));
+            if (instance.HeldPromoted.Any) open.Enqueue((instance, instance.HeldPromoted, true));
+            foreach (var node in instance.Held & instance.Noted)
+                if (instance.On(node) is { State: ObservedState.StopFailed } seen)
+                    foreach (var name in seen.DependsOn)
+                        foreach (var used in status.InstancesOf(name))
+                            Use(instance, used, NodeSet.Of(node), true, "started after it");
+        }
+
+        while (open.TryDequeue(out var use))
+        {
+            var (user, nodes, isPromoted) = use;
+            foreach (var link in user.Declared.Colocations.Where(c => c.IsTogether && c.FollowerRole == Role.Promoted == isPromoted))
+                foreach (var used in status.TiedTo(user, link.Leader))
+                    Use(user, used, status.VicinityOf(link).Around(nodes), link.LeaderRole == Role.Promoted, link.Source);
+            foreach (var order in user.Declared.Orders.Where(o => o.IsDependency && o.ThenIsRole == isPromoted))
+                foreach (var first in order.Firsts)
+                    foreach (var used in status.TiedTo(user, first))
+                        Use(user, used, order.IsLocal ? nodes : Nearest(used, nodes, order.FirstIsRole), order.FirstIsRole, order.Source);
+        }
+
+        foreach (var instance in status.Instances.Where(instance => instance.Carrying.Nodes.Any)) Settle(status, instance);
+
+        void Use(Instance user, Instance used, NodeSet nodes, bool inRole, string source)
+        {
+            used.Carrying = used.Carrying.With(nodes, new Reason(Why.Carries, user.Name, Constraint: source));
+            if (met.Add((used, nodes, false))) open.Enqueue((used, nodes, false));
+            if (!inRole) return;
+            used.CarryingPromoted |= nodes;
+            if (met.Add((used, nodes, true))) open.Enqueue((used, nodes, true));
+        }
+
+        // Of a clone that may be anywhere, the instance on the user's node is enough, or else one that is well.
+        NodeSet Nearest(Instance used, NodeSet nodes, bool inRole)
+        {
+            var there = (inRole ? used.Promoted : used.Active) - Ending(status, used, ActionKind.Stop);
+            return there.IsEmpty ? nodes
+                : (nodes - (there & used.Well)).IsEmpty ? nodes
+                : there.Meets(used.Well) ? (there & nodes) | NodeSet.Of((there & used.Well).First) : there;
+        }
+    }
+
+    /// <summary>Returns where a copy, or its role, ends whatever is planned: by a fencing, or by an action under way.</summary>
+    public static NodeSet Ending(Status status, Instance instance, ActionKind kind) =>
+        status.Fenced | (instance.Pending(kind) & status.Reachable);
+
+    private static void Settle(Status status, Instance instance)
+    {
+        var carrying = instance.Carrying.Nodes - NodeSet.Of(instance.MigratedFrom);
+        if (!instance.Active.Meets(instance.Frozen.Nodes | carrying)) return;
+        instance.Held = (instance.Active & (instance.Frozen.Nodes | carrying)) - Ending(status, instance, ActionKind.Stop);
+        instance.HeldPromoted = (instance.Held & instance.Promoted & (instance.Frozen.Nodes | instance.CarryingPromoted))
+            - Ending(status, instance, ActionKind.Demote);
+    }
+}

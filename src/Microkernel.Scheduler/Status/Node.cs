@@ -1,0 +1,71 @@
+using System.Globalization;
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>A node, and what the plan makes of it.</summary>
+internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
+{
+    public int Index => index;
+
+    public string Name => seen.Name;
+
+    public NodeObservation Seen => seen;
+
+    /// <summary>Gets what its health adds to the score of every resource.</summary>
+    public int Health { get; } = HealthOf(seen, cluster);
+
+    /// <summary>Gets or sets why it is fenced; null where it is not.</summary>
+    public Reason? Fencing { get; set; }
+
+    /// <summary>Gets or sets the failure that has put it in standby.</summary>
+    public Reason? Emptied { get; set; }
+
+    /// <summary>Gets why nothing can be placed on it; null where something can.</summary>
+    public Reason? Obstacle => seen switch
+    {
+        { Witness: true } => Because(Why.NodeIsWitness),
+        { Condition: NodeCondition.Offline } => Because(Why.NodeOffline),
+        _ when Fencing is not null => Because(Why.NodeToBeFenced),
+        { Condition: NodeCondition.Unclean } => Because(Why.NodeLost),
+        { Condition: NodeCondition.Unknown } => Because(Why.NodeNotMet),
+        { Condition: NodeCondition.Joining } => Because(Why.NodeJoining),
+        { Maintenance: true } => Because(Why.NodeInMaintenance),
+        { Leaving: true } => Because(Why.NodeLeaving),
+        { Standby: true } => Because(Why.NodeInStandby),
+        _ => Emptied,
+    };
+
+    public string? Attribute(string name) => seen.Attributes.GetValueOrDefault(name) ?? name switch
+    {
+        "#uname" => Name,
+        "#id" => seen.Id.ToString(CultureInfo.InvariantCulture),
+        "#kind" => "cluster",
+        _ => null,
+    };
+
+    public Reason Because(Why why) => new(why, Node: Name);
+
+    private static int HealthOf(NodeObservation node, ClusterSpec cluster)
+    {
+        var said = cluster.NodeHealthScores ?? new NodeHealthScores();
+        (int Base, int Green, int Yellow, int Red)? scores = cluster.NodeHealthStrategy switch
+        {
+            NodeHealthStrategy.MigrateOnRed => (0, 0, 0, Scores.MinusInfinity),
+            NodeHealthStrategy.OnlyGreen => (0, 0, Scores.MinusInfinity, Scores.MinusInfinity),
+            NodeHealthStrategy.Progressive => (said.Base, said.Green, said.Yellow, said.HasRed ? said.Red : Scores.MinusInfinity),
+            _ => null,
+        };
+        return scores is not { } worth ? 0 : node.Attributes
+            .Where(attribute => attribute.Key.StartsWith("#health", StringComparison.Ordinal))
+            .OrderBy(attribute => attribute.Key, StringComparer.Ordinal)
+            .Select(attribute => attribute.Value.ToUpperInvariant() switch
+            {
+                "GREEN" => worth.Green,
+                "YELLOW" => worth.Yellow,
+                "RED" => worth.Red,
+                var text => Scores.TryParse(text, out var score) ? score : 0,
+            }).Aggregate(worth.Base, Scores.Add);
+    }
+}

@@ -1,0 +1,71 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Puts steps in an order in which each comes after all that it waits for, and resolves circles.</summary>
+internal sealed class Sequencer
+{
+    private readonly List<(Step Step, int Next)> _path = [];
+
+    /// <summary>Gets the instances that are in a circle as long as they migrate live.</summary>
+    public List<Instance> CannotMigrate { get; } = [];
+
+    /// <summary>Returns the steps in that order; one that waits for an obstacle has it too.</summary>
+    public List<Step> Order(List<Step> steps)
+    {
+        var ordered = new List<Step>(steps.Count);
+        foreach (var root in steps)
+        {
+            if (root.Visit == Visit.NotYet) Enter(root);
+            while (_path.Count > 0)
+            {
+                var (step, next) = _path[^1];
+                if (next == (step.Waits?.Count ?? 0))
+                {
+                    _path.RemoveAt(_path.Count - 1);
+                    step.Visit = Visit.Done;
+                    ordered.Add(step);
+                    continue;
+                }
+
+                var (before, bond) = step.Waits![next];
+                if (before.Visit == Visit.NotYet) Enter(before);
+                else if (before.Visit == Visit.OnPath) Break(_path.FindLastIndex(one => one.Step == before));
+                else
+                {
+                    if (bond != Bond.Wish && before.Obstacle is { } obstacle)
+                        step.Obstacle ??= before.Instance == step.Instance || obstacle.Why == Why.WaitsFor ? obstacle
+                            : new Reason(Why.WaitsFor, before.Instance!.Name) { Cause = obstacle };
+                    _path[^1] = (step, next + 1);
+                }
+            }
+        }
+
+        return ordered;
+    }
+
+    private void Enter(Step step)
+    {
+        step.Visit = Visit.OnPath;
+        _path.Add((step, 0));
+    }
+
+    /// <summary>A wish gives first, then a live migration, then the weakest order. Else none of the circle is planned.</summary>
+    private void Break(int from)
+    {
+        var circle = Enumerable.Range(from, _path.Count - from).ToList();
+        var weakest = circle.MinBy(at => (BondAt(at), _path[at].Step.Kind != ActionKind.MigrateTo));
+        var migrations = circle.FindAll(at => _path[at].Step.Kind == ActionKind.MigrateTo);
+        if (BondAt(weakest) != Bond.Wish && migrations.Count > 0)
+        {
+            weakest = migrations.MinBy(at => _path[at].Step.Instance!.Declared.Effective.Priority);
+            CannotMigrate.Add(_path[weakest].Step.Instance!);
+        }
+
+        var (step, next) = _path[weakest];
+        if (BondAt(weakest) == Bond.Safety) step.Obstacle ??= new Reason(Why.Circle, step.Waits![next].Step.Instance!.Name);
+        step.Waits!.RemoveAt(next);
+        foreach (var (above, _) in _path.Skip(weakest + 1)) above.Visit = Visit.NotYet;
+        _path.RemoveRange(weakest + 1, _path.Count - weakest - 1);
+
+        Bond BondAt(int at) => _path[at].Step.Waits![_path[at].Next].Bond;
+    }
+}

@@ -1,0 +1,80 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>An action, and the steps that clear its guard.</summary>
+internal sealed class Step(ActionKind kind, Instance? instance, int node, Reason reason)
+{
+    public ActionKind Kind => kind;
+
+    /// <summary>Gets what is acted on; null for a fencing.</summary>
+    public Instance? Instance => instance;
+
+    public int Node => node;
+
+    public Reason Reason => reason;
+
+    /// <summary>Gets the other node of a live migration; else -1.</summary>
+    public int Peer { get; init; } = -1;
+
+    public bool IsUnderWay { get; init; }
+
+    /// <summary>Gets what it waits for; null: nothing.</summary>
+    public List<(Step Step, Bond Bond)>? Waits { get; private set; }
+
+    /// <summary>Gets or sets what no step of this plan clears, so that it is not planned.</summary>
+    public Reason? Obstacle { get; set; }
+
+    /// <summary>Gets or sets what will pass by itself, so that it is planned and not ordered yet.</summary>
+    public Reason? HeldBy { get; set; }
+
+    public Visit Visit { get; set; }
+
+    /// <summary>Gets or sets its number in the plan; 0 while it has none.</summary>
+    public int Id { get; set; }
+
+    /// <summary>Has it wait for another step, if there is one. What is under way waits for nothing.</summary>
+    public void Await(Step? other, Bond bond)
+    {
+        if (other is not null && other != this && !IsUnderWay) (Waits ??= []).Add((other, bond));
+    }
+
+    public void Await(List<Step> others, Bond bond)
+    {
+        if (others.Count > 0 && !IsUnderWay) (Waits ??= []).EnsureCapacity(Waits.Count + others.Count);
+        foreach (var other in others) Await(other, bond);
+    }
+
+    /// <summary>Returns the numbers of the planned steps that it waits for.</summary>
+    public IReadOnlyList<int> After()
+    {
+        if (Waits is null) return [];
+        var ids = Waits.ConvertAll(wait => wait.Step.Id);
+        ids.Sort();
+        var last = 0;
+        ids.RemoveAll(id => last == (last = id));
+        return ids;
+    }
+}
+
+/// <summary>How firmly a step waits for another. Of steps that wait in a circle the weakest bond gives.</summary>
+internal enum Bond
+{
+    /// <summary>Only if the other happens: an optional order, or the usual sequence.</summary>
+    Wish,
+
+    /// <summary>A mandatory order that involves a stop or a demotion.</summary>
+    Order,
+
+    /// <summary>The order in which things were started.</summary>
+    History,
+
+    /// <summary>It never gives.</summary>
+    Safety,
+}
+
+/// <summary>How far the sequencing has come with a step.</summary>
+internal enum Visit
+{
+    NotYet,
+    OnPath,
+    Done,
+}

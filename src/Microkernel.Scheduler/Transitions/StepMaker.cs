@@ -1,0 +1,137 @@
+namespace Microkernel.Scheduling.Internal;
+
+/// <summary>Makes the steps that changes take, each after the one before it on its node.</summary>
+internal sealed class StepMaker(Layout layout)
+{
+    private static readonly Reason OrderedBefore = new(Why.OrderedBefore);
+    private static readonly Reason Wanted = new(Why.Wanted);
+
+    private readonly Status _status = layout.Status;
+    private readonly List<Step> _falls = [];
+    private readonly List<Step> _rises = [];
+
+    public List<Step> Fencings { get; } = [];
+
+    /// <summary>Returns all steps: what finds out and what ends before what begins.</summary>
+    public List<Step> Make(Change[] changes)
+    {
+        foreach (var node in _status.Fenced.Each().Select(node => _status.Nodes[node]))
+            Fencings.Add(new Step(ActionKind.Fence, null, node.Index, node.Fencing!) { IsUnderWay = node.Seen.FenceUnderWay });
+        var steps = new List<Step>(Fencings.Count + changes.Sum(change => change.Instance.Unprobed.Count + 1));
+        steps.AddRange(Fencings);
+        foreach (var node in _status.Reachable)
+        {
+            var reason = _status.Nodes[node].Because(Why.NotKnown);
+            foreach (var change in changes)
+            {
+                var isUnderWay = change.Instance.Noted.Has(node) && change.Instance.On(node).Pending == ActionKind.Probe;
+                if (!isUnderWay && !change.Instance.Unprobed.Has(node)) continue;
+                steps.Add(new Step(ActionKind.Probe, change.Instance, node, reason) { IsUnderWay = isUnderWay });
+                change.Probes.EnsureCapacity(change.Instance.Unprobed.Count);
+                change.Probes.Add(steps[^1]);
+            }
+        }
+
+        foreach (var change in changes) Make(change);
+        steps.AddRange(_falls);
+        steps.AddRange(_rises);
+        return steps;
+    }
+
+    private void Make(Change change)
+    {
+        var instance = change.Instance;
+        foreach (var node in instance.Active & _status.Fenced)
+        {
+            var copy = change.On(node);
+            copy.Ended = Fencings.Find(fencing => fencing.Node == node);
+            if (instance.Promoted.Has(node)) copy.Demoted = copy.Ended;
+        }
+
+        foreach (var node in instance.Noted & _status.Reachable)
+            if (instance.On(node).Pending is { } pending and not ActionKind.Probe) Continue(change, node, pending);
+        if (change.IsLive) Migrate(change, instance.Active.First, change.Target.First);
+        else if (instance.MigratedFrom >= 0 && change.Stops.Has(instance.MigratedFrom) && change.Kept(false).Any)
+            Migrate(change, instance.MigratedFrom, change.Kept(false).First);
+        foreach (var node in change.Demotes) Demote(change, node);
+        foreach (var node in change.Stops)
+        {
+            var copy = change.On(node);
+            copy.Ended ??= Add(change, ActionKind.Stop, node, WhyEnds(change, false, node));
+            if (instance.Promoted.Has(node)) copy.Demoted ??= copy.Ended;
+            copy.Begun = null;
+        }
+
+        foreach (var node in change.IsLive ? NodeSet.None : change.Starts)
+            change.On(node).Entering = change.On(node).Begun = Add(change, ActionKind.Start, node, WhyStarts(change, node));
+        foreach (var node in change.Promotes) change.On(node).Promoted = Add(change, ActionKind.Promote, node, new Reason(Why.BestToPromote));
+        foreach (var node in (instance.Reloads & change.Target) - change.Stops - instance.Frozen.Nodes)
+            Add(change, ActionKind.Reload, node, new Reason(Why.Reloadable));
+    }
+
+    private void Continue(Change change, int node, ActionKind pending)
+    {
+        var (instance, copy) = (change.Instance, change.On(node));
+        var peer = pending == ActionKind.MigrateFrom ? instance.MigratedFrom : pending != ActionKind.MigrateTo ? -1
+            : instance.Destination < 0 && change.IsLive ? change.Target.First : instance.Destination;
+        _falls.Add(copy.Busy = new Step(pending, instance, node, OrderedBefore) { IsUnderWay = true, Peer = peer });
+        if (pending == ActionKind.Stop) copy.Ended = copy.Busy;
+        if (pending == ActionKind.Demote) copy.Demoted = copy.Busy;
+        if (pending is ActionKind.Start or ActionKind.MigrateFrom) copy.Begun = copy.Busy;
+        if (pending == ActionKind.Promote) copy.Promoted = copy.Busy;
+    }
+
+    /// <summary>Takes a live migration from where it stands to the stop of its remainder.</summary>
+    private void Migrate(Change change, int from, int to)
+    {
+        var (source, target) = (change.On(from), change.On(to));
+        var reason = new Reason(Why.MigratesLive, Node: _status.Nodes[from].Name) { Text = _status.Nodes[to].Name };
+        if (change.IsLive)
+            target.Entering = source.Busy ?? Add(change, ActionKind.MigrateTo, from, reason with
+            {
+                Cause = layout.Obstacles.ToLeave(change.Instance, false, _status.Nodes[from], change.Target).Cause,
+            }, to);
+        var arrival = target.Busy;
+        if (arrival is null && (change.IsLive || change.Instance.Destination == to)) arrival = Add(change, ActionKind.MigrateFrom, to, reason, from);
+        arrival?.Await(target.Entering, Bond.Safety);
+        source.Ended ??= Add(change, ActionKind.Stop, from, _status.Nodes[to].Because(Why.Migrated));
+        source.Ended.Await(arrival, Bond.Safety);
+        // Both are waited for, also where the stop is under way already.
+        target.Begun = source.Ended.IsUnderWay && arrival is not null ? arrival : source.Ended;
+    }
+
+    private void Demote(Change change, int node)
+    {
+        var (copy, seen) = (change.On(node), change.Instance.On(node));
+        copy.Promoted = null;
+        // A stop ends it whatever its role, where another demotion would fail again.
+        var isInVain = change.Stops.Has(node) && seen is { State: ObservedState.Failed, LastFailure.Operation: FailedOperation.Demote };
+        if (copy.Ended is null && !isInVain) copy.Demoted ??= Add(change, ActionKind.Demote, node, WhyEnds(change, !change.Stops.Has(node), node));
+    }
+
+    private Step Add(Change change, ActionKind kind, int node, Reason reason, int peer = -1)
+    {
+        var (step, copy) = (new Step(kind, change.Instance, node, reason) { Peer = peer }, change.On(node));
+        foreach (var before in (ReadOnlySpan<Step?>)[copy.Busy, copy.Demoted, copy.Ended, copy.Begun]) step.Await(before, Bond.Safety);
+        if (change.Instance.Known.Has(node)) step.Await(change.Probes.Find(probe => probe.Node == node), Bond.Safety);
+        (kind is ActionKind.Start or ActionKind.Promote or ActionKind.Reload ? _rises : _falls).Add(step);
+        return step;
+    }
+
+    private Reason WhyEnds(Change change, bool isRole, int index)
+    {
+        var (instance, node) = (change.Instance, _status.Nodes[index]);
+        if ((isRole ? change.TargetRole : change.Target).Has(index)) return (isRole ? change.Demotions : change.Restarts).At(node)!;
+        var own = (isRole ? instance.Demotions : instance.Restarts).At(node);
+        return own is not null && (own.Why == Why.Doubtful || layout.Obstacles.Own(instance, false, node) is null) ? own
+            : layout.Obstacles.ToLeave(instance, isRole, node, isRole ? change.Promotes : change.Starts);
+    }
+
+    private Reason WhyStarts(Change change, int node)
+    {
+        if (change.Stops.Has(node) && change.Instance.Home.Has(node)) return new Reason(Why.Restarted);
+        var left = change.Instance.Active - change.Target;
+        if (left.IsEmpty || (change.Instance.Resource.IsAnonymous && change.Target.Count < change.Instance.Resource.Max)) return Wanted;
+        return _status.Nodes[left.First].Because(_status.Fenced.Has(left.First) ? Why.RanOnFenced : Why.MovesFrom);
+    }
+}
