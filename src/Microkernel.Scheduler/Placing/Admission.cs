@@ -88,10 +88,11 @@ internal sealed class Admission(Status status)
         where held.Any
         select (NodeSet.All - status.VicinityOf(link).Around(held), new Reason(Why.HeldFollower, follower.Name, Constraint: link.Source));
 
-    /// <summary>A group is below zero only as a whole, and with the stickiness of all that would have to leave too.</summary>
+    /// <summary>A group is below zero only as a whole, with what colocations may add and the stickiness of all that would leave.</summary>
     private int ScoreOfWhole(Instance instance, int node)
     {
         var score = instance.Declared.Whole.Members.Select(member => LocatedOf(status[member]).Scores[node])
+            .Concat(instance.Declared.Colocations.Where(link => link is { Score: > 0, IsTogether: false }).Select(link => link.Score))
             .Where(own => own > Scores.MinusInfinity).Aggregate(0, Scores.Add);
         var (open, met) = (new Queue<Instance>([instance]), new HashSet<Instance>());
         while (score < 0 && open.TryDequeue(out var next))

@@ -84,6 +84,8 @@ internal sealed class PlacementModel
                 new Choice(_choices++, instance, isRole, party) { Allowed = allowed, Home = at, NodeScores = options.Scores, IsHeld = isHeld });
         }
 
+        // An instance that is held on two nodes does not take the place of another.
+        if (resource.IsUnique && !isRole) party.Max = Math.Max(party.Max, party.Choices.Count);
         if (party.Choices.Count > 1) party.Count = new CountRule(party);
         return party;
     }

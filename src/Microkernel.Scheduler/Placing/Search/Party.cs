@@ -27,7 +27,7 @@ internal sealed class Party
     /// <summary>Gets what decides between equals: leaders come before their followers, else names.</summary>
     public int Position { get; }
 
-    public int Max { get; }
+    public int Max { get; set; }
 
     public int NodeMax { get; }
 
