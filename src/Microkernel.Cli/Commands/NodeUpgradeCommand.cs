@@ -25,6 +25,11 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
     private readonly Option<TimeSpan?> _patience = OptionValues.Duration(
         "--wait", "How long a node may take to be well again. Default: 2m.");
 
+    private readonly Option<bool> _dryRun = new("--dry-run")
+    {
+        Description = "Only show what the scheduler of this mkctl would stop or move; nothing is changed.",
+    };
+
     /// <summary>Creates the command.</summary>
     public NodeUpgradeCommand(CommandEnvironment environment)
         : base("upgrade", "Replace the core of one node after another; resources and drivers keep running.", environment)
@@ -32,6 +37,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
         Add(_nodes);
         Add(_program);
         Add(_patience);
+        Add(_dryRun);
     }
 
     /// <inheritdoc/>
@@ -44,6 +50,22 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
+        if (session.Value(_dryRun))
+        {
+            var (status, moves) = await PreviewAsync(session, cancellation);
+            session.Print(status, [], () => session.Out.WriteLine(moves ?? "The new scheduler would stop and move nothing."));
+            return ExitCodes.Ok;
+        }
+
+        try
+        {
+            if ((await PreviewAsync(session, cancellation)).Moves is { } moves) session.Remark(moves);
+        }
+        catch (Exception e) when (e is CommandFailure or FormatException)
+        {
+            session.Remark($"It is not known what the new scheduler would move: {e.Message}");
+        }
+
         var upgrade = new RollingUpgrade(
             ask => WaitOption.TryStatusAsync(session, ask),
             (node, ask) => session.CallAsync(
@@ -59,5 +81,14 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
         session.Print(last, done.Select(node => $"Node/{node}"), () => session.Out.WriteLine(
             $"{string.Join(", ", done)} upgraded, with everything running."));
         return ExitCodes.Ok;
+    }
+
+    private static async Task<(GetStatusResponse Status, string? Moves)> PreviewAsync(CommandSession session, CancellationToken cancellation)
+    {
+        var listed = await session.ReadAsync(
+            "Reading", (invoker, options) => new ObjectService.ObjectServiceClient(invoker).ListAsync(new ListRequest(), options), cancellation);
+        var status = await session.ReadStatusAsync("Reading", cancellation);
+        var lines = UpgradePreview.Disturbances([.. listed.Objects], status);
+        return (status, lines.Count == 0 ? null : $"When a new core leads, it would {string.Join("; ", lines)}.");
     }
 }

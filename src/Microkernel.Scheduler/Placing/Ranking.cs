@@ -37,12 +37,15 @@ internal static class Ranking
         {
             family.Goals.Clear();
             foreach (var party in family.Parties) AddCounts(family, party, stays);
+            foreach (var choice in family.Choices) AddAnchors(family, choice);
         }
 
         if (problem.Rules.Count > 0) PutLeadersFirst(problem);
         foreach (var family in problem.Families)
         {
-            foreach (var choice in family.Choices) AddNodes(family, choice);
+            foreach (var choice in family.Choices)
+                if (choice is { IsUrged: true, Allowed.Any: true })
+                    family.Goals.Add(new Goal(choice.Party, choice.Party.Urgency = long.MinValue, 0, choice, choice.Allowed));
             family.Urgency = Never;
             foreach (var party in family.Parties) family.Urgency = Math.Min(family.Urgency, party.Urgency);
         }
@@ -71,17 +74,14 @@ internal static class Ranking
         }
     }
 
-    private static void AddNodes(Family family, Choice choice)
+    private static void AddAnchors(Family family, Choice choice)
     {
-        if (choice.IsUrged && choice.Allowed.Any)
-        {
-            family.Goals.Add(new Goal(choice.Party, long.MinValue, 0, choice, choice.Allowed));
-            choice.Party.Urgency = long.MinValue;
-        }
-
         foreach (var node in choice.IsRole ? NodeSet.None : choice.Home & choice.Allowed)
-            if (choice.ScoreOn(node) >= Scores.Infinity && !IsShunned(family, node))
-                family.Goals.Add(new Goal(choice.Party, RankOf(choice.Party, Tier.Anchored), 0, choice, NodeSet.Of(node)));
+        {
+            if (choice.ScoreOn(node) < Scores.Infinity || IsShunned(family, node)) continue;
+            family.Goals.Add(new Goal(choice.Party, RankOf(choice.Party, Tier.Anchored), 0, choice, NodeSet.Of(node)));
+            choice.Party.Urgency = Math.Min(choice.Party.Urgency, family.Goals[^1].Rank);
+        }
     }
 
     /// <summary>Even INFINITY gives way where a member of the family can run elsewhere and not there.</summary>

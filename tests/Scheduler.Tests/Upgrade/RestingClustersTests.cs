@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using Microkernel.History.Records;
-using Microkernel.Scheduling.Tests.Worlds;
 using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Tests.Upgrade;
@@ -11,14 +10,22 @@ namespace Microkernel.Scheduling.Tests.Upgrade;
 /// </summary>
 public class RestingClustersTests
 {
+    /// <summary>Those where something moves and no more runs for it; the manual's page on placement gives the kinds.</summary>
+    private static readonly int[] Rearranged = [];
+
     [Fact]
-    public void Plan_OfAClusterAtRestUnderTheVersionBefore_MovesNothing()
+    public void Plan_OfAClusterAtRestUnderTheVersionBefore_MovesNothingUnlessMoreRunsOrItIsListed()
     {
-        var moved = Recorded().Select((input, i) => (i, input, Plan: Scheduler.Plan(PlanInputReader.Read(input))))
-            .Where(one => one.Plan.Actions.Any(Disturbs)).ToList();
-        File.WriteAllText("/tmp/moved.txt", string.Concat(moved.Select(one => $"=== {one.i}\n{one.input}\n{PlanText.Of(one.Plan)}")));
-        Assert.Empty(moved.Select(one => one.i));
+        var plans = Recorded().Select(input => Scheduler.Plan(PlanInputReader.Read(input))).ToList();
+        var moved = Enumerable.Range(0, plans.Count).Where(i => plans[i].Actions.Any(Disturbs)).ToList();
+        var rearranged = moved.Where(i => Count(plans[i], ActionKind.Start, ActionKind.MigrateFrom, ActionKind.Promote)
+            <= Count(plans[i], ActionKind.Stop, ActionKind.Demote)).ToList();
+
+        Assert.Equal(2000, plans.Count);
+        Assert.True(rearranged.SequenceEqual(Rearranged) && moved.Count <= 0, $"{moved.Count} move; no more runs in {string.Join(", ", rearranged)}");
     }
+
+    private static int Count(Plan plan, params ActionKind[] kinds) => plan.Actions.Count(action => kinds.Contains(action.Kind));
 
     private static bool Disturbs(PlannedAction action) =>
         action is { UnderWay: false, Kind: ActionKind.Stop or ActionKind.Demote or ActionKind.MigrateTo or ActionKind.Fence };

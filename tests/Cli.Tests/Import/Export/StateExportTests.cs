@@ -44,6 +44,16 @@ public class StateExportTests
     }
 
     [Fact]
+    public void UpgradePreview_NamesWhatWouldBeStopped_AndNothingOfAClusterThatStays()
+    {
+        var ban = new V1.Object { Metadata = new() { Name = "ban" }, Location = new() { Resource = "web", Node = "b", Score = -1_000_000 } };
+        List<V1.Object> objects = [.. ManifestReader.Read(Site, "site.yaml").Select(m => m.Object)];
+
+        Assert.Empty(Cli.Upgrades.UpgradePreview.Disturbances(objects, AtRest()));
+        Assert.StartsWith("stop web on b: it moves to a", Assert.Single(Cli.Upgrades.UpgradePreview.Disturbances([.. objects, ban], AtRest())), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void State_WithALostNode_HasItFencedAndRecovered()
     {
         var seen = AtRest();
