@@ -118,9 +118,15 @@ public static class CibSimulation
         why.Placement.Resource,
         why.Placement.Node,
         why.Placement.Node is null ? why.Placement.Reason : "",
-        [
-            .. why.Nodes.Select(n => new NodeWorth(n.Node, n.Score, n.CannotRun,
-                [.. n.Contributions.Where(c => c.Reason != n.CannotRun)
-                    .Select(c => $"{Scores.Format(c.Score)} by {c.Reason}")])),
-        ]);
+        [.. why.Nodes.Select(WorthOf)]);
+
+    // Scripts find a location among the parts of the score, and any other ban in CannotRun.
+    private static NodeWorth WorthOf(NodeScore node)
+    {
+        var cannotRun = node.CannotRun ?? node.Contributions.FirstOrDefault(
+            c => c.Score == Scores.MinusInfinity
+                && !c.Reason.StartsWith("location ", StringComparison.Ordinal))?.Reason;
+        var parts = node.Contributions.Where(c => c.Reason != cannotRun);
+        return new(node.Node, node.Score, cannotRun, [.. parts.Select(c => $"{Scores.Format(c.Score)} by {c.Reason}")]);
+    }
 }

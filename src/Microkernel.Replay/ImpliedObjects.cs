@@ -113,7 +113,8 @@ internal sealed class ImpliedObjects
         Ban("members-only", resource, "#kind", AttributeComparison.NotEqual, "cluster");
 
     private void Ban(
-        string name, string resource, string attribute, AttributeComparison comparison, string value, Role role = default)
+        string name, string resource, string attribute, AttributeComparison comparison, string value,
+        Role role = default)
     {
         var test = new AttributeTest { Attribute = attribute, Comparison = comparison, Value = value };
         var when = new Rule { Terms = { new RuleTerm { Attribute = test } } };

@@ -21,13 +21,14 @@ public sealed class SavedCluster
     /// <param name="cib">The CIB: configuration and status, as XML.</param>
     /// <param name="options">What happens after it was saved, and when it is.</param>
     /// <exception cref="XmlException">It is no XML.</exception>
-    /// <exception cref="FormatException">It is no CIB, or an option names what is not there.</exception>
+    /// <exception cref="FormatException">It is no CIB, is too large, or an option names what is not there.</exception>
     public static SavedCluster Read(string cib, CibSimulationOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         var root = CibXml.Parse(cib);
         var time = options.Now ?? CibXml.Time(root.Text("execution-date")) ?? DateTimeOffset.UnixEpoch;
         var objects = new SavedObjects(SavedConfiguration.Read(cib, time), root);
+        CheckSizes(objects.Implied);
         var isQuorate = CibXml.IsTrue(root.Text("have-quorum"));
         return new SavedCluster(objects, new SchedulerInput
         {
@@ -50,6 +51,24 @@ public sealed class SavedCluster
     {
         var byNode = actions.ToLookup(a => a.Node);
         return new SavedCluster(Objects, Input with { Nodes = [.. Input.Nodes.Select(n => After(n, byNode[n.Name]))] });
+    }
+
+    // A running cluster refuses these when they are applied.
+    private static void CheckSizes(ImpliedObjects objects)
+    {
+        if (objects.Nodes.Count > Limits.Nodes)
+        {
+            throw new FormatException($"There are {objects.Nodes.Count} nodes; expected at most {Limits.Nodes}.");
+        }
+
+        foreach (var one in objects.All)
+        {
+            if ((one.Resource?.Clone_ ?? one.Group?.Clone_) is { Max: > Limits.CloneInstances } clone)
+            {
+                throw new FormatException(
+                    $"clone-max of {one.Metadata.Name} is {clone.Max}; expected at most {Limits.CloneInstances}.");
+            }
+        }
     }
 
     private NodeObservation After(NodeObservation node, IEnumerable<PlannedAction> actions)

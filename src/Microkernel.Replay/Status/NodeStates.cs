@@ -82,7 +82,8 @@ internal static class NodeStates
         {
             // A running cluster waits a moment for such a node; for a saved one that moment is over.
             return objects.Cluster is { HasStartupFencing: true, StartupFencing: false } ? (NodeCondition.Offline, "")
-                : (objects.Fences ? NodeCondition.Unclean : NodeCondition.Unknown, "it was never seen");
+                : state is null && !objects.Fences ? (NodeCondition.Unknown, "it was never seen")
+                : Lost("it was never seen", objects);
         }
 
         // Since Pacemaker 2.1.7 both hold the time since when it is so, or 0.

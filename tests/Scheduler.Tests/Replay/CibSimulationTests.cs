@@ -96,6 +96,19 @@ public class CibSimulationTests
     }
 
     [Fact]
+    public void Explain_Bans_AreLocationsOrSayWhyItCannotRun()
+    {
+        _cib.Set("n1", "fail-count-web", "INFINITY").Root.Descendants("constraints").Single()
+            .Add(XElement.Parse("<rsc_location id='never' rsc='web' node='n2' score='-INFINITY'/>"));
+
+        var why = CibSimulation.Explain(SavedCluster.Read(_cib.Root.ToString(), new()), "web");
+
+        var nodes = Assert.Single(why.Choices).Nodes.ToDictionary(n => n.Node);
+        Assert.Contains("failed on n1", nodes["n1"].CannotRun, StringComparison.Ordinal);
+        Assert.Equal((null, "-INFINITY by location never"), (nodes["n2"].CannotRun, nodes["n2"].Locations.Single()));
+    }
+
+    [Fact]
     public void Steps_LostNode_StartWaitsForItsFencing()
     {
         var steps = CibSimulation.Steps(_cib.Root.ToString(), new CibSimulationOptions { FailedNodes = ["n1"] });

@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Microkernel.Replay;
 
 namespace Microkernel.Scheduling.Tests.Replay;
@@ -114,6 +115,22 @@ public class SavedClusterTests
     public void Read_FaultOfWhatIsNotThere_IsRefused(string fault, string message) => Assert.Equal(
         message, Assert.Throws<FormatException>(
             () => _cib.Node("n1", new CibSimulationOptions { FailedOperations = [fault] })).Message);
+
+    [Fact]
+    public void Read_MoreInstancesThanAClusterTakes_IsRefused() => Assert.Equal(
+        "clone-max of db is 4000000000; expected at most 1024.",
+        Assert.Throws<FormatException>(() => _cib.Set("clone", "clone-max", "4000000000").Node("n1")).Message);
+
+    [Fact]
+    public void Read_MoreNodesThanAClusterTakes_IsRefused()
+    {
+        _cib.Root.Descendants("nodes").Single()
+            .Add(Enumerable.Range(3, 63).Select(i => XElement.Parse($"<node id='{i}' uname='n{i}'/>")));
+
+        var refusal = Assert.Throws<FormatException>(() => _cib.Node("n1"));
+
+        Assert.Equal("There are 65 nodes; expected at most 64.", refusal.Message);
+    }
 
     private void SetState(params string?[] values)
     {
