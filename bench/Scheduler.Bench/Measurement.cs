@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Scheduler.Bench;
 
 /// <summary>The best of a few runs, which is the one that was disturbed least.</summary>
-/// <param name="Milliseconds">Time of the best run.</param>
+/// <param name="Milliseconds">Processor time of the best run.</param>
 /// <param name="Megabytes">Memory that one run allocated.</param>
 internal readonly record struct Measurement(double Milliseconds, double Megabytes)
 {
@@ -15,13 +15,13 @@ internal readonly record struct Measurement(double Milliseconds, double Megabyte
         var best = double.MaxValue;
         var all = Stopwatch.StartNew();
         long allocated = 0;
-        for (var i = 0; i < 20 && (i < 2 || all.Elapsed < Budget); i++)
+        for (var i = 0; i < 20 && (i < 5 || all.Elapsed < Budget); i++)
         {
             GC.Collect();
             var before = GC.GetAllocatedBytesForCurrentThread();
-            var watch = Stopwatch.StartNew();
+            var began = Environment.CpuUsage.TotalTime;
             run();
-            best = Math.Min(best, watch.Elapsed.TotalMilliseconds);
+            best = Math.Min(best, (Environment.CpuUsage.TotalTime - began).TotalMilliseconds);
             allocated = GC.GetAllocatedBytesForCurrentThread() - before;
         }
 

@@ -43,7 +43,8 @@ return 0;
     var again = Measurement.Of(() => Microkernel.Scheduling.Scheduler.Plan(input));
     var ofCib = "-";
     var theirs = "-";
-    if (size <= 100_000)
+    // A larger saved state is more than the reader of XML accepts.
+    if (size <= 20_000)
     {
         var cib = SampleCib.Write(objects, input);
         ofCib = Measurement.Of(() => Microkernel.Scheduling.Scheduler.Plan(

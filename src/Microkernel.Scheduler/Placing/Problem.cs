@@ -26,6 +26,20 @@ internal sealed class Problem(Optimizer optimizer)
     /// <summary>Makes the best placement that of its choices.</summary>
     public void Solve()
     {
+        if (Rules.Count > 0 || Choices is not [{ Needs: null, Rules.Count: 0 } lone])
+        {
+            SolveTied();
+            return;
+        }
+
+        // Most resources depend on nothing, and take their best node.
+        optimizer.Board.Place(lone, -1);
+        optimizer.Board.Place(lone, optimizer.Board.BestOf(lone, lone.Allowed));
+        IsProven = true;
+    }
+
+    private void SolveTied()
+    {
         SolveInStages();
         // Who runs changes who gives way to whom. Where that matters, the placement to go to is one that would be kept.
         if (IsAtHome || (WithoutInfluence.Count == 0 && !Rules.Exists(rule => rule is ApartRule || rule.Leader.Except is not null))) return;

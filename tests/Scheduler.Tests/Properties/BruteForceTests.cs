@@ -127,11 +127,11 @@ public class BruteForceTests
             {
                 var (runs, promoted) = (Count(other[i].Runs) - Count(ours[i].Runs), Count(other[i].Promoted) - Count(ours[i].Promoted));
                 if (runs > 0 || promoted > 0) gains = Math.Max(gains, thing.Priority);
-                if (runs < 0 || promoted < 0)
-                    loses = Math.Max(loses, _links.Exists(link => link.Leader == i && link.Score < 0) ? int.MaxValue : thing.Priority);
+                var weight = _links.Exists(link => link.Leader == i && link.Score < 0) ? int.MaxValue : thing.Priority;
+                if (runs < 0 || promoted < 0) loses = Math.Max(loses, weight);
                 for (var n = 0; n < _capacities.Length; n++)
                     if (Has(thing.Now.Runs & ours[i].Runs & ~other[i].Runs, n) && ScoreOf(thing, n) == Scores.Infinity)
-                        loses = Math.Max(loses, thing.Priority);
+                        loses = Math.Max(loses, weight);
             }
 
             return gains > loses ? "more runs" : loses == int.MinValue && ValueOf(other).CompareTo(ValueOf(ours)) > 0 ? "a higher score, or fewer moves" : null;
