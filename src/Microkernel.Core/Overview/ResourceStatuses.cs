@@ -46,7 +46,7 @@ internal static class ResourceStatuses
             Name = name,
             Agent = resource.Resource.Agent,
             Group = group?.Name() ?? "",
-            Managed = effective.Managed,
+            Managed = watch.Snapshot.IsManaged(resource),
             Disabled = effective.TargetRole == TargetRole.Stopped,
             Deleted = watch.Snapshot.Find(Object.SpecOneofCase.Resource, name) is null,
             FencedForStop = { records.Where(one => one.Record.FencedForStop is not null).Select(one => one.At.Node).Distinct() },

@@ -18,6 +18,7 @@ internal static class ResourceOutcome
     {
         var next = before?.Clone() ?? new ResourceRecord();
         if (order.Order is Order.Expect or Order.MigrateFrom) next.ExpectedFrom = order.Peer;
+        if (order.Order is Order.Expect or Order.MigrateFrom or Order.Start) StartWith(next, definition);
         if (order.Order == Order.Expect) return next;
         next.Pending = OrderForms.Of(order.Order).Recorded;
         next.Unfinished = new UnfinishedOrder
@@ -27,7 +28,6 @@ internal static class ResourceOutcome
         };
         if (order.Order == Order.Promote) next.Promoted = true;
         if (order.Order == Order.MigrateTo) next.MigratedTo = order.Peer;
-        if (order.Order is Order.Start or Order.MigrateFrom) StartWith(next, definition);
         return next;
     }
 

@@ -175,11 +175,15 @@ internal sealed partial class ResourceRunner(
         return new ExecuteResult(failure is null, failure?.Reason ?? "", response.Duration?.ToTimeSpan() ?? default);
     }
 
-    /// <summary>What begins a definition, and what an operator tries out, takes the declared one; all else the one that runs.</summary>
+    /// <summary>A start, a reload and what an operator tries out take the declared definition; all else the one that runs.</summary>
     private ResourceDefinition Define(ClusterSnapshot snapshot, ResourceOrder order, OrderAuthority? authority) =>
-        ((order.Order, authority) is (Order.Start or Order.MigrateFrom or Order.Reload or Order.Expect, _) or (Order.Notify, null)
-            ? ResourceDefinition.Declared(snapshot, vault, order.Resource)
-            : ResourceDefinition.Started(snapshot, vault, order.Resource, RecordOf(order.Resource)))
+        (order.Order, authority) switch
+        {
+            (Order.Start or Order.Reload, _) or (Order.Notify, null) => ResourceDefinition.Declared(snapshot, vault, order.Resource),
+            (Order.Expect, _) => ResourceDefinition.Started(
+                snapshot, vault, order.Resource, snapshot.Resources.GetValueOrDefault(new ResourceOnNode(order.Peer, order.Resource))),
+            _ => ResourceDefinition.Started(snapshot, vault, order.Resource, RecordOf(order.Resource)),
+        }
         ?? throw new RpcException(new Status(StatusCode.FailedPrecondition, $"resource {order.Resource} is not declared"));
 
     private ResourceRecord? RecordOf(string resource) =>

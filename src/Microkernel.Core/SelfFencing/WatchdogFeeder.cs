@@ -30,7 +30,7 @@ internal sealed partial class WatchdogFeeder : IHostedService, IReportSource, ID
     private readonly ILogger<WatchdogFeeder> _logger;
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TimeSpan _interval;
+    private bool _wasFed = true;
     private bool _disposed;
     private Thread? _thread;
     private volatile IWatchdogDevice? _device;
@@ -43,7 +43,7 @@ internal sealed partial class WatchdogFeeder : IHostedService, IReportSource, ID
     {
         (_open, _grants, _local, _tracker, _quorum, _note) = (open, grants, local, tracker, quorum, note);
         (_self, _events, _time, _logger) = (self, events, time, logger);
-        _interval = options.WatchdogTimeout / 5;
+        Interval = options.WatchdogTimeout / 5;
     }
 
     /// <summary>It was armed, or is about to be disarmed.</summary>
@@ -51,6 +51,9 @@ internal sealed partial class WatchdogFeeder : IHostedService, IReportSource, ID
 
     /// <summary>The armed watchdog; null when there is none.</summary>
     public WatchdogReport? Report => _report;
+
+    /// <summary>Time between two calls of <see cref="Tend"/>.</summary>
+    public TimeSpan Interval { get; }
 
     public void AddTo(NodeReport report) => report.Watchdog = Report;
 
@@ -86,21 +89,25 @@ internal sealed partial class WatchdogFeeder : IHostedService, IReportSource, ID
         _stop.Dispose();
     }
 
+    /// <summary>Arms the watchdog once there is a grant, and feeds it while this node may keep running.</summary>
+    /// <exception cref="IOException">The device does not take it.</exception>
+    public void Tend()
+    {
+        if (_grants.SinceGrant is null) return;
+        var device = _device ?? Arm();
+        var active = _local.MaybeActive().Select(resource => resource.Resource).ToList();
+        var whyNot = SelfFencePolicy.WhyNot(active, _grants.SinceGrant, GrantKeeper.Lifetime, Fences());
+        if (whyNot is null) device.Feed();
+        else if (_wasFed) TellWhyNot(whyNot, device.Timeout);
+        _wasFed = whyNot is null;
+    }
+
     private void Run()
     {
         try
         {
-            if (Arm() is not { } device) return;
-            var fed = true;
-            while (!_stop.IsCancellationRequested)
-            {
-                var active = _local.MaybeActive().Select(resource => resource.Resource).ToList();
-                var whyNot = SelfFencePolicy.WhyNot(active, _grants.SinceGrant, GrantKeeper.Lifetime, Fences());
-                if (whyNot is null) device.Feed();
-                else if (fed) TellWhyNot(whyNot, device.Timeout);
-                fed = whyNot is null;
-                _stop.Token.WaitHandle.WaitOne(_interval);
-            }
+            do Tend();
+            while (!_stop.Token.WaitHandle.WaitOne(Interval));
         }
         catch (IOException e)
         {
@@ -122,10 +129,8 @@ internal sealed partial class WatchdogFeeder : IHostedService, IReportSource, ID
             snapshot.Find(Object.SpecOneofCase.Node, _self.Node) is not { Node.Leave: true };
     }
 
-    private IWatchdogDevice? Arm()
+    private IWatchdogDevice Arm()
     {
-        while (_grants.SinceGrant is null)
-            if (_stop.Token.WaitHandle.WaitOne(_interval)) return null;
         var device = _device = _open();
         LogArmed(_logger, device.Identity, device.Timeout.TotalSeconds);
         _report = new WatchdogReport

@@ -1,6 +1,6 @@
 using System.Text;
 using Microkernel.Model.Manifests;
-using Simulation.Cluster.Hosts;
+using Simulation.Cluster.Faults;
 using Object = Microkernel.V1.Object;
 
 namespace Simulation.Cluster;
@@ -24,6 +24,9 @@ internal static class ClusterManifest
     /// <summary>What must be active on one host, once all is well.</summary>
     public static readonly IReadOnlyList<string> Once = [.. Resources.Where(resource => resource != Replica), Promoted];
 
+    /// <summary>What declares five minutes for its start and stop, in worlds with slow agents.</summary>
+    public static readonly IReadOnlyList<string> Slow = ["disk", "database"];
+
     private static readonly Dictionary<string, string[]> Stands = new()
     {
         ["disk"] = ["address"],
@@ -40,18 +43,15 @@ internal static class ClusterManifest
     public static IEnumerable<string> Above(string resource) =>
         Stands.Where(pair => pair.Value.Contains(resource)).Select(pair => pair.Key);
 
-    /// <summary>The objects of a cluster of some hosts.</summary>
-    public static IReadOnlyList<Object> Of(IReadOnlyList<SimulatedHost> hosts)
+    /// <summary>The objects of a world's cluster.</summary>
+    public static IReadOnlyList<Object> Of(ClusterWorld world)
     {
+        var hosts = world.Hosts;
         var text = new StringBuilder(
             """
             kind: Cluster
             metadata: { name: cluster }
             spec: { operationTimeout: 10s, monitorInterval: 5s, postJoinDelay: 5s, priorityFencingDelay: 1s }
-            ---
-            kind: FenceDevice
-            metadata: { name: power }
-            spec: { agent: fence_model, timeout: 10s }
             ---
             kind: Group
             metadata: { name: shop }
@@ -76,15 +76,28 @@ internal static class ClusterManifest
             """);
         foreach (var resource in Resources)
         {
-            var clone = resource == Replica ? ", clone: { notify: true, promotable: { max: 1 } }" : "";
-            text.Append($"---\nkind: Resource\nmetadata: {{ name: {resource} }}\nspec: {{ agent: 'model:{resource}'{clone} }}\n");
+            var more = resource == Replica ? ", clone: { notify: true, promotable: { max: 1 } }"
+                : resource == "mail" && world.Has(Hazards.Migration) ? ", allowMigrate: true"
+                : Slow.Contains(resource) && world.Has(Hazards.SlowAgents)
+                    ? ", operations: [{ operation: start, timeout: 5m }, { operation: stop, timeout: 5m }]"
+                : "";
+            Add("Resource", resource, $"agent: 'model:{resource}'{more}");
+        }
+
+        var takesStorage = world.Has(Hazards.StorageFencing);
+        Add("FenceDevice", "power", $"agent: fence_model, timeout: 10s, unfence: {takesStorage}");
+        if (world.Has(Hazards.Watchdog))
+        {
+            Add("FenceDevice", "watchdog", "agent: watchdog");
         }
 
         foreach (var host in hosts.Where(host => !host.IsWitness))
         {
-            text.Append(
-                $"---\nkind: FencingLevel\nmetadata: {{ name: {host.Name} }}\n"
-                + $"spec: {{ node: {host.Name}, level: 1, devices: [{{ device: power }}], powerOn: true }}\n");
+            Add("FencingLevel", host.Name, $"node: {host.Name}, level: 1, devices: [{{ device: power }}], powerOn: {!takesStorage}");
+            if (world.Has(Hazards.Watchdog))
+            {
+                Add("FencingLevel", $"{host.Name}-2", $"node: {host.Name}, level: 2, devices: [{{ device: watchdog }}]");
+            }
         }
 
         text.Append("---\nkind: Ring\nmetadata: { name: ring }\nspec:\n  addresses:\n");
@@ -94,5 +107,7 @@ internal static class ClusterManifest
         }
 
         return [.. ManifestReader.Read(text.ToString()).Select(manifest => manifest.Object)];
+
+        void Add(string kind, string name, string spec) => text.Append($"---\nkind: {kind}\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}\n");
     }
 }

@@ -22,6 +22,7 @@ internal sealed class ClusterWorld
     private readonly Hazards _hazards;
     private readonly Queue<string> _story = new();
     private readonly Elections _elections = new();
+    private readonly StatusIsTrue _status;
     private ViolationException? _violation;
     private long _lookedAtSecond;
 
@@ -31,8 +32,12 @@ internal sealed class ClusterWorld
         Random = new Random(options.Seed);
         HazardRandom = new Random(HashCode.Combine(options.Seed));
         var drawn = (Hazards)HazardRandom.Next(2 * (int)Hazards.ManyHosts);
+        // Each of the later ones is in one of four worlds.
+        drawn |= (Hazards)(HazardRandom.Next(2 * (int)Hazards.PlannedWork) & HazardRandom.Next(2 * (int)Hazards.PlannedWork))
+            & ~(Hazards)((2 * (int)Hazards.ManyHosts) - 1);
         _hazards = options.Hazards ?? drawn;
         var count = options.Hosts ?? DrawHosts();
+        _hazards &= ~Excluded(count);
         Consensus = new SimulationWorld(new SimulationOptions
         {
             Seed = options.Seed,
@@ -43,9 +48,12 @@ internal sealed class ClusterWorld
             TickFactor = RaftTickMs / 10,
             Machine = _ => NextStore!,
         });
-        SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0 && options.Scenario is null;
+        SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0 &&
+            !Has(Hazards.StorageFencing) && !Has(Hazards.Lasting) && !Has(Hazards.PlannedWork) && options.Scenario is null;
         Hosts = [.. Enumerable.Range(1, count).Select(id => new SimulatedHost(this, (uint)id))];
         Truth = new Truth(this);
+        Harm = new NoNeedlessHarm(this);
+        _status = new StatusIsTrue(this);
         Moods = new Moods(this);
         Operator = new SimulatedOperator(this);
         Misreading = new Misreading(options.Mistake);
@@ -74,6 +82,11 @@ internal sealed class ClusterWorld
     public SharedLocks Locks { get; } = new();
 
     public Truth Truth { get; }
+
+    public NoNeedlessHarm Harm { get; }
+
+    /// <summary>A host whose heartbeats do not pass in either direction, while all else does.</summary>
+    public SimulatedHost? OffTheRings { get; set; }
 
     public Moods Moods { get; }
 
@@ -108,17 +121,30 @@ internal sealed class ClusterWorld
         SafetyOracle.Check(Operator.HasDeclared, "liveness", "the cluster does not form");
         if (_options.Scenario is { } scenario)
         {
+            Harm.ExcuseAll();
             scenario.Play(new Script(this));
             return;
         }
 
-        var faults = new ClusterFaults(this);
-        faults.Begin();
-        RunUntil(NowMs + _options.FaultsMs, null);
-        Tell("world", "all faults end");
-        faults.End();
+        if (Has(Hazards.PlannedWork))
+        {
+            new PlannedWork(new Script(this)).Play(_options.FaultsMs);
+        }
+        else
+        {
+            var faults = new ClusterFaults(this);
+            faults.Begin();
+            RunUntil(NowMs + _options.FaultsMs, null);
+            Tell("world", "all faults end");
+            faults.End();
+        }
+
         new Settling(this).Run(_options.SettleMs);
         Operator.CheckNothingIsLost();
+        if (Has(Hazards.Lasting))
+        {
+            new LastingFaults(new Script(this)).PlayOne();
+        }
     }
 
     /// <summary>Lets go of all that would keep the world in memory.</summary>
@@ -147,6 +173,7 @@ internal sealed class ClusterWorld
             next = NowMs + 100;
             CheckLoops();
             _elections.Check(this);
+            _status.Check();
             return isDone?.Invoke() ?? false;
         });
     }
@@ -177,6 +204,11 @@ internal sealed class ClusterWorld
     }
 
     public ILoggerFactory Loggers(string who) => _options.IsTold ? new StoryLoggers(this, who) : NullLoggerFactory.Instance;
+
+    /// <summary>Hazards that do not go with the others.</summary>
+    private Hazards Excluded(int hosts) =>
+        (hosts == 2 || Has(Hazards.PlannedWork) ? Hazards.Watchdog | Hazards.StorageFencing : Hazards.None)
+        | (Has(Hazards.PlannedWork) || Has(Hazards.StorageFencing) ? Hazards.StaleData | Hazards.PowerStrip : Hazards.None);
 
     private int DrawHosts() => Random.Next(2) == 0 ? 2
         : Random.Next(2) == 0 ? 3

@@ -87,7 +87,7 @@ internal static class ClusterCommand
         var failures = 0;
         foreach (var scenario in scenarios)
         {
-            var played = options with { Scenario = scenario, Hosts = scenario.Hosts, Hazards = Hazards.None };
+            var played = options with { Scenario = scenario, Hosts = scenario.Hosts, Hazards = scenario.Hazards };
             if (isTold)
             {
                 Console.WriteLine(string.Join('\n', Replay(played).Story));

@@ -20,7 +20,8 @@ internal sealed class Truth(ClusterWorld world)
 
     public void PoweredOff(SimulatedHost host)
     {
-        _unproven.AddRange(host.Active.Intersect(ClusterManifest.Once).Select(resource => (host, resource)));
+        world.Harm.Troubled(host);
+        _unproven.AddRange(host.Active.Intersect(ClusterManifest.Once).Where(_ => host.HasStorage).Select(resource => (host, resource)));
         host.Active.Clear();
         Data.Write();
     }
@@ -39,10 +40,12 @@ internal sealed class Truth(ClusterWorld world)
         host.Active.Add(resource);
         world.Tell(host.Name, $"{resource} is active");
         world.Check(!host.IsWitness, "a witness runs nothing", $"{resource} starts on {host.Name}");
-        var others = world.Hosts.Where(other => other != host && other.Active.Contains(resource) && resource != ClusterManifest.Replica)
-            .Select(other => other.Name).ToList();
-        world.Check(
-            others.Count == 0, "nothing runs twice", $"{resource} is active on {host.Name} and on {string.Join(", ", others)}");
+        if (!host.HasStorage)
+        {
+            return;
+        }
+
+        CheckOnce(host, resource);
         var silent = _unproven.Find(lost => lost.Resource == resource).Host;
         world.Check(silent is null, "silence is not death", $"{resource} starts on {host.Name} before {silent!.Name} was proven off");
         var missing = ClusterManifest.Below(resource).Where(below => !host.Active.Contains(below) && !_ended.Contains(below)).ToList();
@@ -59,11 +62,28 @@ internal sealed class Truth(ClusterWorld world)
         }
 
         world.Tell(host.Name, $"{resource} is stopped");
-        var standing = ClusterManifest.Above(resource).Where(host.Active.Contains).ToList();
+        world.Harm.Stopped(host, resource);
+        var standing = ClusterManifest.Above(resource).Where(above => host.Active.Contains(above) && host.HasStorage).ToList();
         world.Check(
             standing.Count == 0, "a stop under nothing that stands on it",
             $"{resource} is stopped on {host.Name} under {string.Join(", ", standing)}");
         Data.Write();
+    }
+
+    /// <summary>What a host runs can write again.</summary>
+    public void LetIn(SimulatedHost host)
+    {
+        host.HasStorage = true;
+        host.Active.ForEach(resource => CheckOnce(host, resource));
+    }
+
+    /// <summary>A resource leaves a host alive, or is moved by hand.</summary>
+    public void Moved(SimulatedHost from, SimulatedHost to, string resource)
+    {
+        from.Active.Remove(resource);
+        world.Tell(from.Name, $"{resource} moves to {to.Name}");
+        to.StartedWith[resource] = from.StartedWith[resource];
+        Started(to, resource);
     }
 
     /// <summary>A resource ends by itself, and its role with it.</summary>
@@ -77,6 +97,15 @@ internal sealed class Truth(ClusterWorld world)
         host.Active.Remove(resource);
         _ended.Add(resource);
         world.Tell(host.Name, $"{resource} ends by itself");
+        world.Harm.Changed();
         Data.Write();
+    }
+
+    private void CheckOnce(SimulatedHost host, string resource)
+    {
+        var others = world.Hosts.Where(other => other != host && other.HasStorage && other.Active.Contains(resource)).Select(other => other.Name).ToList();
+        world.Check(
+            others.Count == 0 || resource == ClusterManifest.Replica, "nothing runs twice",
+            $"{resource} is active on {host.Name} and on {string.Join(", ", others)}");
     }
 }

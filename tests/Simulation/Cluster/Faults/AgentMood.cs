@@ -16,6 +16,15 @@ internal enum AgentMood
 
     /// <summary>It does its work and reports a failure, or a recurring look reports the opposite of what is so.</summary>
     Lies,
+
+    /// <summary>It takes a minute or two.</summary>
+    Long,
+
+    /// <summary>It cannot be killed when its time is over, and does its work later.</summary>
+    Stuck,
+
+    /// <summary>It does nothing, and reports that its program is not installed.</summary>
+    NotInstalled,
 }
 
 /// <summary>How the power switch does what it is told.</summary>

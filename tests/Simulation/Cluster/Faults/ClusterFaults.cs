@@ -14,6 +14,12 @@ internal sealed class ClusterFaults(ClusterWorld world)
     {
         world.Moods.TroublePercent = _random.Next(3) == 0 ? _random.Next(10) : 0;
         Repeat(_random, _pauseMsMax, Act);
+        if (world.Has(Hazards.SlowAgents))
+        {
+            world.Moods.LongPercent = 20;
+            Repeat(world.HazardRandom, 20_000, host => Spoil(host, world.HazardRandom, () => AgentMood.Stuck));
+        }
+
         if (world.Has(Hazards.Lies))
         {
             Repeat(world.HazardRandom, 6000, Lie);
@@ -21,6 +27,7 @@ internal sealed class ClusterFaults(ClusterWorld world)
 
         if (world.Has(Hazards.AllToBeFenced))
         {
+            world.Harm.ExcuseAll();
             world.Events.Plan(5000, world.Operator.FenceAll);
         }
 
@@ -67,7 +74,14 @@ internal sealed class ClusterFaults(ClusterWorld world)
 
     private void Act(SimulatedHost host)
     {
-        switch (_random.Next(20))
+        var fault = _random.Next(20);
+        // A clock that is set, a resource that ends, a fence device that fails, a swap and an operator harm no host.
+        if (fault is not (8 or 9 or 10 or 11 or 13 or 14 or 19))
+        {
+            world.Harm.Troubled(host);
+        }
+
+        switch (fault)
         {
             case 0 or 1:
                 host.PowerOff("a fault");
@@ -137,6 +151,7 @@ internal sealed class ClusterFaults(ClusterWorld world)
         {
             world.Events.Plan(wait, () =>
             {
+                world.Harm.Troubled(host);
                 host.UpgradeDriver();
                 host.KillCore();
             });

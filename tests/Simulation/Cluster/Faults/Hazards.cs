@@ -18,6 +18,27 @@ internal enum Hazards
     /// <summary>Five to seven hosts where there would be four.</summary>
     ManyHosts = 8,
 
+    /// <summary>Some agents take minutes, and some cannot be killed and finish late.</summary>
+    SlowAgents = 16,
+
+    /// <summary>Heartbeats, fencing and agents each have a driver, which fails by itself.</summary>
+    SeparateDrivers = 32,
+
+    /// <summary>Of three hosts or more each has a watchdog, as the second level of fencing.</summary>
+    Watchdog = 64,
+
+    /// <summary>Of three hosts or more the fence device takes the storage and not the power.</summary>
+    StorageFencing = 128,
+
+    /// <summary>One resource is moved live.</summary>
+    Migration = 256,
+
+    /// <summary>When all other faults are over, one comes that stays.</summary>
+    Lasting = 512,
+
+    /// <summary>Nothing breaks: operators work, and daemons are restarted and replaced meanwhile.</summary>
+    PlannedWork = 1024,
+
     /// <summary>Never drawn: the operator asks for all hosts to be fenced at once, the leader among them.</summary>
     AllToBeFenced = 1 << 16,
 }

@@ -15,6 +15,8 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
         PlantedMistake.OrderForgotten => "/objects/Order/",
         PlantedMistake.ColocationForgotten => "/objects/Colocation/",
         PlantedMistake.GroupForgotten => "/objects/Group/",
+        PlantedMistake.DeletionForgotten => StateKeys.Deletions,
+        PlantedMistake.RefreshForgotten => StateKeys.Refreshes,
         _ => null,
     };
 
@@ -46,11 +48,16 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
 
     public Task<TxnResponse> TxnAsync(TxnRequest request, CancellationToken cancellationToken = default)
     {
-        if (mistake == PlantedMistake.SilenceIsDeath)
+        foreach (var put in request.Success.Select(operation => operation.RequestPut).OfType<PutRequest>())
         {
-            foreach (var put in request.Success.Select(operation => operation.RequestPut).OfType<PutRequest>())
+            var key = put.Key.ToStringUtf8();
+            if (key.StartsWith(StateKeys.Members, StringComparison.Ordinal))
             {
-                Bury(put);
+                put.Value = Misjudge(MemberRecord.Parser.ParseFrom(put.Value)).ToByteString();
+            }
+            else if (key.StartsWith(StateKeys.Resources, StringComparison.Ordinal))
+            {
+                put.Value = LeaveOut(ResourceRecord.Parser.ParseFrom(put.Value)).ToByteString();
             }
         }
 
@@ -91,16 +98,39 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
         LeaseLeasesRequest request, CancellationToken cancellationToken = default) =>
         store.LeaseLeasesAsync(request, cancellationToken);
 
-    private static void Bury(PutRequest put)
+    private MemberRecord Misjudge(MemberRecord record)
     {
-        if (!put.Key.ToStringUtf8().StartsWith(StateKeys.Members, StringComparison.Ordinal)
-            || MemberRecord.Parser.ParseFrom(put.Value) is not { State: MemberState.Unclean } record)
+        if (record.State == MemberState.Unclean && mistake == PlantedMistake.SilenceIsDeath)
         {
-            return;
+            (record.State, record.Proof) = (MemberState.Offline, new FenceProof { Device = "silence", Time = record.Since });
+        }
+        else if (record.State == MemberState.Unclean && mistake == PlantedMistake.HeardIsWell && record.Reason.Contains("core", StringComparison.Ordinal))
+        {
+            record.State = MemberState.Online;
         }
 
-        (record.State, record.Proof) = (MemberState.Offline, new FenceProof { Device = "silence", Time = record.Since });
-        put.Value = record.ToByteString();
+        return record;
+    }
+
+    private ResourceRecord LeaveOut(ResourceRecord record)
+    {
+        switch (mistake)
+        {
+            case PlantedMistake.StopNotRecorded when record.Pending is PendingOrder.Stop or PendingOrder.Demote:
+                (record.Pending, record.Unfinished) = (PendingOrder.Unspecified, null);
+                break;
+            case PlantedMistake.UnfinishedForgotten:
+                record.Unfinished = null;
+                break;
+            case PlantedMistake.DefinitionForgotten:
+                record.Agent = "";
+                break;
+            case PlantedMistake.DeletionForgotten:
+                record.DependsOn.Clear();
+                break;
+        }
+
+        return record;
     }
 
     private bool IsForgotten(ByteString key) =>

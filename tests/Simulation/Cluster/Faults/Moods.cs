@@ -8,6 +8,12 @@ internal sealed class Moods(ClusterWorld world)
 {
     private readonly Dictionary<(string Host, string Resource, ResourceAction Action), AgentMood> _once = [];
 
+    /// <summary>Moods that stay.</summary>
+    public Dictionary<(string Host, string Resource, ResourceAction Action), AgentMood> Always { get; } = [];
+
+    /// <summary>How often a start or stop of what declares long timeouts takes long, in percent.</summary>
+    public int LongPercent { get; set; }
+
     public PowerMood Power { get; set; }
 
     /// <summary>Whether the first two hosts hang on one outlet. It ends with the faults: who fences the other goes off with it.</summary>
@@ -21,15 +27,27 @@ internal sealed class Moods(ClusterWorld world)
         _once[(host.Name, resource, action)] = mood;
 
     /// <summary>The mood for one action.</summary>
-    public AgentMood Take(SimulatedHost host, string resource, ResourceAction action) =>
-        _once.Remove((host.Name, resource, action), out var mood) ? mood
-        : world.Random.Next(100) < TroublePercent ? (AgentMood)world.Random.Next(4)
-        : AgentMood.Well;
+    public AgentMood Take(SimulatedHost host, string resource, ResourceAction action)
+    {
+        var mood = _once.Remove((host.Name, resource, action), out var set) || Always.TryGetValue((host.Name, resource, action), out set) ? set
+            : world.Random.Next(100) < TroublePercent ? (AgentMood)world.Random.Next(4)
+            : action is ResourceAction.Start or ResourceAction.Stop && ClusterManifest.Slow.Contains(resource)
+                && world.HazardRandom.Next(100) < LongPercent ? AgentMood.Long
+            : AgentMood.Well;
+        if (mood is not (AgentMood.Well or AgentMood.Slow or AgentMood.Long))
+        {
+            world.Harm.Troubled(host);
+        }
+
+        return mood;
+    }
 
     /// <summary>All is well from now on.</summary>
     public void Mend()
     {
         _once.Clear();
+        Always.Clear();
+        LongPercent = 0;
         (Power, SharesOutlet, TroublePercent) = (PowerMood.Well, false, 0);
     }
 }

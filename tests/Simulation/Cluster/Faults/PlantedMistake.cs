@@ -66,4 +66,25 @@ internal enum PlantedMistake
 
     /// <summary>Some changes of resources are acknowledged and not stored.</summary>
     ChangeDropped,
+
+    /// <summary>A driver knows nothing of the programs that the one before it started.</summary>
+    ProgramsForgotten,
+
+    /// <summary>Only the leader that ordered a stop knows of it.</summary>
+    StopNotRecorded,
+
+    /// <summary>A core does not know how long an action of the one before it may take.</summary>
+    UnfinishedForgotten,
+
+    /// <summary>A core does not know what a resource was started with before it.</summary>
+    DefinitionForgotten,
+
+    /// <summary>The declaration of a deleted resource is gone before its stop.</summary>
+    DeletionForgotten,
+
+    /// <summary>The end of maintenance has nothing probed.</summary>
+    RefreshForgotten,
+
+    /// <summary>A leader takes a node for online as long as its heartbeats arrive.</summary>
+    HeardIsWell,
 }

@@ -3,8 +3,8 @@ using Microkernel.Core.Api;
 using Microkernel.Core.Membership;
 using Microkernel.V1;
 using Simulation.Checks;
-using Simulation.Cluster.Calls;
 using Simulation.Cluster.Hosts;
+using Simulation.Cluster.Scenarios;
 using Object = Microkernel.V1.Object;
 
 namespace Simulation.Cluster.Faults;
@@ -21,22 +21,28 @@ internal sealed class SimulatedOperator(ClusterWorld world)
     /// <summary>Declares what the cluster runs, as soon as it takes it.</summary>
     public void Declare() => Ask("declares the cluster", async core =>
     {
-        await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { ClusterManifest.Of(world.Hosts) } }, audit: null, core.Process.Ended);
+        await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { ClusterManifest.Of(world) } }, audit: null, core.Process.Ended);
         HasDeclared = true;
     });
+
+    /// <summary>Asks for a move, which may be refused.</summary>
+    public void Move(string resource, string node) => Ask($"moves {resource} to {node}", core => core.Operations.Move(
+        new MoveRequest { Resource = resource, Node = node }, Script.Call));
 
     /// <summary>Does something at random.</summary>
     public void Act()
     {
         var node = world.Hosts[world.Random.Next(world.Hosts.Count)].Name;
         var resource = ClusterManifest.Resources[world.Random.Next(ClusterManifest.Resources.Count)];
-        var context = new CallContext("operator", CancellationToken.None);
-        switch (world.Random.Next(7))
+        var context = Script.Call;
+        world.Harm.Changed();
+        switch (world.Random.Next(10))
         {
             case 0:
-                Ask($"moves {resource} to {node}", core => core.Operations.Move(new MoveRequest { Resource = resource, Node = node }, context));
+                Move(resource, node);
                 break;
             case 1:
+                world.Harm.Troubled(world.Hosts.First(host => host.Name == node));
                 Ask($"fences {node}", core => core.Operations.Fence(new FenceRequest { Node = node }, context));
                 break;
             case 2:
@@ -60,6 +66,19 @@ internal sealed class SimulatedOperator(ClusterWorld world)
                     core, Object.SpecOneofCase.Resource, resource,
                     found => found.Resource.Parameters["value"] = $"{world.Random.Next(1000)}"));
                 break;
+            case 6:
+                var managed = world.Random.Next(2) == 0;
+                Ask($"sets managed of {resource} to {managed}", core => ChangeAsync(
+                    core, Object.SpecOneofCase.Resource, resource, found => found.Resource.Managed = managed));
+                break;
+            case 7:
+                var leftAlone = world.Random.Next(2) == 0;
+                Ask($"sets maintenance of {node} to {leftAlone}", core => ChangeAsync(
+                    core, Object.SpecOneofCase.Node, node, found => found.Node.Maintenance = leftAlone));
+                break;
+            case 8:
+                Ask($"refreshes {resource}", core => core.Operations.Refresh(new RefreshRequest { Resource = resource }, context));
+                break;
             default:
                 Ask($"cleans up {resource}", core => core.Operations.Cleanup(new CleanupRequest { Resource = resource }, context));
                 break;
@@ -68,7 +87,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
 
     /// <summary>Asks for every host to be fenced, without waiting for one to be off.</summary>
     public void FenceAll() => Ask("fences all hosts", core => Task.WhenAll(world.Hosts.Select(host =>
-        core.Operations.Fence(new FenceRequest { Node = host.Name }, new CallContext("operator", CancellationToken.None)))));
+        core.Operations.Fence(new FenceRequest { Node = host.Name }, Script.Call))));
 
     /// <summary>
     /// Takes a host out of the cluster in order, switches it off when it has left or patience ends, and brings it back.
@@ -98,18 +117,24 @@ internal sealed class SimulatedOperator(ClusterWorld world)
     /// <summary>Wants all to run everywhere again, and forgets what failed.</summary>
     public void SetRight() => Ask("sets all right", async core =>
     {
-        var context = new CallContext("operator", core.Process.Ended);
+        var context = Script.Call;
+        world.Harm.Changed();
         await ChangeAsync(core, Object.SpecOneofCase.Cluster, "cluster", found => found.Cluster.Maintenance = false);
         foreach (var host in world.Hosts)
         {
             host.Locks.IsWanted = true;
+            await ChangeAsync(core, Object.SpecOneofCase.Node, host.Name, found => found.Node.Maintenance = false);
             await core.Operations.SetStandby(new SetStandbyRequest { Node = host.Name }, context);
             await core.Operations.SetLeave(new SetLeaveRequest { Node = host.Name }, context);
         }
 
         foreach (var resource in ClusterManifest.Resources)
         {
-            await ChangeAsync(core, Object.SpecOneofCase.Resource, resource, found => found.Resource.TargetRole = TargetRole.Started);
+            await ChangeAsync(core, Object.SpecOneofCase.Resource, resource, found =>
+            {
+                found.Resource.TargetRole = TargetRole.Started;
+                found.Resource.ClearManaged();
+            });
             await core.Operations.Cleanup(new CleanupRequest { Resource = resource }, context);
         }
     });
@@ -133,7 +158,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
         Ask(
             leave ? $"has {host.Name} leave" : $"has {host.Name} join again",
             core => core.Operations.SetLeave(
-                new SetLeaveRequest { Node = host.Name, Leave = leave }, new CallContext("operator", CancellationToken.None)));
+                new SetLeaveRequest { Node = host.Name, Leave = leave }, Script.Call));
     }
 
     private async Task ChangeAsync(SimulatedCore core, Object.SpecOneofCase kind, string name, Action<Object> change)

@@ -17,6 +17,7 @@ using Microkernel.Core.Hosts;
 using Microkernel.Core.Load;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
+using Microkernel.Core.SelfFencing;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
 using Microkernel.Driver.V1;
@@ -34,7 +35,7 @@ namespace Simulation.Cluster.Hosts;
 
 /// <summary>
 /// A whole core: the product's own services, on simulated consensus, clocks, drivers and calls. Left out is what only
-/// touches the real host (manifests of drivers, certificates, the watchdog).
+/// touches the real host (manifests of drivers, certificates).
 /// </summary>
 internal sealed class SimulatedCore
 {
@@ -53,6 +54,8 @@ internal sealed class SimulatedCore
             Cluster = "simulated",
             Insecure = true,
             SwapsDriversByItself = true,
+            Watchdog = world.Has(Hazards.Watchdog) && !host.IsWitness ? "model" : "",
+            WatchdogTimeout = host.Watchdog.Timeout,
             // As "mkctl join" writes it: without those that join later.
             InitialCluster = [.. world.Hosts.Take((int)host.Id).Select(other => new ClusterMember(other.Name, other.Id, [$"{other.Name}:7400"], other.IsWitness))],
         };
@@ -66,6 +69,7 @@ internal sealed class SimulatedCore
         CoreServices.Add(services, options, identity, time);
         services.AddSingleton(new Random(world.Random.Next())).AddSingleton<IDriverSockets>(Sockets)
             .AddSingleton<INodeClients>(new SimulatedNodes(world, host, time))
+            .AddSingleton<Func<IWatchdogDevice>>(() => host.Watchdog).AddSingleton(new SelfFenceNote("/dev/null", time))
             .AddSingleton(new ActionGate(() => 4, time))
             .AddSingleton<IRaftMember>(Raft).AddSingleton(answers).AddSingleton<IQuorum, RaftQuorum>()
             .AddSingleton<IMemberLog>(new RaftMemberLog(Raft)).AddSingleton<MemberDirectory>()
@@ -96,6 +100,9 @@ internal sealed class SimulatedCore
 
     public T Get<T>()
         where T : notnull => _services.GetRequiredService<T>();
+
+    /// <summary>Makes a part of the product that this core does not run by itself.</summary>
+    public T Create<T>() => ActivatorUtilities.CreateInstance<T>(_services);
 
     /// <summary>What ended a loop that never must end; null while all go on.</summary>
     public Exception? Failure => _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
@@ -139,8 +146,25 @@ internal sealed class SimulatedCore
         Run<LeaderController>();
         Run<GroupKeeper>();
         Run<NodeReporter>();
+        if (Get<GrantKeeper>().IsNeeded)
+        {
+            Run<GrantKeeper>();
+            _loops.Add(FeedAsync());
+        }
+
         Run<TwoNodeTakeover>();
         Run<VoterUpkeep>();
+    }
+
+    /// <summary>The product has a thread for this.</summary>
+    private async Task FeedAsync()
+    {
+        var feeder = Get<WatchdogFeeder>();
+        while (true)
+        {
+            feeder.Tend();
+            await Task.Delay(feeder.Interval, Get<TimeProvider>());
+        }
     }
 
     private void Run<T>()

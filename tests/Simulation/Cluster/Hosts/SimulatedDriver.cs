@@ -7,7 +7,7 @@ using Simulation.Cluster.Calls;
 namespace Simulation.Cluster.Hosts;
 
 /// <summary>
-/// The one driver of a host, as a model: its agents start and stop what the world knows to be active, its fence device
+/// A driver of a host, as a model: its agents start and stop what the world knows to be active, its fence device
 /// switches the world's power, and its rings hear who is there.
 /// </summary>
 internal sealed class SimulatedDriver : DriverService.DriverServiceBase
@@ -22,10 +22,11 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
     private ulong _changes;
     private bool _isDraining;
 
-    public SimulatedDriver(ClusterWorld world, SimulatedHost host, int start)
+    public SimulatedDriver(ClusterWorld world, SimulatedHost host, DriverKind kind, int start)
     {
+        Kind = kind;
         (_world, _host, _instance) = (world, host, $"{host.Name}-driver-{start}");
-        Socket = $"/run/drivers/model/{start}.sock";
+        Socket = $"/run/drivers/{kind.Name}/{start}.sock";
         Process = new SimulatedProcess(world, $"{host.Name}'s driver");
         _time = new HostTime(world, host, Process);
         Rings = new SimulatedRings(world, host, this, _time);
@@ -37,8 +38,13 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
         FencingService.BindService(calls, new SimulatedPowerSwitch(world, this, _time));
         HeartbeatService.BindService(calls, Rings);
         Endpoint = new Endpoint(Process, calls);
-        Process.Do(Rings.Begin);
+        if (kind.Capabilities.Contains(Capability.Heartbeat))
+        {
+            Process.Do(Rings.Begin);
+        }
     }
+
+    public DriverKind Kind { get; }
 
     public SimulatedProcess Process { get; }
 
@@ -81,12 +87,12 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
     public override Task<HandshakeResponse> Handshake(HandshakeRequest request, ServerCallContext context) =>
         Task.FromResult(new HandshakeResponse
         {
-            Name = "model",
+            Name = Kind.Name,
             Version = _version,
             InstanceId = _instance,
             ProtocolVersion = 1,
-            Capabilities = { Capability.Resources, Capability.Fencing, _host.HasHeartbeats ? [Capability.Heartbeat] : Array.Empty<Capability>() },
-            AgentClasses = { "model", "fence" },
+            Capabilities = { Kind.Capabilities },
+            AgentClasses = { Kind.AgentClasses },
             Generation = Generation,
             Activation = Activation,
         });
@@ -121,7 +127,7 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
     public override Task<ListAgentsResponse> ListAgents(ListAgentsRequest request, ServerCallContext context) =>
         Task.FromResult(new ListAgentsResponse
         {
-            Agents = { ClusterManifest.Resources.Select(resource => $"model:{resource}").Except(_host.Missing) },
+            Agents = { ClusterManifest.Resources.Select(resource => $"model:{resource}").Except(_host.Missing).Where(_ => Kind.AgentClasses.Contains("model")) },
         });
 
     public override Task<GetHealthResponse> GetHealth(GetHealthRequest request, ServerCallContext context) =>

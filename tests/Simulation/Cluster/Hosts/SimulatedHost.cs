@@ -1,4 +1,5 @@
 using Microkernel.Driver.V1;
+using Simulation.Cluster.Faults;
 using Simulation.Members;
 
 namespace Simulation.Cluster.Hosts;
@@ -7,12 +8,15 @@ namespace Simulation.Cluster.Hosts;
 internal sealed class SimulatedHost
 {
     private readonly ClusterWorld _world;
+    private readonly DriverKind[] _kinds;
     private int _starts;
 
     public SimulatedHost(ClusterWorld world, uint id)
     {
         (_world, Id) = (world, id);
         Locks = new SimulatedLocks(world, this);
+        Programs = new AgentPrograms(world, this);
+        _kinds = world.Has(Hazards.SeparateDrivers) ? [DriverKind.Agents, DriverKind.Fencing, DriverKind.Heartbeat] : [DriverKind.All];
     }
 
     public uint Id { get; }
@@ -33,9 +37,6 @@ internal sealed class SimulatedHost
     /// <summary>Its core does not start.</summary>
     public bool IsCoreBroken { get; set; }
 
-    /// <summary>Whether the drivers that start from now on send and hear heartbeats.</summary>
-    public bool HasHeartbeats { get; set; } = true;
-
     /// <summary>How wrong its time of day is.</summary>
     public TimeSpan ClockOffset { get; set; }
 
@@ -44,6 +45,19 @@ internal sealed class SimulatedHost
 
     /// <summary>What is really active, in the order of the starts.</summary>
     public List<string> Active { get; } = [];
+
+    /// <summary>The parameter that each resource was last started with. An agent that is given another one does not see it.</summary>
+    public Dictionary<string, string> StartedWith { get; } = [];
+
+    /// <summary>Whether what it runs can write; a fence device may take that away.</summary>
+    public bool HasStorage { get; set; } = true;
+
+    /// <summary>The driver that does not start; null when all do.</summary>
+    public DriverKind? BrokenDriver { get; private set; }
+
+    public AgentPrograms Programs { get; }
+
+    public SimulatedWatchdog Watchdog => field ??= new SimulatedWatchdog(_world, this);
 
     /// <summary>Agents that are not installed.</summary>
     public HashSet<string> Missing { get; } = [];
@@ -55,7 +69,7 @@ internal sealed class SimulatedHost
 
     public SimulatedCore? Core { get; private set; }
 
-    /// <summary>The instances of the driver, in the order of their starts: one, and during a swap two.</summary>
+    /// <summary>The instances of its drivers, in the order of their starts: one of each, and during a swap two.</summary>
     public List<SimulatedDriver> Drivers { get; } = [];
 
     public SimulatedMember Member => _world.Consensus.Member(Id)!;
@@ -92,6 +106,7 @@ internal sealed class SimulatedHost
         Member.WasOff = true;
         _world.Truth.PoweredOff(this);
         Locks.PowerOff();
+        Programs.PowerOff();
         Drivers.ForEach(driver => driver.Process.End());
         Drivers.Clear();
         Core?.Process.End();
@@ -118,7 +133,7 @@ internal sealed class SimulatedHost
     }
 
     /// <summary>Ends the driver as SIGKILL does; it is started again a moment later.</summary>
-    public void KillDriver()
+    public void KillDriver(DriverKind? kind = null)
     {
         if (Drivers.Count == 0)
         {
@@ -126,9 +141,20 @@ internal sealed class SimulatedHost
         }
 
         _world.Tell(Name, "its driver is killed");
-        End(Drivers[_world.Random.Next(Drivers.Count)]);
+        End(Drivers.Find(driver => driver.Kind == kind) ?? Drivers[_world.Random.Next(Drivers.Count)]);
         After(Boots, _world.Random.Next(2000), StartDriver);
     }
+
+    /// <summary>Ends a driver for good; null has them all start again.</summary>
+    public void BreakDriver(DriverKind? kind)
+    {
+        BrokenDriver = kind;
+        Drivers.FindAll(driver => driver.Kind == kind).ForEach(End);
+        After(Boots, 0, StartDriver);
+    }
+
+    /// <summary>Does something later, unless the host loses its power before.</summary>
+    public void After(int ms, Action action) => After(Boots, ms, action);
 
     /// <summary>Swaps the driver of the locks, or ends it; it is started again a moment later.</summary>
     public void TroubleLocks()
@@ -146,25 +172,29 @@ internal sealed class SimulatedHost
     /// <summary>Starts a newer version beside the driver, which the core swaps it for; whichever does not act ends later.</summary>
     public void UpgradeDriver()
     {
-        if (Drivers.Count != 1)
+        if (Drivers.Count == 0 || HasSpare)
         {
             return;
         }
 
         _world.Tell(Name, "a newer driver starts");
-        AddDriver();
+        AddDriver(Drivers[_world.HazardRandom.Next(Drivers.Count)].Kind);
         EndSpareLater();
     }
 
+    private bool HasSpare => Drivers.Exists(HasTwin);
+
+    private bool HasTwin(SimulatedDriver driver) => Drivers.Exists(other => other != driver && other.Kind == driver.Kind);
+
     private void EndSpareLater() => After(Boots, 5000 + _world.Random.Next(90_000), () =>
     {
-        if (Drivers.Count > 1 && Drivers.Find(driver => driver.Activation == Activation.Observer) is { } spare)
+        if (Drivers.Find(driver => HasTwin(driver) && driver.Activation == Activation.Observer) is { } spare)
         {
             _world.Tell(Name, $"{spare.Socket} ends, which does not act");
             End(spare);
         }
 
-        if (Drivers.Count > 1)
+        if (HasSpare)
         {
             EndSpareLater();
         }
@@ -207,15 +237,15 @@ internal sealed class SimulatedHost
 
     private void StartDriver()
     {
-        if (Drivers.Count == 0)
+        foreach (var kind in _kinds.Where(kind => kind != BrokenDriver && !Drivers.Exists(driver => driver.Kind == kind)))
         {
-            AddDriver();
+            AddDriver(kind);
         }
     }
 
-    private void AddDriver()
+    private void AddDriver(DriverKind kind)
     {
-        Drivers.Add(new SimulatedDriver(_world, this, ++_starts) { Process = { DelayMsMax = DelayMsMax } });
+        Drivers.Add(new SimulatedDriver(_world, this, kind, ++_starts) { Process = { DelayMsMax = DelayMsMax } });
         Core?.Sockets.Look();
     }
 

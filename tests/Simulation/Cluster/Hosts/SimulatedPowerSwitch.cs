@@ -5,7 +5,7 @@ using Simulation.Cluster.Faults;
 
 namespace Simulation.Cluster.Hosts;
 
-/// <summary>The device that switches the hosts' power, on a network of its own.</summary>
+/// <summary>The device that switches the hosts' power, or their storage, on a network of its own.</summary>
 internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver driver, HostTime time)
     : FencingService.FencingServiceBase
 {
@@ -46,11 +46,14 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
                 SwitchOff(target!, $"{target!.Name} is fenced");
                 world.Truth.Proven(target);
                 return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.VerifiedOff };
+            case FenceAction.On when world.Has(Hazards.StorageFencing):
+                world.Truth.LetIn(target!);
+                return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };
             case FenceAction.On:
                 target!.PowerOn();
                 return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };
             case FenceAction.Status:
-                return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target!.HasPower };
+                return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = world.Has(Hazards.StorageFencing) ? target!.HasStorage : target!.HasPower };
             default:
                 return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };
         }
@@ -59,6 +62,13 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
     /// <summary>Whoever shares its outlet goes with it, and is found off by somebody later.</summary>
     private void SwitchOff(SimulatedHost target, string why)
     {
+        world.Harm.Fenced(target);
+        if (world.Has(Hazards.StorageFencing))
+        {
+            CutOff(target);
+            return;
+        }
+
         foreach (var host in target.Outlet)
         {
             host.PowerOff(why);
@@ -67,6 +77,18 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
                 world.Events.Plan(1000 + world.HazardRandom.Next(30_000), host.PowerOn);
             }
         }
+    }
+
+    /// <summary>The host keeps running until somebody reboots it.</summary>
+    private void CutOff(SimulatedHost target)
+    {
+        world.Tell(target.Name, "is cut from its storage");
+        target.HasStorage = false;
+        target.After(5000 + world.HazardRandom.Next(40_000), () =>
+        {
+            target.PowerOff("it is rebooted");
+            target.PowerOn();
+        });
     }
 
     private static FenceResponse NotVerified(string reason) => new() { Verdict = FenceVerdict.NotVerified, Reason = reason };

@@ -77,7 +77,8 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
         // The kernel gives what arrives to the socket that was bound last.
         var isListening = host.Drivers.LastOrDefault(one => one.Rings.IsBeating) == driver;
         var rings = other.Drivers.LastOrDefault(one => one.Rings.IsBeating || one.Rings._hasLeft)?.Rings;
-        if (rings is not null && isListening && (world.CutsSpareRings || !world.Consensus.Network.IsCut(other.Id, host.Id)))
+        var passes = world.OffTheRings != host && world.OffTheRings != other;
+        if (rings is not null && isListening && passes && (world.CutsSpareRings || !world.Consensus.Network.IsCut(other.Id, host.Id)))
         {
             if (rings._hasLeft)
             {

@@ -1,4 +1,5 @@
 using Microkernel.V1;
+using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
 
@@ -58,7 +59,7 @@ internal static class FailingCores
     [Scenario(2)]
     public static void Disk_HangsOnOneOfTwo_ItIsFenced(Script script) => DiskHangs(script);
 
-    [Scenario(3)]
+    [Scenario(3, Hazards.SeparateDrivers)]
     public static void Leader_HasNoHeartbeatDriver_HandsOver(Script script)
     {
         script.Settle();
@@ -70,7 +71,7 @@ internal static class FailingCores
         script.Throughout(30, () => script.AllRuns && script.World.Hosts.All(host => host.Boots == 1));
     }
 
-    [Scenario(3)]
+    [Scenario(3, Hazards.SeparateDrivers)]
     public static void Nobody_HasAHeartbeatDriver_ALostHostIsFencedAndLetInAgain(Script script)
     {
         var lost = Follower(script);
@@ -106,11 +107,7 @@ internal static class FailingCores
         return script.World.Hosts.First(host => host != script.Leader && !host.IsWitness);
     }
 
-    private static void LoseHeartbeats(SimulatedHost host)
-    {
-        host.HasHeartbeats = false;
-        host.KillDriver();
-    }
+    private static void LoseHeartbeats(SimulatedHost host) => host.BreakDriver(DriverKind.Heartbeat);
 
     private static NodeState StateOf(SimulatedHost host, SimulatedHost asked) =>
         Status(asked).Nodes.Single(node => node.Name == host.Name).State;

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Grpc.Core;
 using Microkernel.Core.Api;
 using Microkernel.Core.Overview;
+using Microkernel.Model;
 using Microkernel.V1;
 using Microsoft.AspNetCore.Http;
 using Simulation.Checks;
@@ -62,6 +63,7 @@ internal sealed class Script(ClusterWorld world)
     /// <summary>Cuts the network between a host and all others.</summary>
     public void Isolate(SimulatedHost host)
     {
+        world.Harm.Troubled(host);
         foreach (var other in world.Hosts.Where(other => other != host))
         {
             world.Consensus.Network.Cut(host.Id, other.Id);
@@ -73,6 +75,52 @@ internal sealed class Script(ClusterWorld world)
 
     /// <summary>Waits until the cluster is whole and has given no order for a while.</summary>
     public void Settle() => Within(180, () => IsWhole && world.NowMs - world.Truth.LastOrderMs > 3000);
+
+    /// <summary>Settles for long enough that each later stop and fencing needs a cause of its own.</summary>
+    public void Rest()
+    {
+        Within(400, () => IsWhole && world.NowMs - world.Truth.LastOrderMs > 12_000 && world.Hosts.All(host => host.Programs.IsIdle));
+        world.Harm.AtRest();
+    }
+
+    public void Wait(int seconds) => world.RunUntil(world.NowMs + (seconds * 1000L), null);
+
+    /// <summary>Asks the leader, and the next one where a core ends or no leader answers, until it is done.</summary>
+    public void Insist(string what, Func<SimulatedCore, Task> ask)
+    {
+        world.Tell("operator", what);
+        for (var attempt = 0; attempt < AskSeconds; attempt++, Wait(1))
+        {
+            if (world.Hosts.Select(host => host.Core).FirstOrDefault(core => core is { Raft.Status.IsQuorateLeader: true }) is not { } core)
+            {
+                continue;
+            }
+
+            Task? answer = null;
+            core.Process.Do(() => answer = ask(core));
+            Within(AskSeconds, () => answer is { IsCompleted: true } || !core.Process.IsAlive, what);
+            if (answer is { IsCompletedSuccessfully: true })
+            {
+                return;
+            }
+
+            world.Tell("operator", $"{what}: {answer?.Exception?.InnerException?.Message}");
+        }
+
+        Expect(false, $"the operator {what}");
+    }
+
+    /// <summary>Changes a declared object, on whichever core takes it.</summary>
+    public void Change(Object.SpecOneofCase kind, string name, Action<Object> change) => Insist($"changes {name}", async core =>
+    {
+        var found = core.Snapshot.Find(kind, name)?.Clone() ?? throw new RpcException(new Grpc.Core.Status(StatusCode.NotFound, name));
+        change(found);
+        world.Tell("operator", $"{name} is to be {found.Spec()}");
+        await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended);
+    });
+
+    /// <summary>The host that a resource is active on.</summary>
+    public SimulatedHost PlaceOf(string resource) => world.Hosts.Single(host => host.Active.Contains(resource));
 
     public void Within(int seconds, Func<bool> holds, [CallerArgumentExpression(nameof(holds))] string what = "")
     {

@@ -1,0 +1,15 @@
+using Microkernel.Driver.V1;
+
+namespace Simulation.Cluster.Hosts;
+
+/// <summary>What a simulated driver does.</summary>
+internal sealed record DriverKind(string Name, params Capability[] Capabilities)
+{
+    public static readonly DriverKind Agents = new("agents", Capability.Resources),
+        Fencing = new("fencing", Capability.Fencing),
+        Heartbeat = new("heartbeat", Capability.Heartbeat),
+        All = new("model", Capability.Resources, Capability.Fencing, Capability.Heartbeat);
+
+    public IEnumerable<string> AgentClasses =>
+        Capabilities.Where(one => one != Capability.Heartbeat).Select(one => one == Capability.Fencing ? "fence" : "model");
+}
