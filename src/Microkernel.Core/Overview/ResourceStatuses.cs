@@ -49,7 +49,10 @@ internal static class ResourceStatuses
             Managed = watch.Snapshot.IsManaged(resource),
             Disabled = effective.TargetRole == TargetRole.Stopped,
             Deleted = watch.Snapshot.Find(Object.SpecOneofCase.Resource, name) is null,
-            FencedForStop = { records.Where(one => one.Record.FencedForStop is not null).Select(one => one.At.Node).Distinct() },
+            FencedForStop =
+            {
+                records.Where(one => FailureCounts.HasCostItsNode(one.Record, effective.FailureTimeout, now)).Select(one => one.At.Node).Distinct(),
+            },
             Cloned = (resource.Resource.Clone_ ?? group?.Group.Clone_) is not null,
             State = RunState.Stopped,
         };

@@ -18,6 +18,10 @@ internal static class FailureCounts
     public static bool HaveExpired(ResourceRecord record, TimeSpan? timeout, DateTimeOffset now) =>
         now - record.LastFailure?.Time.ToDateTimeOffset() >= timeout;
 
+    /// <summary>Whether a failed stop took the node down, and that has not expired.</summary>
+    public static bool HasCostItsNode(ResourceRecord record, TimeSpan? timeout, DateTimeOffset now) =>
+        record.FencedForStop is { } time && !(now - time.ToDateTimeOffset() >= timeout);
+
     /// <summary>Describes how an operation failed.</summary>
     public static OperationFailure Describe(string operation, ExecuteResponse response, OrderContext context) => new()
     {

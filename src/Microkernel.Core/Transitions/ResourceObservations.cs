@@ -17,9 +17,10 @@ internal static class ResourceObservations
     /// <param name="member">What the leader holds of the node.</param>
     /// <param name="attributes">Attributes of the node.</param>
     /// <param name="underWay">Orders that have not ended.</param>
+    /// <param name="now">The time.</param>
     public static ResourceObservation Of(
         ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record, MemberRecord member,
-        IReadOnlyDictionary<string, string> attributes, IReadOnlyCollection<ActionKey> underWay)
+        IReadOnlyDictionary<string, string> attributes, IReadOnlyCollection<ActionKey> underWay, DateTimeOffset now)
     {
         var isCurrent = record.Incarnation == member.Incarnation;
         var unfit = ResourceOutcome.WhyUnfit(record);
@@ -37,6 +38,8 @@ internal static class ResourceObservations
                 ? new FailureRecord(FailedOperation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
                 : unfit is null && record.LastFailure is { } failure ? FailureOf(failure) : null,
             Unfit = unfit,
+            DependsOn = record.DependsOn,
+            MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
             Doubtful = record.State == RecordedState.Failed &&
                 record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe),
             Utilization = record.Utilization.Count > 0

@@ -41,7 +41,7 @@ internal sealed class SchedulerInputs
             Nodes =
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
-                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NothingTold, underWay)),
+                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NothingTold, underWay, now)),
             ],
             Moves =
             [
@@ -62,7 +62,7 @@ internal sealed class SchedulerInputs
             snapshot.DeclarationOf(pair.Key.Resource) is not null);
 
     private static NodeObservation NodeOf(
-        ClusterSnapshot snapshot, Object node, Dictionary<string, string> told, IReadOnlyCollection<ActionKey> underWay)
+        ClusterSnapshot snapshot, Object node, Dictionary<string, string> told, IReadOnlyCollection<ActionKey> underWay, DateTimeOffset now)
     {
         var name = node.Name();
         var attributes = NodeAttributes.Merge(node, told.Select(one => (one.Key, one.Value)));
@@ -94,7 +94,7 @@ internal sealed class SchedulerInputs
             Resources =
             [
                 .. snapshot.ResourcesByNode[name].Select(pair =>
-                    ResourceObservations.Of(snapshot, pair.Key, pair.Value, member, attributes, underWay)),
+                    ResourceObservations.Of(snapshot, pair.Key, pair.Value, member, attributes, underWay, now)),
             ],
         };
     }

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microsoft.AspNetCore.Http;
 
 namespace Simulation.Cluster.Calls;
 
@@ -6,6 +7,10 @@ namespace Simulation.Cluster.Calls;
 internal sealed class CallContext(string method, CancellationToken ct) : ServerCallContext
 {
     protected override string MethodCore => method;
+
+    /// <summary>The audit trail looks for the caller where ASP.NET Core keeps it.</summary>
+    protected override IDictionary<object, object> UserStateCore =>
+        field ??= new Dictionary<object, object> { ["__HttpContext"] = new DefaultHttpContext() };
 
     protected override string HostCore => "simulated";
 

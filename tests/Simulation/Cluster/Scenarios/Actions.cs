@@ -150,7 +150,7 @@ internal static class Actions
         script.World.Truth.Ended(script.PlaceOf("mail"), "mail");
 
         script.Wait(180);
-        Expect(script.World.Hosts.Sum(host => host.Boots) == script.World.Hosts.Count + 1);
+        Expect(script.World.Hosts.All(host => host.HasPower) && script.World.Hosts.Sum(host => host.Boots) == script.World.Hosts.Count + 1);
     }
 
     [Scenario(3, Hazards.Migration)]

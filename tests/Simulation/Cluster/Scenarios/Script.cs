@@ -4,7 +4,6 @@ using Microkernel.Core.Api;
 using Microkernel.Core.Overview;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microsoft.AspNetCore.Http;
 using Simulation.Checks;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Hosts;
@@ -19,9 +18,7 @@ internal sealed class Script(ClusterWorld world)
 
     public ClusterWorld World => world;
 
-    /// <summary>An operator's call; the audit trail looks for the caller where ASP.NET Core keeps it.</summary>
-    public static ServerCallContext Call =>
-        new CallContext("operator", CancellationToken.None) { UserState = { ["__HttpContext"] = new DefaultHttpContext() } };
+    public static ServerCallContext Call => new CallContext("operator", CancellationToken.None);
 
     /// <summary>The host that leads.</summary>
     public SimulatedHost Leader => world.Hosts.First(host => host.Core is { Raft.Status.IsQuorateLeader: true });
