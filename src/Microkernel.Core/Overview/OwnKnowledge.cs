@@ -22,6 +22,8 @@ internal sealed class OwnKnowledge(LocalResources local, DriverHost drivers, Lea
                 resources = resources.SetItem(new ResourceOnNode(self.Node, name), record);
         if (snapshot.Reports.GetValueOrDefault(self.Node)?.Clone() is not { } report)
             return snapshot with { Resources = resources };
+        // What ran before this boot is not shown as running.
+        report.BootId = self.BootId;
         report.Drivers.Clear();
         new DriverReports(drivers).AddTo(report);
         return snapshot with { Resources = resources, Reports = snapshot.Reports.SetItem(self.Node, report) };

@@ -54,8 +54,9 @@ internal sealed partial class LeaderController : RetryingService
     private readonly Stragglers _stragglers;
     private readonly Signal _signal = new();
     private LeaderToken? _office;
+    private FailureClock? _failures;
     private TimeSpan _planned;
-    private (ClusterSnapshot Snapshot, IReadOnlySet<ActionKey> UnderWay, Plan Plan)? _last;
+    private (ClusterSnapshot Snapshot, IReadOnlySet<ActionKey> UnderWay, Plan Plan, long At, TimeSpan? Lasts)? _last;
 
     public LeaderController(
         MemberDirectory members, IQuorum quorum, ClusterTracker tracker, SecretVault vault, StateWriter writer, PeerTable peers,
@@ -109,7 +110,7 @@ internal sealed partial class LeaderController : RetryingService
     {
         office.Cancel();
         _board.Clear();
-        _last = null;
+        (_last, _failures) = (null, null);
     }
 
     /// <summary>Writes this leader's name where every later write of it compares; null when another one was quicker.</summary>
@@ -187,7 +188,7 @@ internal sealed partial class LeaderController : RetryingService
         await ForgetMovesAsync(plan, leader, ct);
         _executor.Dispatch(plan, snapshot, leader, ct);
         var wait = IsAnyoneDoubtful(snapshot) ? DoubtInterval : TurnInterval;
-        var recheck = plan.RecheckAt - now;
+        var recheck = _last is { } last ? last.Lasts - _time.GetElapsedTime(last.At) : null;
         return recheck < wait ? TimeSpan.FromTicks(Math.Max(recheck.Value.Ticks, TimeSpan.TicksPerMillisecond)) : wait;
     }
 
@@ -197,11 +198,11 @@ internal sealed partial class LeaderController : RetryingService
         var (underWay, quorate) = (_board.UnderWayKeys, _quorum.HasQuorum);
         var holds = _executor.Holds(snapshot);
         if (quorate && _last is { } last && last.Snapshot == snapshot && last.UnderWay.SetEquals(underWay) &&
-            holds.SetEquals(_board.Holds) && !_inputs.IsAnythingHeldBack && !(now >= last.Plan.RecheckAt))
+            holds.SetEquals(_board.Holds) && !_inputs.IsAnythingHeldBack && !(_time.GetElapsedTime(last.At) >= last.Lasts))
             return last.Plan;
-        var input = _inputs.Build(snapshot, quorate, underWay, now) with { Holds = [.. holds] };
+        var input = (_failures ??= new FailureClock(_time)).Correct(_inputs.Build(snapshot, quorate, underWay, now)) with { Holds = [.. holds] };
         var plan = Scheduler.Plan(input);
-        _last = quorate ? (snapshot, underWay, plan) : null;
+        _last = quorate ? (snapshot, underWay, plan, _time.GetTimestamp(), plan.RecheckAt - now) : null;
         _board.Planned(plan, input.Holds);
         _plans.Planned(input, plan, snapshot);
         return plan;

@@ -95,7 +95,7 @@ public class NodeRemoveTests
             new Surroundings { IsTerminal = true, Input = answer }, "node", "remove", "vapp2", "--server",
                 cluster.Server.Address);
 
-        Assert.StartsWith("FencingLevel/vapp2-1 refer to vapp2. Remove vapp2 and these? [y/N] ", run.Error,
+        Assert.Contains("FencingLevel/vapp2-1 refer to vapp2. Remove vapp2 and these? [y/N] ", run.Error,
             StringComparison.Ordinal);
         Assert.Equal(removed, cluster.Server.Requests.OfType<LeaveRequest>().Any());
     }

@@ -48,8 +48,24 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("TwoNodes")]
     [InlineData("Shutdowns")]
     [InlineData("FailingCores")]
+    [InlineData("Actions")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));
+
+    [Fact]
+    public async Task Actions_MetByFaultsAndOperators_EndAsTheyShould() => Assert.Equal(0, await SimulateAsync("--scenario", "Actions", "--seeds", "1"));
+
+    /// <summary>These were faults of released versions.</summary>
+    [Theory]
+    [InlineData("ProgramsForgotten", "Actions.Driver_KilledInALongStart")]
+    [InlineData("UnfinishedForgotten", "Actions.Core_RestartedInALongStart")]
+    [InlineData("StopNotRecorded", "Actions.Leader_ChangesInALongStop")]
+    [InlineData("DefinitionForgotten", "Actions.Parameter_ChangedWhileTheCoreRestarts")]
+    [InlineData("DeletionForgotten", "Actions.Group_Deleted")]
+    [InlineData("RefreshForgotten", "Actions.Resource_MovedByHandInMaintenance")]
+    [InlineData("HeardIsWell", "FailingCores.Core_IsCutOffWhileHeartbeatsPass")]
+    public async Task Mistake_Planted_FailsItsScenario(string mistake, string scenario) =>
+        Assert.Matches($@"{scenario}\w*: Seed \d+:", (await RunAsync(["--scenario", scenario, "--mistake", mistake, "--seeds", "5"])).Output);
 
     /// <summary>Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.</summary>
     [Fact]

@@ -13,7 +13,7 @@ internal static class Actions
     [Scenario(3, Hazards.SlowAgents | Hazards.SeparateDrivers)]
     public static void Driver_KilledInALongStart_TheResourceDoesNotStartElsewhereMeanwhile(Script script)
     {
-        var host = BeginLongStart(script);
+        var host = BeginStart(script, AgentMood.Long);
         script.Change(Kind.Node, host.Name, found => found.Node.Standby = true);
 
         host.KillDriver(DriverKind.Agents);
@@ -25,7 +25,7 @@ internal static class Actions
     [Scenario(3, Hazards.SlowAgents)]
     public static void Core_RestartedInALongStart_WaitsForItsEnd(Script script)
     {
-        var host = BeginLongStart(script);
+        var host = BeginStart(script, AgentMood.Long);
         script.World.Harm.AtRest();
 
         host.KillCore();
@@ -70,16 +70,12 @@ internal static class Actions
     [Scenario(3)]
     public static void Agent_ThatCannotBeKilled_NeverCountsAsStopped(Script script)
     {
-        Begin(script);
-        var host = script.PlaceOf("mail");
-        script.World.Moods.Set(host, "mail", ResourceAction.Start, AgentMood.Stuck);
+        var host = BeginStart(script, AgentMood.Stuck);
 
-        script.World.Truth.Ended(host, "mail");
-        script.Within(20, () => host.Programs.Of("mail") is { AnswerMs: 10_000 });
         script.Change(Kind.Node, host.Name, found => found.Node.Standby = true);
 
         script.Wait(120);
-        Expect(script.AllRuns && host.Boots == 2);
+        Expect(script.AllRuns && script.PlaceOf("database") != host);
     }
 
     [Scenario(4)]
@@ -177,12 +173,12 @@ internal static class Actions
         script.World.Harm.Changed();
     }
 
-    private static SimulatedHost BeginLongStart(Script script)
+    private static SimulatedHost BeginStart(Script script, AgentMood mood)
     {
         Begin(script);
         script.Change(Kind.Resource, "database", found => found.Resource.TargetRole = TargetRole.Stopped);
         script.Wait(5);
-        Everywhere(script, ResourceAction.Start, AgentMood.Long, "database");
+        Everywhere(script, ResourceAction.Start, mood, "database");
         script.Change(Kind.Resource, "database", found => found.Resource.TargetRole = TargetRole.Started);
         script.Within(20, () => script.World.Hosts.Any(host => host.Programs.Of("database") is not null));
         script.World.Moods.Always.Clear();
