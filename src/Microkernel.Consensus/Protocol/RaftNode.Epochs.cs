@@ -1,3 +1,4 @@
+using Google.Protobuf.Collections;
 using Microkernel.Raft.V1;
 
 namespace Microkernel.Consensus.Protocol;
@@ -24,7 +25,7 @@ internal sealed partial class RaftNode
     private IEnumerable<ulong> Unanswered =>
         _membership.All.Where(id => id != _options.Id && !_membership.IsWitness(id) && !_answered.Contains(id));
 
-    private IList<Recovery> Recoveries => _membership.Configuration.Recoveries;
+    private RepeatedField<Recovery> Recoveries => _membership.Configuration.Recoveries;
 
     private Membership LatestMembership => _awaited is null ? MembershipAt(_log.LastIndex) : _membership;
 
