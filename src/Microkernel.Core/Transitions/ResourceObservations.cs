@@ -36,7 +36,7 @@ internal static class ResourceObservations
             FailureCount = unfit is null ? (int)record.Failures : 0,
             LastFailure = record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 }
                 ? new FailureRecord(FailedOperation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
-                : unfit is null && record.LastFailure is { } failure ? FailureOf(failure) : null,
+                : unfit is null && record.LastFailure is { } failure ? FailureOf(failure, ScopeOf(snapshot, at, failure)) : null,
             Unfit = unfit,
             DependsOn = record.DependsOn,
             MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
@@ -97,7 +97,7 @@ internal static class ResourceObservations
         ActionKind.Probe, ActionKind.Reload,
     ];
 
-    private static FailureRecord FailureOf(OperationFailure failure) => new(
+    private static FailureRecord FailureOf(OperationFailure failure, FailureScope scope) => new(
         failure.Operation switch
         {
             "start" => FailedOperation.Start,
@@ -109,11 +109,16 @@ internal static class ResourceObservations
             _ => FailedOperation.Monitor,
         },
         failure.Time.ToDateTimeOffset(),
-        (Outcome)failure.Outcome switch
-        {
-            Outcome.FailedHere => FailureScope.Node,
-            Outcome.FailedEverywhere => FailureScope.Cluster,
-            _ => FailureScope.Passing,
-        },
+        scope,
         failure.Reason);
+
+    private static FailureScope ScopeOf(ClusterSnapshot snapshot, ResourceOnNode at, OperationFailure failure) => (Outcome)failure.Outcome switch
+    {
+        // That it runs on another node shows that its definition is not wrong everywhere.
+        Outcome.FailedEverywhere when failure.Operation == ResourceOutcome.Name(Order.Probe) && snapshot.Members.Keys.Any(node =>
+            node != at.Node && snapshot.Resources.GetValueOrDefault(at with { Node = node }) is { State: RecordedState.Started }) => FailureScope.Node,
+        Outcome.FailedEverywhere => FailureScope.Cluster,
+        Outcome.FailedHere => FailureScope.Node,
+        _ => FailureScope.Passing,
+    };
 }

@@ -99,7 +99,8 @@ internal sealed class Explainer(Layout layout, Plan plan)
                 Status.NamesOf(layout.NodesOf(choices.Key.Instance, choices.Key.IsRole))));
         foreach (var preference in problem.Rules.OfType<Preference>())
             scores[preference] = Part(preference.Score, new Reason(
-                Why.PreferenceScore, preference.Source.Follower.Name, Constraint: preference.Source.Source) { Text = preference.Source.Leader.Name });
+                Why.PreferenceScore, preference.Source.Follower.Name, Constraint: preference.Source.Source)
+            { Text = preference.Source.Leader.Name });
         return scores;
     }
 }

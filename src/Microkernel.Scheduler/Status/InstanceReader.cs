@@ -51,10 +51,10 @@ internal sealed class InstanceReader(Status status)
         var isSpread = instance.Resource.IsAnonymous && instance.Resource.Max >= _members.Count;
         if (!isSpread || instance.Hidden?.Why != Why.MayRunOnLost) instance.StartWaits = instance.Hidden;
         foreach (var order in declared.Orders)
-            if (order is { IsNeed: true, ThenIsRole: false, Firsts: [var first] }) CloseWithout(first, order.IsLocal, order.Source);
+            if (order is { IsNeed: true, ThenIsRole: false, Firsts: [var first] }) CloseWithout(first, order.IsLocal, order.IsLocal, order.Source);
         foreach (var colocation in declared.Colocations)
             if (colocation is { IsTogether: true, FollowerRole: Role.Started })
-                CloseWithout(colocation.Leader, colocation.Leader.Clone is not null, colocation.Source);
+                CloseWithout(colocation.Leader, colocation.Leader.Clone is not null, isBeside: true, colocation.Source);
         for (var i = 0; instance.Needs is { } needs && i < needs.Length; i++)
         {
             var capacity = status.Capacities[i];
@@ -69,11 +69,15 @@ internal sealed class InstanceReader(Status status)
 
         void Close(NodeSet nodes, Reason reason) => instance.Closed = instance.Closed.With(nodes, reason);
 
-        void CloseWithout(DeclaredResource needed, bool isLocal, string source)
+        void CloseWithout(DeclaredResource needed, bool isLocal, bool isBeside, string source)
         {
             foreach (var other in status.TiedTo(instance, needed))
-                if (other.Held - other.Well is { Any: true } broken && (isLocal || (needed.Clone is null && !other.Held.Meets(other.Well))))
-                    Close(isLocal ? broken : NodeSet.All, new Reason(Why.NeedsBroken, other.Name, Constraint: source));
+            {
+                var broken = other.Held - other.Well;
+                var isAllBroken = !isLocal && needed.Clone is null && !other.Held.Meets(other.Well);
+                if (broken.Any && (isBeside || isAllBroken))
+                    Close(isAllBroken ? NodeSet.All : broken, new Reason(Why.NeedsBroken, other.Name, Constraint: source));
+            }
         }
     }
 
