@@ -36,7 +36,7 @@ internal static class Wording
         Why.NodeLeaving => $"{r.Node} is leaving",
         Why.NodeInStandby => $"{r.Node} is in standby",
         Why.NodeNotLetIn => $"the fence devices of {r.Node} have not let it in yet",
-        Why.NodeMayRunAnything => $"node {r.Node} is lost and may run anything",
+        Why.NodeMayRunAnything => r.Text.Length > 0 ? r.Text : $"node {r.Node} is lost and may run anything",
         Why.MayRunOnLost => $"it may still run on {r.Node}, which is lost and not fenced",
         Why.MayRunOnUnmet => $"it may still run on {r.Node}, which was not met since the cluster formed",
         _ => null,

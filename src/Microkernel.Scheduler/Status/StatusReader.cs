@@ -71,7 +71,7 @@ internal static class StatusReader
             var isLost = node.Seen is { Condition: NodeCondition.Unclean, Witness: false };
             if (isLost && !node.Seen.FenceUnderWay && AgainstFencing(status, node) is { } against)
                 status.Notices.Add(Notices.NodeNotFenced(node, against));
-            else if (isLost) node.Fencing = node.Because(Why.NodeMayRunAnything);
+            else if (isLost) node.Fencing = node.Because(Why.NodeMayRunAnything) with { Text = node.Seen.Reason };
             else if (node.Seen.FenceUnderWay) node.Fencing ??= new Reason(Why.OrderedBefore);
         }
 
