@@ -67,7 +67,7 @@ public sealed class LiveMonitoringTests : ClusterTest
         await ApplyAsync("""
             kind: FenceDevice
             metadata: { name: manual }
-            spec: { agent: "fence_ipmilan", monitorInterval: 5s, timeout: 5s, parameters: { ip: 192.0.2.1 } }
+            spec: { agent: fence_lab, monitorInterval: 5s, timeout: 5s, parameters: { socket: /run/no-bmc.sock } }
             """);
         await prometheus.FiresAsync("FenceDeviceDown");
         await lab[running.Passive].KillAsync(Cancellation);
