@@ -46,7 +46,7 @@ internal sealed class OrderSender(
         {
             wait = AnswerMargin;
             if (IsUnderWay(at, request.Incarnation)) continue;
-            await patience.CancelAsync();
+            patience.Cancel();
             throw new RpcException(new Status(StatusCode.DeadlineExceeded, $"{node} did not answer in time"));
         }
         var response = await answer;

@@ -143,9 +143,10 @@ internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost hos
         var space = _spaces[lockspace];
         space.Waits = Wait.ToLeave;
         var withdraws = space.StartedAt % 2 == 1;
-        if (withdraws && space.Own(host) is { } own)
+        if (space.Own(host) is { } own)
         {
-            world.Locks.Unclean.Add((lockspace, own));
+            // A host that mounts again may have the name under which it withdrew before.
+            _ = withdraws ? world.Locks.Unclean.Add((lockspace, own)) : world.Locks.Unclean.Remove((lockspace, own));
         }
 
         Report?.Invoke(lockspace, false, withdraws);
