@@ -73,11 +73,11 @@ public sealed class ClusterTests(ITestOutputHelper output)
     {
         string[] planted =
         [
-            "UnsureLookIsStopped=8", "FailedStopIsStopped=133", "FailedStartNeverBegan=20", "EndsEarly=3",
-            "RestartIsClean=2", "UnverifiedIsOff=14", "RefusedIsOff=42", "SilenceIsDeath=6",
-            "FencingGivenUp=88", "OrderForgotten=2", "ColocationForgotten=2", "GroupForgotten=2",
-            "ChangesMissed=3", "NobodyWatches=4", "PromotedLooksStarted=1", "DriverNotFoundAgain=95",
-            "FailedPeerKept=2", "LockspaceNotStopped=1", "ChangeDropped=1",
+            "UnsureLookIsStopped=15", "FailedStopIsStopped=158", "FailedStartNeverBegan=29", "EndsEarly=3",
+            "RestartIsClean=2", "UnverifiedIsOff=2", "RefusedIsOff=7", "SilenceIsDeath=1",
+            "FencingGivenUp=62", "OrderForgotten=1", "ColocationForgotten=1", "GroupForgotten=1",
+            "ChangesMissed=1", "NobodyWatches=34", "PromotedLooksStarted=1", "DriverNotFoundAgain=17",
+            "FailedPeerKept=1", "LockspaceNotStopped=1", "ChangeDropped=1",
         ];
 
         Assert.Equal(0, await SimulateAsync(["--hazards", "None", "--planted", .. planted]));
@@ -85,7 +85,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
 
     [Fact]
     public async Task ScoreOfAStaleReplica_Kept_IsFound() =>
-        Assert.Equal(0, await SimulateAsync("--hazards", "StaleData", "--planted", "ScoreKept=5"));
+        Assert.Equal(0, await SimulateAsync("--hazards", "StaleData", "--planted", "ScoreKept=9"));
 
     /// <summary>
     /// Plays seeds, each of which must keep all promises, until the story of one has a situation. Any change of the core changes
