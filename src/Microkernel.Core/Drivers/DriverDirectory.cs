@@ -1,5 +1,5 @@
-using Grpc.Core.Interceptors;
 using System.Threading.Channels;
+using Grpc.Core.Interceptors;
 using Microkernel.Driver;
 
 namespace Microkernel.Core.Drivers;
