@@ -2,7 +2,6 @@ using System.CommandLine;
 using Microkernel.Core.Api;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
-using Microkernel.Driver;
 
 var file = new Option<string?>("--config")
 {

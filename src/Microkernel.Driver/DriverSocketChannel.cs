@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Grpc.Net.Client;
 
 namespace Microkernel.Driver;
@@ -16,34 +15,6 @@ public static class DriverSocketChannel
         {
             DisposeHttpClient = true,
             MaxReceiveMessageSize = ResponseBytesMax,
-            HttpHandler = new SocketsHttpHandler
-            {
-                EnableMultipleHttp2Connections = false,
-                ConnectCallback = async (_, ct) => await ConnectAsync(socketPath, connected, ct),
-            },
+            HttpHandler = UnixSocket.HttpHandler(socketPath, connected),
         });
-
-    private static async Task<NetworkStream> ConnectAsync(
-        string socketPath, Action<PeerCredentials>? connected, CancellationToken ct)
-    {
-        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        try
-        {
-            await socket.ConnectAsync(new UnixDomainSocketEndPoint(socketPath), ct);
-            var peer = PeerCredentials.Of(socket);
-            if (!peer.IsTrusted)
-            {
-                throw new UnauthorizedAccessException(
-                    $"{socketPath} is served by uid {peer.UserId}: expected {PeerCredentials.OwnUserId} or root");
-            }
-
-            connected?.Invoke(peer);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
 }

@@ -1,5 +1,5 @@
 using Microkernel.Import.Sources;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 
 namespace Microkernel.Import;
 

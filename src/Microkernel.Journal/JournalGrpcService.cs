@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
-using Microkernel.History.Storage;
+using Microkernel.Journal.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;
 

@@ -2,8 +2,8 @@ using System.CommandLine;
 using Microkernel.Core.Configuration;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
-using Microkernel.History.Storage;
 using Microkernel.Journal;
+using Microkernel.Journal.Storage;
 
 const long BytesMin = 16 << 20;
 var directory = new Option<string>("--directory")

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Who is at the other end of a Unix socket (unix(7), SO_PEERCRED).</summary>
 /// <param name="ProcessId">Process that connected.</param>

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Wakes one loop; any number of sets before it wakes count as one.</summary>
 /// <param name="rest">Least time between two wakes, for a loop that goes through everything however little

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// Tells systemd that a program is ready, and from then on that it lives (sd_notify(3), WatchdogSec=). Does nothing

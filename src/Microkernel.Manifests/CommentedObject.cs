@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>An object with comments for its manifest.</summary>
 /// <param name="Object">The object.</param>

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using Microkernel.Model;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>A field that two versions of an object do not have in common.</summary>
 /// <param name="Path">Its path in the manifest, as <c>spec.parameters.port</c>.</param>

@@ -1,8 +1,9 @@
 using System.Collections;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
+using Microkernel.Model;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Changes single fields of an object, named as manifests and messages name them: <c>spec.stickiness</c>,

@@ -1,6 +1,6 @@
 using Google.Protobuf.Reflection;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Describes the format of a field in manifests.</summary>
 public static class FieldFormats

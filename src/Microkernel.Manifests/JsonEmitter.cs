@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Writes nodes as indented JSON.</summary>
 internal static class JsonEmitter

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Escapes in finished JSON what a terminal would obey or hide, as marks that reverse the direction of writing.

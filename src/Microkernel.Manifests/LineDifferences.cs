@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Compares two texts line by line.</summary>
 internal static class LineDifferences

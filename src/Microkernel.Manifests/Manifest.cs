@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>An object and where it was written.</summary>
 /// <param name="Object">The object.</param>

@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>A manifest cannot be read; <see cref="Problems"/> says all that is wrong.</summary>
 public sealed class ManifestException : Exception

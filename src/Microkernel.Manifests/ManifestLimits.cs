@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Bounds on what is read as a manifest, so that noise ends in a clear error and not in a full memory.

@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>A value of a manifest before its meaning is known, whatever syntax it was written in.</summary>
 /// <param name="Line">Line it begins on, from 1; 0 when it was not read from text.</param>

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>An error in a manifest, with what a person needs to find and fix it.</summary>
 /// <param name="File">The file, or null when the text came from elsewhere.</param>

@@ -1,7 +1,8 @@
 using System.Text;
+using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Reads manifests: YAML documents, or JSON, each <c>kind</c>, <c>metadata</c>, <c>spec</c>. Types are known from the

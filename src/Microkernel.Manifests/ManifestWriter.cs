@@ -1,7 +1,7 @@
 using System.Text;
 using Google.Protobuf;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Writes objects in the form that <see cref="ManifestReader"/> reads: fields in the order of the protos, map keys

@@ -3,8 +3,9 @@ using System.Globalization;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Model;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Turns messages into nodes by walking their descriptors; the reverse of <see cref="MessageReader"/>.

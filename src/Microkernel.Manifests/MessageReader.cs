@@ -1,8 +1,9 @@
 using System.Collections;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
+using Microkernel.Model;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Fills a message from nodes by walking its descriptor.</summary>
 internal sealed class MessageReader(ProblemList problems)

@@ -1,4 +1,4 @@
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Collects problems up to a bound; the first that breaks the syntax ends reading.</summary>
 internal sealed class ProblemList(string? file)

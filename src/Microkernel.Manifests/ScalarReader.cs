@@ -2,8 +2,9 @@ using System.Globalization;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Model;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Reads single values: texts, numbers, truth values, names of enums, durations, times and scores.</summary>
 internal sealed class ScalarReader(ProblemList problems)

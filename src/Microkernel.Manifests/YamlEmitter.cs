@@ -1,6 +1,7 @@
 using System.Text;
+using Microkernel.Model;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Writes nodes as block YAML with comments.</summary>
 internal sealed class YamlEmitter(StringBuilder text, IReadOnlyDictionary<string, string> comments)

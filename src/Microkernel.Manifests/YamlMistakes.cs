@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Finds the two mistakes that people make most in YAML. The parser notices them later, and says it in terms of its

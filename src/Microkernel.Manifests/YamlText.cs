@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>Decides which texts need quotes in YAML, by version 1.1 as well as 1.2, and writes them.</summary>
 internal static partial class YamlText

@@ -2,7 +2,7 @@ using System.Buffers;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
-namespace Microkernel.Model.Manifests;
+namespace Microkernel.Manifests;
 
 /// <summary>
 /// Reads YAML, and JSON as a part of it, into nodes. Only what manifests need: no anchors, aliases, tags or merge keys,

@@ -1,10 +1,10 @@
 namespace Microkernel;
 
 /// <summary>
-/// The one table of sizes, compiled into each part that checks or carries something. Each is above what users bring,
+/// The one table of sizes, for each part that checks or carries something. Each is above what users bring,
 /// and what the first layer accepts all later ones take. docs/operator-guide/limits.md is the same table for people.
 /// </summary>
-internal static class Limits
+public static class Limits
 {
     /// <summary>Characters in one file of manifests.</summary>
     public const int ManifestCharacters = 8 * MiB;

@@ -1,5 +1,5 @@
+using System.Collections;
 using Google.Protobuf;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Model;
@@ -33,7 +33,7 @@ public static class ObjectExtensions
     /// the type's zero: <c>managed: false</c> would be no change.
     /// </summary>
     public static bool SaysTheSameAs(this IMessage one, IMessage other) =>
-        one.Equals(other) && ManifestWriter.ToJson(one) == ManifestWriter.ToJson(other);
+        one.Equals(other) && HaveTheSameFieldsSet(one, other);
 
     /// <summary>Returns kind and name.</summary>
     public static ObjectReference Reference(this V1.Object @object) =>
@@ -41,4 +41,17 @@ public static class ObjectExtensions
 
     /// <summary>Returns kind and name as people write them, as <c>Resource/web</c>.</summary>
     public static string Title(this V1.Object @object) => $"{@object.KindName()}/{@object.Name()}";
+
+    /// <summary>Compares equal values: their lists are as long, and their maps have the same keys.</summary>
+    private static bool HaveTheSameFieldsSet(object? one, object? other) => (one, other) switch
+    {
+        (IMessage message, IMessage second) => message.Descriptor.Fields.InDeclarationOrder().All(field =>
+            (!field.HasPresence || field.Accessor.HasValue(message) == field.Accessor.HasValue(second))
+            && HaveTheSameFieldsSet(field.Accessor.GetValue(message), field.Accessor.GetValue(second))),
+        (IDictionary map, IDictionary second) =>
+            map.Keys.Cast<object>().All(key => HaveTheSameFieldsSet(map[key], second[key])),
+        (IList list, IList second) =>
+            Enumerable.Range(0, list.Count).All(index => HaveTheSameFieldsSet(list[index], second[index])),
+        _ => true,
+    };
 }

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Google.Protobuf;
 using Microkernel.Driver.V1;
-using Microkernel.History;
-using Microkernel.History.Storage;
+using Microkernel.Journal.Storage;
+using Microkernel.Model.History;
 
 // usage: journal-feeder DIRECTORY
 // Appends records 1, 2, 3 ... and prints "kept N" after each batch and "synced N" after each checkpoint. While a

@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Linux;
 
 namespace Microkernel.Samples.Process;
 

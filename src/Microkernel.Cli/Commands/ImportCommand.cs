@@ -4,8 +4,8 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.Manifests;
 using Microkernel.Cli.Output;
 using Microkernel.Import;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Cli.Commands;
 

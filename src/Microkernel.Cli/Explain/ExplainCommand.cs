@@ -4,8 +4,8 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Cli.Explain;
 

@@ -3,8 +3,8 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
-using Microkernel.History.Records;
-using Microkernel.History.Storage;
+using Microkernel.Journal.Storage;
+using Microkernel.Model.History;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.History;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microkernel.Cli.Output;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 using Content = Microkernel.V1.HistoryRecord.ContentOneofCase;
 

@@ -1,6 +1,6 @@
 using Microkernel.Cli.Failures;
-using Microkernel.History.Records;
 using Microkernel.Scheduling;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
 using Microkernel.V1;
 

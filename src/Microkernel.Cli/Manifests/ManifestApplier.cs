@@ -3,8 +3,8 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Cli.Output;
 using Microkernel.Cli.Plans;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 using Change = Microkernel.V1.ApplyResult.Types.Change;
 

@@ -1,7 +1,7 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.Model.Validation;
 
 namespace Microkernel.Cli.Manifests;

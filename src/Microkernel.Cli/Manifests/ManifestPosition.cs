@@ -1,5 +1,5 @@
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Cli.Manifests;
 

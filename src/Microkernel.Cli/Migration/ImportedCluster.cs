@@ -2,8 +2,8 @@ using System.Security.Cryptography;
 using System.Text;
 using Microkernel.Cli.Bootstrap;
 using Microkernel.Import;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 
 namespace Microkernel.Cli.Output;
 

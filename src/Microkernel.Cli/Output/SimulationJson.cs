@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.Replay;
 
 namespace Microkernel.Cli.Output;

@@ -3,7 +3,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Output;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Reports;

@@ -1,6 +1,6 @@
 using Microkernel.Cli.Bootstrap;
 using Microkernel.Cli.Doctor;
-using Microkernel.Driver;
+using Microkernel.Linux;
 
 namespace Microkernel.Cli.Reports;
 

@@ -2,7 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text;
 using Microkernel.Cli.Failures;
-using Microkernel.Driver;
+using Microkernel.Linux;
 
 namespace Microkernel.Cli.Reports;
 

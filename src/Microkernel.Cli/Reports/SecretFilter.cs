@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microkernel.Driver;
+using Microkernel.Linux;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Reports;

@@ -3,7 +3,6 @@ using Microkernel.Core.Configuration;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
-using Microkernel.Driver;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

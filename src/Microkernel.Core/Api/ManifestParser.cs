@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Api;

@@ -1,5 +1,4 @@
 using System.Net;
-using Microkernel.Driver;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Tls;
 using Microkernel.Store.External;

@@ -86,7 +86,7 @@ internal sealed class DriverDetails(DriverRegistry registry, DriverSupervisor su
         instance.Problems.Add(health.Problems);
         instance.Resources.Add(driver.Known.Resources.Select(
             change => change.State == ResourceState.Unspecified
-                ? $"{change.Resource} unknown ({Microkernel.Driver.PrintableText.Of(change.Reason)})"
+                ? $"{change.Resource} unknown ({Microkernel.Linux.PrintableText.Of(change.Reason)})"
                 : $"{change.Resource} {change.State.ToString().ToLowerInvariant()}"));
         return instance;
     }

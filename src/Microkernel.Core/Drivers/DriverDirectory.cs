@@ -1,13 +1,15 @@
 using System.Threading.Channels;
 using Grpc.Core.Interceptors;
+using Grpc.Net.Client;
 using Microkernel.Core.Threading;
-using Microkernel.Driver;
 
 namespace Microkernel.Core.Drivers;
 
 /// <summary>The drivers' sockets in a directory of this host.</summary>
 internal sealed class DriverDirectory(string directory, TimeProvider time) : IDriverSockets
 {
+    private const int ResponseBytesMax = 16 * 1024 * 1024;
+
     /// <summary>inotify can lose events when its queue overflows; a slow rescan finds what it missed.</summary>
     private static readonly TimeSpan RescanInterval = TimeSpan.FromSeconds(5);
 
@@ -19,7 +21,12 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
 
     public DriverChannel Open(string path, Action<int> served)
     {
-        var channel = DriverSocketChannel.Open(path, peer => served(peer.ProcessId));
+        var channel = GrpcChannel.ForAddress("http://driver", new GrpcChannelOptions
+        {
+            DisposeHttpClient = true,
+            MaxReceiveMessageSize = ResponseBytesMax,
+            HttpHandler = UnixSocket.HttpHandler(path, peer => served(peer.ProcessId)),
+        });
         return new DriverChannel(channel.Intercept(new MonotonicDeadlines(time)), channel);
     }
 

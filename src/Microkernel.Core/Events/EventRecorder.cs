@@ -5,7 +5,6 @@ using Microkernel.Core.History;
 using Microkernel.Core.State;
 using Microkernel.Core.Threading;
 using Microkernel.V1;
-using PrintableText = Microkernel.Driver.PrintableText;
 
 namespace Microkernel.Core.Events;
 

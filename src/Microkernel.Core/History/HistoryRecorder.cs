@@ -3,8 +3,7 @@ using Microkernel.Core.Drivers;
 using Microkernel.Core.State;
 using Microkernel.Core.Threading;
 using Microkernel.Driver.V1;
-using Microkernel.History;
-using Microkernel.History.Records;
+using Microkernel.Model.History;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
 

@@ -3,8 +3,7 @@ using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
-using Microkernel.History;
-using Microkernel.History.Records;
+using Microkernel.Model.History;
 using Microkernel.V1;
 
 namespace Microkernel.Core.History;

@@ -1,5 +1,5 @@
 using Microkernel.Core.State;
-using Microkernel.History.Records;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;

@@ -14,8 +14,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
-using ProcessPriority = Microkernel.Driver.ProcessPriority;
-using SystemdNotice = Microkernel.Driver.SystemdNotice;
 
 namespace Microkernel.Core.Hosting;
 

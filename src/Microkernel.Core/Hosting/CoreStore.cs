@@ -1,6 +1,5 @@
 using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
-using Microkernel.Driver;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -6,7 +6,6 @@ using Microkernel.Core.Fencing;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
-using Microkernel.Driver;
 using Microkernel.Store;
 using Microkernel.Store.Backups;
 using Microsoft.AspNetCore.Builder;

@@ -7,8 +7,6 @@ using Microkernel.Core.State;
 using Microkernel.Core.Threading;
 using Microkernel.Core.Throttling;
 using Microkernel.Driver.V1;
-using OutputTail = Microkernel.Driver.OutputTail;
-using PrintableText = Microkernel.Driver.PrintableText;
 
 namespace Microkernel.Core.Resources;
 

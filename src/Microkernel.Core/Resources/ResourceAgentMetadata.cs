@@ -3,7 +3,7 @@ using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Threading;
 using Microkernel.Driver.V1;
-using static Microkernel.Driver.ParameterChanges;
+using static Microkernel.Driver.V1.ParameterPatterns;
 using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Resources;

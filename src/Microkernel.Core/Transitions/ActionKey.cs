@@ -1,4 +1,4 @@
-using Microkernel.History.Records;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Plans;
 
 namespace Microkernel.Core.Transitions;

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Core.State;
-using Microkernel.History.Records;
 using Microkernel.Scheduling;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;

@@ -19,17 +19,4 @@ public static class ParameterChanges
 
         return agent;
     }
-
-    /// <summary>
-    /// Gives the names that a parameter may be given by, with * for any text, as "lun.*.device" and
-    /// "on.*.lun.*.device".
-    /// </summary>
-    public static IEnumerable<string> NamesOf(Parameter parameter)
-    {
-        ArgumentNullException.ThrowIfNull(parameter);
-        var name = parameter.Family
-            ? string.Join('.', parameter.Name.Split('.').Select(part => ParameterNames.IsVariable(part) ? "*" : part))
-            : parameter.Name;
-        return parameter.PerNode ? [name, $"on.*.{name}"] : [name];
-    }
 }

@@ -28,16 +28,13 @@ internal static class ParameterNames
         return Patterns.GetOrAdd($"{known.PerNode} {known.Family} {known.Name}", _ => Pattern(known)).IsMatch(given);
     }
 
-    /// <summary>
-    /// Tells whether a part of a family's name, as N of "lun.N.device", stands for what a user chooses.
-    /// </summary>
-    public static bool IsVariable(string part) => part.All(char.IsAsciiLetterUpper);
-
     private static Regex Pattern(Parameter known)
     {
         // What X stands for, and a node's name, may have dots.
         var name = string.Join(@"\.", known.Name.Split('.').Select(part =>
-            !known.Family || !IsVariable(part) ? Regex.Escape(part) : part is "X" or "NODE" ? ".+" : "[^.]+"));
+            !known.Family || !ParameterPatterns.IsVariable(part)
+                ? Regex.Escape(part)
+                : part is "X" or "NODE" ? ".+" : "[^.]+"));
         return new Regex($"^{(known.PerNode ? @"(on\..+\.)?" : "")}{name}\\z", RegexOptions.CultureInvariant);
     }
 }

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>Distinguishes a corrupt file from a disk that is full or busy.</summary>
 internal static class CorruptionCheck

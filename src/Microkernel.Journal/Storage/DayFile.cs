@@ -3,7 +3,7 @@ using Google.Protobuf;
 using Microkernel.Driver.V1;
 using Microsoft.Data.Sqlite;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>
 /// The records of one day, or of a part of it, in one SQLite file. One process writes, any number read.

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>
 /// Names of a journal's files: the moment from which on records are in it, as <c>20261219T000000Z.db</c>.

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SQLitePCL;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>
 /// Takes the SQLite of the host, by the name under which every distribution has it without development files.

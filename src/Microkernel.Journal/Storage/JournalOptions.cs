@@ -1,4 +1,4 @@
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>Where a journal is, and how much disk it may take.</summary>
 /// <param name="Directory">Folder of its files; belongs to it alone.</param>

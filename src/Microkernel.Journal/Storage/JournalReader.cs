@@ -1,7 +1,8 @@
 using Microkernel.Driver.V1;
+using Microkernel.Model.History;
 using Microsoft.Data.Sqlite;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>Reads the files of a journal, whether one writes them or not.</summary>
 /// <param name="directory">Folder of the files.</param>

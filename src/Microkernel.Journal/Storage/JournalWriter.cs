@@ -1,7 +1,8 @@
 using Microkernel.Driver.V1;
+using Microkernel.Model.History;
 using Microsoft.Data.Sqlite;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>
 /// Writes the files of a journal and keeps them within their bound. Whoever uses it calls <see cref="Checkpoint"/>

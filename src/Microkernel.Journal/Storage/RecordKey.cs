@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>
 /// The one number by which a file knows a record: its sequence, and a few bits of its node for the rare case that two

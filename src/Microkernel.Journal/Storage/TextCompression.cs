@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Microkernel.History.Storage;
+namespace Microkernel.Journal.Storage;
 
 /// <summary>Compresses long texts: the output of agents and the inputs of plans shrink to a fifth or less.</summary>
 internal static class TextCompression

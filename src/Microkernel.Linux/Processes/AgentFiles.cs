@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Finds agents that are executable files; names that would lead elsewhere are no names.</summary>
 public static partial class AgentFiles

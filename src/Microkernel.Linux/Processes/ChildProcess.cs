@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>A program that was started and is not forgotten yet.</summary>
 internal sealed class ChildProcess(int processId)

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Starts children and takes note of their end at SIGCHLD.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>A daemon that was started and outlives who started it: in a session of its own, on none of our
 /// pipes.</summary>

@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>How a child process ended, as wait(2) tells it.</summary>
 /// <param name="ExitCode">

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// A NULL-ended array of C strings, as execve(2) takes it; wiped when it is freed, since it may hold secrets.

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>The first bytes that a program wrote, up to a bound.</summary>
 internal sealed class OutputHead(int bytesMax)

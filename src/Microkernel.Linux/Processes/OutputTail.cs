@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>The last bytes that a program wrote, in bounded memory.</summary>
 public sealed class OutputTail

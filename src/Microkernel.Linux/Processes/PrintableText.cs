@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// Takes out what a terminal would obey: what a tool printed ends up in logs, events and statuses that people read.

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Keeps what a process has in memory, secrets among it, out of files and out of other processes.</summary>
 public static partial class ProcessHardening

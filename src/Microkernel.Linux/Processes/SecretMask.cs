@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Takes secret values out of text.</summary>
 public sealed class SecretMask

@@ -1,6 +1,6 @@
 using Microsoft.Win32.SafeHandles;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// A process that empties a pipe once this one no longer does. Without a reader, an agent or a daemon that writes to

@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Runs programs, each in a session and process group of its own.</summary>
 /// <remarks>
@@ -24,7 +24,7 @@ public static class Tool
             return new ToolResult { ExitCode = -1, TimedOut = true };
         }
 
-        var action = ActionScope.Current;
+        var action = ToolScope.Current;
         var recorded = action?.Record();
         var tail = new OutputTail();
         var data = new OutputHead(ToolRun.StandardOutputBytesMax);
@@ -80,7 +80,7 @@ public static class Tool
     }
 
     private static async Task<(bool TimedOut, ExitStatus? Status)> WaitAsync(
-        ChildProcess child, RecordedProgram? recorded, CancellationToken deadline)
+        ChildProcess child, IRecordedProgram? recorded, CancellationToken deadline)
     {
         try
         {

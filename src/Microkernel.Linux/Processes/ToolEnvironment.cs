@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>The environment that programs get.</summary>
 public static class ToolEnvironment

@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Microsoft.Win32.SafeHandles;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>A pipe to or from a child.</summary>
 internal sealed partial class ToolPipe : IDisposable

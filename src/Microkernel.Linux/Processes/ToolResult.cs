@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>How a run of a program ended.</summary>
 public sealed class ToolResult

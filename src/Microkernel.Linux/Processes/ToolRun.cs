@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>One run of a program: what to start, with what, and what of its output to keep.</summary>
 public sealed class ToolRun

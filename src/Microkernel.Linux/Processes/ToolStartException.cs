@@ -1,6 +1,4 @@
-using Microkernel.Driver.V1;
-
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>A program cannot be started: it is not there, or may not be run.</summary>
 public sealed class ToolStartException : Exception
@@ -40,10 +38,4 @@ public sealed class ToolStartException : Exception
 
     /// <summary>Whether the program, or the interpreter that it names, is not there (ENOENT).</summary>
     public bool IsMissing => Error == 2;
-
-    /// <summary>
-    /// What is known of a resource whose agent this is: a look without an agent finds nothing active.
-    /// </summary>
-    public ResourceState StateFor(ResourceAction action) =>
-        IsMissing && action == ResourceAction.Monitor ? ResourceState.Stopped : ResourceState.Unspecified;
 }

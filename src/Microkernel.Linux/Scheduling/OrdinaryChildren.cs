@@ -1,6 +1,6 @@
-using static Microkernel.Driver.SchedulingCalls;
+using static Microkernel.Linux.SchedulingCalls;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// While it lives, what the calling thread starts runs like any other program, however urgent the thread itself is:

@@ -1,4 +1,4 @@
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>How far this process is put before others.</summary>
 public sealed record PriorityOptions

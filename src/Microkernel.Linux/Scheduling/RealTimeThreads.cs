@@ -1,6 +1,6 @@
-using static Microkernel.Driver.SchedulingCalls;
+using static Microkernel.Linux.SchedulingCalls;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// Threads at real-time priority, each only as long as it leaves the processor to others: one that runs wild, or has

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Calls of the C library that say when a thread runs.</summary>
 internal static partial class SchedulingCalls

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>
 /// The weight of this process' session. Where the kernel groups processes by session (autogroup of sched(7)), the nice

@@ -4,7 +4,7 @@ using Microkernel.Driver.V1;
 using Microkernel.V1;
 using Content = Microkernel.V1.HistoryRecord.ContentOneofCase;
 
-namespace Microkernel.History.Records;
+namespace Microkernel.Model.History;
 
 /// <summary>Turns records of the API into those that a journal keeps, and back.</summary>
 public static class HistoryRecords

@@ -1,6 +1,6 @@
 using Microkernel.V1;
 
-namespace Microkernel.History.Records;
+namespace Microkernel.Model.History;
 
 /// <summary>The index terms of a record: its kind, and each node and resource that it is about.</summary>
 public static class IndexTerms

@@ -1,4 +1,4 @@
-namespace Microkernel.History;
+namespace Microkernel.Model.History;
 
 /// <summary>Numbers of records: microseconds since 1970, so that they rise with time on every node.</summary>
 public static class Sequence

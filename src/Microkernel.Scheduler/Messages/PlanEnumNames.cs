@@ -1,4 +1,4 @@
-namespace Microkernel.History.Records;
+namespace Microkernel.Scheduling.Messages;
 
 /// <summary>The names of the scheduler's enum values, in lower case.</summary>
 internal static class PlanEnumNames

@@ -3,7 +3,7 @@ using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 
-namespace Microkernel.History.Records;
+namespace Microkernel.Scheduling.Messages;
 
 /// <summary>Reads what <see cref="PlanInputs"/> wrote, for the scheduler of today.</summary>
 public static class PlanInputReader

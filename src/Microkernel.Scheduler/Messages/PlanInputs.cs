@@ -2,7 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Scheduling.Observation;
 using Microkernel.V1;
 
-namespace Microkernel.History.Records;
+namespace Microkernel.Scheduling.Messages;
 
 /// <summary>Serializes all inputs of a plan, so that it can be computed again.</summary>
 public static class PlanInputs

@@ -1,7 +1,7 @@
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 
-namespace Microkernel.History.Records;
+namespace Microkernel.Scheduling.Messages;
 
 /// <summary>Puts what the scheduler answers into the API's terms.</summary>
 public static class PlanMessages

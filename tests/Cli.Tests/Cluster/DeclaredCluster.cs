@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 using Change = Microkernel.V1.ApplyResult.Types.Change;
 

@@ -1,8 +1,8 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.History.Records;
 using Microkernel.Model;
 using Microkernel.Scheduling;
 using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Cli.Tests.Cluster;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands;

@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Microkernel.Cli.Tests.Cluster;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands;

@@ -2,8 +2,8 @@ using Google.Protobuf.WellKnownTypes;
 using Google.Rpc;
 using Grpc.Core;
 using Microkernel.Cli.Tests.Cluster;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands;

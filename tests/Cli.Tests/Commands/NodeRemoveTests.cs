@@ -1,6 +1,6 @@
 using Microkernel.Cli.Tests.Cluster;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands;

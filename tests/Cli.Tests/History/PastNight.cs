@@ -1,11 +1,11 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.Tests.Cluster;
-using Microkernel.History;
-using Microkernel.History.Records;
-using Microkernel.History.Storage;
-using Microkernel.Model.Manifests;
+using Microkernel.Journal.Storage;
+using Microkernel.Manifests;
+using Microkernel.Model.History;
 using Microkernel.Scheduling;
 using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
 using Microkernel.V1;
 

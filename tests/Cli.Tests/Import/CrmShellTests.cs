@@ -1,6 +1,6 @@
 using Microkernel.Import.Tests.Export;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Import.Tests;
 

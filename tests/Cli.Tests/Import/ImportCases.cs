@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.Model.Validation;
 
 namespace Microkernel.Import.Tests;

@@ -1,4 +1,4 @@
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.Model.Validation;
 
 namespace Microkernel.Model.Tests;

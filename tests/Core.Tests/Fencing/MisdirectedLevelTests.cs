@@ -7,7 +7,7 @@ using Microkernel.Core.Tests.Drivers;
 using Microkernel.Core.Tests.Membership;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Fencing;

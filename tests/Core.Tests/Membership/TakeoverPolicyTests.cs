@@ -3,8 +3,8 @@ using Microkernel.Consensus;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Core.Tests.Membership;
 

@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Microkernel.Core.State;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Core.Tests.State;
 

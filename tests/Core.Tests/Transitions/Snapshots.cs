@@ -1,7 +1,7 @@
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.Node.V1;
 using Microkernel.Security.Sealing;
 using Microkernel.V1;

@@ -1,4 +1,4 @@
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Drill.Tests;

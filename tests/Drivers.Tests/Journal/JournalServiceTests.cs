@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Grpc.Core;
 using Microkernel.Driver.V1;
-using Microkernel.History;
+using Microkernel.Model.History;
 using static Microkernel.Journal.Tests.TestJournal;
 
 namespace Microkernel.Journal.Tests;

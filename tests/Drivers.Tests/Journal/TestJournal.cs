@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Microkernel.Driver.V1;
-using Microkernel.History;
-using Microkernel.History.Storage;
+using Microkernel.Journal.Storage;
+using Microkernel.Model.History;
 
 namespace Microkernel.Journal.Tests;
 

@@ -1,5 +1,5 @@
 using System.IO.Compression;
-using Microkernel.History.Records;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 using PlannedAction = Microkernel.Scheduling.Plans.PlannedAction;

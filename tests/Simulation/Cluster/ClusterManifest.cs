@@ -1,5 +1,5 @@
 using System.Text;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Simulation.Cluster.Faults;
 using Object = Microkernel.V1.Object;
 

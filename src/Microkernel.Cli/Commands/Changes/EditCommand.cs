@@ -3,8 +3,8 @@ using System.Diagnostics;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Manifests;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Cli.Commands.Changes;
 

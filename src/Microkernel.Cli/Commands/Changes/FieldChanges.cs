@@ -1,6 +1,6 @@
 using Microkernel.Cli.Failures;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Cli.Commands.Changes;
 

@@ -4,8 +4,8 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.History;
 using Microkernel.Cli.Manifests;
 using Microkernel.Cli.Output;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.History;

@@ -1,5 +1,3 @@
-using Microkernel.Driver;
-
 namespace Microkernel.Core.Drivers.Supervision;
 
 /// <summary>Starts drivers so that they outlive this core.</summary>

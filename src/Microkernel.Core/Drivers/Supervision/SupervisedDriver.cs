@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Core.Drivers.Swapping;
-using Microkernel.Driver;
 using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Core.Drivers.Supervision;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Core.Drivers.Supervision;
-using Microkernel.Driver;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using Microkernel.Cli.Tests.Cluster;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.Model.Validation;
 
 namespace Microkernel.Cli.Tests.Commands.Changes;

@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Microkernel.Import.Export;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.Replay;
 
 namespace Microkernel.Import.Tests.Export;

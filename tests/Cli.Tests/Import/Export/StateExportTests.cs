@@ -1,6 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Import.Export;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.Replay;
 using Microkernel.V1;
 

@@ -1,6 +1,6 @@
 using System.Xml.Linq;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 
 namespace Microkernel.Import.Tests.Pcs;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 
 namespace Microkernel.Model.Tests.Manifests;
 

@@ -1,4 +1,4 @@
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 
 namespace Microkernel.Model.Tests.Manifests;
 

@@ -1,6 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 
 namespace Microkernel.Model.Tests.Manifests;
 

@@ -1,5 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 using Microkernel.Model.Validation;
 
 namespace Microkernel.Model.Tests.Validation;

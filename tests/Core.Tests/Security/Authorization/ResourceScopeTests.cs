@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Core.Security;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Microkernel.V1;
 using Role = Microkernel.Security.Identities.Role;
 

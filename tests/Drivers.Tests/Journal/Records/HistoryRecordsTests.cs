@@ -1,6 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.History;
-using Microkernel.History.Records;
+using Microkernel.Model.History;
 using Microkernel.V1;
 
 namespace Microkernel.Journal.Tests.Records;

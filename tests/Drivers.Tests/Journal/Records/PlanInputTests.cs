@@ -1,5 +1,5 @@
-using Microkernel.History.Records;
 using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Microkernel.Driver.V1;
-using Microkernel.History;
+using Microkernel.Journal.Storage;
+using Microkernel.Model.History;
 using static Microkernel.Journal.Tests.TestJournal;
 
 namespace Microkernel.Journal.Tests.Storage;
@@ -85,7 +86,7 @@ public sealed class JournalTests : IDisposable
         var record = Record(1, Noon);
         record.Details = ByteString.CopyFromUtf8(new string('x', 60_000));
         writer.Append([record]);
-        var reader = new History.Storage.JournalReader(_journal.Folder);
+        var reader = new JournalReader(_journal.Folder);
         Assert.True(Assert.Single(reader.Read(new ReadRequest())).Details.IsEmpty);
         Assert.Equal(record.Details, Assert.Single(reader.Read(new ReadRequest { Details = true })).Details);
     }

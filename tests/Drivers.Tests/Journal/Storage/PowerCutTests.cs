@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Microkernel.Driver.V1;
-using Microkernel.History.Storage;
+using Microkernel.Journal.Storage;
 
 namespace Microkernel.Journal.Tests.Storage;
 

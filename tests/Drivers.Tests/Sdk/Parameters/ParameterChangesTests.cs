@@ -25,5 +25,5 @@ public sealed class ParameterChangesTests
     [InlineData("lun.N.device", true, true, "lun.*.device", "on.*.lun.*.device")]
     public void NamesOf_Parameter_HasAnyTextWhereAUserChoosesIt(
         string name, bool isFamily, bool isPerNode, params string[] expected) => Assert.Equal(
-            expected, ParameterChanges.NamesOf(new Parameter { Name = name, Family = isFamily, PerNode = isPerNode }));
+            expected, ParameterPatterns.NamesOf(new Parameter { Name = name, Family = isFamily, PerNode = isPerNode }));
 }

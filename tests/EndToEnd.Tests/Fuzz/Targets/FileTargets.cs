@@ -2,7 +2,7 @@ using System.Text;
 using Microkernel.Core.Configuration;
 using Microkernel.Driver;
 using Microkernel.Import;
-using Microkernel.Model.Manifests;
+using Microkernel.Manifests;
 
 namespace Microkernel.Fuzz.Targets;
 

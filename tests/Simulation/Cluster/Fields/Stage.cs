@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Microkernel.Core.Api;
 using Microkernel.Driver.V1;
+using Microkernel.Manifests;
 using Microkernel.Model;
-using Microkernel.Model.Manifests;
 using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
