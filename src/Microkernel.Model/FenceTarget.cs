@@ -1,4 +1,4 @@
-using System.Collections.Frozen;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Model;
@@ -11,54 +11,15 @@ public sealed record FenceTarget(string Parameter, string Value, string Identity
 {
     private const string Plug = "plug", Port = "port", Address = "ip", OldAddress = "ipaddr";
 
-    // Agents for the management controller of one host: its address is the target. Their manual pages have port_as_ip.
-    private static readonly FrozenSet<string> Controllers = FrozenSet.ToFrozenSet(
-        ("alom amt amt_ws drac drac5 idrac ilo ilo2 ilo3 ilo3_ssh ilo4 ilo4_ssh ilo5 ilo5_ssh ilo_mp ilo_ssh imm"
-        + " ipmilan ipmilanplus redfish rsa rsb").Split(' ').Select(name => $"fence_{name}"));
-
     // What tells two hosts behind one controller's address apart.
     private static readonly string[] BehindAddress = ["ipport", "udpport", "target", "systems_uri", "redfish_uri"];
-
-    // Agents that take their target by another parameter than plug. Those without "fence_" are STONITH plugins, which
-    // are given the node as an argument; the ones listed here serve one host whatever the argument is.
-    private static readonly FrozenDictionary<string, string> Selectors = new Dictionary<string, string>
-    {
-        ["fence_scsi"] = "key",
-        ["fence_mpath"] = "key",
-        ["fence_kdump"] = "nodename",
-        ["fence_xvm"] = "domain",
-        ["fence_virt"] = "domain",
-        ["fence_openstack"] = "uuid",
-        ["fence_esxi"] = "vmname",
-        ["fence_drac"] = "modulename",
-        ["external/ipmi"] = OldAddress,
-        ["external/drac5"] = OldAddress,
-        ["external/ibmrsa"] = OldAddress,
-        ["external/ibmrsa-telnet"] = "ip_address",
-        ["external/riloe"] = "ilo_hostname",
-        ["external/hetzner"] = "remote_ip",
-        ["external/dracmc-telnet"] = "nodename",
-        ["ipmilan"] = OldAddress,
-        ["drac3"] = "host",
-    }.ToFrozenDictionary();
 
     // Parts of the names of parameters that say how a target is switched, not which.
     private static readonly string[] Manners =
         ["delay", "timeout", "wait", "retry", "verbose", "debug", "quiet", "passw", "action", "option", "method"];
 
-    private static readonly string[] WithoutTarget =
-        ["manual", "null", BuiltInDevices.Watchdog, BuiltInDevices.Arbiter, "fence_manual", "fence_null"];
-
     /// <summary>Gets the host that a STONITH plugin is declared for; null where it says none.</summary>
     public string? Host { get; init; }
-
-    /// <summary>
-    /// Tells whether an agent talks to the management board of a host, which has its power from that host.
-    /// </summary>
-    public static bool IsBoard(string agent) =>
-        Controllers.Contains(agent)
-        || Selectors.ContainsKey(agent) && !agent.StartsWith("fence_", StringComparison.Ordinal)
-            && agent != "external/hetzner";
 
     /// <summary>
     /// Returns the plain parameters that a step gives its device's agent for a node. The step overrides the host map,
@@ -94,10 +55,11 @@ public sealed record FenceTarget(string Parameter, string Value, string Identity
     /// <summary>
     /// Returns the target that a device has by its own parameters; null when it is told one for each node.
     /// </summary>
-    public static FenceTarget? FixedBy(FenceDeviceSpec device) => Of(device, new FencingStep(), string.Empty);
+    public static FenceTarget? FixedBy(FenceDeviceSpec device, AgentTraitsTable agents) =>
+        Of(device, new FencingStep(), string.Empty, agents);
 
     /// <summary>Returns what a step switches for a node; null when the parameters do not show it.</summary>
-    public static FenceTarget? Of(FenceDeviceSpec device, FencingStep step, string node)
+    public static FenceTarget? Of(FenceDeviceSpec device, FencingStep step, string node, AgentTraitsTable agents)
     {
         var values = Parameters(device, step, node);
         foreach (var (name, secret) in device.SecretParameters.Concat(step.SecretParameters))
@@ -105,22 +67,22 @@ public sealed record FenceTarget(string Parameter, string Value, string Identity
             values[name] = $"Secret/{secret.Secret} {secret.Key}";
         }
 
-        var isPlugin = device.Agent == "fence_legacy" || device.Agent.StartsWith("external/", StringComparison.Ordinal);
-        var agent = device.Agent == "fence_legacy" ? values.GetValueOrDefault("plugin", string.Empty) : device.Agent;
-        if (Selectors.TryGetValue(agent, out var selector) && Given(values, selector) is not null)
+        var wrapped = agents.OfFenceAgent(device.Agent).PluginParameter;
+        var isPlugin = wrapped.Length > 0 || device.Agent.StartsWith("external/", StringComparison.Ordinal);
+        var agent = wrapped.Length > 0 ? values.GetValueOrDefault(wrapped, string.Empty) : device.Agent;
+        var traits = agents.OfFenceAgent(agent);
+        if (traits.TargetParameter.Length > 0 && Given(values, traits.TargetParameter) is { } selector)
         {
-            return Selected(
-                agent, selector, values) with
-            { Host = isPlugin ? values.GetValueOrDefault("hostname") : null };
+            var target = Selected(agent, selector, values);
+            return target with { Host = isPlugin ? values.GetValueOrDefault("hostname") : null };
         }
 
-        if (isPlugin || WithoutTarget.Contains(agent)
-            || agent.StartsWith("fence_heuristics_", StringComparison.Ordinal))
+        if (isPlugin || traits.HasNoTarget || BuiltInDevices.Has(agent))
         {
             return null;
         }
 
-        if (Controllers.Contains(agent) && !IsChassis(agent, values))
+        if (traits.TargetIsAddress && !ParameterConditions.AnyHolds(traits.TargetIsPlugIf, values))
         {
             return Controller(values, node);
         }
@@ -158,12 +120,6 @@ public sealed record FenceTarget(string Parameter, string Value, string Identity
             selector ?? Plug, address,
             string.Join('\n', BehindAddress.Select(values.GetValueOrDefault).Prepend(address.ToUpperInvariant())));
     }
-
-    // The agents of Dell's controllers also serve its blade enclosures, whose slots are plugs.
-    private static bool IsChassis(string agent, Dictionary<string, string> values) =>
-        agent is "fence_drac" or "fence_drac5" && (Given(values, Port, Plug) is not null
-            || values.GetValueOrDefault("drac_version", string.Empty)
-                .Contains("MC", StringComparison.OrdinalIgnoreCase));
 
     private static string? Given(Dictionary<string, string> values, params string[] names) =>
         Array.Find(names, name => !string.IsNullOrEmpty(values.GetValueOrDefault(name)));

@@ -1,3 +1,5 @@
+using Microkernel.Model.Agents;
+
 namespace Microkernel.Model;
 
 /// <summary>
@@ -23,7 +25,7 @@ public sealed record MisdirectedStep(V1.Object Level, int Index, FenceTarget Tar
     /// Finds them in a configuration. A target that several nodes have belongs to the one that it is named as; when it
     /// is named as none of them, nobody knows whose it is, and it counts for none.
     /// </summary>
-    public static IReadOnlyList<MisdirectedStep> Find(IEnumerable<V1.Object> objects)
+    public static IReadOnlyList<MisdirectedStep> Find(IEnumerable<V1.Object> objects, AgentTraitsTable agents)
     {
         var all =
             objects.Where(o => o.Node is not null || o.FenceDevice is not null || o.FencingLevel is not null).ToList();
@@ -34,7 +36,7 @@ public sealed record MisdirectedStep(V1.Object Level, int Index, FenceTarget Tar
             where level.FencingLevel is not null
             from step in level.FencingLevel.Devices.Index()
             from device in devices[step.Item.Device].Take(1)
-            let target = FenceTarget.Of(device, step.Item, level.FencingLevel.Node)
+            let target = FenceTarget.Of(device, step.Item, level.FencingLevel.Node, agents)
             where target is not null
             select (Step: new MisdirectedStep(level, step.Index, target, []), Device: device)).ToList();
         var users = uses.ToLookup(use => use.Step.Target.Identity, use => use.Step.Node);
@@ -46,7 +48,9 @@ public sealed record MisdirectedStep(V1.Object Level, int Index, FenceTarget Tar
                     Others =
                     [
                         .. users[use.Step.Target.Identity]
-                            .Union(IsDevicesOwn(use.Step, use.Device) ? nodes.Where(use.Step.Target.IsNamedAs) : [])
+                            .Union(IsDevicesOwn(use.Step, use.Device, agents)
+                                ? nodes.Where(use.Step.Target.IsNamedAs)
+                                : [])
                             .Where(node => node != use.Step.Node).Order(StringComparer.Ordinal),
                     ],
                 })
@@ -55,6 +59,6 @@ public sealed record MisdirectedStep(V1.Object Level, int Index, FenceTarget Tar
     }
 
     // A host map or a step may give a node any name, also another node's: somebody has said so for this very node.
-    private static bool IsDevicesOwn(MisdirectedStep step, V1.FenceDeviceSpec device) =>
-        !device.HostMap.ContainsKey(step.Node) && FenceTarget.FixedBy(device)?.Value == step.Target.Value;
+    private static bool IsDevicesOwn(MisdirectedStep step, V1.FenceDeviceSpec device, AgentTraitsTable agents) =>
+        !device.HostMap.ContainsKey(step.Node) && FenceTarget.FixedBy(device, agents)?.Value == step.Target.Value;
 }

@@ -1,6 +1,7 @@
 using System.Collections;
 using Google.Protobuf;
 using Google.Protobuf.Collections;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Model;
@@ -21,7 +22,8 @@ public sealed record Renaming(IReadOnlyList<V1.Object> Objects, IReadOnlyList<(V
         });
 
     /// <summary>Renames a Node: also in rules on <c>#uname</c>, parameters <c>on.NODE.*</c> and host maps.</summary>
-    public static Renaming OfNode(IReadOnlyCollection<V1.Object> all, V1.Object subject, string to) =>
+    public static Renaming OfNode(
+        IReadOnlyCollection<V1.Object> all, V1.Object subject, string to, AgentTraitsTable agents) =>
         Of(all, subject, to, "Node", (_, next) =>
         {
             var from = subject.Name();
@@ -39,7 +41,7 @@ public sealed record Renaming(IReadOnlyList<V1.Object> Objects, IReadOnlyList<(V
             if (next.FenceDevice is { } device)
             {
                 var steps = all.Where(o => o.FencingLevel?.Node == from).SelectMany(o => o.FencingLevel.Devices);
-                KeepTarget(device, steps.Where(step => step.Device == next.Name()), from, to);
+                KeepTarget(device, steps.Where(step => step.Device == next.Name()), from, to, agents);
             }
         });
 
@@ -72,15 +74,16 @@ public sealed record Renaming(IReadOnlyList<V1.Object> Objects, IReadOnlyList<(V
     /// <summary>
     /// A device that goes by the node's name still calls the plug or the virtual machine by the old one.
     /// </summary>
-    private static void KeepTarget(FenceDeviceSpec device, IEnumerable<FencingStep> steps, string from, string to)
+    private static void KeepTarget(
+        FenceDeviceSpec device, IEnumerable<FencingStep> steps, string from, string to, AgentTraitsTable agents)
     {
         if (device.HostMap.TryGetValue(from, out var port))
         {
             device.HostMap.Remove(from);
             device.HostMap[to] = port;
         }
-        else if (steps.Any(
-            step => FenceTarget.Of(device, step, from)?.Identity != FenceTarget.Of(device, step, to)?.Identity))
+        else if (steps.Any(step =>
+            FenceTarget.Of(device, step, from, agents)?.Identity != FenceTarget.Of(device, step, to, agents)?.Identity))
         {
             device.HostMap[to] = from;
         }

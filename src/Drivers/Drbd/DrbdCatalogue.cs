@@ -16,6 +16,13 @@ internal static class DrbdCatalogue
             for drbdadm, brings the disk up, and lets only a node be promoted whose data is the newest. When a node
             loses its peer, its I/O waits until the cluster has fenced the peer.
             """.ReplaceLineEndings(" ").Trim(),
+        Traits = new AgentTraits
+        {
+            ExclusiveUses =
+            {
+                new ExclusiveUse { Kind = "DRBD resource", Parameters = { "resource" }, DefaultsToName = true },
+            },
+        },
         Parameters =
         {
             Text("resource", "Name of the DRBD resource; that of the Resource when not given."),

@@ -110,7 +110,7 @@ internal sealed class AgentChecker(
     }
 
     /// <summary>Whether an agent was not asked about these parameters before.</summary>
-    private static bool IsNew(ClusterSnapshot snapshot, Object resource) =>
+    public static bool IsNew(ClusterSnapshot snapshot, Object resource) =>
         snapshot.Find(Object.SpecOneofCase.Resource, resource.Name())?.Resource is not { } before ||
         before.Agent != resource.Resource.Agent || !before.Parameters.Equals(resource.Resource.Parameters) ||
         !before.SecretParameters.Equals(resource.Resource.SecretParameters);

@@ -14,8 +14,8 @@ namespace Microkernel.Core.Api;
 
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
-    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AuditTrail trail,
-    TimeProvider time)
+    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentTraitsLookup traits,
+    AuditTrail trail, TimeProvider time)
 {
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
@@ -55,14 +55,21 @@ internal sealed class ObjectWriter(
             response.Results.Add(request.Prune.Select(one =>
                 new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
             changes.AddRange(Deleting(snapshot, gone));
-            var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], changed);
+            var learnt = await traits.FindNewAsync(snapshot, changed, ct);
+            changes.AddRange(learnt.Select(one => StateWriter.Put(StateKeys.AgentTraits + one.Key, one.Value)));
+            var planned = snapshot with
+            {
+                Objects = after.ToImmutable(),
+                AgentTraits = snapshot.AgentTraits.SetItems(learnt),
+            };
+            var problems = ObjectValidator.ValidateChange(
+                snapshot.Objects.Values, [.. after.Values], changed, planned.Agents);
             if (problems.Count > 0)
             {
                 throw ValidationErrors.Exception(problems);
             }
 
             changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
-            var planned = snapshot with { Objects = after.ToImmutable() };
             response.Warnings.Add(FileChanges.Check(snapshot, planned));
             var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
             if (refused.Count > 0)
@@ -71,7 +78,7 @@ internal sealed class ObjectWriter(
             }
 
             response.Warnings.Add(doubts);
-            response.Warnings.Add(Warnings.Find([.. after.Values]));
+            response.Warnings.Add(Warnings.Find([.. after.Values], planned.Agents));
             if (request.DryRun || changes.Count == 0)
             {
                 return response;
@@ -114,7 +121,8 @@ internal sealed class ObjectWriter(
                         StatusCode.NotFound, $"{kind.Name} '{reference.Name}' is not declared"));
                 }
             }
-            var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], []);
+            var problems = ObjectValidator.ValidateChange(
+                snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
             if (problems.Count > 0)
             {
                 throw new RpcException(new Status(

@@ -12,25 +12,41 @@ internal sealed class RemoteAgentLookup(INodeClients nodes, NodeIdentity self, T
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Finds out whether another node, of those that are online, has an agent of this full name.</summary>
-    public async Task<bool> AnyAsync(ClusterSnapshot snapshot, string agent, CancellationToken ct)
+    public async Task<bool> AnyAsync(ClusterSnapshot snapshot, string agent, CancellationToken ct) =>
+        await FindAsync(snapshot, agent, ct) is not null;
+
+    /// <summary>Returns the first description that such a node gives; null where none has the agent.</summary>
+    public async Task<AgentInfo?> FindAsync(ClusterSnapshot snapshot, string agent, CancellationToken ct)
     {
-        var online = snapshot.Members.Where(m => m.Value.State == MemberState.Online && m.Key != self.Node);
-        return (await Task.WhenAll(online.Select(member => HasAsync(member.Key, agent, ct)))).Contains(true);
+        var asked = snapshot.Members.Where(m => m.Value.State == MemberState.Online && m.Key != self.Node)
+            .Select(member => AskAsync(member.Key, agent, ct)).ToList();
+        while (asked.Count > 0)
+        {
+            var answered = await Task.WhenAny(asked);
+            if (await answered is { } description)
+            {
+                return description;
+            }
+
+            asked.Remove(answered);
+        }
+
+        return null;
     }
 
-    private async Task<bool> HasAsync(string node, string agent, CancellationToken ct)
+    private async Task<AgentInfo?> AskAsync(string node, string agent, CancellationToken ct)
     {
         try
         {
-            await new NodeDriverService.NodeDriverServiceClient(nodes.To(node)).GetAgentAsync(
+            var answer = await new NodeDriverService.NodeDriverServiceClient(nodes.To(node)).GetAgentAsync(
                 new GetAgentRequest { Agent = agent }, deadline: time.DeadlineAfter(CallTimeout),
                 cancellationToken: ct);
-            return true;
+            return answer.Agent;
         }
         catch (Exception e) when (e is RpcException or KeyNotFoundException)
         {
             // What does not describe itself is there, too.
-            return e is RpcException { StatusCode: StatusCode.FailedPrecondition };
+            return e is RpcException { StatusCode: StatusCode.FailedPrecondition } ? new AgentInfo() : null;
         }
     }
 }

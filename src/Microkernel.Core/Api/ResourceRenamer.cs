@@ -28,7 +28,7 @@ internal sealed class ResourceRenamer(ClusterTracker tracker, ObjectWriter write
                 ?? throw Refused(StatusCode.NotFound, $"there is no resource or group '{from}'");
             Check(snapshot, subject, to);
             var renaming = Renaming.OfResource(snapshot.Objects.Values, subject, to);
-            if (ObjectValidator.ValidateChange(snapshot.Objects.Values, renaming.Objects, [])
+            if (ObjectValidator.ValidateChange(snapshot.Objects.Values, renaming.Objects, [], snapshot.Agents)
                 .FirstOrDefault(IsNew) is { } problem)
             {
                 throw ValidationErrors.Exception([problem]);

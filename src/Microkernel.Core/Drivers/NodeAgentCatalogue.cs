@@ -1,12 +1,13 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Core.Threading;
 using Microkernel.Driver.V1;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Drivers;
 
 /// <summary>Lists and describes the agents of this node's drivers.</summary>
-internal sealed class NodeAgentCatalogue(DriverRegistry drivers, NodeIdentity self)
+internal sealed class NodeAgentCatalogue(DriverRegistry drivers, NodeIdentity self, TimeProvider time)
 {
     private const string FencePrefix = "fence:";
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
@@ -21,7 +22,8 @@ internal sealed class NodeAgentCatalogue(DriverRegistry drivers, NodeIdentity se
             StatusCode.NotFound,
             $"no driver on {self.Node} runs '{name}': expected a full name, as ocf:heartbeat:IPaddr2"));
         var answer = await driver.Control.DescribeAgentAsync(
-            new DescribeAgentRequest { Agent = name }, deadline: DateTime.UtcNow + CallTimeout, cancellationToken: ct);
+            new DescribeAgentRequest { Agent = name }, deadline: time.DeadlineAfter(CallTimeout),
+            cancellationToken: ct);
         // The two messages have the same fields by the same numbers.
         return new GetAgentResponse { Agent = AgentInfo.Parser.ParseFrom(answer.Agent.ToByteString()) };
     }

@@ -43,7 +43,7 @@ internal sealed class FenceDeviceClient(
         CancellationToken ct)
     {
         // A leader of an earlier version does not skip such a step before it asks this node.
-        if (MisdirectedStep.Find(snapshot.Objects.Values)
+        if (MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
             .FirstOrDefault(one => one.Node == target
                 && one.Level.FencingLevel.Devices[one.Index].Equals(step)) is { } wrong)
         {

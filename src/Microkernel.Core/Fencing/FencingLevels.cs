@@ -33,7 +33,7 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, Random random,
         ClusterSnapshot snapshot, string node, LeaderToken leader, ICollection<FenceShot> shots, CancellationToken ct,
         Func<bool>? isWanted = null)
     {
-        var misdirected = MisdirectedStep.Find(snapshot.Objects.Values);
+        var misdirected = MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents);
         foreach (var level in Of(snapshot, node))
         {
             if (isWanted is not null && level == ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter))

@@ -13,13 +13,10 @@ namespace Microkernel.Core.Fencing;
 /// </summary>
 internal static class UnfencingPolicy
 {
-    /// <summary>Known before a node has asked its driver; of all others the driver's answer is kept.</summary>
-    private static readonly string[] KnownAgents = ["fence_scsi", "fence_mpath"];
-
     /// <summary>Whether a device has to let nodes in.</summary>
     public static bool IsNeeded(ClusterSnapshot snapshot, string device) =>
         snapshot.Find(Object.SpecOneofCase.FenceDevice, device)?.FenceDevice is { } spec &&
-        (spec.Unfence || KnownAgents.Contains(spec.Agent) ||
+        (spec.Unfence || snapshot.Agents.OfFenceAgent(spec.Agent).NeedsUnfencing ||
             snapshot.FenceAgents.GetValueOrDefault(spec.Agent) is { Automatic: true });
 
     /// <summary>The steps of a node's levels whose device lets it in, each device once.</summary>

@@ -72,6 +72,7 @@ internal static class CoreServices
         services.AddSingleton<LocalNode>();
         services.AddSingleton<AgentChecker>();
         services.AddSingleton<RemoteAgentLookup>();
+        services.AddSingleton<AgentTraitsLookup>();
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
         services.AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>().AddSingleton<ResourceRequests>();
         services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>();

@@ -59,7 +59,7 @@ internal sealed record NodePlaceholder(string Name, IReadOnlyList<RequestOp> Wri
             throw SecurityErrors.Invalid("new_name", name, "a name that no node has");
         }
 
-        var renaming = Renaming.OfNode([.. snapshot.Objects.Values], old, name);
+        var renaming = Renaming.OfNode([.. snapshot.Objects.Values], old, name, snapshot.Agents);
         var spec = renaming.Changes.Single(change => change.Old == old).New.Node;
         (spec.Id, spec.Leave) = (0, false);
 

@@ -166,7 +166,7 @@ internal sealed class NodeRemoval(
         }
         var key = ObjectCodec.Key(Kinds.Get(Object.SpecOneofCase.Node), node);
         after.Remove(key);
-        var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], []);
+        var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {
             throw SecurityErrors.Precondition($"something else refers to {node}: {problems[0]}");

@@ -130,6 +130,14 @@ internal static class ClusterSnapshotChanges
             return current with { FenceAgents = Changed(current.FenceAgents, rest, value, FenceAgentRecord.Parser) };
         }
 
+        if (Under(key, StateKeys.AgentTraits, out rest))
+        {
+            return current with
+            {
+                AgentTraits = Changed(current.AgentTraits, rest, value, Microkernel.V1.AgentTraitsInfo.Parser),
+            };
+        }
+
         if (Under(key, StateKeys.InFlightFencings, out rest))
         {
             return current with

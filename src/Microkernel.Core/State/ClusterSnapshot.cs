@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
@@ -155,6 +156,13 @@ internal sealed record ClusterSnapshot
     /// <summary>What fence agents say of themselves, by name without the class.</summary>
     public ImmutableDictionary<string, FenceAgentRecord> FenceAgents { get; init; } =
         ImmutableDictionary<string, FenceAgentRecord>.Empty;
+
+    /// <summary>What drivers have declared of agents, where the shipped traits do not say the same.</summary>
+    public ImmutableDictionary<string, Microkernel.V1.AgentTraitsInfo> AgentTraits { get; init; } =
+        ImmutableDictionary<string, Microkernel.V1.AgentTraitsInfo>.Empty;
+
+    /// <summary>The traits of all agents.</summary>
+    public AgentTraitsTable Agents => new(AgentTraits);
 
     public ImmutableDictionary<string, ShotRecord> InFlightFencings { get; init; } =
         ImmutableDictionary<string, ShotRecord>.Empty;

@@ -18,6 +18,9 @@ internal static class StateKeys
     public const string Cleanups = Root + "cleanups/";
     public const string Deletions = Root + "deletions/";
 
+    /// <summary>Values are microkernel.v1.AgentTraitsInfo, by the full name of the agent.</summary>
+    public const string AgentTraits = Root + "agents/";
+
     /// <summary>Values are empty: what counts is the revision of each key.</summary>
     public const string Refreshes = Root + "refreshes/";
 

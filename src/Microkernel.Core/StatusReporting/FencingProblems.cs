@@ -9,7 +9,8 @@ internal static class FencingProblems
 {
     /// <summary>Adds a problem for each step that switches, or may switch, another node.</summary>
     public static void Add(List<Problem> problems, ClusterSnapshot snapshot) => problems.AddRange(
-        MisdirectedStep.Find(snapshot.Objects.Values).OrderBy(step => step.Level.Name(), StringComparer.Ordinal)
+        MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
+            .OrderBy(step => step.Level.Name(), StringComparer.Ordinal)
             .DistinctBy(step => step.Level.Name())
             .Select(step => ProblemFinder.Make(ProblemKind.FenceTarget, "FencingLevel", step.Level.Name(),
                 $"Fence device {step.Device} cannot fence {step.Node}: {step.Reason}. Level {step.Level.Name()} is skipped.",

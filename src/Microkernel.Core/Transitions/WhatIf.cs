@@ -30,7 +30,8 @@ internal static class WhatIf
         var deleted = request.Deleted.Select(reference => Deleted(snapshot, reference)).ToList();
         objects = objects.RemoveRange(deleted.Select(ObjectCodec.Key));
         if (request.Objects.Count > 0 &&
-            ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. objects.Values], []) is [{ } problem, ..])
+            ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. objects.Values], [], snapshot.Agents)
+                is [{ } problem, ..])
         {
             throw new RpcException(new Status(StatusCode.InvalidArgument, problem.ToString()));
         }

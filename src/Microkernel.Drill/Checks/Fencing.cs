@@ -1,4 +1,5 @@
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 using Answer = Microkernel.V1.CheckFenceStepResponse.Types.Answer;
 using Object = Microkernel.V1.Object;
@@ -70,7 +71,7 @@ internal static class Fencing
         var fencers = able.Exists(node => node.Leader) ? able.FindAll(node => node.Leader)
             : able.Exists(node => !node.Witness) ? able.FindAll(node => !node.Witness)
             : able;
-        var misdirected = MisdirectedStep.Find(snapshot.Objects);
+        var misdirected = MisdirectedStep.Find(snapshot.Objects, AgentTraitsTable.Shipped);
         return
             from asker in able
             let judged = levels.ConvertAll(level => OfLevel(snapshot, level, asker.Name, answers, misdirected))

@@ -1,5 +1,6 @@
 using Microkernel.Import.Sources;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 using static Microkernel.Import.ImportSeverity;
 
@@ -37,8 +38,9 @@ internal static class CibStonithOwners
             return device;
         }
 
-        if (FenceTarget.FixedBy(spec) is { } target
-            && nodes.All(n => FenceTarget.Of(spec, new FencingStep(), n)?.Identity == target.Identity))
+        var agents = AgentTraitsTable.Shipped;
+        if (FenceTarget.FixedBy(spec, agents) is { } target
+            && nodes.All(n => FenceTarget.Of(spec, new FencingStep(), n, agents)?.Identity == target.Identity))
         {
             return AssignFixed(device, target, nodes, ban, cib);
         }

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Microkernel.Model;
 
 namespace Microkernel.Import.ClusterConf;
 

@@ -1,3 +1,5 @@
+using Microkernel.Model.Agents;
+
 namespace Microkernel.Model.Validation;
 
 /// <summary>A whole configuration, indexed.</summary>
@@ -5,9 +7,9 @@ internal sealed class ObjectSet
 {
     private readonly Dictionary<(V1.Object.SpecOneofCase, string), V1.Object> _byName = [];
 
-    public ObjectSet(IReadOnlyCollection<V1.Object> all)
+    public ObjectSet(IReadOnlyCollection<V1.Object> all, AgentTraitsTable agents)
     {
-        All = all;
+        (All, Agents) = (all, agents);
         foreach (var item in all)
         {
             _byName.TryAdd((item.SpecCase, item.Name()), item);
@@ -23,6 +25,8 @@ internal sealed class ObjectSet
     }
 
     public IReadOnlyCollection<V1.Object> All { get; }
+
+    public AgentTraitsTable Agents { get; }
 
     /// <summary>Gets the first group that lists a resource.</summary>
     public Dictionary<string, V1.Object> GroupOf { get; } = new(StringComparer.Ordinal);

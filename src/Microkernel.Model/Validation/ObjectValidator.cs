@@ -1,3 +1,4 @@
+using Microkernel.Model.Agents;
 using Microkernel.Model.Validation.Rules;
 
 namespace Microkernel.Model.Validation;
@@ -28,23 +29,25 @@ public static class ObjectValidator
     public static IReadOnlyList<FieldProblem> Validate(V1.Object @object)
     {
         var problems = new ProblemCollector();
-        Check(@object, problems);
+        Check(@object, AgentTraitsTable.Shipped, problems);
         return problems.Problems;
     }
 
     /// <summary>Checks each object, and then all of them together as the whole configuration.</summary>
-    public static IReadOnlyList<FieldProblem> ValidateSet(IReadOnlyCollection<V1.Object> all)
+    public static IReadOnlyList<FieldProblem> ValidateSet(
+        IReadOnlyCollection<V1.Object> all, AgentTraitsTable? agents = null)
     {
+        agents ??= AgentTraitsTable.Shipped;
         var problems = new ProblemCollector();
         foreach (var @object in all)
         {
-            Check(@object, problems);
+            Check(@object, agents, problems);
         }
 
         // Rules over the whole read specs, so objects without one must be mended first.
         if (all.All(o => o.Spec() is not null))
         {
-            var set = new ObjectSet(all);
+            var set = new ObjectSet(all, agents);
             foreach (var rule in SetRules)
             {
                 rule(set, problems);
@@ -61,21 +64,23 @@ public static class ObjectValidator
     /// <param name="before">What is stored.</param>
     /// <param name="after">What is to be stored.</param>
     /// <param name="changed">The objects that are new or different.</param>
+    /// <param name="agents">What the cluster knows of agents; null: what is known without a cluster.</param>
     public static IReadOnlyList<FieldProblem> ValidateChange(
-        IEnumerable<V1.Object> before, IReadOnlyCollection<V1.Object> after, IReadOnlyCollection<V1.Object> changed)
+        IEnumerable<V1.Object> before, IReadOnlyCollection<V1.Object> after, IReadOnlyCollection<V1.Object> changed,
+        AgentTraitsTable? agents = null)
     {
-        var problems = ValidateSet(after);
+        var problems = ValidateSet(after, agents);
         if (problems.Count == 0)
         {
             return [];
         }
 
-        var known = ValidateSet([.. before]).ToHashSet();
+        var known = ValidateSet([.. before], agents).ToHashSet();
         return [.. problems.Where(problem => !known.Contains(problem)
             || changed.Any(one => one.KindName() == problem.Kind && one.Name() == problem.Name))];
     }
 
-    private static void Check(V1.Object @object, ProblemCollector problems)
+    private static void Check(V1.Object @object, AgentTraitsTable agents, ProblemCollector problems)
     {
         if (@object.Spec() is null)
         {
@@ -87,5 +92,7 @@ public static class ObjectValidator
         {
             rule(@object, problems);
         }
+
+        FencingRules.CheckTrust(@object, agents, problems);
     }
 }

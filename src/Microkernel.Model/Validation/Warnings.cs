@@ -1,3 +1,4 @@
+using Microkernel.Model.Agents;
 using Microkernel.Model.Validation.WarningRules;
 
 namespace Microkernel.Model.Validation;
@@ -15,9 +16,10 @@ public static class Warnings
 
     /// <summary>Returns one sentence for each, the most dangerous first; at most 100.</summary>
     /// <param name="all">The whole configuration; it is to be valid (<see cref="ObjectValidator"/>).</param>
-    public static IReadOnlyList<string> Find(IReadOnlyCollection<V1.Object> all)
+    /// <param name="agents">What the cluster knows of agents; null: what is known without a cluster.</param>
+    public static IReadOnlyList<string> Find(IReadOnlyCollection<V1.Object> all, AgentTraitsTable? agents = null)
     {
-        var set = new ObjectSet([.. all.Where(o => o.Spec() is not null)]);
+        var set = new ObjectSet([.. all.Where(o => o.Spec() is not null)], agents ?? AgentTraitsTable.Shipped);
         return [.. Checks.SelectMany(check => check(set)).Take(WarningsMax)];
     }
 }

@@ -1,4 +1,5 @@
 using Microkernel.Manifests;
+using Microkernel.Model.Agents;
 using Microkernel.Model.Validation;
 
 namespace Microkernel.Model.Tests;
@@ -49,7 +50,7 @@ public class RenamingTests
     [Fact]
     public void Node_Renamed_KeepsItsRulesItsParametersAndWhatItsDevicesSwitch()
     {
-        var after = Renaming.OfNode(Declared, Find(Declared, "east"), "left").Objects;
+        var after = Renaming.OfNode(Declared, Find(Declared, "east"), "left", AgentTraitsTable.Shipped).Objects;
 
         Assert.Empty(ObjectValidator.ValidateSet(after));
         Assert.Equal("left", Find(after, "ruled").Location.Rules[0].When.Terms[0].Rule.Terms[0].Attribute.Value);

@@ -53,6 +53,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Certificates")]
     [InlineData("Renames")]
     [InlineData("Requests")]
+    [InlineData("Traits")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));
 

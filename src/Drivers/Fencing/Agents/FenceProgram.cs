@@ -106,6 +106,8 @@ internal sealed class FenceProgram(
             throw new AgentMetadataException($"metadata {result.Ending}: {result.Output}");
         }
 
-        return AgentMetadata.Parse(name, result.StandardOutput);
+        var agent = AgentMetadata.Parse(name, result.StandardOutput);
+        agent.Traits = FenceAgentTraits.Of(name);
+        return agent;
     }
 }

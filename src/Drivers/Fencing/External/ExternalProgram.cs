@@ -88,6 +88,7 @@ internal sealed class ExternalProgram(string name, string path, AgentMetadataCac
         var text = root.ToString();
         var agent = AgentMetadata.Parse(
             name, text.Insert(text.LastIndexOf("</", StringComparison.Ordinal), parameters));
+        agent.Traits = FenceAgentTraits.Of(name);
         foreach (var action in (string[])["on", "off", "reboot", "monitor", "list"])
         {
             agent.Actions.Add(new AgentAction { Name = action });

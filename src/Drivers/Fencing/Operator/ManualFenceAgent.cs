@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Fencing.Agents;
 
 namespace Microkernel.Drivers.Fencing.Operator;
 
@@ -16,6 +17,7 @@ internal sealed class ManualFenceAgent : IFenceAgent
             + "operator, until one has switched it off and said so with `mkctl fence confirm NODE`. Meant as the last "
             + "level of a node whose power device may fail together with it.",
         Actions = { new AgentAction { Name = "off" }, new AgentAction { Name = "monitor" } },
+        Traits = FenceAgentTraits.Of(Name),
     });
 
     public Task<FenceResult> FenceAsync(FenceOperation operation, CancellationToken cancellationToken) =>

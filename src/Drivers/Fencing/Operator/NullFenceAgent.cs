@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Fencing.Agents;
 
 namespace Microkernel.Drivers.Fencing.Operator;
 
@@ -15,6 +16,7 @@ internal sealed class NullFenceAgent : IFenceAgent
         Description = "Does nothing and never says that a node is off, so that nothing of a lost node is recovered "
             + "until an operator confirms that it is off.",
         Actions = { new AgentAction { Name = "monitor" } },
+        Traits = FenceAgentTraits.Of(Name),
     });
 
     public Task<FenceResult> FenceAsync(FenceOperation operation, CancellationToken cancellationToken) =>

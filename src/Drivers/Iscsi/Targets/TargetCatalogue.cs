@@ -16,6 +16,10 @@ internal static class TargetCatalogue
             it an address that moves with it (a group with ocf:heartbeat:IPaddr2 before it), and the same disk on each
             node. Persistent reservations do not move with the target.
             """.ReplaceLineEndings(" ").Trim(),
+        Traits = new AgentTraits
+        {
+            ExclusiveUses = { new ExclusiveUse { Kind = "iSCSI target", Parameters = { "iqn" } } },
+        },
         Parameters =
         {
             new Parameter

@@ -165,6 +165,8 @@ internal sealed class OcfAgent(
         }
 
         // Some agents print their metadata and exit with an error where their program is not installed.
-        return AgentMetadata.Parse(name, result.StandardOutput);
+        var agent = AgentMetadata.Parse(name, result.StandardOutput);
+        agent.Traits = OcfAgentTraits.All.GetValueOrDefault(name);
+        return agent;
     }
 }

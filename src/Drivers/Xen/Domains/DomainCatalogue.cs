@@ -13,7 +13,12 @@ internal static class DomainCatalogue
         Summary = "Runs a guest of Xen.",
         Description = "The guest is described by a file of xl or xm that each of its nodes has. With allowMigrate it "
             + "moves live; a PV guest under a hypervisor without shadow paging stands still while it is copied. Nodes "
-            + "reach each other by ssh as root, with keys that ask nothing.",
+            + "reach each other by ssh as root, with keys that have no passphrase.",
+        Traits = new AgentTraits
+        {
+            // Two guests may be made from one file, where each has a name of its own.
+            ExclusiveUses = { new ExclusiveUse { Kind = "virtual machine", Parameters = { "name", "config" } } },
+        },
         Parameters =
         {
             Of("config", ParameterType.String, "File of the domain, as /etc/xen/vm/vm1, in the style of xl or xm.",

@@ -1,4 +1,5 @@
 using Google.Protobuf.Collections;
+using Microkernel.Model.Agents;
 
 namespace Microkernel.Model.Validation.Rules;
 
@@ -8,9 +9,7 @@ internal static class FencingRules
     private const uint LevelMax = 9;
     private const uint AttemptsMax = 10;
     private const string ExternalPrefix = "external/";
-
-    // Of Debian's fence agents these have no action "status"; that of fence_dummy is not asked.
-    private static readonly string[] WithoutStatus = ["fence_dummy", "fence_ovh", "fence_rcd_serial"];
+    private const string ProgramPrefix = "fence_";
 
     public static void Check(V1.Object o, ProblemCollector problems)
     {
@@ -20,12 +19,6 @@ internal static class FencingRules
             {
                 problems.Add(o, "spec.agent", device.Agent, "Not the name of a fence agent",
                     "a name, as fence_ipmilan or external/rackpdu");
-            }
-
-            if (device.TrustAgent && !MayBeTrusted(device.Agent))
-            {
-                problems.Add(o, "spec.trustAgent", "true", "Not for this agent, which is asked whether the node is off",
-                    "false, an agent external/NAME, or a script of your own");
             }
 
             if (device.Attempts > AttemptsMax)
@@ -73,7 +66,7 @@ internal static class FencingRules
         }
 
         // The text names no other node: a stored problem must stay the same problem while the others are repaired.
-        foreach (var step in MisdirectedStep.Find(set.All))
+        foreach (var step in MisdirectedStep.Find(set.All, set.Agents))
         {
             problems.Add(
                 step.Level, $"spec.devices[{step.Index}].device", null,
@@ -83,10 +76,19 @@ internal static class FencingRules
         }
     }
 
-    private static bool MayBeTrusted(string agent) =>
-        agent.StartsWith(ExternalPrefix, StringComparison.Ordinal) || WithoutStatus.Contains(agent)
-            || agent.StartsWith("fence_", StringComparison.Ordinal) && !PackagedFenceAgents.Names.Contains(agent)
-                && agent is not ("fence_null" or "fence_manual");
+    /// <summary>Refuses to trust an agent's success where proof is to be had, or where it does nothing.</summary>
+    public static void CheckTrust(V1.Object o, AgentTraitsTable agents, ProblemCollector problems)
+    {
+        if (o.FenceDevice is { TrustAgent: true, Agent: var agent }
+            && (agents.OfFenceAgent(agent).RefusesTrust || !IsProgram(agent)))
+        {
+            problems.Add(o, "spec.trustAgent", "true", "Not for this agent, which is asked whether the node is off",
+                "false, an agent external/NAME, or a script of your own");
+        }
+    }
+
+    private static bool IsProgram(string agent) => agent.StartsWith(ExternalPrefix, StringComparison.Ordinal)
+        || agent.StartsWith(ProgramPrefix, StringComparison.Ordinal);
 
     // Fence agents read their parameters from standard input, one a line; plugins of the kind "external" get variables.
     private static void RequireOneLine(

@@ -8,14 +8,6 @@ internal static class FencingWarnings
 {
     private const string ExternalPrefix = "external/";
 
-    // Agents that answer well without proof that anything is off, or that ask a person.
-    private static readonly string[] ProveNothing =
-    [
-        "null", "manual", "fence_null", "fence_dummy", "fence_manual", "fence_ack_manual", "fence_disable",
-        "fence_none",
-        "fence_sbd", "fence_crosslink", "fence_watchdog", "fence_legacy",
-    ];
-
     public static IEnumerable<string> Find(ObjectSet set)
     {
         var cluster = set.Of(SpecOneofCase.Cluster).FirstOrDefault();
@@ -37,7 +29,7 @@ internal static class FencingWarnings
 
         foreach (var device in set.Of(SpecOneofCase.FenceDevice))
         {
-            if (ProveNothing.Contains(device.FenceDevice.Agent) && !device.FenceDevice.TrustAgent)
+            if (set.Agents.OfFenceAgent(device.FenceDevice.Agent).ProvesNothing && !device.FenceDevice.TrustAgent)
             {
                 yield return $"{device.Title()}: {device.FenceDevice.Agent} never proves that a node is off, so it"
                     + " never frees what a lost node ran";

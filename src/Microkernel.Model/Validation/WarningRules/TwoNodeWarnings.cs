@@ -15,7 +15,7 @@ internal static class TwoNodeWarnings
         }
 
         var stranded = nodes.Where(node => LevelsOf(set, node) is { Count: > 0 } levels
-            && levels.TrueForAll(FailsWithItsHost)).ToList();
+            && levels.TrueForAll(agents => FailsWithItsHost(set, agents))).ToList();
         if (stranded.Count > 0)
         {
             yield return $"{string.Join(" and ", stranded.Select(node => node.Title()))}: two nodes do not survive a loss of power: a"
@@ -34,8 +34,8 @@ internal static class TwoNodeWarnings
     public static bool HasArbiter(ObjectSet set, V1.Object node) =>
         LevelsOf(set, node).Exists(agents => agents.Contains(BuiltInDevices.Arbiter));
 
-    private static bool FailsWithItsHost(List<string> agents) =>
-        agents.Exists(agent => FenceTarget.IsBoard(agent) || agent is BuiltInDevices.Watchdog or "fence_kdump");
+    private static bool FailsWithItsHost(ObjectSet set, List<string> agents) =>
+        agents.Exists(agent => agent == BuiltInDevices.Watchdog || set.Agents.OfFenceAgent(agent).FailsWithHost);
 
     /// <summary>The agents of each level.</summary>
     private static List<List<string>> LevelsOf(ObjectSet set, V1.Object node) =>

@@ -105,6 +105,7 @@ internal sealed class SimulatedCore
 
         _services = services.BuildServiceProvider();
         NodeService.BindService(Calls, ActivatorUtilities.CreateInstance<NodeServiceImpl>(_services));
+        Microkernel.V1.NodeDriverService.BindService(Calls, Create<SimulatedAgentService>());
         GroupService.BindService(Calls, ActivatorUtilities.CreateInstance<GroupServiceImpl>(_services));
         Operations = ActivatorUtilities.CreateInstance<OperationServiceImpl>(_services, Get<TwoNodeTakeover>());
         world.Meters.AddRange([Get<DriverMetrics>(), Get<FencingMetrics>(), Get<HistoryMetrics>()]);

@@ -138,7 +138,10 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
         DescribeAgentRequest request, ServerCallContext context) =>
         _host.Missing.Contains(request.Agent)
             ? throw new RpcException(new Status(StatusCode.NotFound, $"no agent {request.Agent}"))
-            : Task.FromResult(new DescribeAgentResponse { Agent = new Agent { Name = request.Agent } });
+            : Task.FromResult(new DescribeAgentResponse
+            {
+                Agent = new Agent { Name = request.Agent, Traits = _host.Traits.GetValueOrDefault(request.Agent) },
+            });
 
     public override async Task WatchState(
         WatchStateRequest request, IServerStreamWriter<WatchStateResponse> responseStream, ServerCallContext context)

@@ -81,6 +81,9 @@ internal sealed class SimulatedHost
     /// <summary>Agents that are not installed.</summary>
     public HashSet<string> Missing { get; } = [];
 
+    /// <summary>What its driver declares of agents.</summary>
+    public Dictionary<string, AgentTraits> Traits { get; } = [];
+
     /// <summary>The hosts that lose their power when this one is switched off, itself among them.</summary>
     public IEnumerable<SimulatedHost> Outlet => _world.Moods.SharesOutlet && Id <= 2 ? _world.Hosts.Take(2) : [this];
 

@@ -1,9 +1,9 @@
 using System.Collections.Frozen;
 
-namespace Microkernel.Model;
+namespace Microkernel.Import;
 
 /// <summary>The fence agents that distributions carry; any other is a site's own, or newer.</summary>
-public static class PackagedFenceAgents
+internal static class PackagedFenceAgents
 {
     /// <summary>
     /// Of Debian 12: /usr/sbin/fence_* of fence-agents 4.12.1, and fence_xvm and fence_virt of fence-virt.
