@@ -1,20 +1,21 @@
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
+using Microkernel.V1;
 
 namespace Microkernel.Replay;
 
 /// <summary>What OCF agents, histories and results call the scheduler's actions.</summary>
 internal static class ActionNames
 {
-    private static readonly (string Name, ActionKind Kind, FailedOperation Failure)[] OfAgents =
+    private static readonly (string Name, ActionKind Kind, Operation Failure)[] OfAgents =
     [
-        ("monitor", ActionKind.Probe, FailedOperation.Monitor),
-        ("start", ActionKind.Start, FailedOperation.Start),
-        ("stop", ActionKind.Stop, FailedOperation.Stop),
-        ("promote", ActionKind.Promote, FailedOperation.Promote),
-        ("demote", ActionKind.Demote, FailedOperation.Demote),
-        ("migrate_to", ActionKind.MigrateTo, FailedOperation.MigrateTo),
-        ("migrate_from", ActionKind.MigrateFrom, FailedOperation.MigrateFrom),
+        ("monitor", ActionKind.Probe, Operation.Monitor),
+        ("start", ActionKind.Start, Operation.Start),
+        ("stop", ActionKind.Stop, Operation.Stop),
+        ("promote", ActionKind.Promote, Operation.Promote),
+        ("demote", ActionKind.Demote, Operation.Demote),
+        ("migrate_to", ActionKind.MigrateTo, Operation.MigrateTo),
+        ("migrate_from", ActionKind.MigrateFrom, Operation.MigrateFrom),
     ];
 
     public static string Of(ActionKind kind) =>
@@ -25,6 +26,6 @@ internal static class ActionNames
         Array.Find(OfAgents, a => a.Name == name) is { Name: not null } found ? found.Kind : null;
 
     /// <summary>Returns what failed; a monitor where the name is none of the others.</summary>
-    public static FailedOperation FailureOf(string name) =>
-        Array.Find(OfAgents, a => a.Name == name) is { Name: not null } found ? found.Failure : FailedOperation.Monitor;
+    public static Operation FailureOf(string name) =>
+        Array.Find(OfAgents, a => a.Name == name) is { Name: not null } found ? found.Failure : Operation.Monitor;
 }

@@ -80,23 +80,21 @@ internal sealed class SavedObjects
         var group = _groupOf.GetValueOrDefault(Bare(name));
         return !Cluster.Maintenance && group is not { Maintenance: true } && (SpecOf(name) is not { } spec
             ? Cluster is not { HasStopOrphans: true, StopOrphans: false }
-            : !spec.Maintenance && EffectiveResource.Of(spec, group, EffectiveCluster.Of(Cluster)).Managed);
+            : spec.IsManaged(group, EffectiveCluster.Of(Cluster)));
     }
 
     /// <summary>Returns what the last failure of a resource is configured to lead to.</summary>
     public OnFail OnFailOf(ResourceObservation seen)
     {
-        var failed = seen.LastFailure?.Operation ?? FailedOperation.Monitor;
-        var operation = Enum.Parse<Operation>(failed.ToString());
-        return EffectiveOperation.Of(SpecOf(seen.Resource) ?? new(), operation, EffectiveCluster.Of(Cluster)).OnFail;
+        var failed = seen.LastFailure?.Operation ?? Operation.Monitor;
+        return (SpecOf(seen.Resource) ?? new()).OnFailOf(failed, EffectiveCluster.Of(Cluster));
     }
 
     /// <summary>Tells whether a resource has failed in a way that is configured to need only a demotion.</summary>
     public bool IsMendedByDemotion(ResourceObservation seen) =>
-        seen
-        is { State: ObservedState.Failed, LastFailure.Operation: FailedOperation.Monitor or FailedOperation.Promote }
+        seen is { State: ObservedState.Failed, LastFailure.Operation: Operation.Monitor or Operation.Promote }
         && SpecOf(seen.Resource)?.Operations.Any(o => o.OnFail == OnFail.Demote
-            && $"{o.Operation}" == $"{seen.LastFailure.Operation}") == true;
+            && o.Operation == seen.LastFailure.Operation) == true;
 
     private IReadOnlyList<string> Expand(string name) =>
         _resources.ContainsKey(name) ? [name] : _names.GetValueOrDefault(name, []);

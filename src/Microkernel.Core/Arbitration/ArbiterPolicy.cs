@@ -65,8 +65,7 @@ internal static class ArbiterPolicy
     public static string? SwitchedOff(ClusterSnapshot snapshot, IReadOnlyList<string> nodes) =>
         DeviceOf(snapshot) is null ? "none is declared"
         : !snapshot.Cluster.FencingEnabled ? "fencing is switched off"
-        : snapshot.Cluster.Maintenance
-            || nodes.Any(node => snapshot.Find(Object.SpecOneofCase.Node, node) is { Node.Maintenance: true })
+        : nodes.Any(snapshot.IsInMaintenance)
             ? "maintenance holds fencing back"
             : null;
 

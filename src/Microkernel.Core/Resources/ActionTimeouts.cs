@@ -12,7 +12,7 @@ internal static class ActionTimeouts
 {
     /// <summary>What the resource declares for the operation, or the cluster's default.</summary>
     public static TimeSpan Declared(ClusterSnapshot snapshot, string resource, Order kind) =>
-        EffectiveOperation.Of(SpecOf(snapshot, resource), ActionKindMap.Of(kind).Declared, snapshot.Cluster).Timeout;
+        SpecOf(snapshot, resource).TimeoutOf(ActionKindMap.Of(kind).Declared, snapshot.Cluster);
 
     /// <summary>
     /// The longest of what is declared, what it was started with and, where nobody declared one, what its agent

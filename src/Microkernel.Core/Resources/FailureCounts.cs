@@ -13,9 +13,7 @@ internal static class FailureCounts
 {
     /// <summary>Age at which the failures of a resource no longer count; null: never.</summary>
     public static TimeSpan? TimeoutOf(ClusterSnapshot snapshot, string resource) =>
-        snapshot.DeclarationOf(resource) is { } declared
-            ? EffectiveResource.Of(declared.Resource, group: null, snapshot.Cluster).FailureTimeout
-            : null;
+        snapshot.DeclarationOf(resource)?.Resource.EffectiveFailureTimeout();
 
     /// <summary>Whether the last failure, and so each one, is too old to count.</summary>
     public static bool HaveExpired(ResourceRecord record, TimeSpan? timeout, DateTimeOffset now) =>

@@ -27,8 +27,7 @@ internal static class ManualActionPolicy
         var resource = snapshot.Find(Object.SpecOneofCase.Resource, request.Resource)!;
         var group = snapshot.OfKind(Object.SpecOneofCase.Group)
             .FirstOrDefault(candidate => candidate.Group.Members.Contains(request.Resource));
-        if (snapshot.IsManaged(resource)
-            && EffectiveResource.Of(resource.Resource, group?.Group, snapshot.Cluster).TargetRole != TargetRole.Stopped)
+        if (snapshot.IsManaged(resource) && !resource.Resource.IsDisabled(group?.Group))
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"the cluster manages {request.Resource} and would undo it: mkctl disable {request.Resource}"));

@@ -209,19 +209,18 @@ internal sealed record ClusterSnapshot
     public IEnumerable<Object> FilesOf(string instance) => Index.Files[InstanceNames.ResourceOf(instance)];
 
     /// <summary>Whether a resource or its group is in maintenance.</summary>
-    public bool IsInMaintenance(Object resource) =>
-        resource.Resource.Maintenance
-        || Index.GroupsOfMembers.GetValueOrDefault(resource.Name()) is { Maintenance: true };
+    public bool IsInMaintenance(Object resource) => resource.Resource.IsInMaintenance(GroupOf(resource));
 
     /// <summary>Whether a node is in maintenance, by itself or with the cluster.</summary>
-    public bool IsInMaintenance(string node) =>
-        Cluster.Maintenance || Find(Object.SpecOneofCase.Node, node) is { Node.Maintenance: true };
+    public bool IsInMaintenance(string node) => Cluster.Maintenance || HasOwnMaintenance(node);
+
+    /// <summary>Whether a node itself is declared to be in maintenance.</summary>
+    public bool HasOwnMaintenance(string node) => Find(Object.SpecOneofCase.Node, node) is { Node.Maintenance: true };
 
     /// <summary>
     /// Whether the cluster acts on a resource on a node: nothing around it is unmanaged or in maintenance.
     /// </summary>
-    public bool IsManagedOn(Object resource, string node) =>
-        IsManaged(resource) && Find(Object.SpecOneofCase.Node, node) is not { Node.Maintenance: true };
+    public bool IsManagedOn(Object resource, string node) => IsManaged(resource) && !IsInMaintenance(node);
 
     /// <summary>The same of an instance, whose resource may not be declared.</summary>
     public bool IsManagedOn(string instance, string node) => DeclarationOf(instance) is { } declared
@@ -229,17 +228,13 @@ internal sealed record ClusterSnapshot
         : !IsInMaintenance(node);
 
     /// <summary>Whether the cluster acts on a resource, on nodes that are not in maintenance.</summary>
-    public bool IsManaged(Object resource) => !IsInMaintenance(resource) &&
-        EffectiveResource.Of(
-            resource.Resource, Index.GroupsOfMembers.GetValueOrDefault(resource.Name()), Cluster).Managed;
+    public bool IsManaged(Object resource) => resource.Resource.IsManaged(GroupOf(resource), Cluster);
 
     /// <summary>Resources that locations keep from being probed on a node.</summary>
     public IReadOnlySet<string> NotProbedOn(string node) => Index.NotProbedOn(node);
 
     /// <summary>Priority of a resource: its own, or else its group's.</summary>
-    public int PriorityOf(Object resource) =>
-        EffectiveResource.Of(
-            resource.Resource, Index.GroupsOfMembers.GetValueOrDefault(resource.Name()), Cluster).Priority;
+    public int PriorityOf(Object resource) => resource.Resource.EffectivePriority(GroupOf(resource));
 
     /// <summary>Digest of the definition of a declared resource.</summary>
     public string DigestOf(Object resource) => Index.DigestOf(resource);
@@ -248,4 +243,7 @@ internal sealed record ClusterSnapshot
     public EffectiveCluster Cluster => Index.Cluster;
 
     private ObjectIndex Index => _index ??= new ObjectIndex(Objects, Deletions.Values);
+
+    private Microkernel.V1.GroupSpec? GroupOf(Object resource) =>
+        Index.GroupsOfMembers.GetValueOrDefault(resource.Name());
 }

@@ -38,7 +38,7 @@ internal static class Refreshes
         var nodes = after.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name()).ToList();
         return
         [
-            .. nodes.Where(node => IsInMaintenance(before, node) && !IsInMaintenance(after, node))
+            .. nodes.Where(node => before.HasOwnMaintenance(node) && !after.HasOwnMaintenance(node))
                 .Select(node => All with { Node = node }),
             .. after.OfKind(Object.SpecOneofCase.Resource)
                 .Where(resource => before.Find(Object.SpecOneofCase.Resource, resource.Name()) is { } old
@@ -70,7 +70,4 @@ internal static class Refreshes
 
         bool IsLater(ResourceOnNode scope) => snapshot.Refreshes.GetValueOrDefault(scope) > record.LookedRevision;
     }
-
-    private static bool IsInMaintenance(ClusterSnapshot snapshot, string node) =>
-        snapshot.Find(Object.SpecOneofCase.Node, node) is { Node.Maintenance: true };
 }

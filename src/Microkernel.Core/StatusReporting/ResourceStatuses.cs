@@ -50,18 +50,18 @@ internal static class ResourceStatuses
         IReadOnlyList<(ResourceOnNode At, ResourceRecord Record)> records, DateTimeOffset now)
     {
         var name = resource.Name();
-        var effective = EffectiveResource.Of(resource.Resource, group?.Group, monitoring.Snapshot.Cluster);
+        var failureTimeout = resource.Resource.EffectiveFailureTimeout();
         var status = new ResourceStatus
         {
             Name = name,
             Agent = resource.Resource.Agent,
             Group = group?.Name() ?? "",
             Managed = monitoring.Snapshot.IsManaged(resource),
-            Disabled = effective.TargetRole == TargetRole.Stopped,
+            Disabled = resource.Resource.IsDisabled(group?.Group),
             Deleted = monitoring.Snapshot.Find(Object.SpecOneofCase.Resource, name) is null,
             FencedForStop =
             {
-                records.Where(one => FailureCounts.HasCostItsNode(one.Record, effective.FailureTimeout, now))
+                records.Where(one => FailureCounts.HasCostItsNode(one.Record, failureTimeout, now))
                     .Select(one => one.At.Node).Distinct(),
             },
             Cloned = (resource.Resource.Clone_ ?? group?.Group.Clone_) is not null,
@@ -71,7 +71,7 @@ internal static class ResourceStatuses
         {
             if (record.State is RecordedState.Failed or RecordedState.StopFailed
                 || record.LastFailure is { Unfit: true } ||
-                !FailureCounts.HaveExpired(record, effective.FailureTimeout, now))
+                !FailureCounts.HaveExpired(record, failureTimeout, now))
             {
                 AddFailure(status, at.Node, record);
             }

@@ -6,6 +6,7 @@ using Microkernel.Node.V1;
 using Microkernel.Scheduling.Configuration;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
+using Operation = Microkernel.V1.Operation;
 
 namespace Microkernel.Core.Transitions;
 
@@ -39,7 +40,7 @@ internal static class ResourceObservations
             FailureCount = unfit is null ? (int)record.Failures : 0,
             LastFailure = record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 }
                 ? new FailureRecord(
-                    FailedOperation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
+                    Operation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
                 : unfit is null && record.LastFailure is { } failure
                     ? FailureOf(failure, ScopeOf(snapshot, at, failure))
                 : null,
@@ -116,13 +117,13 @@ internal static class ResourceObservations
     private static FailureRecord FailureOf(OperationFailure failure, FailureScope scope) => new(
         failure.Operation switch
         {
-            "start" => FailedOperation.Start,
-            "stop" => FailedOperation.Stop,
-            "promote" => FailedOperation.Promote,
-            "demote" => FailedOperation.Demote,
-            "migrate_to" => FailedOperation.MigrateTo,
-            "migrate_from" => FailedOperation.MigrateFrom,
-            _ => FailedOperation.Monitor,
+            "start" => Operation.Start,
+            "stop" => Operation.Stop,
+            "promote" => Operation.Promote,
+            "demote" => Operation.Demote,
+            "migrate_to" => Operation.MigrateTo,
+            "migrate_from" => Operation.MigrateFrom,
+            _ => Operation.Monitor,
         },
         failure.Time.ToDateTimeOffset(),
         scope,

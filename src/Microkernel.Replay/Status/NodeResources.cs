@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Microkernel.Model;
 using Microkernel.Scheduling.Observation;
+using Operation = Microkernel.V1.Operation;
 
 namespace Microkernel.Replay.Status;
 
@@ -102,7 +103,7 @@ internal sealed class NodeResources
             return seen with { LastFailure = null };
         }
 
-        var failure = seen.LastFailure ?? new FailureRecord(FailedOperation.Monitor, DateTimeOffset.UnixEpoch);
+        var failure = seen.LastFailure ?? new FailureRecord(Operation.Monitor, DateTimeOffset.UnixEpoch);
         return seen with
         {
             FailureCount = count,

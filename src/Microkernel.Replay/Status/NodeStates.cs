@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Microkernel.Model;
 using Microkernel.Scheduling.Observation;
+using Operation = Microkernel.V1.Operation;
 
 namespace Microkernel.Replay.Status;
 
@@ -37,7 +38,7 @@ internal static class NodeStates
             }
 
             List<ResourceObservation> seen = [.. resources.Read(here, now)];
-            broken.UnionWith(seen.Where(s => s.HasFailed() && s.LastFailure?.Operation == FailedOperation.MigrateTo)
+            broken.UnionWith(seen.Where(s => s.HasFailed() && s.LastFailure?.Operation == Operation.MigrateTo)
                 .SelectMany(s => resources.MigrationTargets(s.Resource).Select(target => (target, s.Resource))));
             var (condition, reason) = options.FailedNodes.Contains(name) ? Lost("it is lost", objects)
                 : ConditionOf(state, attributes, seen, objects);

@@ -14,8 +14,9 @@ internal sealed class DeclaredResource
     public DeclaredResource(V1.Object declared, V1.Object? group, TopLevelResource topLevel, EffectiveCluster cluster)
     {
         (Object, TopLevel, Name, _cluster) = (declared, topLevel, declared.Name(), cluster);
-        Effective = EffectiveResource.Of(Spec, group?.Group, cluster);
-        Managed = Effective.Managed && !Spec.Maintenance && group is not { Group.Maintenance: true };
+        Managed = Spec.IsManaged(group?.Group, cluster);
+        Stickiness = Spec.EffectiveStickiness(group?.Group, cluster);
+        Priority = Spec.EffectivePriority(group?.Group);
         Disabled = Spec.TargetRole == TargetRole.Stopped ? new Reason(ReasonKind.Disabled)
             : group?.Group.TargetRole == TargetRole.Stopped ? new Reason(ReasonKind.GroupDisabled, group.Name()) : null;
         StaysUnpromoted = Spec.TargetRole == TargetRole.Unpromoted || group?.Group.TargetRole == TargetRole.Unpromoted;
@@ -32,7 +33,9 @@ internal sealed class DeclaredResource
 
     public ResourceSpec Spec => Object.Resource;
 
-    public EffectiveResource Effective { get; }
+    public int Stickiness { get; }
+
+    public int Priority { get; }
 
     public CloneSpec? Clone => TopLevel.Clone;
 
@@ -78,9 +81,9 @@ internal sealed class DeclaredResource
     /// <summary>Tells what a failure leads to.</summary>
     /// <param name="failed">What failed.</param>
     /// <param name="promoted">Whether it was promoted then.</param>
-    public OnFail OnFail(FailedOperation failed, bool promoted)
+    public OnFail OnFail(Operation failed, bool promoted)
     {
-        if (failed == FailedOperation.Monitor)
+        if (failed == Operation.Monitor)
         {
             // A monitor that is declared for one role says nothing of the others.
             var role = promoted ? Role.Promoted : Role.Unpromoted;
@@ -89,14 +92,6 @@ internal sealed class DeclaredResource
             return said is null or V1.OnFail.Unspecified ? V1.OnFail.Restart : said.Value;
         }
 
-        return EffectiveOperation.Of(Spec, failed switch
-        {
-            FailedOperation.Start => Operation.Start,
-            FailedOperation.Stop => Operation.Stop,
-            FailedOperation.Promote => Operation.Promote,
-            FailedOperation.Demote => Operation.Demote,
-            FailedOperation.MigrateTo => Operation.MigrateTo,
-            _ => Operation.MigrateFrom,
-        }, _cluster).OnFail;
+        return Spec.OnFailOf(failed, _cluster);
     }
 }

@@ -55,7 +55,7 @@ public static class PlanInputReader
         FailureCount = seen.Failures,
         LastFailure = seen.LastFailure is { } failure
             ? new FailureRecord(
-                PlanEnumNames.Read<FailedOperation>(failure.Operation), failure.Time.ToDateTimeOffset(),
+                PlanEnumNames.Read<Operation>(failure.Operation), failure.Time.ToDateTimeOffset(),
                 PlanEnumNames.Read<FailureScope>(failure.Scope), failure.Reason)
             : null,
         Unfit = seen.HasUnfit ? seen.Unfit : null,

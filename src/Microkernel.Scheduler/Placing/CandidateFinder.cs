@@ -192,7 +192,7 @@ internal sealed class CandidateFinder(ClusterState state)
                 next.Supporting |= NodeSet.Of(node);
             }
 
-            score = Scores.Add(score, Math.Max(0, next.Declared.Effective.Stickiness));
+            score = Scores.Add(score, Math.Max(0, next.Declared.Stickiness));
             foreach (var link in next.Declared.Followers.Where(link =>
                 link is { IsTogether: true, Attribute: "", FollowerRole: Role.Started, LeaderRole: Role.Started }))
             {
@@ -250,7 +250,7 @@ internal sealed class CandidateFinder(ClusterState state)
         }
 
         var stickiness = dependents.Where(one => one is { Clone: null, Disabled: null })
-            .Aggregate(0, (sum, one) => Scores.Add(sum, Math.Max(0, one.Effective.Stickiness)));
+            .Aggregate(0, (sum, one) => Scores.Add(sum, Math.Max(0, one.Stickiness)));
         return Array.ConvertAll(state.Nodes, node => Scores.Add(stickiness, LocationsOf(dependents, node.Index)));
     }
 

@@ -74,7 +74,7 @@ internal static class Ranking
     }
 
     private static long RankOf(ChoiceSet choiceSet, Tier tier) =>
-        (-(long)choiceSet.Resource.Declared.Effective.Priority * Tiers) + (int)tier;
+        (-(long)choiceSet.Resource.Declared.Priority * Tiers) + (int)tier;
 
     private static void AddCounts(PlacementGroup placementGroup, ChoiceSet choiceSet, Func<Choice, bool> stays)
     {

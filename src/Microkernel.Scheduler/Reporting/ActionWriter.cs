@@ -63,7 +63,7 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
                 Resource = instance.Name,
                 UnderWay = isUnderWay,
                 HeldBy = heldBy?.ToString(),
-                Priority = instance.Declared.Effective.Priority,
+                Priority = instance.Declared.Priority,
                 Reason = reason,
             });
         }
@@ -94,7 +94,7 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
             After = After(step),
             UnderWay = step.IsUnderWay,
             HeldBy = step.HeldBy?.ToString(),
-            Priority = step.Instance?.Declared.Effective.Priority ?? 0,
+            Priority = step.Instance?.Declared.Priority ?? 0,
             Reason = step.Reason.ToString(),
         });
     }

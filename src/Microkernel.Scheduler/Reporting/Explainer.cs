@@ -99,9 +99,9 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
             yield return Part(node.Health, node.Because(ReasonKind.Health));
         }
 
-        if (instance.Home.Has(node.Index) && !isOfSibling && declared.Effective.Stickiness > 0)
+        if (instance.Home.Has(node.Index) && !isOfSibling && declared.Stickiness > 0)
         {
-            yield return Part(declared.Effective.Stickiness, new Reason(ReasonKind.Stickiness));
+            yield return Part(declared.Stickiness, new Reason(ReasonKind.Stickiness));
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microkernel.Model;
 using Microkernel.Scheduling.Observation;
+using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Reporting;
 
@@ -9,13 +10,13 @@ internal static class ReasonText
 {
     public static string Of(Reason r) => OfCluster(r) ?? OfDeclared(r) ?? OfFailure(r) ?? OfOthers(r) ?? OfPlan(r);
 
-    public static string Of(FailedOperation failed) => failed switch
+    public static string Of(Operation failed) => failed switch
     {
-        FailedOperation.Monitor => "failed",
-        FailedOperation.Start => "failed to start",
-        FailedOperation.Stop => "failed to stop",
-        FailedOperation.Promote => "could not be promoted",
-        FailedOperation.Demote => "could not be demoted",
+        Operation.Monitor => "failed",
+        Operation.Start => "failed to start",
+        Operation.Stop => "failed to stop",
+        Operation.Promote => "could not be promoted",
+        Operation.Demote => "could not be demoted",
         _ => "could not be migrated live",
     };
 

@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
@@ -52,7 +53,7 @@ internal static class Failures
         { Pending: ActionKind.Stop } or { Doubtful: true } => OnFail.Restart,
         { State: ObservedState.StopFailed } => IsExpired(state, instance, seen) ? OnFail.Restart
             : instance.Declared.OnFail(
-                FailedOperation.Stop, false) is var policy and not (OnFail.Ignore or OnFail.Demote)
+                Operation.Stop, false) is var policy and not (OnFail.Ignore or OnFail.Demote)
                 ? policy : OnFail.Block,
         _ => Counted(state, instance, seen) is { } failure ? PolicyOf(instance, seen, failure) : OnFail.Restart,
     };
@@ -62,8 +63,8 @@ internal static class Failures
         ClusterStateReader.AgainstFencing(state, node) ?? (!instance.Declared.Managed ? new Reason(ReasonKind.Unmanaged)
             : instance.On(node.Index).MayNotFence ? new Reason(ReasonKind.HasCostANode, instance.Name) : null);
 
-    public static FailedOperation OperationOf(ResourceObservation seen) => seen.State == ObservedState.StopFailed
-        ? FailedOperation.Stop : seen.LastFailure?.Operation ?? FailedOperation.Monitor;
+    public static Operation OperationOf(ResourceObservation seen) => seen.State == ObservedState.StopFailed
+        ? Operation.Stop : seen.LastFailure?.Operation ?? Operation.Monitor;
 
     /// <summary>Notes what the failures on a node forbid until they expire or are cleaned up.</summary>
     public static void Remember(ClusterState state, Instance instance, Node node)
@@ -86,7 +87,7 @@ internal static class Failures
         }
 
         instance.HasFailures = true;
-        var threshold = instance.Declared.Effective.MigrationThreshold;
+        var threshold = instance.Declared.Spec.MigrationThreshold;
         if (threshold > 0 && seen.FailureCount >= threshold)
         {
             Ban(new Reason(ReasonKind.Threshold) { Number = seen.FailureCount, Other = threshold });
@@ -114,7 +115,7 @@ internal static class Failures
         var retry = failure.Time + (FirstRetry * (1 << Math.Clamp(seen.FailureCount - 1, 0, Doublings)));
         switch (failure.Operation)
         {
-            case FailedOperation.Start when seen is
+            case Operation.Start when seen is
             {
                 FailureCount: > 0, State: not (ObservedState.Started or ObservedState.Promoted),
                 Pending: not ActionKind.Start
@@ -129,11 +130,11 @@ internal static class Failures
                 }
 
                 break;
-            case FailedOperation.Promote when seen.State != ObservedState.Promoted && state.IsAhead(retry):
+            case Operation.Promote when seen.State != ObservedState.Promoted && state.IsAhead(retry):
                 instance.RoleBans = instance.RoleBans.With(
                     node.Index, new Reason(ReasonKind.PromotionRetriedLater) { Time = retry });
                 break;
-            case FailedOperation.MigrateTo or FailedOperation.MigrateFrom when state.IsAhead(retry):
+            case Operation.MigrateTo or Operation.MigrateFrom when state.IsAhead(retry):
                 instance.MayMigrate = false;
                 break;
         }
@@ -152,5 +153,6 @@ internal static class Failures
         !InstanceReader.IsChanged(instance, seen) && !IsExpired(state, instance, seen);
 
     private static bool IsExpired(ClusterState state, Instance instance, ResourceObservation seen) =>
-        seen.LastFailure?.Time + instance.Declared.Effective.FailureTimeout is { } expiry && !state.IsAhead(expiry);
+        seen.LastFailure?.Time + instance.Declared.Spec.EffectiveFailureTimeout() is { } expiry
+        && !state.IsAhead(expiry);
 }

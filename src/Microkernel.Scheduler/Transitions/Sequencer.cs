@@ -80,7 +80,7 @@ internal sealed class Sequencer
         var migrations = circle.FindAll(at => _path[at].Step.Kind == ActionKind.MigrateTo);
         if (BondAt(weakest) != DependencyStrength.Request && migrations.Count > 0)
         {
-            weakest = migrations.MinBy(at => _path[at].Step.Instance!.Declared.Effective.Priority);
+            weakest = migrations.MinBy(at => _path[at].Step.Instance!.Declared.Priority);
             CannotMigrate.Add(_path[weakest].Step.Instance!);
         }
 

@@ -3,6 +3,7 @@ using Microkernel.Scheduling.Placing;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
 using Microkernel.Scheduling.State;
+using Operation = Microkernel.V1.Operation;
 
 namespace Microkernel.Scheduling.Transitions;
 
@@ -162,7 +163,7 @@ internal sealed class StepMaker(TargetPlacement placement)
         copy.Promoted = null;
         // A stop ends it whatever its role, where another demotion would fail again.
         var isInVain = change.Stops.Has(node)
-            && seen is { State: ObservedState.Failed, LastFailure.Operation: FailedOperation.Demote };
+            && seen is { State: ObservedState.Failed, LastFailure.Operation: Operation.Demote };
         if (copy.Ended is null && !isInVain)
         {
             copy.Demoted ??= Add(change, ActionKind.Demote, node, WhyEnds(change, !change.Stops.Has(node), node));

@@ -166,7 +166,7 @@ public sealed class PlannedCluster : IAsyncDisposable
                     MustRestart = false,
                     FailureCount = 1,
                     LastFailure = new FailureRecord(
-                        FailedOperation.Start, DateTimeOffset.UnixEpoch, Reason: "no such file"),
+                        Operation.Start, DateTimeOffset.UnixEpoch, Reason: "no such file"),
                 },
                 ActionKind.Start =>
                     seen with { State = ObservedState.Started, PromotionScore = 100, MustRestart = false },

@@ -110,7 +110,7 @@ internal sealed class PastNight : IDisposable
                 State = ObservedState.Failed,
                 Digest = DefinitionDigest.Of(objects.Single(item => item.Resource is not null).Resource),
                 FailureCount = 1,
-                LastFailure = new FailureRecord(FailedOperation.Monitor, Failure, Reason: "no answer on port 80"),
+                LastFailure = new FailureRecord(Operation.Monitor, Failure, Reason: "no answer on port 80"),
             }),
         ],
     };

@@ -128,18 +128,12 @@ public class ModelTests
         Assert.Equal(NoQuorumPolicy.Stop, cluster.NoQuorumPolicy);
         Assert.True(cluster.FencingEnabled);
         Assert.Equal(TimeSpan.FromMilliseconds(450), cluster.HeartbeatTimeout);
-        Assert.Equal(
-            new EffectiveOperation(
-                Operation.Monitor, TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(20), OnFail.Restart),
-            EffectiveOperation.Of(resource, Operation.Monitor, cluster));
-        Assert.Equal(OnFail.Fence, EffectiveOperation.Of(resource, Operation.Stop, cluster).OnFail);
-        Assert.Equal(
-            OnFail.Block,
-            EffectiveOperation.Of(
-                resource, Operation.Stop, EffectiveCluster.Of(new ClusterSpec { FencingEnabled = false })).OnFail);
-        Assert.Equal(
-            new EffectiveResource(TargetRole.Started, true, 100, 0, 0, null),
-            EffectiveResource.Of(resource, null, cluster));
+        Assert.Equal(TimeSpan.FromSeconds(10), cluster.MonitorInterval);
+        Assert.Equal(TimeSpan.FromSeconds(20), resource.TimeoutOf(Operation.Monitor, cluster));
+        Assert.Equal(OnFail.Restart, resource.OnFailOf(Operation.Monitor, cluster));
+        Assert.Equal(OnFail.Fence, resource.OnFailOf(Operation.Stop, cluster));
+        Assert.Equal(OnFail.Block, resource.OnFailOf(Operation.Stop, cluster with { FencingEnabled = false }));
+        Assert.Equal((false, true, 100, 0, null), SettingsOf(resource, null, cluster));
     }
 
     [Fact]
@@ -150,13 +144,15 @@ public class ModelTests
         var hour = Duration.FromTimeSpan(TimeSpan.FromHours(1));
         var own = new ResourceSpec { Stickiness = 9, Priority = 1, FailureTimeout = hour };
 
-        Assert.Equal(
-            new EffectiveResource(TargetRole.Stopped, false, 0, 3, 0, null),
-            EffectiveResource.Of(new ResourceSpec(), group, cluster));
-        Assert.Equal(
-            new EffectiveResource(TargetRole.Started, true, 9, 1, 0, TimeSpan.FromHours(1)),
-            EffectiveResource.Of(own, null, cluster));
-        Assert.Equal(7, EffectiveResource.Of(new ResourceSpec(), null, cluster).Stickiness);
-        Assert.False(EffectiveResource.Of(own, null, cluster with { Maintenance = true }).Managed);
+        Assert.Equal((true, false, 0, 3, null), SettingsOf(new ResourceSpec(), group, cluster));
+        Assert.Equal((false, true, 9, 1, TimeSpan.FromHours(1)), SettingsOf(own, null, cluster));
+        Assert.Equal(7, new ResourceSpec().EffectiveStickiness(null, cluster));
+        Assert.False(own.IsManaged(null, cluster with { Maintenance = true }));
+        Assert.False(own.IsManaged(new GroupSpec { Maintenance = true }, cluster));
     }
+
+    private static (bool Disabled, bool Managed, int Stickiness, int Priority, TimeSpan? FailureTimeout) SettingsOf(
+        ResourceSpec resource, GroupSpec? group, EffectiveCluster cluster) => (
+        resource.IsDisabled(group), resource.IsManaged(group, cluster), resource.EffectiveStickiness(group, cluster),
+        resource.EffectivePriority(group), resource.EffectiveFailureTimeout());
 }

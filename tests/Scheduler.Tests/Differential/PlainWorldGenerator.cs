@@ -151,7 +151,7 @@ internal static class PlainWorldGenerator
                     Digest = digest,
                     State = fails ? ObservedState.Failed : ObservedState.Started,
                     FailureCount = fails ? 1 + tape.Below(3) : 0,
-                    LastFailure = fails ? new FailureRecord(FailedOperation.Monitor, world.Now) : null,
+                    LastFailure = fails ? new FailureRecord(Operation.Monitor, world.Now) : null,
                 };
             }
         }

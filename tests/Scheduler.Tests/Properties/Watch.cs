@@ -228,10 +228,10 @@ internal sealed class Watch
     private bool Runs(string node, string resource)
     {
         var seen = _world.At((node, resource));
-        var failed = $"{seen.LastFailure?.Operation ?? FailedOperation.Monitor}";
+        var failed = seen.LastFailure?.Operation ?? Operation.Monitor;
         return seen.State == ObservedState.Started || (seen.State == ObservedState.Failed
             && _world.Declared[Bare(resource)].Resource.Operations.Any(o => o.OnFail == OnFail.Ignore
-                && $"{o.Operation}" == failed));
+                && o.Operation == failed));
     }
 
     // What is left of it there is nothing but the remainder of a live migration.

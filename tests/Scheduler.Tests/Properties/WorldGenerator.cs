@@ -259,7 +259,7 @@ internal static class WorldGenerator
             } : null,
             FailureCount = failed ? 1 + tape.Below(3) : 0,
             LastFailure = !failed ? null : new FailureRecord(
-                tape.Of(FailedOperation.Monitor, FailedOperation.Start, FailedOperation.Stop),
+                tape.Of(Operation.Monitor, Operation.Start, Operation.Stop),
                 world.Now - TimeSpan.FromSeconds(tape.Of(1, 20, 100)),
                 tape.Of(FailureScope.Passing, FailureScope.Passing, FailureScope.Node, FailureScope.Cluster)),
         };

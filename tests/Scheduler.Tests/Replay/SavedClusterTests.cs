@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Microkernel.Replay;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
+using Operation = Microkernel.V1.Operation;
 
 namespace Microkernel.Scheduling.Tests.Replay;
 
@@ -44,7 +45,7 @@ public class SavedClusterTests
     {
         var failure = _cib.Ran("n1", "web", $"start={code} stop=0").Seen("n1", "web").LastFailure!;
 
-        Assert.Equal((FailedOperation.Start, scope), (failure.Operation, failure.Scope));
+        Assert.Equal((Operation.Start, scope), (failure.Operation, failure.Scope));
     }
 
     [Fact]

@@ -266,7 +266,7 @@ internal sealed class Statements(World world)
         Pending = options.TryGetValue("pending", out var pending)
             ? Enum.Parse<ActionKind>(pending, ignoreCase: true) : null,
         LastFailure = !options.TryGetValue("failed", out var operation) ? null : new FailureRecord(
-            Enum.Parse<FailedOperation>(operation, ignoreCase: true),
+            Enum.Parse<Operation>(operation, ignoreCase: true),
             world.Now,
             options.TryGetValue("useless", out var scope)
                 ? Enum.Parse<FailureScope>(scope, ignoreCase: true) : FailureScope.Passing),

@@ -58,7 +58,7 @@ internal sealed class Choice(int id, Instance instance, bool isRole, ChoiceSet c
 
     public int ScoreOn(int node) => node < 0 ? 0 : !Home.Has(node) ? NodeScores[node]
         : isRole ? NodeScores[node] + (RoleStickiness?[node] ?? 0)
-        : Scores.Add(NodeScores[node], Math.Max(0, instance.Declared.Effective.Stickiness));
+        : Scores.Add(NodeScores[node], Math.Max(0, instance.Declared.Stickiness));
 
     /// <summary>Returns what the search maximizes: the score, and below it whether no move is needed.</summary>
     public long ValueOn(int node) => (ScoreOn(node) * Point) + (Home.Has(node) ? 1 : 0);

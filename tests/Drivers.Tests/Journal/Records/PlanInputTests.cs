@@ -48,7 +48,7 @@ public class PlanInputTests
                     Digest = "d1",
                     FailureCount = 3,
                     LastFailure = new FailureRecord(
-                        FailedOperation.MigrateFrom, Now.AddMinutes(-1), FailureScope.Node, "no route"),
+                        Operation.MigrateFrom, Now.AddMinutes(-1), FailureScope.Node, "no route"),
                     Unfit = "not installed",
                     Doubtful = true,
                     MayBePromoted = true,
