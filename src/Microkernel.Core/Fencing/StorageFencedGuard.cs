@@ -76,9 +76,8 @@ internal sealed partial class StorageFencedGuard : BackgroundService
 
             try
             {
-                await _runner.ExecuteAsync(
-                    new ActionRequest(resource, Order.Stop, "this node was cut from its storage"),
-                    Guid.NewGuid().ToString("N"), null);
+                await _runner.ExecuteOwnAsync(
+                    new() { Resource = resource, Order = Order.Stop, Reason = "this node was cut from its storage" });
             }
             catch (RpcException e)
             {

@@ -82,7 +82,7 @@ internal sealed partial class QuorumGuard : BackgroundService
         }
     }
 
-    private ActionRequest? NextAction() =>
+    private Node.V1.ExecuteRequest? NextAction() =>
         _pendingLeave.Snapshot
         is { Cluster.NoQuorumPolicy: not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore) } snapshot &&
         QuorumLossStops.Of(snapshot, _self.Node, _local.MaybeActive()) is [var next, ..]
@@ -96,7 +96,7 @@ internal sealed partial class QuorumGuard : BackgroundService
         {
             try
             {
-                await _runner.ExecuteAsync(request, Guid.NewGuid().ToString("N"), null);
+                await _runner.ExecuteOwnAsync(request);
             }
             catch (RpcException e)
             {

@@ -17,7 +17,7 @@ internal static class QuorumLossStops
     /// <param name="snapshot">What the node last knew of the store.</param>
     /// <param name="node">The node.</param>
     /// <param name="active">What may be active on it, the last started first.</param>
-    public static IReadOnlyList<ActionRequest> Of(
+    public static IReadOnlyList<ExecuteRequest> Of(
         ClusterSnapshot snapshot, string node, IReadOnlyList<(string Resource, ResourceRecord Record)> active)
     {
         var records = active.ToDictionary();
@@ -25,7 +25,7 @@ internal static class QuorumLossStops
             || !snapshot.IsManagedOn(pair.Key, node))
             .Select(pair => pair.Key).ToHashSet();
         var needed = StopSequence.Below(snapshot, active, stay);
-        var actions = new List<ActionRequest>();
+        var actions = new List<ExecuteRequest>();
         var (stopped, ended) = (new HashSet<string>(), new HashSet<string>());
         foreach (var instance in StopSequence.Sort(snapshot, active).Reverse())
         {
@@ -56,7 +56,8 @@ internal static class QuorumLossStops
             }
 
             ended.Add(resource);
-            actions.Add(new ActionRequest(instance, isOnlyDemoted ? Order.Demote : Order.Stop, "no quorum"));
+            var order = isOnlyDemoted ? Order.Demote : Order.Stop;
+            actions.Add(new ExecuteRequest { Resource = instance, Order = order, Reason = "no quorum" });
         }
         actions.Reverse();
         return actions;

@@ -1,5 +1,3 @@
-using System.Globalization;
-using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Drivers;
@@ -9,31 +7,6 @@ using Microkernel.Core.Throttling;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Core.Resources;
-
-/// <summary>One call of an agent.</summary>
-/// <param name="Action">What it shall do.</param>
-/// <param name="OperationId">Unique to the operation, the same in each retry.</param>
-/// <param name="Timeout">The driver ends it after this.</param>
-internal sealed record AgentCall(ResourceAction Action, string OperationId, TimeSpan Timeout)
-{
-    /// <summary>The leader's authority; null for a look, and when the node acts by itself.</summary>
-    public FencingToken? Token { get; init; }
-
-    /// <summary>How long the driver may have to wait for an earlier action before this one begins.</summary>
-    public TimeSpan Wait { get; init; }
-
-    /// <summary>Time between two; zero for what does not recur.</summary>
-    public TimeSpan Interval { get; init; }
-
-    /// <summary>For a monitor: how thoroughly the agent looks.</summary>
-    public uint Depth { get; init; }
-
-    /// <summary>The other node of a migration.</summary>
-    public string Peer { get; init; } = "";
-
-    /// <summary>What a notification tells, and what an action on an instance carries of the others.</summary>
-    public IReadOnlyDictionary<string, string> Notification { get; init; } = new Dictionary<string, string>();
-}
 
 /// <summary>Calls agents through their drivers, and passes them the cluster state that they may query.</summary>
 internal sealed class AgentCaller(
@@ -45,21 +18,27 @@ internal sealed class AgentCaller(
     private static readonly TimeSpan AnswerMargin = TimeSpan.FromSeconds(5);
 
     /// <summary>Calls an agent as soon as this host can bear it, and waits for its end.</summary>
+    /// <param name="definition">The resource.</param>
+    /// <param name="call">Action, operation id, timeout, and what else belongs to this one call.</param>
+    /// <param name="wait">How long the driver may have to wait for an earlier action before this one begins.</param>
+    /// <param name="ct">Ends the waiting.</param>
     /// <exception cref="RpcException">No driver runs such agents, or it did not answer.</exception>
-    public async Task<ExecuteResponse> CallAsync(ResourceDefinition definition, AgentCall call, CancellationToken ct)
+    public async Task<ExecuteResponse> CallAsync(
+        ResourceDefinition definition, ExecuteRequest call, TimeSpan wait, CancellationToken ct)
     {
         using var turn = await throttle.EnterAsync(UrgencyOf(call), ct);
         using var lease = await drivers.UseAsync(
             registry => registry.ActiveFor(definition.Agent), definition.InstanceName, ct)
             ?? throw new NoDriverException(self.Node, definition.Agent);
         var driver = lease.Driver;
-        var request = RequestOf(definition, call, driver);
+        var request = Completed(call, definition, driver);
         var began = time.GetTimestamp();
         var outcome = "unanswered";
         try
         {
             var response = await driver.Resources.ExecuteAsync(
-                request, deadline: time.DeadlineAfter(call.Wait + call.Timeout + AnswerMargin), cancellationToken: ct);
+                request, deadline: time.DeadlineAfter(wait + call.Timeout.ToTimeSpan() + AnswerMargin),
+                cancellationToken: ct);
             outcome = response.Outcome.ToString();
             (response.Reason, response.Output) = (Told(response.Reason), Told(response.Output));
             attributes.Take(driver.Name, response.Attributes);
@@ -88,31 +67,26 @@ internal sealed class AgentCaller(
         return printable.Length <= OutputTail.TextBytesMax ? printable : printable[..OutputTail.TextBytesMax] + "...";
     }
 
-    private static ActionUrgency UrgencyOf(AgentCall call) => call.Action switch
+    private static ActionUrgency UrgencyOf(ExecuteRequest call) => call.Action switch
     {
         ResourceAction.Start or ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload =>
             ActionUrgency.Soon,
-        ResourceAction.Monitor => call.Interval > TimeSpan.Zero ? ActionUrgency.Recurring : ActionUrgency.Look,
+        ResourceAction.Monitor => MonitorCalls.IntervalOf(call) is null ? ActionUrgency.Look : ActionUrgency.Recurring,
         _ => ActionUrgency.AtOnce,
     };
 
-    private ExecuteRequest RequestOf(ResourceDefinition definition, AgentCall call, DriverConnection driver)
+    private ExecuteRequest Completed(ExecuteRequest call, ResourceDefinition definition, DriverConnection driver)
     {
         // Asked before the snapshot is taken: that has it all, and may have more.
         var taken = attributes.StoredOf(driver.Name);
         var snapshot = tracker.Current;
-        var request = new ExecuteRequest
+        var request = new ExecuteRequest(call)
         {
-            OperationId = call.OperationId,
-            Token = call.Token,
             DriverGeneration = driver.Generation,
             Resource = definition.InstanceName,
             SpecGeneration = definition.Generation,
             Agent = definition.Agent,
-            Action = call.Action,
-            Timeout = Duration.FromTimeSpan(call.Timeout),
-            PeerNode = call.Peer,
-            Nodes = { AgentClusterView.Of(snapshot, definition, self.Node, call.Peer) },
+            Nodes = { AgentClusterView.Of(snapshot, definition, self.Node, call.PeerNode) },
         };
         if (request.Nodes.FirstOrDefault(node => node.Name == self.Node) is { } own)
         {
@@ -123,22 +97,7 @@ internal sealed class AgentCaller(
         request.SecretParameters.Add(definition.SecretParameters.ToDictionary());
         foreach (var (name, value) in CloneMeta.Of(snapshot, definition, call.Action, self.Node))
         {
-            request.Meta[name] = value;
-        }
-
-        foreach (var (name, value) in call.Notification)
-        {
-            request.Meta[name] = value;
-        }
-
-        if (call.Interval > TimeSpan.Zero)
-        {
-            request.Meta["interval"] = ((long)call.Interval.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
-        }
-
-        if (call.Depth > 0)
-        {
-            request.Meta["check-level"] = call.Depth.ToString(CultureInfo.InvariantCulture);
+            request.Meta.TryAdd(name, value);
         }
 
         return request;

@@ -1,4 +1,3 @@
-using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
@@ -38,16 +37,20 @@ internal sealed class AgentCommandRunner(
                 StatusCode.FailedPrecondition, $"{request.Resource} is not active on {self.Node}"));
         }
 
-        var action = new ActionRequest(request.Resource, Order.Notify, $"an operator asked it to {request.Command}")
+        var action = new ExecuteRequest
         {
-            Notification = new Dictionary<string, string>(request.Arguments) { ["command"] = request.Command },
+            Resource = request.Resource,
+            Order = Order.Notify,
+            Reason = $"an operator asked it to {request.Command}",
+            Notification = { request.Arguments },
         };
-        var result = await runner.ExecuteAsync(action, $"instruct-{Guid.NewGuid():N}", authority: null);
+        action.Notification["command"] = request.Command;
+        var result = await runner.ExecuteOwnAsync(action);
         return new InstructResourceResponse
         {
             Succeeded = result.Succeeded,
             Reason = result.Reason,
-            Duration = result.Duration.ToDuration(),
+            Duration = result.Duration,
         };
     }
 }

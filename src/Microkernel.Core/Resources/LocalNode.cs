@@ -1,12 +1,9 @@
-using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Attributes;
 using Microkernel.Core.State;
 using Microkernel.Core.Throttling;
-using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
-using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Resources;
 
@@ -27,8 +24,7 @@ internal sealed class LocalNode(
     /// <summary>Carries out an action and records what it led to.</summary>
     /// <exception cref="RpcException">ABORTED: the term is over. FAILED_PRECONDITION: for another incarnation.
     /// UNAVAILABLE: no driver runs such agents.</exception>
-    public async Task<Microkernel.Node.V1.ExecuteResponse> ExecuteAsync(
-        Microkernel.Node.V1.ExecuteRequest request, CancellationToken ct)
+    public async Task<ExecuteResponse> ExecuteAsync(ExecuteRequest request, CancellationToken ct)
     {
         terms.Check(request.Term);
         if (request.Incarnation != self.Incarnation)
@@ -117,8 +113,7 @@ internal sealed class LocalNode(
     /// follows that could fail. A probe goes on, since only the agent knows whether the resource runs; the answer is
     /// then what it lacks.
     /// </summary>
-    private async Task<string?> PutFilesAsync(
-        Microkernel.Node.V1.ExecuteRequest request, ClusterSnapshot snapshot, CancellationToken ct)
+    private async Task<string?> PutFilesAsync(ExecuteRequest request, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var needed = snapshot.FilesOf(request.Resource);
         if (request.Order == Order.Probe)
@@ -156,8 +151,7 @@ internal sealed class LocalNode(
         _ended.Set();
     }
 
-    private async Task<Microkernel.Node.V1.ExecuteResponse> CarryOutAsync(
-        Microkernel.Node.V1.ExecuteRequest request, string? fileError)
+    private async Task<ExecuteResponse> CarryOutAsync(ExecuteRequest request, string? fileError)
     {
         try
         {
@@ -169,32 +163,15 @@ internal sealed class LocalNode(
         }
     }
 
-    private async Task<Microkernel.Node.V1.ExecuteResponse> RunAndRecordAsync(
-        Microkernel.Node.V1.ExecuteRequest request, string? fileError)
+    private async Task<ExecuteResponse> RunAndRecordAsync(ExecuteRequest request, string? fileError)
     {
-        var result = await runner.ExecuteAsync(
-            new ActionRequest(request.Resource, request.Order, request.Reason)
-            {
-                Peer = request.Peer,
-                FileError = fileError,
-                Notification = request.Notification,
-            },
-            request.OperationId,
-            new ActionAuthority(
-                new FencingToken { Term = request.Term, Step = request.Step }, request.LeaderRevision,
-                request.Revision));
+        var response = await runner.ExecuteAsync(request, fileError);
         // What the agent told of the node, as a promotion score, is seen no later than what the action led to.
         await attributes.FlushAsync(CancellationToken.None);
-        var revision = await local.FlushAsync(request.Resource, CancellationToken.None);
-        await tracker.WaitForAsync(revision, CancellationToken.None);
-        return new Microkernel.Node.V1.ExecuteResponse
-        {
-            Succeeded = result.Succeeded,
-            Reason = result.Reason,
-            Duration = Duration.FromTimeSpan(result.Duration),
-            Revision = revision,
-            // More wait here than can begin, so that none of the host's time is lost while the leader plans.
-            OrdersMax = (uint)(ActionsAhead * throttle.Limit),
-        };
+        response.Revision = await local.FlushAsync(request.Resource, CancellationToken.None);
+        await tracker.WaitForAsync(response.Revision, CancellationToken.None);
+        // More wait here than can begin, so that none of the host's time is lost while the leader plans.
+        response.OrdersMax = (uint)(ActionsAhead * throttle.Limit);
+        return response;
     }
 }

@@ -155,16 +155,16 @@ internal sealed partial class LocalResources : RetryingService
     /// Writes what is about to be done, unless the leader or the resource's name has changed; answers whether it did.
     /// </summary>
     /// <exception cref="RpcException">The store does not take it: whether it was written is then not known.</exception>
-    public async Task<bool> TrySetAsync(string resource, ResourceRecord record, ActionAuthority authority)
+    public async Task<bool> TrySetAsync(Node.V1.ExecuteRequest action, ResourceRecord record)
     {
         Sign(record);
-        var named = StateWriter.NotAfter(StateKeys.Rename(InstanceNames.ResourceOf(resource)), authority.PlanRevision);
-        resource = InstanceNameOf(resource);
+        var named = StateWriter.NotAfter(StateKeys.Rename(InstanceNames.ResourceOf(action.Resource)), action.Revision);
+        var resource = InstanceNameOf(action.Resource);
         await _flush.WaitAsync();
         try
         {
             var revision = await _writer.TryAsync(
-                [StateWriter.AtRevision(StateKeys.Leader, authority.LeaderRevision), named],
+                [StateWriter.AtRevision(StateKeys.Leader, action.LeaderRevision), named],
                 [StateWriter.Put(StateKeys.Resource(_self.Node, resource), record)], CancellationToken.None);
             if (revision is null)
             {

@@ -58,12 +58,7 @@ internal sealed partial class MonitorRunner(
             var definition = ResourceDefinition.Started(began, vault, resource, record)!;
             var timeout = ActionTimeouts.WithAdvice(
                 began, resource, Order.Probe, monitor.Timeout, agentMetadata.AdviceOf(definition.Agent, Order.Probe));
-            var call = new AgentCall(ResourceAction.Monitor, Guid.NewGuid().ToString("N"), timeout)
-            {
-                Interval = monitor.Interval,
-                Depth = monitor.Depth,
-            };
-            var response = await agents.CallAsync(definition, call, ct);
+            var response = await agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout), TimeSpan.Zero, ct);
             var context = ActionContext.Of(began, tracker.Current, resource, self, time);
             // A cleanup may have come in between.
             record = local.Find(resource)!;

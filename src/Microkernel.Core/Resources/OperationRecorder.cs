@@ -13,9 +13,9 @@ internal sealed class OperationRecorder(HistoryRecorder history)
     private readonly ConcurrentDictionary<string, (Outcome Outcome, string Output)> _lastMonitors = new();
 
     /// <summary>An agent has answered.</summary>
-    public void Ended(ResourceDefinition definition, AgentCall call, ExecuteResponse response)
+    public void Ended(ResourceDefinition definition, ExecuteRequest call, ExecuteResponse response)
     {
-        if (call.Interval > TimeSpan.Zero && IsAsBefore(definition.Name, call, response))
+        if (MonitorCalls.IntervalOf(call) is not null && IsAsBefore(definition.Name, call, response))
         {
             return;
         }
@@ -32,7 +32,7 @@ internal sealed class OperationRecorder(HistoryRecorder history)
 
     /// <summary>The driver did not answer: what became of the operation is not known.</summary>
     public void Unanswered(
-        ResourceDefinition definition, AgentCall call, DateTimeOffset started, TimeSpan took, RpcException e)
+        ResourceDefinition definition, ExecuteRequest call, DateTimeOffset started, TimeSpan took, RpcException e)
     {
         _lastMonitors.TryRemove(definition.Name, out _);
         var run = Describe(definition, call, "unanswered");
@@ -41,23 +41,23 @@ internal sealed class OperationRecorder(HistoryRecorder history)
     }
 
     /// <summary>Of what recurs, only what changed is worth a record, and what came near to its timeout.</summary>
-    private bool IsAsBefore(string resource, AgentCall call, ExecuteResponse response)
+    private bool IsAsBefore(string resource, ExecuteRequest call, ExecuteResponse response)
     {
         var now = (response.Outcome, response.Output);
         var isSame = _lastMonitors.TryGetValue(resource, out var before) && before == now;
         _lastMonitors[resource] = now;
-        return isSame && (response.Duration?.ToTimeSpan() ?? default) < call.Timeout / 2;
+        return isSame && (response.Duration?.ToTimeSpan() ?? default) < call.Timeout.ToTimeSpan() / 2;
     }
 
-    private static AgentRun Describe(ResourceDefinition definition, AgentCall call, string outcome) => new()
+    private static AgentRun Describe(ResourceDefinition definition, ExecuteRequest call, string outcome) => new()
     {
         Resource = definition.Name,
         Agent = definition.Agent,
-        Operation = call.Notification.GetValueOrDefault("command") ?? NameOf(call.Action),
-        Timeout = call.Timeout.ToDuration(),
+        Operation = call.Meta.GetValueOrDefault("command") ?? NameOf(call.Action),
+        Timeout = call.Timeout,
         Outcome = outcome,
-        Interval = call.Interval > TimeSpan.Zero ? call.Interval.ToDuration() : null,
-        Peer = call.Peer,
+        Interval = MonitorCalls.IntervalOf(call)?.ToDuration(),
+        Peer = call.PeerNode,
     };
 
     private static string NameOf(ResourceAction action) => action switch

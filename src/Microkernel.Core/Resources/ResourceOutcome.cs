@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
+using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Order = Microkernel.Node.V1.Order;
 
@@ -15,36 +16,36 @@ internal static class ResourceOutcome
     /// <param name="definition">What the agent is told.</param>
     /// <param name="timeout">How long it may take.</param>
     public static ResourceRecord Begin(
-        ResourceRecord? before, ActionRequest request, ResourceDefinition definition, TimeSpan timeout)
+        ResourceRecord? before, ExecuteRequest request, ResourceDefinition definition, TimeSpan timeout)
     {
         var next = before?.Clone() ?? new ResourceRecord();
-        if (request.Kind is Order.Expect or Order.MigrateFrom)
+        if (request.Order is Order.Expect or Order.MigrateFrom)
         {
             next.ExpectedFrom = request.Peer;
         }
 
-        if (request.Kind is Order.Expect or Order.MigrateFrom or Order.Start)
+        if (request.Order is Order.Expect or Order.MigrateFrom or Order.Start)
         {
             StartWith(next, definition);
         }
 
-        if (request.Kind == Order.Expect)
+        if (request.Order == Order.Expect)
         {
             return next;
         }
 
-        next.Pending = ActionKindMap.Of(request.Kind).Recorded;
+        next.Pending = ActionKindMap.Of(request.Order).Recorded;
         next.Unfinished = new UnfinishedOrder
         {
             Order = next.Pending,
             Timeout = ActionTimeouts.Longer(timeout, ActionTimeouts.OfUnfinished(before)).ToDuration(),
         };
-        if (request.Kind == Order.Promote)
+        if (request.Order == Order.Promote)
         {
             next.Promoted = true;
         }
 
-        if (request.Kind == Order.MigrateTo)
+        if (request.Order == Order.MigrateTo)
         {
             next.MigratedTo = request.Peer;
         }
@@ -157,8 +158,8 @@ internal static class ResourceOutcome
     /// An agent that fails a probe while its File is not in place counts as not installed, unless it reports the
     /// resource as active: it would fail a stop as well, and the node be fenced for what never ran there.
     /// </summary>
-    public static ExecuteResponse WithoutFile(ActionRequest request, ExecuteResponse response) =>
-        request is { Kind: Order.Probe, FileError: { } error } &&
+    public static ExecuteResponse WithoutFile(Order kind, string? fileError, ExecuteResponse response) =>
+        kind == Order.Probe && fileError is { } error &&
         response is
         {
             Outcome: Outcome.Failed or Outcome.FailedHere or Outcome.FailedEverywhere,

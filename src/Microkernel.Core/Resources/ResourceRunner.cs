@@ -1,9 +1,11 @@
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Events;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
+using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Order = Microkernel.Node.V1.Order;
 
@@ -19,17 +21,23 @@ internal sealed partial class ResourceRunner(
     SecretVault vault, LocalResources local, NodeIdentity self, EventRecorder events, TimeProvider time,
     ILogger<ResourceRunner> logger)
 {
-    /// <summary>Carries out one action to its end, whatever becomes of who gave it.</summary>
+    /// <summary>Carries out an action of the leader to its end, whatever becomes of that leader.</summary>
     /// <param name="request">What to do.</param>
-    /// <param name="operationId">Unique to the operation, the same in each retry.</param>
-    /// <param name="authority">The leader's; null when the node acts by itself, for want of a quorum.</param>
+    /// <param name="fileError">For a probe: why a File that the resource needs is not in place.</param>
     /// <exception cref="RpcException">ABORTED: another node has become leader, nothing was begun. Otherwise no driver
     /// runs such agents or it did not answer, and what the resource does is recorded as not known.</exception>
-    public Task<ExecuteResult> ExecuteAsync(ActionRequest request, string operationId, ActionAuthority? authority) =>
-        locks.RunAsync(local.InstanceNameOf(request.Resource), () => RunAsync(
-            request, operationId, authority), CancellationToken.None);
+    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, string? fileError) => locks.RunAsync(
+        local.InstanceNameOf(request.Resource), () => RunAsync(request, isOfLeader: true, fileError),
+        CancellationToken.None);
 
-    private async Task<ExecuteResult> RunAsync(ActionRequest request, string operationId, ActionAuthority? authority)
+    /// <summary>Carries out an action that this node takes by itself, as for want of a quorum.</summary>
+    /// <exception cref="RpcException">No driver runs such agents, or it did not answer.</exception>
+    public Task<Node.V1.ExecuteResponse> ExecuteOwnAsync(ExecuteRequest request) => locks.RunAsync(
+        local.InstanceNameOf(request.Resource),
+        () => RunAsync(new(request) { OperationId = Guid.NewGuid().ToString("N") }, isOfLeader: false, fileError: null),
+        CancellationToken.None);
+
+    private async Task<Node.V1.ExecuteResponse> RunAsync(ExecuteRequest request, bool isOfLeader, string? fileError)
     {
         var (snapshot, resource) = (tracker.Current, request.Resource);
         if (snapshot.Renamed.NameOf(local.InstanceNameOf(resource)) is var name && name != resource)
@@ -37,38 +45,36 @@ internal sealed partial class ResourceRunner(
             throw new RpcException(new Status(StatusCode.FailedPrecondition, $"{resource} is named {name} now"));
         }
 
-        var definition = Define(snapshot, request, authority);
-        LogExecute(logger, request.Kind, resource, request.Reason);
-        if (request.HasEvents)
+        var definition = Define(snapshot, request, isOfLeader);
+        LogExecute(logger, request.Order, resource, request.Reason);
+        if (request.Order is not (Order.Probe or Order.Notify or Order.Expect))
         {
-            events.Record(OperationEvents.Started(request.Kind, resource, request.Reason));
+            events.Record(OperationEvents.Started(request.Order, resource, request.Reason));
         }
 
-        var learnt = agentMetadata.LearnAsync(
-            definition.Agent, again: request.Kind == Order.Stop && authority is not null);
+        var learnt = agentMetadata.LearnAsync(definition.Agent, again: request.Order == Order.Stop && isOfLeader);
         // Nobody waits for the descriptions of a hundred agents before it is known what runs.
-        if (request.Changes)
+        if (request.Order is not (Order.Probe or Order.Notify))
         {
             await learnt;
         }
 
         var step = new Step(
-            request, definition, operationId, authority, ActionTimeouts.OfUnfinished(RecordOf(resource)));
-        if (request.Kind == Order.Expect)
+            request, definition, isOfLeader, fileError, ActionTimeouts.OfUnfinished(RecordOf(resource)));
+        if (request.Order == Order.Expect)
         {
             await BeginAsync(step);
-            return new ExecuteResult(true, "", TimeSpan.Zero);
+            return new() { Succeeded = true, Duration = new Duration() };
         }
-        (step, var response) = request.Kind switch
+        (step, var response) = request.Order switch
         {
             Order.Probe => await ProbeAsync(step),
             Order.Stop => (step, await StopAsync(step)),
             Order.Notify => (step, await CallAsync(step)),
             _ => (step, await ChangeAsync(step, () => CallAsync(step))),
         };
-        return request.Kind == Order.Notify
-            ? new ExecuteResult(
-                response.Outcome == Outcome.Ok, response.Reason, response.Duration?.ToTimeSpan() ?? default)
+        return request.Order == Order.Notify
+            ? Answer(response.Outcome == Outcome.Ok, response.Reason, response)
             : Record(step, response, snapshot);
     }
 
@@ -158,25 +164,25 @@ internal sealed partial class ResourceRunner(
     {
         var (request, before) = (step.Request, OwnRecordOf(step.Request.Resource));
         var timeout = TimeoutOf(step);
-        if (request.Kind == Order.Stop && before is { Promoted: true })
+        if (request.Order == Order.Stop && before is { Promoted: true })
         {
             timeout += TimeoutOf(step.Then(Order.Demote, ""));
         }
 
         var began = ResourceOutcome.Begin(before, request, step.Definition, timeout);
-        if (request.Kind == Order.Stop)
+        if (request.Order == Order.Stop)
         {
             MultipleActiveStop.Note(began, tracker.Current, request.Resource, self, time);
         }
 
-        if (step.Authority is not { } authority)
+        if (!step.IsOfLeader)
         {
             local.Set(request.Resource, began);
             return;
         }
         try
         {
-            if (await local.TrySetAsync(request.Resource, began, authority))
+            if (await local.TrySetAsync(request, began))
             {
                 return;
             }
@@ -188,32 +194,36 @@ internal sealed partial class ResourceRunner(
             throw;
         }
         throw new RpcException(new Status(StatusCode.Aborted,
-            $"the leader or the name has changed: the earlier request to {ResourceOutcome.Name(request.Kind)} {request.Resource} is dropped"));
+            $"the leader or the name has changed: the earlier request to {ResourceOutcome.Name(request.Order)} {request.Resource} is dropped"));
     }
 
     private async Task<ExecuteResponse> CallAsync(Step step)
     {
-        var call = new AgentCall(ActionKindMap.Of(step.Request.Kind).Action, step.OperationId, TimeoutOf(step))
+        var request = step.Request;
+        var call = new Driver.V1.ExecuteRequest
         {
-            Token = step.Authority?.Token,
-            Wait = step.Wait,
-            Peer = step.Request.Peer,
-            Notification = step.Request.Notification,
+            Action = ActionKindMap.Of(request.Order).Action,
+            OperationId = request.OperationId,
+            Timeout = TimeoutOf(step).ToDuration(),
+            Token = step.IsOfLeader ? new FencingToken { Term = request.Term, Step = request.Step } : null,
+            PeerNode = request.Peer,
+            Meta = { request.Notification },
         };
         try
         {
             return ResourceOutcome.WithoutFile(
-                step.Request, await agents.CallAsync(step.Definition, call, CancellationToken.None));
+                request.Order, step.FileError,
+                await agents.CallAsync(step.Definition, call, step.Wait, CancellationToken.None));
         }
-        catch (RpcException e) when (unanswered.EndOf(step.Definition.Agent, step.Request.Kind, e) is { } end)
+        catch (RpcException e) when (unanswered.EndOf(step.Definition.Agent, step.Request.Order, e) is { } end)
         {
             return end;
         }
     }
 
-    private ExecuteResult Record(Step step, ExecuteResponse response, ClusterSnapshot began)
+    private Node.V1.ExecuteResponse Record(Step step, ExecuteResponse response, ClusterSnapshot began)
     {
-        var (resource, kind) = (step.Request.Resource, step.Request.Kind);
+        var (resource, kind) = (step.Request.Resource, step.Request.Order);
         var (next, failure) = ResourceOutcome.Apply(
             RecordOf(resource), step.Definition, kind, response,
             ActionContext.Of(began, tracker.Current, resource, self, time));
@@ -229,16 +239,19 @@ internal sealed partial class ResourceRunner(
             events.Record(OperationEvents.Ended(kind, resource, response, failure));
         }
 
-        return new ExecuteResult(failure is null, failure?.Reason ?? "", response.Duration?.ToTimeSpan() ?? default);
+        return Answer(failure is null, failure?.Reason ?? "", response);
     }
+
+    private static Node.V1.ExecuteResponse Answer(bool succeeded, string reason, ExecuteResponse response) =>
+        new() { Succeeded = succeeded, Reason = reason, Duration = response.Duration ?? new Duration() };
 
     /// <summary>
     /// A start, a reload and what an operator tries out take the declared definition; all else the one that runs.
     /// </summary>
-    private ResourceDefinition Define(ClusterSnapshot snapshot, ActionRequest request, ActionAuthority? authority) =>
-        (request.Kind, authority) switch
+    private ResourceDefinition Define(ClusterSnapshot snapshot, ExecuteRequest request, bool isOfLeader) =>
+        (request.Order, isOfLeader) switch
         {
-            (Order.Start or Order.Reload, _) or (Order.Notify, null) =>
+            (Order.Start or Order.Reload, _) or (Order.Notify, false) =>
                 ResourceDefinition.Declared(snapshot, vault, request.Resource),
             (Order.Expect, _) => ResourceDefinition.Started(
                 snapshot, vault, request.Resource,
@@ -259,19 +272,22 @@ internal sealed partial class ResourceRunner(
             : ResourceOutcome.NotKnown(record) : null;
 
     private TimeSpan TimeoutOf(Step step) => ActionTimeouts.Of(
-        tracker.Current, step.Request.Resource, step.Request.Kind, RecordOf(step.Request.Resource),
-        agentMetadata.AdviceOf(step.Definition.Agent, step.Request.Kind));
+        tracker.Current, step.Request.Resource, step.Request.Order, RecordOf(step.Request.Resource),
+        agentMetadata.AdviceOf(step.Definition.Agent, step.Request.Order));
 
     /// <summary>One call of an agent within an action.</summary>
     /// <param name="Wait">How long it may have to wait for an action whose end nobody saw.</param>
     private sealed record Step(
-        ActionRequest Request, ResourceDefinition Definition, string OperationId, ActionAuthority? Authority,
-        TimeSpan Wait)
+        ExecuteRequest Request, ResourceDefinition Definition, bool IsOfLeader, string? FileError, TimeSpan Wait)
     {
         public Step Then(Order kind, string reason) => this with
         {
-            Request = Request with { Kind = kind, Reason = reason },
-            OperationId = $"{OperationId}-{ResourceOutcome.Name(kind)}",
+            Request = new(Request)
+            {
+                Order = kind,
+                Reason = reason,
+                OperationId = $"{Request.OperationId}-{ResourceOutcome.Name(kind)}",
+            },
         };
     }
 }

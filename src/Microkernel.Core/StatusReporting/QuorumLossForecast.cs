@@ -59,7 +59,7 @@ internal static class QuorumLossForecast
         var actions = QuorumLossStops.Of(snapshot, node, active);
         if (actions.Count > 0)
         {
-            return actions.Count == active.Count && actions.All(request => request.Kind == Node.V1.Order.Stop)
+            return actions.Count == active.Count && actions.All(request => request.Order == Node.V1.Order.Stop)
                 ? $"Everything on {node} stops {when}."
                 : $"{node} stops or demotes {actions.Count} of its {active.Count} resources {when}.";
         }

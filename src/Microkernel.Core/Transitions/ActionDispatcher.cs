@@ -18,31 +18,22 @@ internal sealed class ActionDispatcher(
     /// </summary>
     private static readonly TimeSpan AnswerMargin = TimeSpan.FromSeconds(30);
 
-    /// <summary>Dispatches one action; answers how it ended.</summary>
+    /// <summary>Dispatches one action with the leader's authority; answers how it ended.</summary>
     /// <exception cref="RpcException">It was not carried out, or nobody knows.</exception>
     /// <exception cref="KeyNotFoundException">The node is not a member.</exception>
     public async Task<ExecuteResponse> SendAsync(
-        string node, ActionRequest action, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
+        string node, ExecuteRequest action, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
     {
         var token = leader.Next();
-        var request = new ExecuteRequest
+        var request = new ExecuteRequest(action)
         {
             OperationId = $"{token.Term}-{token.Step}",
             Term = token.Term,
             Step = token.Step,
             Incarnation = snapshot.Members.GetValueOrDefault(node)?.Incarnation ?? "",
-            Resource = action.Resource,
-            Order = action.Kind,
-            Reason = action.Reason,
             Revision = snapshot.Revision,
             LeaderRevision = leader.Revision,
-            Peer = action.Peer,
         };
-        foreach (var (name, value) in action.Notification)
-        {
-            request.Notification[name] = value;
-        }
-
         if (node == self.Node)
         {
             return Noted(node, await local.ExecuteAsync(request, ct));
@@ -52,7 +43,7 @@ internal sealed class ActionDispatcher(
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(ct);
         using var call = nodes.For(node).ExecuteAsync(request, cancellationToken: patience.Token);
         var answer = call.ResponseAsync;
-        var wait = AnswerMargin + TimeoutOf(snapshot, at, action.Kind);
+        var wait = AnswerMargin + TimeoutOf(snapshot, at, action.Order);
         // Only the node knows how long its agent advises; its record says that the action is still under way.
         while (!await EndsWithinAsync(answer, wait, ct))
         {

@@ -190,16 +190,19 @@ internal sealed partial class TransitionExecutor(
         PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot, LeaderToken leader,
         CancellationToken ct)
     {
-        var request = new ActionRequest(action.Resource, ActionKindMap.Of(action.Kind).Dispatched, action.Reason)
+        var request = new ExecuteRequest
         {
+            Resource = action.Resource,
+            Order = ActionKindMap.Of(action.Kind).Dispatched,
+            Reason = action.Reason,
             Peer = action.Peer,
-            Notification = lists,
+            Notification = { lists.ToDictionary() },
         };
         // From here on, whatever becomes of the migration, the destination is looked at before it counts as empty.
         if (action.Kind == ActionKind.MigrateTo)
         {
             await dispatcher.SendAsync(
-                action.Peer, request with { Kind = Order.Expect, Peer = action.Node }, snapshot, leader, ct);
+                action.Peer, new(request) { Order = Order.Expect, Peer = action.Node }, snapshot, leader, ct);
         }
 
         await dispatcher.SendAsync(action.Node, request, snapshot, leader, ct);

@@ -79,5 +79,5 @@ public sealed class QuorumLossStopsTests
     private static string Orders(ClusterSnapshot snapshot, params string[] active) => string.Join(
         ", ",
         QuorumLossStops.Of(snapshot, "a", [.. active.Select(name => (name, snapshot.Resources[new("a", name)]))])
-            .Select(request => $"{request.Kind} {request.Resource}"));
+            .Select(request => $"{request.Order} {request.Resource}"));
 }

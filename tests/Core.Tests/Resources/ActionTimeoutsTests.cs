@@ -42,7 +42,7 @@ public sealed class ActionTimeoutsTests
     {
         var definition = ResourceDefinition.Declared(Snapshots.Online("a").Resources("db"), Snapshots.Vault, "db")!;
         var began = ResourceOutcome.Begin(
-            new ResourceRecord { State = RecordedState.Stopped }, new ActionRequest("db", kind, ""), definition,
+            new ResourceRecord { State = RecordedState.Stopped }, new() { Order = kind }, definition,
             TimeSpan.FromMinutes(5));
 
         var lost = ResourceOutcome.NotKnown(began);

@@ -84,8 +84,7 @@ public class FileTests
     {
         var snapshot = Upgraded("a").Declare(Declared);
         var response = ResourceOutcome.WithoutFile(
-            new ActionRequest("named", Order.Probe, "") { FileError = "no room" },
-            new ExecuteResponse { Outcome = outcome, State = state });
+            Order.Probe, "no room", new ExecuteResponse { Outcome = outcome, State = state });
         var context = ActionContext.Of(
             snapshot, snapshot, "named", new NodeIdentity("c", "a", "1", 1, "0", "boot"), TimeProvider.System);
 

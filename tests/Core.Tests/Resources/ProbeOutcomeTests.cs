@@ -90,7 +90,7 @@ public class ProbeOutcomeTests
     public void Start_ThatNoDriverTook_LeavesItStopped()
     {
         var began = ResourceOutcome.Begin(
-            new ResourceRecord { State = RecordedState.Stopped }, new ActionRequest("db", Order.Start, ""), Definition,
+            new ResourceRecord { State = RecordedState.Stopped }, new() { Order = Order.Start }, Definition,
             TimeSpan.FromMinutes(1));
 
         var failed = Apply(

@@ -23,7 +23,7 @@ public class ResourceOutcomeTests
     public void Promote_FromBeginToEnd_MayBePromotedFromTheFirstMoment()
     {
         var began = ResourceOutcome.Begin(
-            Started(), new ActionRequest("db", Order.Promote, ""), Promotable, TimeSpan.FromMinutes(1));
+            Started(), new() { Order = Order.Promote }, Promotable, TimeSpan.FromMinutes(1));
         Assert.Equal((PendingOrder.Promote, true), (began.Pending, began.Promoted));
 
         var done = Apply(began, Order.Promote, Outcome.Ok);
@@ -66,9 +66,8 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateTo_Succeeded_RunsAsARemainderUntilItIsStopped()
     {
-        var began = ResourceOutcome.Begin(Started(), new ActionRequest("db", Order.MigrateTo,
-            "")
-        { Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
+        var began = ResourceOutcome.Begin(
+            Started(), new() { Order = Order.MigrateTo, Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
         var moved = Apply(began, Order.MigrateTo, Outcome.Ok);
 
         Assert.Equal((RecordedState.Started, "b"), (moved.State, moved.MigratedTo));
@@ -78,9 +77,8 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateTo_Failed_IsNotKnownRatherThanStopped()
     {
-        var began = ResourceOutcome.Begin(Started(), new ActionRequest("db", Order.MigrateTo,
-            "")
-        { Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
+        var began = ResourceOutcome.Begin(
+            Started(), new() { Order = Order.MigrateTo, Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
         var failed = Apply(began, Order.MigrateTo, Outcome.Failed);
 
         Assert.Equal((RecordedState.Unspecified, "", 1u), (failed.State, failed.MigratedTo, failed.Failures));
@@ -89,9 +87,8 @@ public class ResourceOutcomeTests
     [Fact]
     public void MigrateTo_FailedAndTheAgentSawThatItGoesOnHere_IsStarted()
     {
-        var began = ResourceOutcome.Begin(Started(), new ActionRequest("db", Order.MigrateTo,
-            "")
-        { Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
+        var began = ResourceOutcome.Begin(
+            Started(), new() { Order = Order.MigrateTo, Peer = "b" }, Promotable, TimeSpan.FromMinutes(1));
         var failed = Apply(began, Order.MigrateTo, Outcome.Failed, ResourceState.Started);
 
         Assert.Equal((RecordedState.Started, "", 1u), (failed.State, failed.MigratedTo, failed.Failures));
@@ -101,7 +98,7 @@ public class ResourceOutcomeTests
     public void MigrateFrom_Succeeded_RunsAsIfStartedHere()
     {
         var expected = ResourceOutcome.Begin(
-            null, new ActionRequest("db", Order.Expect, "") { Peer = "a" }, Promotable, TimeSpan.FromMinutes(1));
+            null, new() { Order = Order.Expect, Peer = "a" }, Promotable, TimeSpan.FromMinutes(1));
         Assert.Equal("a", expected.ExpectedFrom);
 
         var came = Apply(expected, Order.MigrateFrom, Outcome.Ok);

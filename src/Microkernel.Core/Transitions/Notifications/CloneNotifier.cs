@@ -93,9 +93,12 @@ internal sealed partial class CloneNotifier(
         {
             try
             {
-                var request = new ActionRequest(at.Resource, Order.Notify, $"{time} {operation}")
+                var request = new ExecuteRequest
                 {
-                    Notification = news,
+                    Resource = at.Resource,
+                    Order = Order.Notify,
+                    Reason = $"{time} {operation}",
+                    Notification = { news },
                 };
                 var response = await dispatcher.SendAsync(at.Node, request, snapshot, leader, ct);
                 if (!response.Succeeded)
