@@ -108,5 +108,11 @@ public sealed record RaftPeer(ulong Id, string Name, IReadOnlyList<string> Addre
     /// <summary>The member's data directory, once the leader has heard it; 0 before. Not set by operators.</summary>
     public ulong StorageId { get; init; }
 
-    internal Member ToMember() => new() { Id = Id, Name = Name, Addresses = { Addresses }, Witness = IsWitness };
+    /// <summary>
+    /// The member loses its log and its votes with its power, so it stays a learner. Set when it is added.
+    /// </summary>
+    public bool NeverVotes { get; init; }
+
+    internal Member ToMember() =>
+        new() { Id = Id, Name = Name, Addresses = { Addresses }, Witness = IsWitness, NeverVotes = NeverVotes };
 }

@@ -88,6 +88,10 @@ public sealed record RaftStatus
     /// </summary>
     public bool IsWaitingForOthers { get; init; }
 
+    /// <summary>The learners that may become voters, ascending.</summary>
+    public IEnumerable<ulong> EligibleLearners =>
+        Learners.Where(id => !Members.Any(member => member.Id == id && member.NeverVotes));
+
     /// <summary>This member leads and a majority stands behind it.</summary>
     public bool IsQuorateLeader => Role == RaftRole.Leader && HasQuorum;
 }

@@ -75,6 +75,7 @@ internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
                 member => new RaftPeer(member.Id, member.Name, [.. member.Addresses], member.Witness)
                 {
                     StorageId = member.StorageId,
+                    NeverVotes = member.NeverVotes,
                 })],
         };
     }

@@ -30,6 +30,8 @@ internal sealed class Membership
 
     public bool IsWitness(ulong id) => Find(id)?.Witness ?? false;
 
+    public bool NeverVotes(ulong id) => Find(id)?.NeverVotes ?? false;
+
     public Member? Find(ulong id) => Configuration.Members.FirstOrDefault(member => member.Id == id);
 
     /// <summary>Returns the highest value that a majority (of both sets of voters, if joint) has reached.</summary>

@@ -146,6 +146,7 @@ internal static class MembershipTransitions
         {
             var renewed = member.Clone();
             renewed.StorageId = _members.GetValueOrDefault(id)?.StorageId ?? 0;
+            renewed.NeverVotes |= _members.GetValueOrDefault(id)?.NeverVotes ?? false;
             return renewed;
         }
 

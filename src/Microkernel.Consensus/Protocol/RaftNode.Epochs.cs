@@ -29,8 +29,9 @@ internal sealed partial class RaftNode
 
     private bool IsUnconfirmed => _options.WasOff && !_hasMetPeer && !_isConfirmed;
 
-    private IEnumerable<ulong> Unanswered =>
-        _membership.All.Where(id => id != _options.Id && !_membership.IsWitness(id) && !_answered.Contains(id));
+    /// <summary>Only members that can be recovered are waited for.</summary>
+    private IEnumerable<ulong> Unanswered => _membership.All.Where(id =>
+        id != _options.Id && !_membership.IsWitness(id) && !_membership.NeverVotes(id) && !_answered.Contains(id));
 
     private RepeatedField<Recovery> Recoveries => _membership.Configuration.Recoveries;
 
@@ -47,6 +48,8 @@ internal sealed partial class RaftNode
         Require(
             _log.Committed > 0 && latest.Contains(_options.Id), "recover: this member has not received the log yet.");
         Require(!latest.IsWitness(_options.Id), "recover: a witness runs nothing, so it cannot continue alone.");
+        Require(
+            !latest.NeverVotes(_options.Id), "recover: this member's data directory is in memory, so it cannot vote.");
         Require(
             offId != _options.Id && latest.All.All(id => id == _options.Id || id == offId || !latest.IsVoter(id)),
             $"recover: others vote beside members {_options.Id} and {offId}.");

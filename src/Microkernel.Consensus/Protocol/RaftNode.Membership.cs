@@ -30,7 +30,10 @@ internal sealed partial class RaftNode
         }
 
         var change = new ConfigurationChange { Begin = transition };
-        MembershipTransitions.Apply(_membership, change);
+        var next = MembershipTransitions.Apply(_membership, change);
+        Require(
+            !next.Configuration.Voters.Any(next.NeverVotes),
+            "changes: a member whose data directory is in memory cannot vote.");
         AppendConfiguration(change, proposal);
         return true;
     }

@@ -4,13 +4,24 @@ namespace Microkernel.Core.Configuration;
 
 /// <summary>One founding member of the cluster, as <c>initial-cluster</c> names it.</summary>
 /// <param name="Name">Name of the node.</param>
-/// <param name="Id">Member number, 1 to 64.</param>
+/// <param name="Id">Id of its Raft member: the node's <see cref="Number"/>, and 100 more each time that the node has
+/// lost its state.</param>
 /// <param name="Addresses">Where its core listens, <c>host:port</c>; they are tried in turn.</param>
 /// <param name="IsWitness">Votes and keeps the log, runs nothing.</param>
 public sealed record ClusterMember(string Name, uint Id, IReadOnlyList<string> Addresses, bool IsWitness)
 {
+    private const uint IdStep = 100;
     private const string WitnessSuffix = "!witness";
     private const string Form = "name=ID@host:port[,host:port][!witness], ID from 1 to 64";
+
+    /// <summary>Gets the node's number, 1 to 64: <c>id</c> of its Node.</summary>
+    public uint Number => NumberOf(Id);
+
+    /// <summary>Returns the number of the node that a Raft member belongs to.</summary>
+    public static uint NumberOf(ulong id) => (uint)(id % IdStep);
+
+    /// <summary>Returns the member that takes this one's place when the node has lost its state.</summary>
+    public ClusterMember Successor() => this with { Id = Id + IdStep };
 
     /// <summary>Returns the form that <see cref="Parse"/> reads.</summary>
     public override string ToString() =>
@@ -31,7 +42,7 @@ public sealed record ClusterMember(string Name, uint Id, IReadOnlyList<string> A
         var at = rest.IndexOf('@', StringComparison.Ordinal);
         if (equals < 1 || at < equals ||
             !uint.TryParse(rest[(equals + 1)..at], NumberStyles.None, CultureInfo.InvariantCulture, out var id) ||
-            id is < 1 or > 64)
+            NumberOf(id) is < 1 or > 64)
         {
             throw new FormatException($"'{text}': expected {Form}");
         }

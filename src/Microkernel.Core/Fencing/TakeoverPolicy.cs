@@ -45,7 +45,7 @@ internal static class TakeoverPolicy
     {
         var voters = status.Voters.Union(status.OutgoingVoters).Where(id => id != status.Id).ToList();
         return voters.Count == 1 ? voters[0]
-            : voters.Count == 0 && status.IsWaitingForOthers ? status.Learners[0]
+            : voters.Count == 0 && status.IsWaitingForOthers ? status.EligibleLearners.First()
             : null;
     }
 

@@ -49,7 +49,7 @@ internal sealed partial class VoterReconciler(
     {
         foreach (var member in status.Members.Where(member => member.Id != status.Id))
         {
-            if (status.CaughtUpLearners.Contains(member.Id) && IsOnline(member.Name))
+            if (!member.NeverVotes && status.CaughtUpLearners.Contains(member.Id) && IsOnline(member.Name))
             {
                 await raft.ChangeMembershipAsync(new MembershipChange().AddVoter(member), ct);
                 LogReturned(logger, member.Name);

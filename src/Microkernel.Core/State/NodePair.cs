@@ -1,4 +1,5 @@
 using Microkernel.Consensus;
+using Microkernel.Core.Configuration;
 
 namespace Microkernel.Core.State;
 
@@ -17,9 +18,9 @@ internal sealed record NodePair(string Other, uint Side, bool BothVote)
             return null;
         }
 
-        var other = voters.Concat(status.Learners).FirstOrDefault();
+        var other = voters.Concat(status.EligibleLearners).FirstOrDefault();
         return members.Find(other) is { } found
-            ? new NodePair(found.Name, status.Id < other ? 0U : 1U, voters.Count == 1)
+            ? new NodePair(found.Name, ClusterMember.NumberOf(status.Id) < found.Number ? 0U : 1U, voters.Count == 1)
             : null;
     }
 }

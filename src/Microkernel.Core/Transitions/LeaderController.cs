@@ -183,7 +183,7 @@ internal sealed partial class LeaderController : RetryingService
         foreach (var member in _members.All)
         {
             var node = snapshot.Find(Object.SpecOneofCase.Node, member.Name)?.Clone();
-            if (node?.Node.Id == member.Id)
+            if (node?.Node.Id == member.Number)
             {
                 continue;
             }
@@ -191,14 +191,15 @@ internal sealed partial class LeaderController : RetryingService
             // A backup has another number for a node that was replaced since.
             if (node is not null)
             {
-                (node.Node.Id, node.Metadata.Revision, renumbered) = (member.Id, 0, true);
+                (node.Node.Id, node.Metadata.Revision, renumbered) = (member.Number, 0, true);
             }
 
             node ??= new Object
             {
                 Metadata =
                     new ObjectMeta { Name = member.Name, Generation = 1, Created = _time.GetUtcNow().ToTimestamp() },
-                Node = new NodeSpec { Id = member.Id, Role = member.IsWitness ? NodeRole.Witness : NodeRole.Member },
+                Node =
+                    new NodeSpec { Id = member.Number, Role = member.IsWitness ? NodeRole.Witness : NodeRole.Member },
             };
             changes.Add(StateWriter.Put(ObjectCodec.Key(node), node));
         }

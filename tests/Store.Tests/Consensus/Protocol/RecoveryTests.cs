@@ -97,6 +97,35 @@ public sealed class RecoveryTests
         Assert.Equal([2UL], _group[1].Membership.Configuration.Learners);
     }
 
+    [Fact]
+    public void MemberThatNeverVotes_IsNeitherPromotedNorRecovered()
+    {
+        var second = new RaftPeer(2, "", []);
+        _group[1].ProposeConfiguration(
+            new MembershipChange().AddLearner(second with { NeverVotes = true }).Transition, null);
+        Tick(1, 2);
+
+        Assert.Throws<InvalidMembershipChangeException>(
+            () => _group[1].ProposeConfiguration(new MembershipChange().AddVoter(second).Transition, null));
+        Assert.Throws<InvalidMembershipChangeException>(() => GoOnAlone(2, FenceProofKind.OperatorConfirmed));
+    }
+
+    [Fact]
+    public void SoleVoter_WasOff_DoesNotWaitForAMemberThatNeverVotes()
+    {
+        GoOnAlone(1, FenceProofKind.VerifiedOff);
+        _group[1].ProposeConfiguration(
+            new MembershipChange().Remove(2).AddLearner(new RaftPeer(102, "", []) { NeverVotes = true }).Transition,
+            null);
+        _group.CutOff(102);
+        Tick(1);
+
+        Restart(1);
+        Tick(1);
+
+        Assert.Equal(RaftRole.Leader, _group[1].Role);
+    }
+
     private Exception? Hears(ulong to, ulong from)
     {
         _group[from].Tick();
