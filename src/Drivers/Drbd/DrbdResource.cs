@@ -28,6 +28,13 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// <summary>Says what an operator has to see to; null when there is nothing.</summary>
     public string? Problem => Last is not { } state || WordsOn(state) is not { } words ? null : $"{name}: {words}";
 
+    /// <summary>The value of the attribute "problem:", which the status shows; empty without a split brain.</summary>
+    public string StatusProblem => SplitFrom.Count == 0
+        ? ""
+        : $"critical MK-DRBD-SPLIT-BRAIN {name} has a split brain: {node} and {NamesOf(SplitFrom)} were both written"
+            + " while apart, and no longer replicate. | Compare the data, then say whose is kept:"
+            + $" mkctl drbd resolve {name.Split(':')[0]} --keep NODE";
+
     /// <summary>Returns the name of the peer behind one of DRBD's numbers.</summary>
     public string PeerName(long id) => HostOf(id)?.Node ?? $"{id}";
 

@@ -16,6 +16,7 @@ internal static class NodeAttributes
     private const string ProgressPrefix = "progress:";
     private const string UniquePrefix = "unique:";
     private const string BootPrefix = "boot:";
+    private const string ProblemPrefix = "problem:";
     private const string ClusterPrefix = "cluster:";
 
     /// <summary>Attributes that drivers told and that still mean something, by node.</summary>
@@ -102,6 +103,25 @@ internal static class NodeAttributes
     public static string? BootRemedyAt(ClusterSnapshot snapshot, ResourceOnNode at) =>
         ReportedOf(snapshot, at, BootPrefix);
 
+    /// <summary>The problem that a resource's driver reports on a node; null for none, or a malformed one.</summary>
+    public static Problem? ProblemAt(ClusterSnapshot snapshot, ResourceOnNode at)
+    {
+        if (ReportedOf(snapshot, at, ProblemPrefix)?.Split(' ', 3) is not [var severity, var code, var text])
+        {
+            return null;
+        }
+
+        var parts = text.Split(" | ", 2);
+        return new Problem
+        {
+            Code = code,
+            Severity = severity == "critical" ? Severity.Critical : Severity.Warning,
+            About = new ObjectReference { Kind = "Resource", Name = at.Resource },
+            Message = parts[0],
+            Remedy = parts.ElementAtOrDefault(1) ?? "",
+        };
+    }
+
     /// <summary>How good it would be to promote a resource on a node; null when nothing was told.</summary>
     public static int? PromotionScoreOf(IReadOnlyDictionary<string, string> attributes, string resource) =>
         attributes.TryGetValue(PromotionPrefix + resource, out var value) ? Number(value) : null;
@@ -112,6 +132,7 @@ internal static class NodeAttributes
     public static string? ResourceOf(string attribute) =>
         attribute.StartsWith(PromotionPrefix, StringComparison.Ordinal) ? attribute[PromotionPrefix.Length..]
         : attribute.StartsWith(ProgressPrefix, StringComparison.Ordinal) ? attribute[ProgressPrefix.Length..]
+        : attribute.StartsWith(ProblemPrefix, StringComparison.Ordinal) ? attribute[ProblemPrefix.Length..]
         : null;
 
     /// <summary>What only one node may have and several do: what it is, its value, and the nodes.</summary>

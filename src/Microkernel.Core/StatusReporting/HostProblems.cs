@@ -7,7 +7,7 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.StatusReporting;
 
-/// <summary>The problems of hosts: their disks, their clocks, and what they start by themselves.</summary>
+/// <summary>The problems of hosts: disks, clocks, what they start at boot, and what their drivers report.</summary>
 internal static class HostProblems
 {
     /// <summary>Adds what online nodes report.</summary>
@@ -34,6 +34,13 @@ internal static class HostProblems
                     problems.Add(ProblemFinder.Make(ProblemKind.StartsAtBoot, "Resource", resource,
                         $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",
                         $"On {node}: {command}"));
+                }
+
+                // Each node of a replicated disk reports the same split brain.
+                if (NodeAttributes.ProblemAt(snapshot, new ResourceOnNode(node, resource)) is { } reported
+                    && !problems.Exists(known => known.Code == reported.Code && reported.About.Equals(known.About)))
+                {
+                    problems.Add(reported);
                 }
             }
 

@@ -63,6 +63,8 @@ public sealed class ProblemTests : IDisposable
         resource.SplitFrom = splits.Find("r0", resource.Last!);
         Assert.Contains("split brain: n1 and n2", resource.Problem, StringComparison.Ordinal);
         Assert.Contains("mkctl drbd resolve r0 --keep NODE", resource.Problem, StringComparison.Ordinal);
+        Assert.Matches(@"^critical MK-DRBD-SPLIT-BRAIN r0 .* n1 and n2 .* \| .*resolve r0", resource.StatusProblem);
+        Assert.Empty(Resource("StandAlone").StatusProblem);
 
         Assert.Empty(splits.Find("r0", Resource("Connected").Last!));
         Assert.Empty(splits.Find("r0", resource.Last!));

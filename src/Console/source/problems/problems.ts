@@ -23,9 +23,10 @@ export const problems = computed<readonly Problem[]>(() => {
         : { code: "MK-DRIVER-UNWELL", severity: Severity.WARNING, about: { kind: "Node", name: one.node }, message: one.text },
     ),
   );
-  return [...(head.value?.problems ?? []), ...new Map(found.map((one) => [keyOf(one), one])).values()].sort(
-    (one, other) => other.severity - one.severity,
-  );
+  const listed = head.value?.problems ?? [];
+  // The status has a split brain too, unless the core or the driver is of an earlier version.
+  const further = found.filter((one) => !listed.some((other) => keyOf(other) === keyOf(one)));
+  return [...listed, ...new Map(further.map((one) => [keyOf(one), one])).values()].sort((one, other) => other.severity - one.severity);
 });
 
 export const keyOf = ({ code, about, message }: Problem) => `${code} ${about?.name} ${code === "MK-DRIVER-UNWELL" ? message : ""}`;
