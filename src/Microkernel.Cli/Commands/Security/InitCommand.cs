@@ -4,6 +4,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Doctor;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
+using Microkernel.Manifests;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Certificates;
 using Microkernel.Security.Identities;
@@ -30,7 +31,7 @@ internal sealed class InitCommand : ClusterCommand
     {
         Description =
             "Initial member, name=ID@host:port[,host:port][!witness]; once for each. Writes the files of all of "
-                + "them below --output instead of creating the cluster on this host.",
+                + "them below --output-dir instead of creating the cluster on this host.",
         HelpName = "MEMBER",
     };
 
@@ -162,19 +163,33 @@ internal sealed class InitCommand : ClusterCommand
         var admin = new PkiDirectory(output);
         bootstrap.WritePerson(admin.AdminCertificate, admin.AdminKey, Role.Admin, "admin");
         PemFiles.WritePublic(admin.Authorities, bootstrap.AuthorityPem);
+        var rings = InitialRings.Of([.. members.Select(Read)]);
+        var ringFile = rings.Count > 0 ? Path.Combine(output, "rings.yaml") : string.Empty;
+        if (rings.Count > 0)
+        {
+            File.WriteAllText(ringFile, ManifestWriter.ToYaml(rings));
+        }
+
         session.Print(
-            StructuredResult.Of(("directories", directories), ("certificate", admin.AdminCertificate)),
+            StructuredResult.Of(
+                ("directories", directories), ("certificate", admin.AdminCertificate), ("rings", ringFile)),
             directories, () => directories.ForEach(session.Out.WriteLine));
         session.Remark(
             $"Copy each directory to /etc/microkernel of its node. Your certificate: {admin.AdminCertificate}.");
+        if (members.Length > 1)
+        {
+            session.Remark("Without a heartbeat ring a lost node is noticed late. " + (rings.Count > 0
+                ? $"When the cores run: mkctl apply -f {ringFile} (the Helm chart declares the rings by itself)."
+                : "A ring takes an IP address of each node: declare one, as 'mkctl explain ring' describes."));
+        }
     }
 
-    private static (string Name, IEnumerable<string> Hosts) Read(string member)
+    private static (string Name, string[] Hosts) Read(string member)
     {
         var rest = member.Split('=', 2);
         var at = member.IndexOf('@', StringComparison.Ordinal);
         return rest.Length == 2 && at > 0 && CertificateSubject.IsName(rest[0])
-            ? (rest[0], member[(at + 1)..].Split('!')[0].Split(',').Select(HostAddresses.HostOf))
+            ? (rest[0], [.. member[(at + 1)..].Split('!')[0].Split(',').Select(HostAddresses.HostOf)])
             : throw CommandFailure.Usage("--member", member, "name=ID@host:port[,host:port][!witness]");
     }
 }
