@@ -55,7 +55,7 @@ internal static class HostProblems
                 problems.Add(ProblemFinder.Make(ProblemKind.Clock, "Node", other,
                     $"The clock of {other} is {DurationText.Format(TimeSpan.FromSeconds(Math.Abs(seconds)))} "
                     + $"{(seconds > 0 ? "ahead of" : "behind")} that of {node}.",
-                    "Run a time synchronisation on both, as chrony: certificates, logs and failure timeouts depend on it."));
+                    "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend on it."));
             }
         }
     }

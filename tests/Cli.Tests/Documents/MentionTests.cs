@@ -31,6 +31,21 @@ public sealed partial class MentionTests
         }
     }
 
+    /// <summary>Most blocks cannot be run here: they need other hosts, devices or packages.</summary>
+    [Theory]
+    [MemberData(nameof(Documents))]
+    public void Command_InAShellBlock_Parses(string file)
+    {
+        var text = File.ReadAllText(Path.Combine(Repository.Root, file))
+            .Replace("\\\n", " ", StringComparison.Ordinal);
+        foreach (var command in ShellBlocks().Matches(text).SelectMany(block => Commands().Matches(block.Value)))
+        {
+            var line = command.Groups[1].Value.Replace('\'', '"');
+            var errors = Root().Parse(line).Errors;
+            Assert.True(errors.Count == 0, $"{file}: 'mkctl {line}': {string.Join("; ", errors)}");
+        }
+    }
+
     /// <summary>Takes out what says that a word may be left out or is one of several.</summary>
     private static string[] Words(string line)
     {
@@ -45,6 +60,12 @@ public sealed partial class MentionTests
     private static RootCommand Root() => CommandTree.Create(new CommandEnvironment(
         new Terminal { In = TextReader.Null, Out = TextWriter.Null, Error = TextWriter.Null, Environment = _ => null },
         new GlobalOptions()));
+
+    [GeneratedRegex("```sh\n.*?```", RegexOptions.Singleline)]
+    private static partial Regex ShellBlocks();
+
+    [GeneratedRegex(@"^ *mkctl (.+?)(?= +[#|>]| &&|;|$)", RegexOptions.Multiline)]
+    private static partial Regex Commands();
 
     [GeneratedRegex("`mkctl ([^`]+)`")]
     private static partial Regex Mentions();
