@@ -12,7 +12,7 @@ internal static class MultipathAgents
 
     public static IAgentClass<IResourceAgent> Create(DriverSetup setup)
     {
-        var keeper = new MapKeeper(new MultipathDaemon(), new MapConfiguration(ConfigurationFolder));
+        var keeper = new MapController(new MultipathDaemon(), new MapConfiguration(ConfigurationFolder));
         var maps = new MapAgent(keeper, setup);
         MultipathMetrics.Observe(maps);
         return new FixedAgentClass<IResourceAgent>("multipath", maps);

@@ -109,7 +109,7 @@ internal static class CoreServices
         AddHosted<AsyncMonitorTrigger>(services);
         AddHosted<FailureCleaner>(services);
         AddHosted<ReprobeOnDriverStart>(services);
-        AddHosted<FileKeeper>(services);
+        AddHosted<FileReconciler>(services);
         AddHosted<QuorumGuard>(services);
         AddHosted<StorageFencedGuard>(services);
         AddHosted<FenceDeviceMonitor>(services);

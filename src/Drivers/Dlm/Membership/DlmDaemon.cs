@@ -84,7 +84,7 @@ internal sealed partial class DlmDaemon : IMembershipObserver
         _monitor ??= DlmModule.OpenMonitor();
         var self = SelfOf(settings);
         _kernel.AddPeer(
-            new Peer(LockspaceKeeper.PeerName(_session.Node, self), self.Id, self.Address), isThisNode: true);
+            new Peer(LockspaceController.PeerName(_session.Node, self), self.Id, self.Address), isThisNode: true);
         Resume();
     }
 
@@ -162,7 +162,7 @@ internal sealed partial class DlmDaemon : IMembershipObserver
     {
         using var channel = DriverSocketChannel.Open(_session.CoreSocket);
         using var device = new LockDevice(_reports.Wake);
-        var keeper = new LockspaceKeeper(_kernel, _session.Node, SelfOf(settings), Earlier(), Draw);
+        var keeper = new LockspaceController(_kernel, _session.Node, SelfOf(settings), Earlier(), Draw);
         var link = new GroupLink(new GroupService.GroupServiceClient(channel), _reports, this);
         while (!ct.IsCancellationRequested)
         {
@@ -191,7 +191,7 @@ internal sealed partial class DlmDaemon : IMembershipObserver
         }
     }
 
-    void IMembershipObserver.Applied(LockspaceKeeper keeper)
+    void IMembershipObserver.Applied(LockspaceController keeper)
     {
         _notes.Write(ViewNote, $"{keeper.Applied} {keeper.Round}");
         _isMember = keeper.Epoch != 0;

@@ -15,7 +15,7 @@ internal sealed class GroupLink(
     /// Follows the group, and has the kernel do what each view asks for, until the node has nothing to share.
     /// </summary>
     /// <exception cref="RpcException">The core is gone, or has no quorum. The node stays a member.</exception>
-    public async Task ShareAsync(LockspaceKeeper keeper, IGroupProtocol protocol, CancellationToken ct)
+    public async Task ShareAsync(LockspaceController keeper, IGroupProtocol protocol, CancellationToken ct)
     {
         reports.Give(keeper);
         if (keeper.Announce() is not { } announced)

@@ -7,5 +7,5 @@ internal interface IMembershipObserver
     void Waiting();
 
     /// <summary>The last view has been applied, or the group was left.</summary>
-    void Applied(LockspaceKeeper keeper);
+    void Applied(LockspaceController keeper);
 }

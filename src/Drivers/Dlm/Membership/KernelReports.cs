@@ -37,7 +37,7 @@ internal sealed class KernelReports(TimeProvider time)
     }
 
     /// <summary>Gives the keeper what has come.</summary>
-    public void Give(LockspaceKeeper keeper)
+    public void Give(LockspaceController keeper)
     {
         lock (_lock)
         {

@@ -10,12 +10,12 @@ internal sealed class MapAgent : IResourceAgent, IDisposable
     /// <summary>How often multipathd is asked when the kernel tells nothing.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(2);
 
-    private readonly MapKeeper _keeper;
+    private readonly MapController _keeper;
     private readonly IDriverSession _rights;
     private readonly TimeProvider _time;
     private readonly ResourceWatch<WatchedMap> _watch;
 
-    public MapAgent(MapKeeper keeper, DriverSetup setup)
+    public MapAgent(MapController keeper, DriverSetup setup)
     {
         (_keeper, _rights, _time) = (keeper, setup.Session, setup.Time);
         _watch = new ResourceWatch<WatchedMap>(setup.State, LookInterval, LookAsync);

@@ -28,7 +28,7 @@ internal sealed record DomainView(string Name, DomainEntry? Entry, bool IsKept)
         }
 
         // The process first: one that ends between the two looks has left the domain as the second finds it.
-        var isKept = DomainKeeper.Lives(name);
+        var isKept = XlDaemon.Lives(name);
         return new DomainView(name, await EntryAsync(name, cancellationToken), isKept);
     }
 

@@ -12,7 +12,7 @@ public sealed class QueueingTests : IDisposable
     private readonly TestFolder _folder = new();
     private readonly Socket _listener = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly ConcurrentQueue<string> _commands = [];
-    private readonly MapKeeper _keeper;
+    private readonly MapController _keeper;
 
     public QueueingTests()
     {
@@ -20,7 +20,7 @@ public sealed class QueueingTests : IDisposable
         _listener.Bind(new UnixDomainSocketEndPoint(address));
         _listener.Listen();
         _ = AnswerAsync();
-        _keeper = new MapKeeper(new MultipathDaemon(address), new MapConfiguration(_folder.Path));
+        _keeper = new MapController(new MultipathDaemon(address), new MapConfiguration(_folder.Path));
     }
 
     public void Dispose()

@@ -90,14 +90,14 @@ internal sealed class SimulatedLocks : IMembershipObserver
         // Whoever waits for ever is found by what is not shared in the end.
     }
 
-    void IMembershipObserver.Applied(LockspaceKeeper keeper) => _note = (keeper.Applied, keeper.Round);
+    void IMembershipObserver.Applied(LockspaceController keeper) => _note = (keeper.Applied, keeper.Round);
 
     private async Task RunAsync(HostTime time, CancellationToken ct)
     {
         var core = new GroupService.GroupServiceClient(new SimulatedCalls(
             _world, time, () => _host.Core is { } core ? new Endpoint(core.Process, core.Calls) : null, _ => false));
         var self = new Member { Id = _host.Id, Boot = $"{_host.Boots}", Address = $"10.0.0.{_host.Id}" };
-        var name = LockspaceKeeper.PeerName(_host.Name, self);
+        var name = LockspaceController.PeerName(_host.Name, self);
         if (!Kernel.Peers.Contains(name))
         {
             Kernel.AddPeer(new(name, self.Id, self.Address), isThisNode: true);
@@ -112,7 +112,7 @@ internal sealed class SimulatedLocks : IMembershipObserver
             ["LOCKSPACE"] = lockspace,
             ["RELEASE_RECOVER"] = withdraws ? "1" : "0",
         }));
-        var keeper = new LockspaceKeeper(Kernel, _host.Name, self, _note, () => (uint)_world.Random.Next());
+        var keeper = new LockspaceController(Kernel, _host.Name, self, _note, () => (uint)_world.Random.Next());
         var link = new GroupLink(core, reports, this);
         while (true)
         {

@@ -16,7 +16,7 @@ namespace Microkernel.Drivers.Dlm.Membership;
 /// starts. The lock manager says what it was told, as the names there have the boot and the instance: a driver that
 /// dies at any moment is followed by one that continues from there.
 /// </remarks>
-internal sealed class LockspaceKeeper
+internal sealed class LockspaceController
 {
     private const int AlreadyExists = 17;
 
@@ -47,7 +47,7 @@ internal sealed class LockspaceKeeper
     /// <param name="earlier">The last view that the earlier instance applied, and its round; null when none is
     /// known.</param>
     /// <param name="draw">Gives random numbers.</param>
-    public LockspaceKeeper(
+    public LockspaceController(
         ILockManager kernel, string node, Member self, (ulong Epoch, uint Round)? earlier, Func<uint> draw)
     {
         (_kernel, _node, _self, _draw) = (kernel, node, self.Clone(), draw);

@@ -5,7 +5,7 @@ using Microkernel.Drivers.Multipath.Daemon;
 namespace Microkernel.Drivers.Multipath.Maps;
 
 /// <summary>Makes, tends and removes maps by way of multipathd.</summary>
-internal sealed class MapKeeper(MultipathDaemon daemon, MapConfiguration configuration)
+internal sealed class MapController(MultipathDaemon daemon, MapConfiguration configuration)
 {
     private static readonly TimeSpan ToolTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);

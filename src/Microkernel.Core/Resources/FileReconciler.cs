@@ -11,10 +11,10 @@ namespace Microkernel.Core.Resources;
 /// <summary>
 /// Keeps all Files in place on this host: at each change of the configuration, and every ten seconds.
 /// </summary>
-internal sealed partial class FileKeeper(
+internal sealed partial class FileReconciler(
     LocalFiles files, LocalResources local, DriverRegistry drivers, ClusterTracker tracker, IQuorum quorum,
     NodeIdentity self, TimeProvider time,
-    ILogger<FileKeeper> logger) : RetryingService(time, Interval)
+    ILogger<FileReconciler> logger) : RetryingService(time, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 

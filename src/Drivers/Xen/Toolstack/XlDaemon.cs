@@ -4,7 +4,7 @@ namespace Microkernel.Drivers.Xen.Toolstack;
 /// Finds the process that `xl create` leaves behind for each domain: it clears away what has ended, and makes the
 /// domain anew when the guest reboots. While it lives, a domain that is not listed may be back in a moment.
 /// </summary>
-internal static class DomainKeeper
+internal static class XlDaemon
 {
     private const string LogFolder = "/var/log/xen";
 

@@ -9,7 +9,7 @@ namespace Microkernel.Drivers.Dlm.Tests;
 /// What the kernel is told when nodes come, leave and are lost. The simulation of whole clusters does the same under
 /// faults.
 /// </summary>
-public sealed class LockspaceKeeperTests
+public sealed class LockspaceControllerTests
 {
     private static readonly Member A = new() { Id = 1, Boot = "a1", Address = "10.0.0.1" };
     private readonly FakeLockManager _kernel = new();
@@ -155,7 +155,7 @@ public sealed class LockspaceKeeperTests
     public void Driver_StartsAgainAndNothingHasChanged_LeavesLockspacesAlone()
     {
         _kernel.Add("data", id: 5, isStopped: false, "a.00000002");
-        var keeper = new LockspaceKeeper(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
+        var keeper = new LockspaceController(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
 
         keeper.Begin(View(4, ("a", keeper.Announce()!)));
 
@@ -170,7 +170,7 @@ public sealed class LockspaceKeeperTests
     {
         _kernel.Add("data", id: 5, isStopped: true, "a.00000002");
 
-        var keeper = new LockspaceKeeper(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
+        var keeper = new LockspaceController(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
 
         Assert.NotEqual(9u, keeper.Announce()!.Round);
     }
@@ -182,7 +182,7 @@ public sealed class LockspaceKeeperTests
         _kernel.Add("data", id: 5, isStopped: false, "a.00000002");
         _kernel.Add("logs", id: 7, isStopped: false, "a.00000003");
         _kernel.Waiters = 1;
-        var keeper = new LockspaceKeeper(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
+        var keeper = new LockspaceController(_kernel, "a", A, (Epoch: 4, Round: 9), () => ++_drawn);
         keeper.Begin(View(4, ("a", keeper.Announce()!)));
 
         keeper.Reported("data", joins: false);
@@ -192,15 +192,15 @@ public sealed class LockspaceKeeperTests
         Assert.Equal(["answer data", "answer logs", "peer a.a1=1"], _kernel.Told);
     }
 
-    private LockspaceKeeper Begin()
+    private LockspaceController Begin()
     {
         _kernel.AddPeer(new("a.a1", 1, A.Address), isThisNode: true);
         _kernel.Told.Clear();
-        return new LockspaceKeeper(_kernel, "a", A, null, () => ++_drawn);
+        return new LockspaceController(_kernel, "a", A, null, () => ++_drawn);
     }
 
     /// <summary>A node that has "data" mounted, with others.</summary>
-    private (LockspaceKeeper Keeper, Member Own) Running(params (string Node, Member Member)[] others)
+    private (LockspaceController Keeper, Member Own) Running(params (string Node, Member Member)[] others)
     {
         var keeper = Begin();
         _kernel.Add("data");
@@ -211,7 +211,7 @@ public sealed class LockspaceKeeperTests
         return (keeper, own);
     }
 
-    private static void Apply(LockspaceKeeper keeper)
+    private static void Apply(LockspaceController keeper)
     {
         keeper.Stop();
         keeper.Start();
