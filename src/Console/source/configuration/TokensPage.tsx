@@ -38,7 +38,7 @@ function deleteTokens(tokens: readonly TokenInfo[]): Action {
   return {
     label: "Delete",
     needs: IdentityService.method.deleteToken,
-    question: { title: `Delete the token of ${named}?`, text: ["Whoever uses it is signed out at once."] },
+    question: { title: `Delete the token of ${named}?`, text: ["Anyone who uses it is signed out at once."] },
     run: async () => {
       for (const { id } of tokens) await identity.deleteToken({ id });
       return `Deleted: ${named}.`;

@@ -89,7 +89,7 @@ function Dialog({ action }: { action: Action }) {
         {wanted && (
           <label>
             <span>
-              Type <strong>{wanted}</strong> to go on
+              Type <strong>{wanted}</strong> to continue
             </span>
             <input value={typed} onInput={(event) => setTyped(event.currentTarget.value)} autocomplete="off" spellcheck={false} />
           </label>
