@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import type { Object$ as Declared } from "../../generated/microkernel/v1/object_pb.js";
 import { WatchResponse_Change as Change } from "../../generated/microkernel/v1/object_service_pb.js";
-import { naturally } from "../parts/words";
+import { naturally } from "../components/words";
 import { objects, patient } from "./clients";
 import { repeat } from "./connection";
 

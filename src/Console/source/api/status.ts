@@ -9,7 +9,7 @@ import type {
   StatusNames,
   WatchStatusResponse,
 } from "../../generated/microkernel/v1/status_pb.js";
-import { naturally } from "../parts/words";
+import { naturally } from "../components/words";
 import { cluster, patient } from "./clients";
 import { pause, reopenStreams, server } from "./connection";
 import { findOtherNode } from "./otherNodes";

@@ -6,10 +6,10 @@ import { followEvents } from "../api/events";
 import { followObjects } from "../api/objects";
 import { may, session, signOut } from "../api/session";
 import { denial, followStatus, head, lostSince } from "../api/status";
-import { PageHeading } from "../parts/Page";
-import { asked } from "../parts/question";
-import { QuestionDialog } from "../parts/QuestionDialog";
-import { Told } from "../parts/Told";
+import { PageHeading } from "../components/Page";
+import { asked } from "../components/question";
+import { QuestionDialog } from "../components/QuestionDialog";
+import { Notice } from "../components/Notice";
 import { Banners } from "./Banners";
 import { Header } from "./Header";
 import { Missing } from "./Missing";
@@ -71,7 +71,7 @@ function Inside() {
         <Banners />
         <div class="content">{hasStatus ? <Page key={address} /> : <Waiting />}</div>
       </main>
-      <Told />
+      <Notice />
       <QuestionDialog />
     </div>
   );

@@ -1,7 +1,7 @@
 import { server } from "../api/connection";
 import { originsOf, othersThan } from "../api/otherNodes";
 import { head, lostSince, nodes, otherNode } from "../api/status";
-import { clock, clockWords } from "../parts/Ago";
+import { clock, clockWords } from "../components/Ago";
 
 const samePageAt = (origin: string) => `${origin}/${location.hash}`;
 

@@ -1,7 +1,7 @@
 import { session, signOut } from "../api/session";
 import { head, lostSince } from "../api/status";
-import { MenuIcon } from "../parts/icons";
-import { StandMark } from "../parts/Mark";
+import { MenuIcon } from "../components/icons";
+import { StateBadge } from "../components/Badge";
 import { health } from "../problems/problems";
 import { to } from "./route";
 
@@ -20,7 +20,7 @@ export function Header({ isMenuOpen, toggleMenu }: { isMenuOpen: boolean; toggle
         {head.value?.cluster ?? "Microkernel"}
       </a>
       <a class={`health ${health.value.tone}`} href={to()}>
-        <StandMark stand={health.value} />
+        <StateBadge displayState={health.value} />
       </a>
       <p>
         {head.value && !lostSince.value && <span class="minor">live from {head.value.node}</span>}

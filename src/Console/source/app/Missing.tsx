@@ -1,4 +1,4 @@
-import { PageHeading } from "../parts/Page";
+import { PageHeading } from "../components/Page";
 import { to } from "./route";
 
 /** For an address that leads nowhere. */

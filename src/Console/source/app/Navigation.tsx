@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
 import { may } from "../api/session";
 import { head, nodes } from "../api/status";
-import { FoldIcon, GroupIcon } from "../parts/icons";
-import { StandMark } from "../parts/Mark";
-import { ofNode, together, type Stand } from "../parts/stand";
-import { placesOf, standOf, wholes, type Whole } from "../resource/whole";
+import { FoldIcon, GroupIcon } from "../components/icons";
+import { StateBadge } from "../components/Badge";
+import { ofNode, together, type DisplayState } from "../components/displayState";
+import { placesOf, displayStateOf, wholes, type Whole } from "../resource/whole";
 import { pages } from "./pages";
 import { route, to } from "./route";
 
@@ -35,10 +35,14 @@ export function Navigation() {
       <nav class="tree" aria-label="Nodes and resources">
         <ul>
           {nodes.value.map((node) => (
-            <Branch key={node.name} name={node.name} stand={ofNode(node)} here={on(node.name)} isNode />
+            <Branch key={node.name} name={node.name} displayState={ofNode(node)} here={on(node.name)} isNode />
           ))}
           {on("").length > 0 && (
-            <Branch name={head.value?.quorate ? "Not running" : "Not known"} stand={together(on("").map(standOf))} here={on("")} />
+            <Branch
+              name={head.value?.quorate ? "Not running" : "Not known"}
+              displayState={together(on("").map(displayStateOf))}
+              here={on("")}
+            />
           )}
         </ul>
       </nav>
@@ -46,15 +50,25 @@ export function Navigation() {
   );
 }
 
-function Branch({ name, stand, here, isNode }: { name: string; stand: Stand; here: readonly Whole[]; isNode?: boolean }) {
+function Branch({
+  name,
+  displayState,
+  here,
+  isNode,
+}: {
+  name: string;
+  displayState: DisplayState;
+  here: readonly Whole[];
+  isNode?: boolean;
+}) {
   const [chosen, setChosen] = useState<boolean>();
   const isOpen = chosen ?? wholes.value.length <= openMax;
-  const worst = together(here.map(standOf));
+  const worst = together(here.map(displayStateOf));
   const label = (
     <>
-      <StandMark stand={stand} quiet />
+      <StateBadge displayState={displayState} quiet />
       <span class="name">{name}</span>
-      {isNode && !isOpen && here.length > 0 && ["bad", "uneasy"].includes(worst.tone) && <StandMark stand={worst} quiet />}
+      {isNode && !isOpen && here.length > 0 && ["bad", "uneasy"].includes(worst.tone) && <StateBadge displayState={worst} quiet />}
       {here.length > 0 && <span class="number">{here.length}</span>}
     </>
   );
@@ -80,7 +94,7 @@ function Branch({ name, stand, here, isNode }: { name: string; stand: Stand; her
           {here.map((whole) => (
             <li key={whole.name}>
               <a href={to(whole.kind, whole.name)} aria-current={current(whole.kind, whole.name)}>
-                <StandMark stand={standOf(whole)} quiet />
+                <StateBadge displayState={displayStateOf(whole)} quiet />
                 <span class="name">{whole.name}</span>
                 {whole.kind === "group" && <GroupIcon />}
               </a>

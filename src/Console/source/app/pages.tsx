@@ -18,7 +18,7 @@ import { HistoryPage } from "../history/HistoryPage";
 import { AddNodePage } from "../node/AddNodePage";
 import { NodePage } from "../node/NodePage";
 import { NodesPage } from "../node/NodesPage";
-import * as icons from "../parts/icons";
+import * as icons from "../components/icons";
 import { WhatIfPage } from "../plan/WhatIfPage";
 import { ResourcePage } from "../resource/ResourcePage";
 import { ResourcesPage } from "../resource/ResourcesPage";

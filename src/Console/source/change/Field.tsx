@@ -1,7 +1,7 @@
 import { createContext, type ComponentChildren } from "preact";
 import { useContext } from "preact/hooks";
 import type { FieldProblem } from "../api/failures";
-import { plain } from "../parts/words";
+import { plain } from "../components/words";
 
 /** What is wrong with the fields of a form, and what may not be meant, by their paths. */
 export const Findings = createContext<{ problems: readonly FieldProblem[]; warnings: readonly FieldProblem[] }>({

@@ -8,7 +8,7 @@ import { go, to } from "../app/route";
 import { kinds } from "../manifest/forms";
 import { helpOnField, helpOnMessage, wordsOf } from "../manifest/help";
 import { fieldsIn, withField, writtenOf, type Fields } from "../manifest/tree";
-import { PageHeading, Panel, Reading } from "../parts/Page";
+import { PageHeading, Panel, Reading } from "../components/Page";
 import { YamlBeside } from "../yaml/YamlBeside";
 import { useAgent, useAgents } from "./agents";
 import { ChoiceField, Findings, hasPlace, TextField } from "./Field";

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { allOf } from "../api/objects";
 import type { Fields, Tree } from "../manifest/tree";
-import { AddIcon, CloseIcon } from "../parts/icons";
+import { AddIcon, CloseIcon } from "../components/icons";
 import { Help, type Labelled } from "./Field";
 
 interface Row {

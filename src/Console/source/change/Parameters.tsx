@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { AgentParameterType as Type, type AgentInfo, type AgentParameter } from "../../generated/microkernel/v1/agent_pb.js";
 import { fieldsIn, withField, type Fields, type Tree } from "../manifest/tree";
-import { Fold } from "../parts/Page";
+import { Fold } from "../components/Page";
 import { ChoiceField, TextField, useHasFindings } from "./Field";
 import { MapField } from "./MapField";
 import { SecretField } from "./SecretField";

@@ -1,5 +1,5 @@
 import { withField, type Fields } from "../manifest/tree";
-import { CloseIcon } from "../parts/icons";
+import { CloseIcon } from "../components/icons";
 import { Field, useControl, type Labelled } from "./Field";
 import { typedValue } from "./secrets";
 

@@ -2,9 +2,9 @@ import { OperationService } from "../../generated/microkernel/v1/operation_pb.js
 import { PendingKind, type PendingRequest } from "../../generated/microkernel/v1/status_pb.js";
 import { operations } from "../api/clients";
 import { head, lostSince, nodes } from "../api/status";
-import { Offers } from "../parts/Offers";
-import type { Action } from "../parts/question";
-import { count, plain, some } from "../parts/words";
+import { Offers } from "../components/Offers";
+import type { Action } from "../components/question";
+import { count, plain, some } from "../components/words";
 
 const cancel = ({ kind, about }: PendingRequest): Action[] =>
   ![PendingKind.MOVE, PendingKind.RESTART, PendingKind.REMOVAL].includes(kind)

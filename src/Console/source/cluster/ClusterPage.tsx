@@ -1,8 +1,8 @@
 import { to } from "../app/route";
 import { create } from "../configuration/actions";
 import { EventList } from "../history/EventList";
-import { Mark } from "../parts/Mark";
-import { PageHeading, Panel } from "../parts/Page";
+import { Badge } from "../components/Badge";
+import { PageHeading, Panel } from "../components/Page";
 import { health } from "../problems/problems";
 import { Problems } from "../problems/Problems";
 import { Activity } from "./Activity";
@@ -17,7 +17,7 @@ export const ClusterPage = () => (
     <PageHeading
       title={
         <>
-          <Mark {...health.value} /> {health.value.word}
+          <Badge {...health.value} /> {health.value.word}
         </>
       }
       offers={create("Add a resource", to("add"))}

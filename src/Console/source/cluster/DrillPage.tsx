@@ -3,22 +3,22 @@ import { DrillService } from "../../generated/microkernel/v1/drill_service_pb.js
 import { drills, patient } from "../api/clients";
 import { head, isChangeable } from "../api/status";
 import { useAnswer } from "../api/useAnswer";
-import { Ago } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Answered, Facts, PageHeading, Panel } from "../parts/Page";
-import type { Action } from "../parts/question";
-import { aged, type Stand } from "../parts/stand";
-import { Table } from "../parts/Table";
-import { count, naturally, plain } from "../parts/words";
+import { Ago } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Answered, Facts, PageHeading, Panel } from "../components/Page";
+import type { Action } from "../components/question";
+import { aged, type DisplayState } from "../components/displayState";
+import { Table } from "../components/Table";
+import { count, naturally, plain } from "../components/words";
 
-export const ofVerdict = (verdict: DrillVerdict | undefined): Stand =>
+export const ofVerdict = (verdict: DrillVerdict | undefined): DisplayState =>
   verdict === DrillVerdict.SURVIVES
     ? { word: "would work", tone: "good", shape: "full" }
     : verdict === DrillVerdict.FAILS
       ? { word: "would fail", tone: "bad", shape: "cross" }
       : { word: "not known", tone: "uneasy", shape: "question" };
 
-const ofWeight = (weight: DrillWeight): Stand =>
+const ofWeight = (weight: DrillWeight): DisplayState =>
   weight === DrillWeight.OBSTACLE
     ? { word: "obstacle", tone: "bad", shape: "cross" }
     : weight === DrillWeight.WARNING
@@ -48,7 +48,7 @@ export function DrillPage() {
         <>
           <Panel title="Verdict">
             <p>
-              <StandMark stand={aged(ofVerdict(drill.verdict))} />: {drill.summary}
+              <StateBadge displayState={aged(ofVerdict(drill.verdict))} />: {drill.summary}
               {drill.time && (
                 <>
                   , checked <Ago time={drill.time} suffix=" ago" />
@@ -58,7 +58,7 @@ export function DrillPage() {
             <Facts
               facts={drill.losses
                 .toSorted((one, other) => naturally(one.node, other.node))
-                .map(({ node, verdict }) => [`Without ${node}`, <StandMark key={node} stand={aged(ofVerdict(verdict))} />])}
+                .map(({ node, verdict }) => [`Without ${node}`, <StateBadge key={node} displayState={aged(ofVerdict(verdict))} />])}
             />
           </Panel>
           <Panel title="Findings">
@@ -69,7 +69,7 @@ export function DrillPage() {
                   nameOf={({ message, losses }) => `${message} ${losses}`}
                   empty={report ? "The last drill found nothing." : "There was no drill yet."}
                   columns={[
-                    { title: "Weight", cell: ({ weight }) => <StandMark stand={ofWeight(weight)} /> },
+                    { title: "Weight", cell: ({ weight }) => <StateBadge displayState={ofWeight(weight)} /> },
                     {
                       title: "Finding",
                       cell: ({ message, remedy }) => (

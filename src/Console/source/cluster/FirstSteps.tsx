@@ -5,8 +5,8 @@ import { may } from "../api/session";
 import { head, nodes, resources } from "../api/status";
 import { to } from "../app/route";
 import { unfenced } from "../fencing/devices";
-import { Mark } from "../parts/Mark";
-import { Panel } from "../parts/Page";
+import { Badge } from "../components/Badge";
+import { Panel } from "../components/Page";
 
 /** What a new cluster needs before it can take over anything; it is gone once there are two hosts and a resource. */
 export function FirstSteps() {
@@ -44,7 +44,7 @@ export function FirstSteps() {
 
 const Step = ({ isDone, title, address, children }: { isDone: boolean; title: string; address: string; children: string | false }) => (
   <li>
-    <Mark tone={isDone ? "good" : "faint"} shape={isDone ? "full" : "empty"} />
+    <Badge tone={isDone ? "good" : "faint"} shape={isDone ? "full" : "empty"} />
     <div>
       <a href={address}>{title}</a>
       {isDone && " (done)"}

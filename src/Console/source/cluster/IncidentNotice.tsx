@@ -4,8 +4,8 @@ import { historyOf } from "../history/filter";
 import type { Incident } from "../history/incidents";
 import { titleOf, useOutcome } from "../history/outcome";
 import { recentIncidents } from "../history/recent";
-import { momentWords, now } from "../parts/Ago";
-import { count } from "../parts/words";
+import { momentWords, now } from "../components/Ago";
+import { count } from "../components/words";
 
 /** Long enough for a weekend and a holiday. */
 const shownMs = 7 * 86_400_000;

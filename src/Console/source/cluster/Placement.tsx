@@ -3,10 +3,10 @@ import { head, nodes, resources } from "../api/status";
 import { to } from "../app/route";
 import { Load } from "../node/Load";
 import { remarks } from "../node/remarks";
-import { StandMark } from "../parts/Mark";
-import { Panel } from "../parts/Page";
-import { ofInstance, ofNode, ofResource, together, type Stand } from "../parts/stand";
-import { count } from "../parts/words";
+import { StateBadge } from "../components/Badge";
+import { Panel } from "../components/Page";
+import { ofInstance, ofNode, ofResource, together, type DisplayState } from "../components/displayState";
+import { count } from "../components/words";
 
 /** With more nodes than this each has one line. */
 const cardsMax = 6;
@@ -36,14 +36,14 @@ export function Placement() {
             <strong>{head.value?.quorate ? "Not running" : `Not on ${head.value?.node}`}</strong>{" "}
             <span class="faint">{count(idle.length, "resource")}</span>
           </p>
-          <Squares all={idle} standOf={ofResource} />
+          <Squares all={idle} displayStateOf={ofResource} />
         </div>
       )}
     </Panel>
   );
 }
 
-const standOn =
+const displayStateOn =
   (node: string) =>
   ({ instances }: ResourceStatus) =>
     together(instances.filter((one) => one.node === node).map(ofInstance));
@@ -51,19 +51,19 @@ const standOn =
 const Card = ({ node, here }: { node: NodeStatus; here: readonly ResourceStatus[] }) => (
   <li>
     <p>
-      <a href={to("node", node.name)}>{node.name}</a> <StandMark stand={ofNode(node)} />{" "}
+      <a href={to("node", node.name)}>{node.name}</a> <StateBadge displayState={ofNode(node)} />{" "}
       <span class="faint">
         {[...remarks(node), ...(node.witness ? [] : [count(here.length, "resource")])].map((remark) => ` · ${remark}`)}
       </span>
     </p>
     <Load node={node.name} />
-    <Squares all={here} standOf={standOn(node.name)} />
+    <Squares all={here} displayStateOf={displayStateOn(node.name)} />
   </li>
 );
 
 const Line = ({ node, here }: { node: NodeStatus; here: readonly ResourceStatus[] }) => (
   <li>
-    <StandMark stand={together([ofNode(node), ...here.map(standOn(node.name))])} quiet />
+    <StateBadge displayState={together([ofNode(node), ...here.map(displayStateOn(node.name))])} quiet />
     <a href={to("node", node.name)} title={node.name}>
       {node.name}
     </a>
@@ -75,26 +75,26 @@ const Line = ({ node, here }: { node: NodeStatus; here: readonly ResourceStatus[
 );
 
 /** Squares are for the pointer: for the keyboard and for screen readers the page of resources has the same. */
-function Squares({ all, standOf }: { all: readonly ResourceStatus[]; standOf: (resource: ResourceStatus) => Stand }) {
+function Squares({ all, displayStateOf }: { all: readonly ResourceStatus[]; displayStateOf: (resource: ResourceStatus) => DisplayState }) {
   const isNamed = resources.value.length <= namedMax;
   return all.length === 0 ? null : (
     <div class={isNamed ? "chips" : "squares"} aria-hidden={!isNamed}>
       {all.map((resource) => {
-        const stand = standOf(resource);
+        const displayState = displayStateOf(resource);
         return (
           <a
             key={resource.name}
-            class={stand.tone}
+            class={displayState.tone}
             href={to("resource", resource.name)}
-            title={`${resource.name}: ${stand.word}`}
+            title={`${resource.name}: ${displayState.word}`}
             tabIndex={isNamed ? undefined : -1}
           >
             {isNamed ? (
               <>
-                <StandMark stand={stand} quiet /> {resource.name}
+                <StateBadge displayState={displayState} quiet /> {resource.name}
               </>
             ) : (
-              signs[stand.shape]
+              signs[displayState.shape]
             )}
           </a>
         );

@@ -4,10 +4,10 @@ import { declared, specOf } from "../api/objects";
 import { head, lostSince, nodes, resources } from "../api/status";
 import { to } from "../app/route";
 import { unfenced } from "../fencing/devices";
-import { Ago } from "../parts/Ago";
-import { Mark } from "../parts/Mark";
-import type { Shape, Tone } from "../parts/stand";
-import { capital, count, some } from "../parts/words";
+import { Ago } from "../components/Ago";
+import { Badge } from "../components/Badge";
+import type { Shape, Tone } from "../components/displayState";
+import { capital, count, some } from "../components/words";
 import { ofVerdict } from "./DrillPage";
 
 const shapes: Record<Tone, Shape> = { good: "full", uneasy: "half", bad: "cross", faint: "question" };
@@ -45,7 +45,7 @@ function Tile({
     <li class={shown}>
       <a href={to(page)}>{title}</a>
       <strong>
-        <Mark tone={shown} shape={shapes[shown]} /> {isKnown ? value : "Not known"}
+        <Badge tone={shown} shape={shapes[shown]} /> {isKnown ? value : "Not known"}
       </strong>
       <span class="faint">{isKnown ? children : `last: ${value}`}</span>
     </li>

@@ -3,9 +3,9 @@ import { OrderAction, OrderKind, type ResourceSet } from "../../generated/microk
 import { allOf, kindOf, nameOf, type Declared } from "../api/objects";
 import { to } from "../app/route";
 import { infinity } from "../manifest/scalars";
-import { PageHeading, Panel } from "../parts/Page";
-import { Table } from "../parts/Table";
-import { count } from "../parts/words";
+import { PageHeading, Panel } from "../components/Page";
+import { Table } from "../components/Table";
+import { count } from "../components/words";
 import { create, objectOffers } from "./actions";
 import { ObjectTable } from "./ObjectTable";
 

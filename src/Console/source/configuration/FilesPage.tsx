@@ -1,6 +1,6 @@
 import { allOf } from "../api/objects";
 import { to } from "../app/route";
-import { PageHeading, Panel } from "../parts/Page";
+import { PageHeading, Panel } from "../components/Page";
 import { create } from "./actions";
 import { ObjectTable } from "./ObjectTable";
 

@@ -5,9 +5,9 @@ import { wordsFor } from "../api/failures";
 import { allOf, type Spec } from "../api/objects";
 import { head, nodes } from "../api/status";
 import { to } from "../app/route";
-import { PageHeading, Panel } from "../parts/Page";
-import type { Action } from "../parts/question";
-import { count } from "../parts/words";
+import { PageHeading, Panel } from "../components/Page";
+import type { Action } from "../components/question";
+import { count } from "../components/words";
 import { create } from "./actions";
 import { ObjectTable } from "./ObjectTable";
 

@@ -1,7 +1,7 @@
 import { declared, kindOf, nameOf, type Declared } from "../api/objects";
-import { Notes, Reading } from "../parts/Page";
-import type { Offer } from "../parts/question";
-import { Table, type Column } from "../parts/Table";
+import { Notes, Reading } from "../components/Page";
+import type { Offer } from "../components/question";
+import { Table, type Column } from "../components/Table";
 import { objectOffers } from "./actions";
 
 /** Objects by their names, each to be changed, labelled or deleted. */

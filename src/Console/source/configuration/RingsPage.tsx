@@ -2,8 +2,8 @@ import { allOf, type Spec } from "../api/objects";
 import { head } from "../api/status";
 import { to } from "../app/route";
 import { Heard } from "../node/Rings";
-import { Facts, PageHeading, Panel } from "../parts/Page";
-import { naturally } from "../parts/words";
+import { Facts, PageHeading, Panel } from "../components/Page";
+import { naturally } from "../components/words";
 import { create } from "./actions";
 import { ObjectTable } from "./ObjectTable";
 

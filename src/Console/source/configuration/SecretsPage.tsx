@@ -1,7 +1,7 @@
 import { allOf, declared, nameOf } from "../api/objects";
 import { to } from "../app/route";
 import { differencesOf } from "../manifest/differences";
-import { PageHeading, Panel } from "../parts/Page";
+import { PageHeading, Panel } from "../components/Page";
 import { create } from "./actions";
 import { ObjectTable } from "./ObjectTable";
 

@@ -1,7 +1,7 @@
 import type { Declared } from "../api/objects";
 import { wordsOf } from "../manifest/help";
 import { fieldsIn, manifestOf, type Fields, type Tree } from "../manifest/tree";
-import { Facts } from "../parts/Page";
+import { Facts } from "../components/Page";
 
 /** What an object says that is not the default. */
 export function SpecFacts({ object }: { object: Declared | undefined }) {

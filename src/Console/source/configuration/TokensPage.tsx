@@ -5,10 +5,10 @@ import { identity } from "../api/clients";
 import { wordsFor } from "../api/failures";
 import { isChangeable } from "../api/status";
 import { useAnswer } from "../api/useAnswer";
-import { Answered, PageHeading, Panel } from "../parts/Page";
-import { told, type Action } from "../parts/question";
-import { Table } from "../parts/Table";
-import { naturally, some } from "../parts/words";
+import { Answered, PageHeading, Panel } from "../components/Page";
+import { told, type Action } from "../components/question";
+import { Table } from "../components/Table";
+import { naturally, some } from "../components/words";
 
 const roles = {
   viewer: "viewer: only looks",

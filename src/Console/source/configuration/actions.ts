@@ -4,8 +4,8 @@ import { changeObjects, supposed, type Change } from "../api/change";
 import { titleOf, type Declared } from "../api/objects";
 import { isChangeable } from "../api/status";
 import { to } from "../app/route";
-import type { Action, Link, Offer } from "../parts/question";
-import { some } from "../parts/words";
+import type { Action, Link, Offer } from "../components/question";
+import { some } from "../components/words";
 import { remove } from "./remove";
 
 const needs = ObjectService.method.apply;

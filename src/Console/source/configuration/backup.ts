@@ -2,7 +2,7 @@
 import { Maintenance } from "../../generated/etcdserverpb/rpc_pb.js";
 import { patient, store, storeMaintenance } from "../api/clients";
 import { head } from "../api/status";
-import type { Action } from "../parts/question";
+import type { Action } from "../components/question";
 
 const checksumBytes = 32;
 

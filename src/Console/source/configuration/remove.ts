@@ -5,8 +5,8 @@ import { objects as service } from "../api/clients";
 import { allOf, declared, kindOf, nameOf, referenceOf, titleOf, type Declared } from "../api/objects";
 import { go, route } from "../app/route";
 import { wordsOf } from "../manifest/help";
-import type { Action } from "../parts/question";
-import { some } from "../parts/words";
+import type { Action } from "../components/question";
+import { some } from "../components/words";
 import { constraintsOf } from "../resource/constraints";
 
 const meanings: Record<string, string> = {

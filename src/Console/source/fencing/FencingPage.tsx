@@ -7,13 +7,13 @@ import { useAnswer } from "../api/useAnswer";
 import { to } from "../app/route";
 import { create } from "../configuration/actions";
 import { ObjectTable } from "../configuration/ObjectTable";
-import { Ago, durationWords, momentWords } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Offers } from "../parts/Offers";
-import { Answered, PageHeading, Panel } from "../parts/Page";
-import { ofFenceDevice, type Stand } from "../parts/stand";
-import { Table } from "../parts/Table";
-import { naturally } from "../parts/words";
+import { Ago, durationWords, momentWords } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Offers } from "../components/Offers";
+import { Answered, PageHeading, Panel } from "../components/Page";
+import { ofFenceDevice, type DisplayState } from "../components/displayState";
+import { Table } from "../components/Table";
+import { naturally } from "../components/words";
 import { unfenced } from "./devices";
 
 /** The devices that switch nodes off, whether they answer, and what they did. */
@@ -72,7 +72,7 @@ function Health({ device }: { device: string }) {
   const status = head.value?.fenceDevices.find(({ name }) => name === device);
   return (
     <>
-      <StandMark stand={ofFenceDevice(status)} />{" "}
+      <StateBadge displayState={ofFenceDevice(status)} />{" "}
       {status?.took && (status.reason || <span class="faint">in {durationWords(status.took)}</span>)}
       {status?.reason && status.lastAnswer && (
         <span class="faint">
@@ -84,7 +84,7 @@ function Health({ device }: { device: string }) {
   );
 }
 
-const resultOf = ({ confirmedByHand, verifiedOff }: FencingRecord): Stand =>
+const resultOf = ({ confirmedByHand, verifiedOff }: FencingRecord): DisplayState =>
   confirmedByHand
     ? { word: "confirmed by hand", tone: "uneasy", shape: "half" }
     : verifiedOff
@@ -103,7 +103,7 @@ const Past = ({ records }: { records: readonly FencingRecord[] }) => (
         title: "Result",
         cell: (record) => (
           <>
-            <StandMark stand={resultOf(record)} /> <span class="faint">{durationWords(record.took)}</span>
+            <StateBadge displayState={resultOf(record)} /> <span class="faint">{durationWords(record.took)}</span>
           </>
         ),
       },

@@ -2,7 +2,7 @@ import { timestampFromMs } from "@bufbuild/protobuf/wkt";
 import { useState } from "preact/hooks";
 import { HistoryKind, type AgentRun } from "../../generated/microkernel/v1/history_service_pb.js";
 import { wordsFor } from "../api/failures";
-import { plain } from "../parts/words";
+import { plain } from "../components/words";
 import { readRecords } from "./records";
 import { endOf } from "./words";
 

@@ -1,10 +1,10 @@
 import { useMemo, useState } from "preact/hooks";
 import { recentEvents, timeOf, type Happened } from "../api/events";
-import { momentWords } from "../parts/Ago";
-import { Mark } from "../parts/Mark";
-import { Fold, Reading } from "../parts/Page";
-import { ofSeverity } from "../parts/stand";
-import { count, plain, some } from "../parts/words";
+import { momentWords } from "../components/Ago";
+import { Badge } from "../components/Badge";
+import { Fold, Reading } from "../components/Page";
+import { ofSeverity } from "../components/displayState";
+import { count, plain, some } from "../components/words";
 import { IncidentCard } from "./IncidentCard";
 import { calmMs, subjectOf, touches, type Incident } from "./incidents";
 import { recentIncidents } from "./recent";
@@ -86,7 +86,7 @@ function Work({ events }: { events: readonly Happened[] }) {
 
 const Line = ({ happened }: { happened: Happened }) => (
   <p class="event">
-    <Mark {...ofSeverity(happened.severity)} />
+    <Badge {...ofSeverity(happened.severity)} />
     <Time happened={happened} />
     <span>
       <span class="hidden">{ofSeverity(happened.severity).word}: </span>

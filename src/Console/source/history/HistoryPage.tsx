@@ -4,7 +4,7 @@ import type { Happened } from "../api/events";
 import { specOf } from "../api/objects";
 import { useAnswer } from "../api/useAnswer";
 import { route } from "../app/route";
-import { Answered, PageHeading, Panel } from "../parts/Page";
+import { Answered, PageHeading, Panel } from "../components/Page";
 import { FilterBar } from "./FilterBar";
 import { filterOf, kinds, timesOf } from "./filter";
 import { IncidentCard } from "./IncidentCard";

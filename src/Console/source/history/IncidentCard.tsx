@@ -1,9 +1,9 @@
 import type { Happened } from "../api/events";
-import { momentWords } from "../parts/Ago";
-import { Mark } from "../parts/Mark";
-import { Fold } from "../parts/Page";
-import { ofSeverity } from "../parts/stand";
-import { plain } from "../parts/words";
+import { momentWords } from "../components/Ago";
+import { Badge } from "../components/Badge";
+import { Fold } from "../components/Page";
+import { ofSeverity } from "../components/displayState";
+import { plain } from "../components/words";
 import { AgentOutput } from "./AgentOutput";
 import type { Incident, Step } from "./incidents";
 import { secondsWords, titleOf, useOutcome } from "./outcome";
@@ -16,7 +16,7 @@ export function IncidentCard({ incident, events, opens = false }: { incident: In
   const whole = Math.max(1, ...steps.map(({ at, took = 0 }) => at + took - begin));
   const summary = (
     <>
-      <Mark {...outcome} /> <strong>{titleOf(incident)}</strong>{" "}
+      <Badge {...outcome} /> <strong>{titleOf(incident)}</strong>{" "}
       <time dateTime={date.toISOString()} title={date.toLocaleString()}>
         {momentWords(date)}
       </time>
@@ -45,7 +45,7 @@ function Line({ step, begin, whole }: { step: Step; begin: number; whole: number
   return (
     <li>
       <span class="at">{secondsWords(at - begin)}</span>
-      <Mark {...ofSeverity(severity)} />
+      <Badge {...ofSeverity(severity)} />
       <div>
         <span class="hidden">{ofSeverity(severity).word}: </span>
         {plain(text)}

@@ -1,12 +1,12 @@
 import { timestampDate } from "@bufbuild/protobuf/wkt";
 import type { HistoryRecord } from "../../generated/microkernel/v1/history_service_pb.js";
-import { clockWords } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Fold } from "../parts/Page";
-import { plain } from "../parts/words";
+import { clockWords } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Fold } from "../components/Page";
+import { plain } from "../components/words";
 import { PlanPicture } from "../plan/PlanPicture";
 import { AgentOutput } from "./AgentOutput";
-import { standOf, wordsOf } from "./words";
+import { displayStateOf, wordsOf } from "./words";
 
 /** Records one a line, under the day that they are of. */
 export function RecordList({ records }: { records: readonly HistoryRecord[] }) {
@@ -38,7 +38,7 @@ function Line({ record }: { record: HistoryRecord }) {
       <time dateTime={date.toISOString()} title={date.toLocaleString()}>
         {clockWords(date)}
       </time>
-      <StandMark stand={standOf(record)} />
+      <StateBadge displayState={displayStateOf(record)} />
       <span class="faint">{node}</span>
       <div>
         {plain(wordsOf(record))}

@@ -1,6 +1,6 @@
 import { Severity } from "../../generated/microkernel/v1/event_pb.js";
 import { timeOf, type Happened } from "../api/events";
-import { clockWords } from "../parts/Ago";
+import { clockWords } from "../components/Ago";
 import { historyOf, type Filter } from "./filter";
 import type { Incident } from "./incidents";
 

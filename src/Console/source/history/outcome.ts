@@ -4,9 +4,9 @@ import { HistoryKind } from "../../generated/microkernel/v1/history_service_pb.j
 import { timeOf, type Happened } from "../api/events";
 import { clockAheadMs } from "../api/status";
 import { useAnswer, type Answer } from "../api/useAnswer";
-import { lengthWords, momentWords, now } from "../parts/Ago";
-import type { Stand } from "../parts/stand";
-import { naturally, some } from "../parts/words";
+import { lengthWords, momentWords, now } from "../components/Ago";
+import type { DisplayState } from "../components/displayState";
+import { naturally, some } from "../components/words";
 import { resourceOf } from "../plan/summary";
 import { calmMs, isStart, subjectOf, type Incident } from "./incidents";
 import { clones } from "./recent";
@@ -26,7 +26,7 @@ export function titleOf({ nodes, withoutQuorum, failed, events }: Incident): str
   );
 }
 
-export interface Outcome extends Stand {
+export interface Outcome extends DisplayState {
   /** All that did not run again within the incident. */
   lost: readonly string[];
 }

@@ -5,13 +5,13 @@ import type { AgentRun, HistoryRecord } from "../../generated/microkernel/v1/his
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
 import { kindOf, nameOf } from "../api/objects";
 import { differencesOf } from "../manifest/differences";
-import { durationWords } from "../parts/Ago";
-import { ofSeverity, type Stand } from "../parts/stand";
+import { durationWords } from "../components/Ago";
+import { ofSeverity, type DisplayState } from "../components/displayState";
 
 /** Whether an agent found or did what is as it should be. */
 export const isGood = ({ outcome, interval }: AgentRun) => outcome === "ok" || (outcome === "not running" && !interval);
 
-export function standOf({ content }: HistoryRecord): Stand {
+export function displayStateOf({ content }: HistoryRecord): DisplayState {
   switch (content.case) {
     case "event":
       return {

@@ -1,7 +1,7 @@
 // What the fields of manifests are called in forms, and what they mean: the comments of the protos.
 import type { DescEnumValue, DescField, DescMessage } from "@bufbuild/protobuf";
 import { help } from "../../generated/help";
-import { capital } from "../parts/words";
+import { capital } from "../components/words";
 
 const abbreviations = /\b(ca|id|mtu|snmp|tls|ttl|url)\b/gi;
 

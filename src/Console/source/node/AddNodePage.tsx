@@ -4,10 +4,10 @@ import { identity } from "../api/clients";
 import { nodes } from "../api/status";
 import { to } from "../app/route";
 import { unfenced } from "../fencing/devices";
-import { clock } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { PageHeading } from "../parts/Page";
-import { ofNode } from "../parts/stand";
+import { clock } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { PageHeading } from "../components/Page";
+import { ofNode } from "../components/displayState";
 
 interface Invitation {
   /** What to run on the host. */
@@ -78,7 +78,7 @@ export function AddNodePage() {
       <ul class="list" aria-live="polite">
         {joined.map((node) => (
           <li key={node.name}>
-            <a href={to("node", node.name)}>{node.name}</a> <StandMark stand={ofNode(node)} />
+            <a href={to("node", node.name)}>{node.name}</a> <StateBadge displayState={ofNode(node)} />
             {open.has(node.name) && (
               <>
                 {" "}

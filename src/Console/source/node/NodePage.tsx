@@ -5,11 +5,11 @@ import { Missing } from "../app/Missing";
 import { to } from "../app/route";
 import { EventList } from "../history/EventList";
 import { historyOf } from "../history/filter";
-import { Ago, clock } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Facts, Notes, PageHeading, Panel } from "../parts/Page";
-import { ofDriver, ofInstance, ofNode, together } from "../parts/stand";
-import { Table } from "../parts/Table";
+import { Ago, clock } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Facts, Notes, PageHeading, Panel } from "../components/Page";
+import { ofDriver, ofInstance, ofNode, together } from "../components/displayState";
+import { Table } from "../components/Table";
 import { resourceOffers } from "../resource/actions";
 import { wholes, type Whole } from "../resource/whole";
 import { nodeOffers } from "./actions";
@@ -27,7 +27,7 @@ export function NodePage({ name }: { name: string }) {
   return (
     <>
       <PageHeading title={name} offers={nodeOffers([node])}>
-        <StandMark stand={ofNode(node)} />
+        <StateBadge displayState={ofNode(node)} />
         {node.since && !node.standby && (
           <>
             {" "}
@@ -78,7 +78,7 @@ function Running({ node }: { node: string }) {
               </>
             ),
           },
-          { title: "State", cell: (whole) => <StandMark stand={together(here(whole).map(ofInstance))} /> },
+          { title: "State", cell: (whole) => <StateBadge displayState={together(here(whole).map(ofInstance))} /> },
         ]}
       />
     </Panel>
@@ -92,7 +92,7 @@ const Drivers = ({ node }: { node: NodeStatus }) =>
         facts={node.drivers.map((driver) => [
           `${driver.name} ${short(driver.version)}`,
           <span key={driver.instanceId}>
-            <StandMark stand={ofDriver(driver)} /> {driver.reason}
+            <StateBadge displayState={ofDriver(driver)} /> {driver.reason}
           </span>,
         ])}
       />

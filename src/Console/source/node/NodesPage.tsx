@@ -3,10 +3,10 @@ import type { NodeStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { declared } from "../api/objects";
 import { isChangeable, nodes } from "../api/status";
 import { to } from "../app/route";
-import { StandMark } from "../parts/Mark";
-import { Notes, PageHeading, Panel } from "../parts/Page";
-import { ofNode } from "../parts/stand";
-import { Table, type Column } from "../parts/Table";
+import { StateBadge } from "../components/Badge";
+import { Notes, PageHeading, Panel } from "../components/Page";
+import { ofNode } from "../components/displayState";
+import { Table, type Column } from "../components/Table";
 import { nodeOffers, runsOn } from "./actions";
 import { Load } from "./Load";
 import { remarks } from "./remarks";
@@ -17,7 +17,7 @@ const columns: Column<NodeStatus>[] = [
     title: "State",
     cell: (node) => (
       <>
-        <StandMark stand={ofNode(node)} /> <span class="faint">{remarks(node).join(", ")}</span>
+        <StateBadge displayState={ofNode(node)} /> <span class="faint">{remarks(node).join(", ")}</span>
       </>
     ),
   },

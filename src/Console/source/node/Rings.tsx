@@ -1,13 +1,13 @@
 import type { RingPeerStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { head } from "../api/status";
-import { durationWords } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Facts, Panel } from "../parts/Page";
-import { aged, type Stand } from "../parts/stand";
+import { durationWords } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Facts, Panel } from "../components/Page";
+import { aged, type DisplayState } from "../components/displayState";
 
-const heard: Stand = { word: "heard", tone: "good", shape: "full" };
-const silent: Stand = { word: "silent", tone: "bad", shape: "cross" };
-const deaf: Stand = { word: "heard, and does not hear us", tone: "bad", shape: "half" };
+const heard: DisplayState = { word: "heard", tone: "good", shape: "full" };
+const silent: DisplayState = { word: "silent", tone: "bad", shape: "cross" };
+const deaf: DisplayState = { word: "heard, and does not hear us", tone: "bad", shape: "half" };
 
 /** How the answering node hears another one. */
 export function Rings({ node }: { node: string }) {
@@ -24,7 +24,7 @@ export function Rings({ node }: { node: string }) {
 
 export const Heard = ({ peer }: { peer: RingPeerStatus }) => (
   <>
-    <StandMark stand={aged(peer.deaf ? deaf : peer.heard ? heard : silent)} />{" "}
+    <StateBadge displayState={aged(peer.deaf ? deaf : peer.heard ? heard : silent)} />{" "}
     <span class="faint">
       {peer.address}
       {peer.roundTrip && `, round trip ${durationWords(peer.roundTrip)}`}

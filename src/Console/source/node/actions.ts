@@ -8,8 +8,8 @@ import { allOf } from "../api/objects";
 import { head, isChangeable, nodes, resources } from "../api/status";
 import { go, to } from "../app/route";
 import { changing, edit, label } from "../configuration/actions";
-import type { Action, Offer } from "../parts/question";
-import { some } from "../parts/words";
+import type { Action, Offer } from "../components/question";
+import { some } from "../components/words";
 
 const calls = OperationService.method;
 

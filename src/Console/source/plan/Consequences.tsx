@@ -1,8 +1,8 @@
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
 import { resources } from "../api/status";
 import type { Answer } from "../api/useAnswer";
-import { Fold } from "../parts/Page";
-import { count, plain } from "../parts/words";
+import { Fold } from "../components/Page";
+import { count, plain } from "../components/words";
 import { summaryOf } from "./summary";
 
 const unfoldedMax = 8;

@@ -2,7 +2,7 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { GetPlanRequestSchema, GetPlanResponse, PlannedAction, PlanNotice } from "../../generated/microkernel/v1/operation_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
-import { naturally } from "../parts/words";
+import { naturally } from "../components/words";
 
 export type Supposition = MessageInitShape<typeof GetPlanRequestSchema>;
 

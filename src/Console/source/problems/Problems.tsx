@@ -1,11 +1,11 @@
 import type { Problem } from "../../generated/microkernel/v1/status_pb.js";
 import { to } from "../app/route";
 import { wordsOf } from "../manifest/help";
-import { StandMark } from "../parts/Mark";
-import { Offers } from "../parts/Offers";
-import { Fold, Panel } from "../parts/Page";
-import { ofSeverity } from "../parts/stand";
-import { count, naturally, plain } from "../parts/words";
+import { StateBadge } from "../components/Badge";
+import { Offers } from "../components/Offers";
+import { Fold, Panel } from "../components/Page";
+import { ofSeverity } from "../components/displayState";
+import { count, naturally, plain } from "../components/words";
 import { causeOf, headlineOf } from "./headlines";
 import { problems } from "./problems";
 import { adviceOf, remediesOf } from "./remedies";
@@ -38,13 +38,13 @@ function Each({ all }: { all: readonly Problem[] }) {
 
 function One({ problem }: { problem: Problem }) {
   const { code, severity, about, message } = problem;
-  const stand = ofSeverity(severity);
+  const displayState = ofSeverity(severity);
   const headline = headlineOf(problem, nameOf(problem));
   const page = about && ["Node", "Resource"].includes(about.kind) ? to(about.kind.toLowerCase(), about.name) : undefined;
   return (
-    <article class={`problem ${stand.tone}`}>
+    <article class={`problem ${displayState.tone}`}>
       <h3>
-        <StandMark stand={stand} quiet /> {page ? <a href={page}>{headline}</a> : headline}
+        <StateBadge displayState={displayState} quiet /> {page ? <a href={page}>{headline}</a> : headline}
       </h3>
       <Offers offers={remediesOf([problem])} />
       <p>{causeOf(problem)}</p>
@@ -65,12 +65,12 @@ function One({ problem }: { problem: Problem }) {
 
 function Many({ all }: { all: readonly Problem[] }) {
   const first = all[0]!;
-  const stand = ofSeverity(first.severity);
+  const displayState = ofSeverity(first.severity);
   const subject = count(new Set(all.map(nameOf)).size, wordsOf(first.about?.kind ?? "object").toLowerCase());
   return (
-    <article class={`problem ${stand.tone}`}>
+    <article class={`problem ${displayState.tone}`}>
       <h3>
-        <StandMark stand={stand} quiet /> {headlineOf(first, subject, new Set(all.map(nameOf)).size > 1)}
+        <StateBadge displayState={displayState} quiet /> {headlineOf(first, subject, new Set(all.map(nameOf)).size > 1)}
       </h3>
       <Offers offers={remediesOf(all)} />
       <p>

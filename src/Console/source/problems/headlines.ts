@@ -1,7 +1,7 @@
 // A problem in a headline and one cause. docs/operator-guide/runbooks.md has all of each code.
 import type { Problem } from "../../generated/microkernel/v1/status_pb.js";
 import { resources } from "../api/status";
-import { capital, plain } from "../parts/words";
+import { capital, plain } from "../components/words";
 
 /** "%" stands for what the problem is about. */
 const headlines: Record<string, string> = {

@@ -5,8 +5,8 @@ import { Severity } from "../../generated/microkernel/v1/event_pb.js";
 import { ProblemSchema, RunState, type Problem } from "../../generated/microkernel/v1/status_pb.js";
 import { driverProblems, isSplitBrain } from "../api/driverProblems";
 import { head, lostSince, resources } from "../api/status";
-import type { Stand } from "../parts/stand";
-import { count } from "../parts/words";
+import type { DisplayState } from "../components/displayState";
+import { count } from "../components/words";
 
 /** Those of the status and those of drivers, the worst first. */
 export const problems = computed<readonly Problem[]>(() => {
@@ -32,14 +32,14 @@ export const problems = computed<readonly Problem[]>(() => {
 export const keyOf = ({ code, about, message }: Problem) => `${code} ${about?.name} ${code === "MK-DRIVER-UNWELL" ? message : ""}`;
 
 /** The first thing that somebody wants to know: whether all is well. */
-export const health = computed<Stand>(() => {
+export const health = computed<DisplayState>(() => {
   if (lostSince.value || !head.value) return { word: "Not connected", tone: "faint", shape: "question" };
   const [critical, warnings] = [Severity.CRITICAL, Severity.WARNING].map(
     (severity) => problems.value.filter((one) => one.severity === severity).length,
   ) as [number, number];
   const idle = resources.value.filter((one) => !one.disabled && one.state !== RunState.STARTED).length;
   const unmanaged = resources.value.filter((one) => !one.managed).length;
-  const uneasy = (word: string): Stand => ({ word, tone: "uneasy", shape: "half" });
+  const uneasy = (word: string): DisplayState => ({ word, tone: "uneasy", shape: "half" });
   if (!head.value.quorate) return { word: "The quorum is lost", tone: "bad", shape: "cross" };
   if (critical > 0)
     return {

@@ -7,7 +7,7 @@ import { to } from "../app/route";
 import { create, edit } from "../configuration/actions";
 import { clusterMaintenance } from "../configuration/maintenance";
 import { confirmOff, fence, rejoin, unstandby } from "../node/actions";
-import type { Action, Offer } from "../parts/question";
+import type { Action, Offer } from "../components/question";
 import { cleanUp } from "../resource/actions";
 import { bansOf, unban } from "../resource/bans";
 import { wholeOf } from "../resource/whole";

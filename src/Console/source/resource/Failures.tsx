@@ -1,7 +1,7 @@
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
-import { Ago } from "../parts/Ago";
-import { Panel } from "../parts/Page";
-import { plain } from "../parts/words";
+import { Ago } from "../components/Ago";
+import { Panel } from "../components/Page";
+import { plain } from "../components/words";
 
 /** Failures that count, with what the agent printed. */
 export function Failures({ resources }: { resources: readonly ResourceStatus[] }) {

@@ -1,5 +1,5 @@
 import { nodes, resources } from "../api/status";
-import { count } from "../parts/words";
+import { count } from "../components/words";
 import { choice, place, words, type Choice } from "./filter";
 
 const choices: [Choice, string][] = [

@@ -8,11 +8,11 @@ import { SpecFacts } from "../configuration/SpecFacts";
 import { EventList } from "../history/EventList";
 import { historyOf } from "../history/filter";
 import { NodeLinks } from "../node/NodeLinks";
-import { Ago } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Notes, PageHeading, Panel, Reading } from "../parts/Page";
-import { ofInstance, ofResource } from "../parts/stand";
-import { plain } from "../parts/words";
+import { Ago } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Notes, PageHeading, Panel, Reading } from "../components/Page";
+import { ofInstance, ofResource } from "../components/displayState";
+import { plain } from "../components/words";
 import { resourceOffers } from "./actions";
 import { constraintsOf } from "./constraints";
 import { Dependencies } from "./Dependencies";
@@ -82,7 +82,7 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
             <a href={to("resource", resource.name)}>{resource.name}</a>{" "}
           </>
         )}
-        <StandMark stand={ofResource(resource)} />
+        <StateBadge displayState={ofResource(resource)} />
         {resource.nodes.length > 0 && (
           <>
             {" "}
@@ -102,7 +102,7 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
         .map((one) => (
           <p key={`${one.node} ${one.name}`}>
             {one.name !== resource.name && `${one.name}: `}
-            <StandMark stand={ofInstance(one)} /> on {one.node}
+            <StateBadge displayState={ofInstance(one)} /> on {one.node}
             {one.progress && (
               <>
                 {" "}

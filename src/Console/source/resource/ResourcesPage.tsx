@@ -3,15 +3,15 @@ import { resources } from "../api/status";
 import { to } from "../app/route";
 import { create } from "../configuration/actions";
 import { NodeLinks } from "../node/NodeLinks";
-import { FoldIcon } from "../parts/icons";
-import { StandMark } from "../parts/Mark";
-import { Notes, PageHeading, Panel } from "../parts/Page";
-import { Table, type Column } from "../parts/Table";
-import { count } from "../parts/words";
+import { FoldIcon } from "../components/icons";
+import { StateBadge } from "../components/Badge";
+import { Notes, PageHeading, Panel } from "../components/Page";
+import { Table, type Column } from "../components/Table";
+import { count } from "../components/words";
 import { resourceOffers } from "./actions";
 import { fitting, opened } from "./filter";
 import { FilterBar } from "./FilterBar";
-import { alone, placesOf, promotedOn, standOf, titleOfWhole, wholes, wholesOf, type Whole } from "./whole";
+import { alone, placesOf, promotedOn, displayStateOf, titleOfWhole, wholes, wholesOf, type Whole } from "./whole";
 
 /** With more resources than this, groups are closed at first. */
 const openMax = 40;
@@ -84,7 +84,7 @@ function State({ row }: { row: Whole }) {
   const failures = row.members.flatMap((one) => one.failures).reduce((sum, one) => sum + one.count, 0);
   return (
     <>
-      <StandMark stand={standOf(row)} />
+      <StateBadge displayState={displayStateOf(row)} />
       {failures > 0 && (
         <>
           {" "}

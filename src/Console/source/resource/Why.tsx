@@ -3,7 +3,7 @@ import { operations } from "../api/clients";
 import { useAnswer } from "../api/useAnswer";
 import { to } from "../app/route";
 import { infinity } from "../manifest/scalars";
-import { Fold, Panel } from "../parts/Page";
+import { Fold, Panel } from "../components/Page";
 
 /** Why it runs where it runs: what each node has for it and against it. */
 export function Why({ name, occasion }: { name: string; occasion: unknown }) {

@@ -10,8 +10,8 @@ import { isChangeable, nodes } from "../api/status";
 import { go, to } from "../app/route";
 import { changing, edit, label } from "../configuration/actions";
 import { remove } from "../configuration/remove";
-import type { Action, Offer } from "../parts/question";
-import { count, some } from "../parts/words";
+import type { Action, Offer } from "../components/question";
+import { count, some } from "../components/words";
 import { ban, bansOf, unban } from "./bans";
 import { placesOf, promotedOn, specOfWhole, titleOfWhole, type Whole } from "./whole";
 

@@ -5,8 +5,8 @@ import { objects } from "../api/clients";
 import { allOf, referenceOf } from "../api/objects";
 import { nodes } from "../api/status";
 import { infinity } from "../manifest/scalars";
-import type { Action } from "../parts/question";
-import { some } from "../parts/words";
+import type { Action } from "../components/question";
+import { some } from "../components/words";
 import { placesOf, type Whole } from "./whole";
 
 const prefix = "cli-ban-";

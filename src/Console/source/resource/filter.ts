@@ -3,7 +3,7 @@ import { signal } from "@preact/signals";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { declared, descriptionOf, labelsOf } from "../api/objects";
 import { resources } from "../api/status";
-import { needsAttention } from "../parts/stand";
+import { needsAttention } from "../components/displayState";
 
 export type Choice = "all" | "attention" | "active" | "stopped";
 

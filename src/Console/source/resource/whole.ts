@@ -4,7 +4,7 @@ import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js
 import { specOf } from "../api/objects";
 import { resources } from "../api/status";
 import { to } from "../app/route";
-import { ofResource, together } from "../parts/stand";
+import { ofResource, together } from "../components/displayState";
 
 export interface Whole {
   kind: "resource" | "group";
@@ -36,7 +36,7 @@ export const specOfWhole = ({ kind, name }: Whole) => specOf(kind, name);
 
 export const pageOf = (name: string) => to(specOf("group", name) ? "group" : "resource", name);
 
-export const standOf = ({ members }: Whole) => together(members.map(ofResource));
+export const displayStateOf = ({ members }: Whole) => together(members.map(ofResource));
 
 export const placesOf = ({ members }: Whole) => [...new Set(members.flatMap((one) => one.nodes))];
 

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import type { InstanceStatus, ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { to } from "../app/route";
-import { StandMark } from "../parts/Mark";
-import { ofInstance } from "../parts/stand";
+import { StateBadge } from "../components/Badge";
+import { ofInstance } from "../components/displayState";
 
 /** Resources that are on several nodes: what each is, and how it stands on each node. */
 export const ByNode = ({
@@ -37,7 +37,7 @@ export const ByNode = ({
             <ul class="list">
               {resource.instances.map((instance) => (
                 <li key={instance.node}>
-                  <a href={to("node", instance.node)}>{instance.node}</a> <StandMark stand={ofInstance(instance)} />{" "}
+                  <a href={to("node", instance.node)}>{instance.node}</a> <StateBadge displayState={ofInstance(instance)} />{" "}
                   {more?.(resource, instance)}
                 </li>
               ))}

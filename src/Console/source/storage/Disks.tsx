@@ -3,9 +3,9 @@ import { isSplitBrain, problemsOf } from "../api/driverProblems";
 import { allOf } from "../api/objects";
 import { head } from "../api/status";
 import { to } from "../app/route";
-import { StandMark } from "../parts/Mark";
-import { Offers } from "../parts/Offers";
-import { ofInstance, ofResource } from "../parts/stand";
+import { StateBadge } from "../components/Badge";
+import { Offers } from "../components/Offers";
+import { ofInstance, ofResource } from "../components/displayState";
 import { pageOf } from "../resource/whole";
 import { care, keep } from "./diskActions";
 
@@ -25,7 +25,7 @@ function Disk({ disk }: { disk: ResourceStatus }) {
   return (
     <article class={`card ${isSplit ? "bad" : others.length > 0 ? "uneasy" : ""}`} aria-label={disk.name}>
       <h3>
-        <a href={to("resource", disk.name)}>{disk.name}</a> <StandMark stand={ofResource(disk)} />
+        <a href={to("resource", disk.name)}>{disk.name}</a> <StateBadge displayState={ofResource(disk)} />
       </h3>
       <ul class="list">
         {disk.instances.map((copy) => (
@@ -45,7 +45,7 @@ function Disk({ disk }: { disk: ResourceStatus }) {
 
 const Copy = ({ copy }: { copy: InstanceStatus }) => (
   <li>
-    <a href={to("node", copy.node)}>{copy.node}</a> <StandMark stand={ofInstance(copy)} />{" "}
+    <a href={to("node", copy.node)}>{copy.node}</a> <StateBadge displayState={ofInstance(copy)} />{" "}
     {copy.progress ? (
       <>
         <progress max={100} value={copy.progress.percent} aria-label={`${copy.node}: ${copy.progress.activity}`} /> {copy.progress.percent}{" "}

@@ -4,10 +4,10 @@ import { specOf } from "../api/objects";
 import { head, nodes } from "../api/status";
 import { to } from "../app/route";
 import { NodeLinks } from "../node/NodeLinks";
-import { Ago } from "../parts/Ago";
-import { StandMark } from "../parts/Mark";
-import { Offers } from "../parts/Offers";
-import { ofResource } from "../parts/stand";
+import { Ago } from "../components/Ago";
+import { StateBadge } from "../components/Badge";
+import { Offers } from "../components/Offers";
+import { ofResource } from "../components/displayState";
 import { move } from "../resource/actions";
 import { alone } from "../resource/whole";
 
@@ -43,7 +43,7 @@ function Guest({ guest }: { guest: ResourceStatus }) {
         <a href={to("resource", guest.name)}>{guest.name}</a>
       </th>
       <td>
-        <StandMark stand={ofResource(guest)} />
+        <StateBadge displayState={ofResource(guest)} />
       </td>
       <td>
         {leaving ? (

@@ -1,7 +1,7 @@
 import type { InstanceStatus, ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { nodes } from "../api/status";
-import { StandMark } from "../parts/Mark";
-import { aged, type Stand } from "../parts/stand";
+import { StateBadge } from "../components/Badge";
+import { aged, type DisplayState } from "../components/displayState";
 import { ByNode } from "./ByNode";
 import { listOf, parameterAt } from "./kinds";
 
@@ -27,7 +27,7 @@ function Working({ link, at: { node } }: { link: ResourceStatus; at: InstanceSta
   const ports = listOf(parameterAt(link, node, "ports"));
   const all = Math.max(ports.length, 1);
   const word = `${count} of ${all} links`;
-  const stand: Stand =
+  const displayState: DisplayState =
     Number(count) >= all
       ? { word, tone: "good", shape: "full" }
       : Number(count) > 0
@@ -35,7 +35,7 @@ function Working({ link, at: { node } }: { link: ResourceStatus; at: InstanceSta
         : { word, tone: "bad", shape: "cross" };
   return (
     <>
-      <StandMark stand={aged(stand)} /> <span class="faint">{ports.join(", ")}</span>
+      <StateBadge displayState={aged(displayState)} /> <span class="faint">{ports.join(", ")}</span>
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { to } from "../app/route";
-import { PageHeading, Panel } from "../parts/Page";
+import { PageHeading, Panel } from "../components/Page";
 import { ByNode } from "./ByNode";
 import { Disks } from "./Disks";
 import { Guests } from "./Guests";

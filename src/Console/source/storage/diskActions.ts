@@ -3,7 +3,7 @@ import { NodeDriverService } from "../../generated/microkernel/v1/node_driver_se
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { nodeDrivers, patient } from "../api/clients";
 import { readDriverProblems } from "../api/driverProblems";
-import type { Action } from "../parts/question";
+import type { Action } from "../components/question";
 
 const needs = NodeDriverService.method.instructResource;
 

@@ -6,7 +6,7 @@ import { useAgents } from "../change/agents";
 import { ChoiceField, Findings, TextField } from "../change/Field";
 import { Review } from "../change/Review";
 import { useCheck } from "../change/useCheck";
-import { PageHeading, Panel, Reading } from "../parts/Page";
+import { PageHeading, Panel, Reading } from "../components/Page";
 import type { Field, Recipe, Values } from "./recipe";
 import { recipes } from "./recipes";
 

@@ -7,8 +7,8 @@ import { Review } from "../change/Review";
 import { readManifests, useCheck } from "../change/useCheck";
 import { writtenOf } from "../manifest/tree";
 import { writeManifests } from "../manifest/write";
-import { PageHeading, Reading } from "../parts/Page";
-import { naturally } from "../parts/words";
+import { PageHeading, Reading } from "../components/Page";
+import { naturally } from "../components/words";
 import { YamlEditor } from "./YamlEditor";
 
 const template = "kind: Resource\nmetadata:\n  name: \nspec:\n  agent: \n  parameters:\n    \n";

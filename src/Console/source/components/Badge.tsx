@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Shape, Stand, Tone } from "./stand";
+import type { Shape, DisplayState, Tone } from "./displayState";
 
 const shapes: Record<Shape, JSX.Element> = {
   full: <circle cx="8" cy="8" r="6" />,
@@ -16,16 +16,16 @@ const shapes: Record<Shape, JSX.Element> = {
 };
 
 /** A shape for eyes that are quick; the word beside it says the same. */
-export const Mark = ({ shape, tone }: { shape: Shape; tone: Tone }) => (
+export const Badge = ({ shape, tone }: { shape: Shape; tone: Tone }) => (
   <svg class={`mark ${tone}`} viewBox="0 0 16 16" aria-hidden="true">
     {shapes[shape]}
   </svg>
 );
 
 /** How something stands: its shape and its word. With `quiet` the word is for screen readers and the pointer, where there is little room. */
-export const StandMark = ({ stand, quiet }: { stand: Stand; quiet?: boolean }) => (
-  <span class={`stand ${stand.tone}${quiet ? " quiet" : ""}`} title={quiet ? stand.word : undefined}>
-    <Mark {...stand} />
-    <span class="word">{stand.word}</span>
+export const StateBadge = ({ displayState, quiet }: { displayState: DisplayState; quiet?: boolean }) => (
+  <span class={`stand ${displayState.tone}${quiet ? " quiet" : ""}`} title={quiet ? displayState.word : undefined}>
+    <Badge {...displayState} />
+    <span class="word">{displayState.word}</span>
   </span>
 );

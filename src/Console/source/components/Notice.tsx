@@ -5,7 +5,7 @@ import { told } from "./question";
 const shownMs = 8_000;
 
 /** Says what was done last; a failure stays until it is closed. */
-export function Told() {
+export function Notice() {
   const now = told.value;
   useEffect(() => {
     if (!now || now.failed) return;
