@@ -1,4 +1,3 @@
-using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 

@@ -2,7 +2,6 @@ using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Events;
 using Microkernel.Core.State;
-using Microkernel.Driver.V1;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Order = Microkernel.Node.V1.Order;

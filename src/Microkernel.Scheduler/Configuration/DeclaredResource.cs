@@ -1,5 +1,4 @@
 using Microkernel.Model;
-using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Reporting;
 using Microkernel.V1;
 

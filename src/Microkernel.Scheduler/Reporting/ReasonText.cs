@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microkernel.Model;
-using Microkernel.Scheduling.Observation;
 using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Reporting;

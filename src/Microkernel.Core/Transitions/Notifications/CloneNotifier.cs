@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
