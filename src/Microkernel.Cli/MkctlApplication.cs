@@ -57,7 +57,7 @@ internal static class MkctlApplication
         }
         catch (IOException e) when (e.HResult == BrokenPipe)
         {
-            // Whoever reads the output has enough, as 'head'.
+            // The reader of the output has enough, as 'head'.
             return ExitCodes.Ok;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

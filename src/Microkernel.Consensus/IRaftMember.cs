@@ -1,6 +1,6 @@
 namespace Microkernel.Consensus;
 
-/// <summary>One member of a replicated state machine, as whoever uses it sees it.</summary>
+/// <summary>One member of a replicated state machine, as its users see it.</summary>
 public interface IRaftMember
 {
     /// <summary>

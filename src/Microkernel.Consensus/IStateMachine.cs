@@ -14,7 +14,7 @@ public interface IStateMachine
 
     /// <summary>
     /// Captures the present state, on the thread that applies, so it should be cheap: writing follows on another thread
-    /// while commands go on being applied.
+    /// while commands keep being applied.
     /// </summary>
     IStateMachineSnapshot CaptureSnapshot();
 

@@ -42,9 +42,9 @@ public sealed class RaftMemberOptions
     public int HeartbeatTicks { get; set; } = 1;
 
     /// <summary>
-    /// Ticks without a leader before an election, drawn anew between this and twice this; also how long a leader goes
-    /// on without a majority. At least 3 times <see cref="HeartbeatTicks"/>. Too low, and a pause of a process looks
-    /// like its death. Default: 10.
+    /// Ticks without a leader before an election, chosen at random between this and twice this; also how long a leader
+    /// continues without a majority. At least 3 times <see cref="HeartbeatTicks"/>. Too low, and a pause of a process
+    /// looks like its death. Default: 10.
     /// </summary>
     public int ElectionTicks { get; set; } = 10;
 

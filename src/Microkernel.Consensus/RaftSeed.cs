@@ -14,8 +14,8 @@ public static class RaftSeed
     /// The member, with a cluster id that no other cluster has: else members of that other one would mix with these.
     /// </param>
     /// <param name="term">
-    /// The least term of the new cluster; above all that the old one can have reached, so that whoever has seen the old
-    /// leaders obeys the new ones.
+    /// The least term of the new cluster; above all that the old one can have reached, so that anyone who has seen the
+    /// old leaders obeys the new ones.
     /// </param>
     /// <param name="writeState">Writes the state in the form that <see cref="IStateMachine.Restore"/> reads.</param>
     /// <param name="time">Tells when the directory was made.</param>

@@ -71,7 +71,7 @@ public sealed record RaftStatus
     public TimeSpan ElectionTimeout { get; init; }
 
     /// <summary>
-    /// The member was in a working quorum with the present voters since it started, so it may go on alone once the
+    /// The member was in a working quorum with the present voters since it started, so it may continue alone once the
     /// other of two voters is proven to be off.
     /// </summary>
     public bool MayTakeOver { get; init; }

@@ -22,7 +22,7 @@ internal static partial class YamlMistakes
                 "A tab indents this line", "spaces");
         }
 
-        // A key without its blank is a text, and goes on until the next key breaks it.
+        // A key without its blank is a text, and continues until the next key breaks it.
         for (var at = Math.Min(line, lines.Length) - 1; at >= 0 && at >= line - 2; at--)
         {
             if (Key().Match(lines[at]) is { Success: true } key)

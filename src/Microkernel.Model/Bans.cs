@@ -22,7 +22,7 @@ public static class Bans
         Location = new LocationSpec { Resource = resource, Node = node, Score = Scores.MinusInfinity, Role = role },
     };
 
-    /// <summary>Tells whether an object keeps a resource off a node, whoever declared it.</summary>
+    /// <summary>Tells whether an object keeps a resource off a node, no matter who declared it.</summary>
     public static bool Forbids(V1.Object item, string resource, string? node) =>
         item.Location is { Score: <= Scores.MinusInfinity, Rules.Count: 0 } location
             && location.Resource == resource && (node is null || location.Node == node);

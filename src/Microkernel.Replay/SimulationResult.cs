@@ -22,7 +22,7 @@ public sealed record SimulationResult(
 /// <summary>A node that a resource is active on.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Role">Started, Promoted or Unpromoted.</param>
-/// <param name="Failed">Whether a failure is not mended.</param>
+/// <param name="Failed">Whether a failure is not repaired.</param>
 /// <param name="Managed">Whether the cluster acts on it.</param>
 public sealed record SimulatedPlace(
     [property: JsonPropertyName("node")] string Node,

@@ -53,7 +53,7 @@ public interface IKeyValueStore
     Task<LeaseRevokeResponse> LeaseRevokeAsync(
         LeaseRevokeRequest request, CancellationToken cancellationToken = default);
 
-    /// <summary>Starts a lease's time anew.</summary>
+    /// <summary>Starts a lease's time again.</summary>
     /// <param name="request">Its number.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>Its time to live in seconds; 0 if there is no such lease.</returns>

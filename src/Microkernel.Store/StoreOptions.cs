@@ -47,8 +47,8 @@ public sealed class StoreOptions
     public TimeSpan WatchProgressPeriod { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// Gets or sets how long watches and keep-alives of clients that ask for a leader (metadata <c>hasleader</c>) go on
-    /// without one; 30 milliseconds to 1 minute. Default 3 seconds, as in etcd.
+    /// Gets or sets how long watches and keep-alives of clients that ask for a leader (metadata <c>hasleader</c>)
+    /// continue without one; 30 milliseconds to 1 minute. Default 3 seconds, as in etcd.
     /// </summary>
     public TimeSpan LeaderlessStreamTimeout { get; set; } = TimeSpan.FromSeconds(3);
 

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Microkernel.Cli.Tests;
 
 /// <summary>
-/// Compares what is shown with what was looked at and found good. With GOLDEN_UPDATE=1 the files are written anew; the
+/// Compares what is shown with what was looked at and found good. With GOLDEN_UPDATE=1 the files are rewritten; the
 /// change then shows in the diff.
 /// </summary>
 internal static class Golden

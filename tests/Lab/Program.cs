@@ -11,7 +11,7 @@ using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Site;
 using Microkernel.EndToEnd.Torture;
 
-// Whoever ends this program wants the lab cleared away first.
+// Anyone who ends this program wants the lab cleared away first.
 using var end = new CancellationTokenSource();
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);

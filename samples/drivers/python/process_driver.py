@@ -69,7 +69,7 @@ class DaemonAgent:
         if self.find(record):
             return STARTED
         try:
-            # A session of its own, on none of our files: it goes on when this driver ends.
+            # A session of its own, on none of our files: it continues when this driver ends.
             child = subprocess.Popen(
                 [program, *parameters.get("arguments", "").split()], start_new_session=True, cwd="/",
                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

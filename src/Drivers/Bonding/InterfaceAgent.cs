@@ -53,7 +53,7 @@ internal sealed class InterfaceAgent(
         string resource, InterfaceSettings settings, CancellationToken cancellationToken)
     {
         watch.Remove(resource);
-        // Whoever stops what was never started here takes nothing away that is somebody else's.
+        // A stop of what was never started here takes nothing away that is somebody else's.
         if (settings.RemoveOnStop && started.Find(resource) is not null && new KernelInterface(settings.Device).Exists)
         {
             await IpRoute.Ip.ChangeAsync($"link delete dev {settings.Device}", cancellationToken);

@@ -97,7 +97,7 @@ internal static class AuthorityFetcher
                 TargetHost = "microkernel",
                 EnabledSslProtocols = SslProtocols.Tls13,
                 ApplicationProtocols = [SslApplicationProtocol.Http2],
-                // What comes is compared with the token, whoever sends it.
+                // What comes is compared with the token, no matter who sends it.
 #pragma warning disable CA5359
                 RemoteCertificateValidationCallback = (_, _, _, _) => true,
 #pragma warning restore CA5359

@@ -1,6 +1,6 @@
 namespace Microkernel.Cli.Doctor;
 
-/// <summary>The watchdog that resets a node which must not go on. It is not opened: that would start it.</summary>
+/// <summary>The watchdog that resets a node which must not continue. It is not opened: that would start it.</summary>
 internal static class WatchdogCheck
 {
     private const string Class = "/sys/class/watchdog";

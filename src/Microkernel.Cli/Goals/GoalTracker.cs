@@ -139,7 +139,8 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
                 }
 
                 (last, obstacles) = (outlook, missing is null ? [] : Outlooks.Few(goal.Obstacles(outlook)));
-                // Whoever forces it knows of an obstacle, and wants the rest done: a host that shuts down, for one.
+                // An operator who forces it knows of an obstacle, and wants the rest done: a host that shuts down, for
+                // one.
                 stuckLooks = obstacles.Count > 0 && goal.IsDecided(outlook) && !(Forces && next is not null)
                     ? stuckLooks + 1
                     : 0;

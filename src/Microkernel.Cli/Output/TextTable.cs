@@ -4,7 +4,7 @@ namespace Microkernel.Cli.Output;
 
 /// <summary>
 /// Lays out columns by two spaces, without lines around them, so that people and awk can read them alike. Where the
-/// screen is too narrow the widest columns are narrowed, and what does not fit goes on below in the same column.
+/// screen is too narrow the widest columns are narrowed, and what does not fit continues below in the same column.
 /// </summary>
 internal sealed class TextTable(params string[] headers)
 {

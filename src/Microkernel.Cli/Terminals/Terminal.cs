@@ -73,7 +73,7 @@ internal sealed class Terminal
     };
 
     /// <summary>
-    /// Console.Out goes on writing when nobody reads any more, which <c>mkctl events --follow | head</c> would never
+    /// Console.Out keeps writing when nobody reads any more, which <c>mkctl events --follow | head</c> would never
     /// end of; a stream on the pipe itself fails.
     /// </summary>
     private static TextWriter Output()

@@ -78,7 +78,7 @@ internal sealed class Applier
                 _snapshots.TakeIfDue(_stateMachine, _position, _configuration);
             }
         }
-#pragma warning disable CA1031 // A state machine that failed must not go on: its state would differ from the others'.
+#pragma warning disable CA1031 // A state machine that failed must stop: its state would differ from the others'.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

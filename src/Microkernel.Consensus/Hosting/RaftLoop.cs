@@ -82,7 +82,7 @@ internal sealed class RaftLoop
                 _parts.RoundEnded();
             }
         }
-#pragma warning disable CA1031 // Whatever breaks the state machine, the member must stop rather than go on wrong.
+#pragma warning disable CA1031 // Whatever breaks the state machine, the member must stop rather than continue wrong.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

@@ -4,7 +4,7 @@ using Microkernel.Raft.V1;
 
 namespace Microkernel.Consensus.Hosting;
 
-/// <summary>Decides when a snapshot is due, and writes it while entries go on being applied.</summary>
+/// <summary>Decides when a snapshot is due, and writes it while entries keep being applied.</summary>
 internal sealed class SnapshotTaker(
     SnapshotStore store,
     RaftMemberOptions options,

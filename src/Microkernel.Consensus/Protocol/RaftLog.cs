@@ -134,7 +134,7 @@ internal sealed class RaftLog
         _firstCached += (ulong)count;
     }
 
-    /// <summary>Drops everything; the log goes on behind a snapshot.</summary>
+    /// <summary>Drops everything; the log continues behind a snapshot.</summary>
     public void ResetTo(Position position)
     {
         _entries.Clear();

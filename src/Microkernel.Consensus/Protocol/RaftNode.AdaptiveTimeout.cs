@@ -2,7 +2,7 @@ namespace Microkernel.Consensus.Protocol;
 
 /// <summary>
 /// How long a silence must last to mean something. Where hosts, networks or disks are slow, members are heard unevenly:
-/// whoever saw a silence of some length end well waits longer than that before it acts on the next one.
+/// a member that saw a silence of some length end well waits longer than that before it acts on the next one.
 /// </summary>
 internal sealed partial class RaftNode
 {

@@ -21,8 +21,8 @@ internal sealed partial class RaftNode
     private bool _isSuccessor;
 
     /// <summary>
-    /// Whoever has two changes of the voters in its log knows that the first is committed. Once it has applied that,
-    /// its majorities overlap with those of any configuration that can be in force.
+    /// A member that has two changes of the voters in its log knows that the first is committed. Once it has applied
+    /// that, its majorities overlap with those of any configuration that can be in force.
     /// </summary>
     private bool IsMembershipBehind => _log.HasConfigurationChange(_applyingIndex + 1, _log.Committed);
 

@@ -57,7 +57,7 @@ internal sealed partial class RaftNode
         _lastConfigurationIndex = _log.LastIndex;
     }
 
-    /// <summary>Whoever leads in a joint configuration ends it: the leader that began it may be gone.</summary>
+    /// <summary>Any leader of a joint configuration ends it: the leader that began it may be gone.</summary>
     private void FinishJointConfiguration()
     {
         if (Role == RaftRole.Leader && _membership.IsJoint && IsConfigurationSettled)

@@ -3,8 +3,8 @@ using Microkernel.Raft.V1;
 namespace Microkernel.Consensus.Protocol;
 
 /// <summary>
-/// Proposals. A proposal is appended in exactly the term in which it was made, or never: whoever applies an entry of
-/// a later term knows that those not applied before it never will be.
+/// Proposals. A proposal is appended in exactly the term in which it was made, or never: a member that applies an entry
+/// of a later term knows that those not applied before it never will be.
 /// </summary>
 internal sealed partial class RaftNode
 {
@@ -61,7 +61,7 @@ internal sealed partial class RaftNode
     {
         if (Role != RaftRole.Leader)
         {
-            // Whoever asks learns the fate from the first entry of the next term.
+            // The caller learns the fate from the first entry of the next term.
             return;
         }
 

@@ -130,7 +130,7 @@ internal sealed partial class RaftNode
         }
     }
 
-    /// <summary>Whoever waits for a read must not wait for a leader that is no more.</summary>
+    /// <summary>A read must not wait for a leader that is no more.</summary>
     private void FailReads()
     {
         foreach (var read in _pendingReads)

@@ -3,7 +3,7 @@ using Microkernel.Raft.V1;
 namespace Microkernel.Consensus.Protocol;
 
 /// <summary>
-/// The two-node takeover: one of two voters goes on alone once the other is proven to be off. Every committed entry
+/// The two-node takeover: one of two voters continues alone once the other is proven to be off. Every committed entry
 /// is on both, so nothing is lost; the proof rules out that the other does the same.
 /// </summary>
 internal sealed partial class RaftNode

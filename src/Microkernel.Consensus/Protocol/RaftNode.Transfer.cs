@@ -42,7 +42,7 @@ internal sealed partial class RaftNode
     {
         if (_transferTarget != 0 && _now - _transferStartedTick >= ElectionTicks)
         {
-            // The successor did not come: go on leading.
+            // The successor did not come: keep leading.
             _transferTarget = 0;
         }
 

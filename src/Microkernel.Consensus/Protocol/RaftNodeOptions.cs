@@ -7,8 +7,8 @@ internal sealed record RaftNodeOptions
     public required ulong Id { get; init; }
 
     /// <summary>
-    /// Ticks without a leader before an election, drawn anew each time between this and twice this; also how long a
-    /// leader goes on without a majority. At least three times <see cref="HeartbeatTicks"/>.
+    /// Ticks without a leader before an election, chosen at random each time between this and twice this; also how long
+    /// a leader continues without a majority. At least three times <see cref="HeartbeatTicks"/>.
     /// </summary>
     public int ElectionTicks { get; init; } = 10;
 

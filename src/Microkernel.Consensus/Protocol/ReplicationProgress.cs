@@ -5,7 +5,8 @@ namespace Microkernel.Consensus.Protocol;
 /// <summary>
 /// How far a leader's log has got to one member. Entries are sent without waiting for answers (Ongaro's thesis, section
 /// 10.2.2), on the assumption that the member has all up to <see cref="SentIndex"/>. An append without entries is a
-/// question whether it does (section 3.5): it is asked when answers are overdue, and while the assumption is in doubt.
+/// question whether it does (section 3.5): it is asked when answers are overdue, and while the assumption is
+/// unconfirmed.
 /// </summary>
 internal sealed class ReplicationProgress
 {

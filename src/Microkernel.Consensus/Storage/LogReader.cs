@@ -3,7 +3,7 @@ using Microkernel.Raft.V1;
 
 namespace Microkernel.Consensus.Storage;
 
-/// <summary>Reads entries back from the segments while the log goes on being written.</summary>
+/// <summary>Reads entries back from the segments while the log keeps being written.</summary>
 internal sealed class LogReader(IFileSystem files, string directory, LogIndex index)
 {
     /// <summary>

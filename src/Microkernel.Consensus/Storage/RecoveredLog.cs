@@ -11,7 +11,7 @@ internal sealed class RecoveredLog
 
     public HardState HardState { get; private set; } = new();
 
-    /// <summary>The snapshot replaced what the log held: the log must be told before it goes on.</summary>
+    /// <summary>The snapshot replaced what the log held: the log must be told before it continues.</summary>
     public bool IsOverruledBySnapshot { get; private set; }
 
     public bool IsEmpty => _entries.Count == 0 && _reset is null && HardState.Term == 0;

@@ -55,7 +55,7 @@ internal sealed class SegmentReader
     /// <summary>Gives the content's memory back; nothing more is read.</summary>
     public void ReleaseBytes() => _bytes = [];
 
-    /// <summary>Checks that this segment goes on where the one before it ends.</summary>
+    /// <summary>Checks that this segment continues where the one before it ends.</summary>
     /// <param name="previous">The segment before it, read to its end; null if this is the first.</param>
     /// <exception cref="DamagedStorageException">A segment or frames are missing.</exception>
     public void FailUnlessFollows(SegmentReader? previous)

@@ -7,7 +7,7 @@ namespace Microkernel.Consensus.Storage;
 
 /// <summary>
 /// The write-ahead log: frames in segment files that are made at their full size before they are used. Each append is
-/// one write and one sync, and only one is under way at a time. After any error the log refuses to go on, because a
+/// one write and one sync, and only one is under way at a time. After any error the log refuses to continue, because a
 /// sync that failed once may succeed later without having written (fsync(2), "Errors").
 /// </summary>
 internal sealed class WriteAheadLog : IDisposable

@@ -107,7 +107,7 @@ internal sealed class PeerAddresses : IDisposable
         var handler = new SocketsHttpHandler
         {
             // A dead host is given up soon; one that is slow to prove who it is, for want of processor time, is waited
-            // for: to begin anew would cost it what it lacks. Whoever has turned to another address finds the
+            // for: to begin again would cost it what it lacks. A member that has turned to another address finds the
             // connection later.
             ConnectCallback = DialAsync,
             ConnectTimeout = PeerConnection.PatienceMax * _options.ConnectTimeout,

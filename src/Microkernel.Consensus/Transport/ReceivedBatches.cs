@@ -2,7 +2,7 @@ using System.Threading.Channels;
 
 namespace Microkernel.Consensus.Transport;
 
-/// <summary>Counts what arrived on a stream, and wakes whoever confirms it.</summary>
+/// <summary>Counts what arrived on a stream, and wakes the task that confirms it.</summary>
 internal sealed class ReceivedBatches
 {
     private readonly Channel<bool> _signal =

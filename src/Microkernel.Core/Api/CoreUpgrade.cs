@@ -25,7 +25,7 @@ internal sealed partial class CoreUpgrade(
 
     private int _underWay;
 
-    /// <summary>The program that goes on after this one; null when the core just ends.</summary>
+    /// <summary>The program that continues after this one; null when the core just ends.</summary>
     public string? Successor { get; private set; }
 
     /// <summary>Prepares the replacement, and begins it once the caller has been answered.</summary>

@@ -40,7 +40,7 @@ internal sealed class ObjectWriter(
                     continue;
                 }
 
-                // Whoever gives the revision has read the object, and takes away what is missing on purpose.
+                // A caller that gives the revision has read the object, and takes away what is missing on purpose.
                 if (wanted.Metadata?.Revision is null or 0 && snapshot.Find(next.SpecCase, next.Name()) is { } old &&
                     RemovedFields.Find(old, next) is { } removed)
                 {

@@ -37,7 +37,7 @@ internal sealed partial class ArbiterController : RetryingService
         string[] nodes = _quorum.Pair is { BothVote: true } pair ? [_self.Node, pair.Other] : [];
         var next = _quorum is not { IsLeader: true, HasQuorum: true } ? null
             : nodes.Length > 0 ? ArbiterPolicy.Next(snapshot, nodes)
-            // Whoever votes next beside this node learns of it before that.
+            // The next voter beside this node learns of it before that.
             : snapshot.Arbiter.Use != ArbiterUse.Unspecified
                 ? ArbiterPolicy.Step(snapshot.Arbiter, ArbiterUse.Unspecified)
             : null;

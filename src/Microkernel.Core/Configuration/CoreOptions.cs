@@ -61,7 +61,9 @@ public sealed class CoreOptions
     /// </summary>
     public string ClusterToken { get; set; } = "";
 
-    /// <summary>Everything off this machine goes unencrypted, and whoever reaches the port may do everything.</summary>
+    /// <summary>
+    /// Everything off this machine goes unencrypted, and anyone who reaches the port has full access.
+    /// </summary>
     public bool Insecure { get; set; }
 
     /// <summary>Directory of keys and certificates.</summary>
@@ -102,7 +104,7 @@ public sealed class CoreOptions
     /// <summary>UDP port of the rings that are declared when the second node joins.</summary>
     public uint RingPort { get; set; } = Model.Defaults.RingPort;
 
-    /// <summary>Watchdog that resets this node when it must not go on, as /dev/watchdog; empty: none.</summary>
+    /// <summary>Watchdog that resets this node when it must not continue, as /dev/watchdog; empty: none.</summary>
     public string Watchdog { get; set; } = "";
 
     /// <summary>The watchdog resets the node this long after it was last fed. Range 5 s to 5 min.</summary>

@@ -131,7 +131,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        // Whoever made this goes on first.
+        // The caller continues first.
         await Task.Yield();
         var delay = RedialMin;
         while (!_stop.IsCancellationRequested)

@@ -13,7 +13,7 @@ internal abstract class CoreStore : IAsyncDisposable
     /// <summary>Where it is recorded who belongs to the cluster.</summary>
     public abstract IMemberLog Members { get; }
 
-    /// <summary>Ends when the store can go on no longer; faulted by what stopped it.</summary>
+    /// <summary>Ends when the store can continue no longer; faulted by what stopped it.</summary>
     public abstract Task Completion { get; }
 
     /// <summary>Starts the store that the settings name; what keeps its quorum is put before all else.</summary>

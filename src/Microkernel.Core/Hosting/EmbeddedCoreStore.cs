@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Microkernel.Core.Hosting;
 
-/// <summary>The embedded store: this node is a member of it, and whoever leads Raft leads the cluster.</summary>
+/// <summary>The embedded store: this node is a member of it, and Raft's leader leads the cluster.</summary>
 internal sealed class EmbeddedCoreStore : CoreStore
 {
     private readonly CoreOptions _options;

@@ -22,7 +22,7 @@ internal static class QuorumLossPolicy
     /// </summary>
     public static TimeSpan PatienceOf(ClusterSnapshot snapshot, string node, TwoNodeState state = TwoNodeState.None)
     {
-        // What it runs was to stop anyway, and whoever switches the host off waits for it.
+        // What it runs was to stop anyway, and anyone who switches the host off waits for it.
         if (GracefulLeave.IsWantedOf(snapshot, node))
         {
             return TimeSpan.Zero;

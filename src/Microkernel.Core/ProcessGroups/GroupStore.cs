@@ -15,7 +15,7 @@ namespace Microkernel.Core.ProcessGroups;
 /// </summary>
 internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, ClusterTracker tracker)
 {
-    /// <summary>Whoever falls further behind joins again.</summary>
+    /// <summary>A member that falls further behind joins again.</summary>
     private const ulong EventsKept = 1000;
 
     /// <summary>Changes a group whatever else is so; answers what it is now.</summary>

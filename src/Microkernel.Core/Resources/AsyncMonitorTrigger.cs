@@ -104,7 +104,7 @@ internal sealed class AsyncMonitorTrigger(
     {
         try
         {
-            // Whoever told it is in the middle of reading its stream.
+            // The driver that reported it is in the middle of reading its stream.
             await Task.Yield();
             // In its turn: no monitor is due while an order is under way.
             while (await locks.RunAsync(instance, () => Task.FromResult(Next(instance)), ct) is { } change)

@@ -110,7 +110,7 @@ internal sealed class LocalNode(
 
     /// <summary>
     /// Puts the resource's Files in place. Without them a start is refused before anything is recorded, so no stop
-    /// follows that could fail. A probe goes on, since only the agent knows whether the resource runs; the answer is
+    /// follows that could fail. A probe continues, since only the agent knows whether the resource runs; the answer is
     /// then what it lacks.
     /// </summary>
     private async Task<string?> PutFilesAsync(ExecuteRequest request, ClusterSnapshot snapshot, CancellationToken ct)

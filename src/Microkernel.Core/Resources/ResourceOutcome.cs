@@ -89,7 +89,8 @@ internal static class ResourceOutcome
 
         next.JustDemoted = kind == Order.Demote && state == RecordedState.Started;
         next.Promoted = IsPromoted(kind, response, definition.Cloned?.Promotable is not null, next.Promoted, state);
-        // Whatever the agent was asked, it has looked at what is here; only a migration that goes on leaves that open.
+        // Whatever the agent was asked, it has looked at what is here; only a migration that continues leaves that
+        // open.
         if (kind is not (Order.Promote or Order.Demote or Order.Reload))
         {
             next.ExpectedFrom = "";
@@ -248,7 +249,7 @@ internal static class ResourceOutcome
         (kind, response.Outcome) switch
         {
             (Order.Start, _) when UnansweredActionPolicy.NeverBegan(response) => (before, true),
-            // A demotion mends nothing: what had failed is stopped next, or taken as it is by who decides.
+            // A demotion repairs nothing: what had failed is stopped next, or taken as it is by who decides.
             (Order.Demote, Outcome.Ok) when before == RecordedState.Failed => (RecordedState.Failed, false),
             (Order.Start or Order.MigrateFrom or Order.Promote or Order.Demote, Outcome.Ok) =>
                 (RecordedState.Started, false),
@@ -258,7 +259,7 @@ internal static class ResourceOutcome
             (Order.Stop, _) => (RecordedState.StopFailed, true),
             (Order.MigrateTo, Outcome.Ok) => (before, false),
             (Order.MigrateTo, _) when response.State == ResourceState.Started => (RecordedState.Started, true),
-            // It may be here, there or nowhere. Most often it goes on here: look, rather than stop what runs.
+            // It may be here, there or nowhere. Most often it continues here: look, rather than stop what runs.
             (Order.MigrateTo, _) => (RecordedState.Unspecified, true),
             (Order.Reload, _) => (before, response.Outcome != Outcome.Ok),
             (_, Outcome.Ok) => (RecordedState.Started, false),

@@ -86,7 +86,7 @@ internal sealed class ApiListener(
         var origin = (connection.RemoteEndPoint as IPEndPoint)?.Address is { } address
             ? (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).ToString()
             : "unknown";
-        // Where there is no TLS, whoever reaches the port is trusted: that is what the setting says.
+        // Where there is no TLS, anyone who reaches the port is trusted: that is what the setting says.
         if (tls is null)
         {
             return (new Caller(Role.Admin | Role.Node, "insecure", "", origin), null);

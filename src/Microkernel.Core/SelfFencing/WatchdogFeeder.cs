@@ -84,7 +84,7 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>
-    /// The server stops before all else, and without it this node hears nothing of the store. Feeding goes on
+    /// The server stops before all else, and without it this node hears nothing of the store. Feeding continues
     /// meanwhile.
     /// </summary>
     public Task StoppingAsync(CancellationToken cancellationToken) =>

@@ -17,7 +17,7 @@ internal sealed class LeaderToken(ulong term, long leaderRevision)
     /// </summary>
     public static LeaderToken Alone(ulong term) => new(term, 0) { _step = 1UL << 62 };
 
-    /// <summary>The same authority, entered in the store again; its actions go on above those of before.</summary>
+    /// <summary>The same authority, entered in the store again; its actions continue above those of before.</summary>
     public LeaderToken Renewed(long revision) => new(term, revision) { _step = Interlocked.Read(ref _step) + Gap };
 
     public ulong Term => term;

@@ -9,7 +9,7 @@ namespace Microkernel.Core.Transitions;
 
 /// <summary>
 /// A restart names the copies that ran when it was asked for. Each is stopped once, and prefers its node until it has
-/// started; no declaration changes, so nothing stays disabled whoever ends in the middle. Pure.
+/// started; no declaration changes, so nothing stays disabled if a core ends in the middle. Pure.
 /// </summary>
 internal static class Restarts
 {

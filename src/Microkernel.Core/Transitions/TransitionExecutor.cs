@@ -166,7 +166,7 @@ internal sealed partial class TransitionExecutor(
         }
     }
 
-    /// <summary>A node does not fence itself: whoever leads next does.</summary>
+    /// <summary>A node does not fence itself: the next leader does.</summary>
     /// <exception cref="RpcException">Nobody else is online, or did not take over.</exception>
     public async Task HandOverAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {

@@ -2,7 +2,7 @@ using Microkernel.Driver.V1;
 
 namespace Microkernel.Driver;
 
-/// <summary>Says which parameters of an agent change while what it runs goes on.</summary>
+/// <summary>Says which parameters of an agent change while what it runs continues.</summary>
 public static class ParameterChanges
 {
     /// <summary>Says that the agent's reload takes new values of all parameters but these, and of secrets.</summary>

@@ -17,7 +17,7 @@ internal static partial class ParameterRules
     /// <param name="agent">What the agent says of itself.</param>
     /// <param name="parameters">What was given.</param>
     /// <param name="typesAreHints">
-    /// Whether a value against its type only warns: scripts write types for whoever draws a form, and take what they
+    /// Whether a value against its type only warns: scripts write types for forms, and take what they
     /// document.
     /// </param>
     public static IEnumerable<ParameterProblem> Check(

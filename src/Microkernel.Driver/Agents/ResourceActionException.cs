@@ -3,7 +3,7 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Driver;
 
 /// <summary>
-/// An action on a resource cannot go on. Thrown from deep within an agent, it ends the action with its result, as if
+/// An action on a resource cannot continue. Thrown from deep within an agent, it ends the action with its result, as if
 /// the agent had returned it.
 /// </summary>
 public sealed class ResourceActionException : Exception

@@ -34,7 +34,7 @@ public static partial class DiskUse
                 .Select(path => Path.GetFileName(path))]
             : [];
 
-    /// <summary>Tells whether a disk is held by a multipath map alone, which goes on without it.</summary>
+    /// <summary>Tells whether a disk is held by a multipath map alone, which continues without it.</summary>
     public static bool IsPath(string disk) =>
         Holders(disk) is [var holder] && $"/sys/class/block/{holder}/dm/uuid" is var uuid && File.Exists(uuid)
         && File.ReadAllText(uuid).StartsWith("mpath-", StringComparison.Ordinal);

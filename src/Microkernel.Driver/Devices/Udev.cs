@@ -10,7 +10,7 @@ public static class Udev
 
     /// <summary>
     /// Waits until the disks that are there have their names, for at most 30 s: something else may keep udev busy, and
-    /// whoever misses a name says so.
+    /// a caller that misses a name reports that.
     /// </summary>
     /// <exception cref="ResourceActionException">udevadm(8) is not there, or hangs.</exception>
     public static async Task SettleAsync(CancellationToken deadline) =>

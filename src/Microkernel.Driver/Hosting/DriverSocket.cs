@@ -31,7 +31,7 @@ internal static class DriverSocket
         File.Delete(TemporaryPath(path));
     }
 
-    /// <summary>Shows the socket to whoever watches the folder, in place of a stale one.</summary>
+    /// <summary>Shows the socket to the core, which watches the folder, in place of a stale one.</summary>
     public static void Publish(string path)
     {
         File.SetUnixFileMode(TemporaryPath(path), SocketMode);

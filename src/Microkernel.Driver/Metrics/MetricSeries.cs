@@ -59,7 +59,7 @@ internal sealed class MetricSeries
         }
     }
 
-    /// <summary>Forgets what the next observation says anew, so that what is gone does not stay for ever.</summary>
+    /// <summary>Forgets what the next observation says again, so that what is gone does not stay for ever.</summary>
     public void ForgetObserved()
     {
         if (_observed)

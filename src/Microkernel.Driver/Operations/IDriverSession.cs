@@ -30,7 +30,7 @@ public interface IDriverSession
 
     /// <summary>
     /// This instance acted and from now on only observes: another one took over. It ends what it does by itself, as
-    /// heartbeats; resources go on. Raised on the thread of the call, which waits.
+    /// heartbeats; resources continue. Raised on the thread of the call, which waits.
     /// </summary>
     event Action? Deactivated;
 

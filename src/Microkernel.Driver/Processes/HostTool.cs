@@ -8,7 +8,7 @@ namespace Microkernel.Driver;
 /// <see cref="ResourceActionException"/> with the program's own last words.
 /// </summary>
 /// <param name="name">The program, as "iscsiadm"; looked for where the host has its programs.</param>
-/// <param name="package">Package that has it, for whoever misses it.</param>
+/// <param name="package">Package that has it, for the message when it is missing.</param>
 /// <param name="timeout">How long one run may take; its process group is killed then.</param>
 public sealed class HostTool(string name, string package, TimeSpan timeout)
 {

@@ -22,7 +22,7 @@ public static class KernelEvents
 
     /// <summary>Reads events until the token fires: the variables of each, as SUBSYSTEM, ACTION and DEVNAME.</summary>
     /// <remarks>
-    /// When the kernel had to drop some, an event without variables says so: whoever keeps a state looks anew.
+    /// When the kernel had to drop some, an event without variables says so: a subscriber then re-reads its state.
     /// </remarks>
     /// <exception cref="IOException">The kernel does not let this process listen.</exception>
     public static async IAsyncEnumerable<IReadOnlyDictionary<string, string>> ReadAsync(
@@ -71,7 +71,7 @@ public static class KernelEvents
         }
         catch (Exception e) when (e is IOException or SocketException)
         {
-            // Whoever follows looks by itself now and then as well.
+            // The subscriber checks by itself now and then as well.
         }
     }
 }

@@ -5,7 +5,7 @@ namespace Microkernel.Import.HeartbeatConf;
 
 /// <summary>
 /// Reads lines of words, as Heartbeat's files have them: the first word is the name of an attribute, the others are its
-/// value. Comments begin with '#', and a line goes on after '\'. The result has one root that stands for the file.
+/// value. Comments begin with '#', and a line continues after '\'. The result has one root that stands for the file.
 /// </summary>
 internal static partial class WordLineReader
 {

@@ -53,7 +53,7 @@ internal sealed partial record IndentedLine(string Text, int Number, int Indent)
     public IEnumerable<(string Name, string Value, int Line)> Pairs(string behind) =>
         Cut(behind, Number).Concat(Below.SelectMany(b => b.Pairs(b.Text)));
 
-    // A value without quotes goes on to the next name: older versions of pcs wrote those with blanks so.
+    // A value without quotes continues to the next name: older versions of pcs wrote those with blanks so.
     private static IEnumerable<(string, string, int)> Cut(string text, int line)
     {
         var pairs = new List<(string Name, string Value, int Line)>();

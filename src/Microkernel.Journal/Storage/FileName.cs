@@ -10,7 +10,7 @@ internal static class FileName
     public const string Extension = ".db";
 
     /// <summary>
-    /// What is left of a file that did not open; kept for whoever wants to look, until room is needed.
+    /// What is left of a file that did not open; kept for inspection, until room is needed.
     /// </summary>
     public const string Damaged = ".damaged";
 

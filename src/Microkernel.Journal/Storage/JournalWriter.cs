@@ -5,7 +5,7 @@ using Microsoft.Data.Sqlite;
 namespace Microkernel.Journal.Storage;
 
 /// <summary>
-/// Writes the files of a journal and keeps them within their bound. Whoever uses it calls <see cref="Checkpoint"/>
+/// Writes the files of a journal and keeps them within their bound. Its user calls <see cref="Checkpoint"/>
 /// every second: what is older outlasts a loss of power. Calls may come from several threads.
 /// </summary>
 public sealed class JournalWriter : IDisposable

@@ -2,7 +2,7 @@ namespace Microkernel.Linux;
 
 /// <summary>Runs programs, each in a session and process group of its own.</summary>
 /// <remarks>
-/// What a program leaves running goes on: it is in no group of ours, holds no file of ours but its output pipe, and
+/// What a program leaves running continues: it is in no group of ours, holds no file of ours but its output pipe, and
 /// nothing kills it when the program succeeds or when the driver ends. Only a program that is out of time is killed,
 /// with all of its process group. A program of a resource action is recorded on the host before it starts, and all of
 /// its session is killed when it is out of time or a signal has ended it.

@@ -44,7 +44,7 @@ public static class ObjectValidator
             Check(@object, agents, problems);
         }
 
-        // Rules over the whole read specs, so objects without one must be mended first.
+        // Rules over the whole read specs, so objects without one must be repaired first.
         if (all.All(o => o.Spec() is not null))
         {
             var set = new ObjectSet(all, agents);

@@ -88,7 +88,7 @@ internal sealed class NodeResources
         _ => false,
     };
 
-    // Nothing mends this of a resource that is not managed.
+    // Nothing repairs this of a resource that is not managed.
     private bool RunsUnasked(string name, List<OperationRecord> operations) =>
         operations
         is [.., { Name: "monitor", Recurs: true, Code: OperationRecord.Success, Expected: OperationRecord.NotRunning }]

@@ -17,7 +17,7 @@ public sealed record ResourceObservation
     public string Digest { get; init; } = "";
 
     /// <summary>Gets the failures there since the last cleanup, of the definition with this <see cref="Digest"/>: who
-    /// starts it with another one starts counting anew.</summary>
+    /// starts it with another one starts counting again.</summary>
     public int FailureCount { get; init; }
 
     /// <summary>Gets the last failure there; null when there is none.</summary>

@@ -46,7 +46,7 @@ public sealed class TlsIdentity
     public static TlsIdentity Trusting(IReadOnlyList<X509Certificate2> authorities) =>
         new(new TlsFiles(null, null, ""), new State(null, authorities, FrozenSet<string>.Empty), TimeProvider.System);
 
-    /// <summary>Reads the files anew; what was in use stays when they cannot be used.</summary>
+    /// <summary>Reads the files again; what was in use stays when they cannot be used.</summary>
     /// <exception cref="IOException">One cannot be read or used.</exception>
     public void Reload()
     {

@@ -4,7 +4,7 @@ using Grpc.Core;
 namespace Microkernel.Store.Etcd;
 
 /// <summary>
-/// etcd's Auth service, of which its clients need the answer that there are no users: they go on without.
+/// etcd's Auth service, of which its clients need the answer that there are no users: they continue without.
 /// </summary>
 internal sealed class AuthService : Auth.AuthBase
 {

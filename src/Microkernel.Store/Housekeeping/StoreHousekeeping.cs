@@ -36,7 +36,7 @@ internal sealed partial class StoreHousekeeping(
             }
             catch (StoreException e)
             {
-                // Leadership or the majority is gone; whoever leads next does it.
+                // Leadership or the majority is gone; the next leader does it.
                 LogRoundFailed(e);
             }
         }

@@ -21,7 +21,7 @@ internal sealed class LeaseTable
         return _leases.TryAdd(id, lease) ? lease : null;
     }
 
-    /// <summary>Starts a lease's time anew.</summary>
+    /// <summary>Starts a lease's time again.</summary>
     /// <returns>The lease, or null if there is none.</returns>
     public LeaseRecord? Renew(long id, long now)
     {
@@ -38,7 +38,7 @@ internal sealed class LeaseTable
     public void Remove(long id) => _leases.Remove(id);
 
     /// <summary>
-    /// Starts the time of all leases anew: what a new leader does, because nobody could renew without one.
+    /// Starts the time of all leases again: what a new leader does, because nobody could renew without one.
     /// </summary>
     public void RestartAll(long now)
     {

@@ -1,7 +1,7 @@
 namespace Microkernel.Store.Mvcc;
 
 /// <summary>The kept changes in order of revision, for watches that catch up and for compaction.</summary>
-/// <remarks>One writer; views stay valid while it goes on, because a written slot never changes.</remarks>
+/// <remarks>One writer; views stay valid while it continues, because a written slot never changes.</remarks>
 internal sealed class RevisionLog
 {
     private const int ChunkSize = 1024;

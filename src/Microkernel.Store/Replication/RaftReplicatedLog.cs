@@ -48,7 +48,7 @@ internal sealed class RaftReplicatedLog(Func<IRaftMember?> member, string cluste
             throw new StoreException(StoreError.PeerUrlExists);
         }
 
-        // Drawn by lot, because a number must never come back after its member was removed.
+        // Random, because a number must never come back after its member was removed.
         ulong id = BinaryPrimitives.ReadUInt32LittleEndian(RandomNumberGenerator.GetBytes(sizeof(uint))) | 1u << 31;
         var peer = new RaftPeer(id, "", addresses);
         var change = new MembershipChange();
@@ -107,7 +107,7 @@ internal sealed class RaftReplicatedLog(Func<IRaftMember?> member, string cluste
             }
             catch (RaftUnavailableException)
             {
-                // Surely nothing was changed: whoever leads may be asked.
+                // Surely nothing was changed: the leader may be asked.
                 throw new StoreException(StoreError.NotLeader);
             }
         });

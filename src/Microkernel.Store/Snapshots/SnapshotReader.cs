@@ -28,7 +28,7 @@ internal sealed class SnapshotReader
     /// <summary>Reads a snapshot to its end.</summary>
     /// <param name="source">The snapshot; what follows it is not looked at.</param>
     /// <param name="gate">Guards the new store.</param>
-    /// <param name="now">When the leases' time starts anew.</param>
+    /// <param name="now">When the leases' time starts again.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged, cut off or of another version.</exception>
     public static StoreContents Read(Stream source, Lock gate, long now)
     {

@@ -47,7 +47,7 @@ internal sealed class CoreBench : IAsyncDisposable, IResourceInventory, IHeartbe
         return core;
     }
 
-    /// <summary>The core ends; what it started goes on.</summary>
+    /// <summary>The core ends; what it started continues.</summary>
     public async ValueTask DisposeAsync()
     {
         await Supervisor.StopAsync(CancellationToken.None);

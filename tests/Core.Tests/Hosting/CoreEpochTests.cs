@@ -15,7 +15,9 @@ public sealed class CoreEpochTests : IDisposable
         Assert.Equal(first + 1, CoreEpoch.Raise(_directory, _time));
     }
 
-    /// <summary>Drivers go on when a host is taken out of its cluster, and refuse a core with a lower number.</summary>
+    /// <summary>
+    /// Drivers continue when a host is taken out of its cluster, and refuse a core with a lower number.
+    /// </summary>
     [Fact]
     public void Raise_HostHasANewCluster_IsHigherThanInTheOldOne()
     {

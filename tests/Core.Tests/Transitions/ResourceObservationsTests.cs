@@ -9,7 +9,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Transitions;
 
-/// <summary>What the scheduler is told of roles, and of migrations that go on or broke off.</summary>
+/// <summary>What the scheduler is told of roles, and of migrations that continue or broke off.</summary>
 public class ResourceObservationsTests
 {
     private static readonly ResourceRecord Vm = new() { State = RecordedState.Started };

@@ -39,7 +39,7 @@ public abstract class KernelTarget : IAsyncLifetime
     {
     }
 
-    /// <summary>Ends what stands on the disks, before they go.</summary>
+    /// <summary>Ends what depends on the disks, before they go.</summary>
     protected virtual Task CleanAsync() => Task.CompletedTask;
 
     public async ValueTask DisposeAsync()

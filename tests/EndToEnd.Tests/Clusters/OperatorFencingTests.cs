@@ -20,7 +20,7 @@ public sealed class OperatorFencingTests : ClusterTest
         await running.WaitForAsync(
             s => s.Leader != leader && Scenario.ActiveNode(s) == survivor,
             $"another leader and the service on {survivor}");
-        // Whoever asks for what is done already is told so, and no wish is left behind that hits the node when it is
+        // Anyone who asks for what is done already is told so, and no wish is left behind that hits the node when it is
         // back.
         (await running.Observer.MkctlAsync("fence", leader, "--yes", "--timeout", "20s")).EnsureSuccess();
         await running.Lab[leader].TurnOnAsync(Cancellation);

@@ -6,7 +6,9 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
-/// <summary>Two nodes without a witness: whoever is left may go on only when the other is surely off.</summary>
+/// <summary>
+/// Two nodes without a witness: the node that is left may continue only when the other is surely off.
+/// </summary>
 public sealed class TwoNodeTests : ClusterTest
 {
     [Fact]

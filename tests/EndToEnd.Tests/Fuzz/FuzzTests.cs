@@ -77,7 +77,7 @@ public sealed class FuzzTests
         }
     }
 
-    /// <summary>Keeps a finding, to be put among the seeds once it is mended.</summary>
+    /// <summary>Keeps a finding, to be put among the seeds once it is repaired.</summary>
     private static string Keep(FuzzTarget target, byte[] input)
     {
         var folder = Path.Combine(

@@ -64,7 +64,7 @@ public sealed class LiveMonitoringTests : ClusterTest
         await prometheus.FiresAsync("RingFault", "SingleRing");
         await lab.Links.HealAsync();
 
-        // A program that is no driver: the old one goes on.
+        // A program that is no driver: the old one continues.
         Assert.NotEqual(0, (await node.MkctlAsync("driver", "swap", "vapp1", "ocf", "--to", "/bin/false")).ExitCode);
         await prometheus.FiresAsync("SwapFailed");
         var ocf = running.Cluster[running.Passive].Drivers[ClusterPrograms.OcfDriver];

@@ -7,11 +7,11 @@ public static class Programs
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
-    /// <summary>Starts a program that goes on; its output goes to a file.</summary>
+    /// <summary>Starts a program that continues; its output goes to a file.</summary>
     public static Process Start(string program, string log, params string[] arguments) =>
         Start(program, log, new Dictionary<string, string>(), arguments);
 
-    /// <summary>Starts a program that goes on, with further environment variables.</summary>
+    /// <summary>Starts a program that continues, with further environment variables.</summary>
     public static Process Start(
         string program, string log, IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {

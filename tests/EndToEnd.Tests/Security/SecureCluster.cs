@@ -92,7 +92,7 @@ public sealed class SecureCluster : IAsyncLifetime
     public Task<ProgramRun> AsAdminAsync(params string[] arguments) =>
         MkctlAsync([.. arguments, "--context", "Main_Office"]);
 
-    /// <summary>Starts mkctl likewise, and lets it go on; what it says goes to a file.</summary>
+    /// <summary>Starts mkctl likewise, and lets it continue; what it says goes to a file.</summary>
     public Process StartAsAdmin(string log, params string[] arguments) =>
         Programs.Start("mkctl", log, _variables, [.. arguments, "--context", "Main_Office"]);
 

@@ -48,7 +48,7 @@ public static class Scenario
             "import", Sample("clusters/web-service/cluster.conf"),
             "--fence-agent", $"fence_manual={fenceAgent}", "--apply");
         narrator.Show(import.EnsureSuccess().Output);
-        // The report, line by line of the file, is for whoever imports a cluster of their own.
+        // The report, line by line of the file, is for anyone who imports a cluster of their own.
         narrator.Show(import.Error.TrimEnd().Split('\n')[^1]);
         var status = await cluster.WaitForAsync(
             observer, s => ActiveNode(s) is not null, $"{Service} started on one node", Patience);

@@ -4,7 +4,7 @@ namespace Microkernel.EndToEnd.Hosts;
 
 /// <summary>The disk of a node's core: a file system of its own, which can fill up, fail and turn read-only.</summary>
 /// <remarks>
-/// What goes wrong is ext4's own doing: a file system that finds an error turns read-only under whoever writes to it,
+/// What goes wrong is ext4's own doing: a file system that finds an error turns read-only under its writers,
 /// and one that is shut down answers everything with an I/O error. The host must boot to have it back, as with a real
 /// one.
 /// </remarks>
@@ -43,7 +43,7 @@ public sealed class NodeDisk(Host host)
     /// <summary>Answers every access with an I/O error until the next boot.</summary>
     public async Task FailAsync() => (await host.ExecuteAsync(["/usr/bin/python3", "-c", ShutDown])).EnsureSuccess();
 
-    /// <summary>Lets nothing be written: whoever tries waits.</summary>
+    /// <summary>Lets nothing be written: writers wait.</summary>
     public Task FreezeAsync() => ShellAsync($"fsfreeze --freeze {MountPoint}");
 
     /// <summary>Lets those who wait write.</summary>

@@ -25,7 +25,7 @@ public sealed class VirtualMachine : Host
         await WaitUntilUpAsync(cancellationToken);
     }
 
-    /// <summary>Waits until it has booted, whoever has switched it on.</summary>
+    /// <summary>Waits until it has booted, no matter who has switched it on.</summary>
     /// <exception cref="TimeoutException">It does not come up.</exception>
     public Task WaitUntilUpAsync(CancellationToken cancellationToken = default) =>
         _agent.WaitAsync(BootTimeout, cancellationToken);

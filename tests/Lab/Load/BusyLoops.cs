@@ -8,7 +8,7 @@ namespace Microkernel.EndToEnd.Load;
 /// </summary>
 public sealed class BusyLoops : IDisposable
 {
-    // The shell ends its group when its standard input does: that is when whoever started it is gone.
+    // The shell ends its group when its standard input does: that is when its parent is gone.
     private const string Script = """
         for _ in $(seq "$1"); do while :; do :; done & done
         read -r _

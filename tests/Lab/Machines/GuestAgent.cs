@@ -43,7 +43,7 @@ public sealed class GuestAgent(string path)
     /// <param name="line">The program and its arguments; no shell comes between.</param>
     /// <param name="input">Text for its standard input; none when null.</param>
     /// <param name="timeout">Time until it is killed.</param>
-    /// <param name="cancellationToken">Leaves it alone; it goes on.</param>
+    /// <param name="cancellationToken">Leaves it alone; it continues.</param>
     /// <exception cref="TimeoutException">It did not end in time.</exception>
     public async Task<CommandResult> ExecuteAsync(
         IReadOnlyList<string> line, string? input, TimeSpan timeout, CancellationToken cancellationToken)

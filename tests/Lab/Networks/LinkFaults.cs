@@ -63,7 +63,7 @@ public sealed class LinkFaults : IDisposable
         }
     }
 
-    /// <summary>Mends everything that this object has cut or slowed, unplugged cables excepted.</summary>
+    /// <summary>Repairs everything that this object has cut or slowed, unplugged cables excepted.</summary>
     public async Task HealAsync()
     {
         string[] slow;

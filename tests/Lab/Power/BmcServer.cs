@@ -3,7 +3,7 @@ using Microkernel.EndToEnd.Site;
 
 namespace Microkernel.EndToEnd.Power;
 
-/// <summary>The lab's baseboard management controller: powers hosts for whoever reaches its socket.</summary>
+/// <summary>The lab's baseboard management controller: powers hosts for any client of its socket.</summary>
 /// <remarks>
 /// A request is a line, <c>status|on|off|reboot|pid HOST</c> or <c>list</c>; so is the answer, <c>ok ...</c> or
 /// <c>error ...</c>. It runs outside of the hosts, as the real ones do, so no cut network keeps it from its work.

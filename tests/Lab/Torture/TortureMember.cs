@@ -32,7 +32,7 @@ public sealed class TortureMember : IDisposable
     /// <summary>Stops the core where it is, with SIGSTOP.</summary>
     public Task FreezeAsync() => SignalAsync("-STOP");
 
-    /// <summary>Lets the core go on, with SIGCONT.</summary>
+    /// <summary>Lets the core continue, with SIGCONT.</summary>
     public Task ThawAsync() => SignalAsync("-CONT");
 
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ namespace Microkernel.EndToEnd.Torture;
 /// <summary>Says how long and how hard.</summary>
 public sealed record TortureOptions
 {
-    /// <summary>Gets how long faults and clients go on. Default: one minute.</summary>
+    /// <summary>Gets how long faults and clients continue. Default: one minute.</summary>
     public TimeSpan Duration { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>Gets how many clients ask at the same time. From 1 to 50; default: 8.</summary>

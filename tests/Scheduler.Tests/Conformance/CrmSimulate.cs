@@ -11,7 +11,7 @@ internal static partial class CrmSimulate
 {
     private const string Program = "/usr/sbin/crm_simulate";
 
-    // Some of what it plays it does not record, as new digests: then it would go on forever.
+    // Some of what it plays it does not record, as new digests: then it would continue forever.
     private const int TransitionsMax = 5;
 
     public static void SkipUnlessInstalled() =>

@@ -93,7 +93,7 @@ internal sealed class Watch
 
     private bool MayAct => _world.Quorate || _world.Cluster.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 
-    // Without a quorum what runs goes on, where the policy lets it: a restart is a part of that.
+    // Without a quorum what runs continues, where the policy lets it: a restart is a part of that.
     private bool MayRestart(PlannedAction start) =>
         Ran(start) && (_world.Cluster.NoQuorumPolicy == NoQuorumPolicy.Freeze
             || (_world.Cluster.NoQuorumPolicy == NoQuorumPolicy.Demote

@@ -5,7 +5,7 @@ namespace Microkernel.Scheduling.Tests.Worlds;
 
 /// <summary>
 /// Plays a scenario file. A line is a statement of <see cref="Statements"/>; the indented lines after <c>plan</c>,
-/// <c>run</c> and <c>why</c> are what is expected. With UPDATE_SCENARIOS=FOLDER they are written anew there.
+/// <c>run</c> and <c>why</c> are what is expected. With UPDATE_SCENARIOS=FOLDER they are rewritten there.
 /// </summary>
 internal sealed class Scenario
 {

@@ -31,7 +31,7 @@ internal sealed class Recovery(SimulationWorld world, Random random)
     private SimulatedMember? Leader => world.Active.Where(member => member.IsActing)
         .MaxBy(member => member.Node.Term);
 
-    /// <summary>Mends disks and starts who is down; some, whom nobody needs, stay down.</summary>
+    /// <summary>Repairs disks and starts who is down; some, whom nobody needs, stay down.</summary>
     public void Heal()
     {
         if (random.Next(3) == 0 && PickUnneeded() is { } unneeded)

@@ -19,7 +19,7 @@ internal static class ClusterManifest
     /// </summary>
     public const string Promoted = "promoted replica";
 
-    /// <summary>All resources, each after what it stands on.</summary>
+    /// <summary>All resources, each after its dependencies.</summary>
     public static readonly IReadOnlyList<string> Resources =
         ["address", "disk", "web", "database", "application", "mail", Replica, "guest"];
 

@@ -14,7 +14,7 @@ internal sealed record ClusterOptions
     /// <summary>What the world has beside the faults of all worlds; null: drawn.</summary>
     public Hazards? Hazards { get; init; }
 
-    /// <summary>How long faults go on, in simulated milliseconds.</summary>
+    /// <summary>How long faults continue, in simulated milliseconds.</summary>
     public int FaultsMs { get; init; } = 120_000;
 
     /// <summary>How long the cluster may take to come to rest once the faults end, in simulated milliseconds.</summary>

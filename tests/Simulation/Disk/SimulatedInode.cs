@@ -59,7 +59,7 @@ internal sealed class SimulatedInode
     }
 
     /// <summary>
-    /// What was to be written is marked as if it had been: the next sync does not try again, though processes go on
+    /// What was to be written is marked as if it had been: the next sync does not try again, though processes continue
     /// reading it (fsync(2), "Errors").
     /// </summary>
     public void FailSync() => _dirtySectors.Clear();
@@ -96,7 +96,7 @@ internal sealed class SimulatedInode
         }
     }
 
-    /// <summary>What is written anew is right again.</summary>
+    /// <summary>What is rewritten is right again.</summary>
     private void Forget(long offset, long length)
     {
         if (_rot.Count > 0)

@@ -58,7 +58,7 @@ internal sealed class FaultPlan
         _disks.End();
     }
 
-    /// <summary>Sometimes whoever just voted loses power, and is back before the election is over.</summary>
+    /// <summary>Sometimes a member that just voted loses power, and is back before the election is over.</summary>
     public void Sent(SimulatedMember sender, Message message)
     {
         if (!_hasBegun || _hasEnded || !_crashesAfterVotes
@@ -225,7 +225,7 @@ internal sealed class FaultPlan
         RestartLater(member);
     }
 
-    /// <summary>Whoever ended by itself, or did not start, is started again some time.</summary>
+    /// <summary>A member that ended by itself, or did not start, is started again some time.</summary>
     private void RestartSomeTime()
     {
         foreach (var down in _world.Members.Where(member => !member.IsUp && member.HasStarted))

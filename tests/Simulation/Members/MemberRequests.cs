@@ -12,7 +12,7 @@ internal sealed class MemberRequests(SimulatedMember member, ClientHistory histo
 
     public int Count => _pending.Count;
 
-    /// <summary>Takes a request, and goes on with the client once it is answered.</summary>
+    /// <summary>Takes a request, and continues with the client once it is answered.</summary>
     public void Take(ClientRequest request, Action then)
     {
         var deadline = member.Time.GetTimestamp() + request.PatienceMs;

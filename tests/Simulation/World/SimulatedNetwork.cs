@@ -33,7 +33,7 @@ internal sealed class SimulatedNetwork(Random random, EventQueue events, Action<
 
     public bool IsCut(ulong from, ulong to) => _cut.Contains((from, to));
 
-    /// <summary>Sends a message; it arrives as a copy, for the sender may go on using its own.</summary>
+    /// <summary>Sends a message; it arrives as a copy, for the sender may keep using its own.</summary>
     public void Send(Message message)
     {
         if (IsCut(message.From, message.To) || IsRefused(message.From, message.To) || random.Next(100) < LossPercent)

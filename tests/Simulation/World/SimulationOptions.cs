@@ -32,7 +32,7 @@ internal sealed record SimulationOptions
     /// <summary>Bytes of entries in one append message; null: drawn for each member.</summary>
     public int? AppendBytesMax { get; init; }
 
-    /// <summary>How long faults go on, in simulated milliseconds.</summary>
+    /// <summary>How long faults continue, in simulated milliseconds.</summary>
     public int FaultsMs { get; init; } = 8_000;
 
     /// <summary>How long the cluster may be without a leader once the faults end, in simulated milliseconds.</summary>

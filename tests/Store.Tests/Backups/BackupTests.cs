@@ -52,7 +52,7 @@ public sealed class BackupTests : IDisposable
                 Total, now.Kvs.Where(kv => kv.Key.ToStringUtf8().StartsWith("account/", StringComparison.Ordinal))
                     .Sum(kv => int.Parse(kv.Value.ToStringUtf8(), System.Globalization.CultureInfo.InvariantCulture)));
 
-            // The new cluster is a cluster: it goes on from there, on all members.
+            // The new cluster is a cluster: it continues from there, on all members.
             await leader.Store.LeaseRevokeAsync(new LeaseRevokeRequest { ID = lease.ID });
             foreach (var member in restored.Members)
             {

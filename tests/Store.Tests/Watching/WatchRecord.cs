@@ -21,7 +21,7 @@ internal sealed class WatchRecord(WatchCreateRequest request)
 
     public int Events => _seen.Count;
 
-    /// <summary>Returns the request with which the watch goes on, here or at another member.</summary>
+    /// <summary>Returns the request with which the watch continues, here or at another member.</summary>
     public WatchCreateRequest Resume()
     {
         var resumed = request.Clone();
@@ -53,7 +53,7 @@ internal sealed class WatchRecord(WatchCreateRequest request)
         Next = Math.Max(Next, revision + 1);
     }
 
-    /// <summary>Takes the word that history was cut; the watch goes on behind the cut.</summary>
+    /// <summary>Takes the word that history was cut; the watch continues behind the cut.</summary>
     public void Compacted(long revision)
     {
         Assert.True(revision > Next, $"compacted to {revision}, which is not beyond {Next}");

@@ -150,7 +150,7 @@ public sealed class WatchSimulationTests
         }
     }
 
-    /// <summary>A client that watches at one member at a time and goes on at another where it left off.</summary>
+    /// <summary>A client that watches at one member at a time and continues at another where it left off.</summary>
     private sealed class Client
     {
         private readonly SimulatedReplicas _replicas;

@@ -5,7 +5,7 @@ const strict = ["", "INFINITY", "-INFINITY"];
 
 /** How strict a constraint is: a must, a ban, or a preference with its number. */
 export function ScoreField({ value, onChange, ...labelled }: Labelled & { value: string; onChange: (value: string) => void }) {
-  // The number stays in sight while it is typed anew.
+  // The number stays in sight while it is typed again.
   const [isTyping, setTyping] = useState(false);
   const isNumber = isTyping || !strict.includes(value);
   const choose = (next: string) => {

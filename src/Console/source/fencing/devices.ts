@@ -23,7 +23,7 @@ export const nextLevel = (node: string) =>
 export const levelFor = (device: string, node: string) =>
   object(`${node}-${nextLevel(node)}`, { case: "fencingLevel", value: { node, level: nextLevel(node), devices: [{ device }] } });
 
-/** Whether two nodes could fence each other at once: no third vote says who goes on, and no device waits. */
+/** Whether two nodes could fence each other at once: no third vote says who continues, and no device waits. */
 export const needsDelay = () => {
   const devices = allOf("fenceDevice");
   return devices.length > 0 && nodes.value.length === 2 && !devices.some(({ spec }) => spec.delay || spec.randomDelay);

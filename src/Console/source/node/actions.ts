@@ -15,7 +15,7 @@ const calls = OperationService.method;
 
 export const runsOn = (node: string) => resources.value.filter((one) => one.nodes.includes(node)).map((one) => one.name);
 
-/** Says so where too few votes would be left without some nodes. One of two goes on alone. */
+/** Says so where too few votes would be left without some nodes. One of two continues alone. */
 function quorumDangers(gone: readonly string[]): string[] {
   const { voters = 0, quorum = 0 } = head.value ?? {};
   const left = nodes.value.filter(

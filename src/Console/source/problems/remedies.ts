@@ -12,7 +12,7 @@ import { cleanUp } from "../resource/actions";
 import { bansOf, unban } from "../resource/bans";
 import { wholeOf } from "../resource/whole";
 
-/** With two voters, one goes on alone when somebody knows that the other is off. */
+/** With two voters, one continues alone when somebody knows that the other is off. */
 const recover = (here: string, other: string): Action => ({
   label: `Continue without ${other}`,
   needs: OperationService.method.recover,

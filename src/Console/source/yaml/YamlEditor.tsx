@@ -150,7 +150,7 @@ const Mistakes = ({ mistakes, show }: { mistakes: readonly { line: number; text:
   </ul>
 );
 
-/** A line goes on where the one before began; below a key without a value it is deeper. */
+/** A line continues where the one before began; below a key without a value it is deeper. */
 function indentAfter(text: string, caret: number): string {
   const line = text.slice(text.lastIndexOf("\n", caret - 1) + 1, caret);
   const [indent = "", dash] = /^\s*(- )?/.exec(line) ?? [];

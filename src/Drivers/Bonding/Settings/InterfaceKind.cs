@@ -1,6 +1,6 @@
 namespace Microkernel.Drivers.Bonding.Settings;
 
-/// <summary>What stands on other interfaces.</summary>
+/// <summary>What depends on other interfaces.</summary>
 internal enum InterfaceKind
 {
     /// <summary>Several links that act as one.</summary>

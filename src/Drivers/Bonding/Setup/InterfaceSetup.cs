@@ -6,8 +6,8 @@ using Microkernel.Drivers.Bonding.Settings;
 namespace Microkernel.Drivers.Bonding.Setup;
 
 /// <summary>
-/// Makes an interface as it is declared, step by step, and touches only what differs: one that is there already goes on
-/// without losing a packet.
+/// Makes an interface as it is declared, step by step, and touches only what differs: one that is there already
+/// continues without losing a packet.
 /// </summary>
 internal sealed class InterfaceSetup(InterfaceSettings wanted)
 {

@@ -21,7 +21,7 @@ internal sealed record InterfaceStatus(
     public static InterfaceStatus Of(InterfaceSettings settings)
     {
         var device = new KernelInterface(settings.Device);
-        // One that has lost links goes on with the others, and no restart would mend a cable.
+        // One that has lost links continues with the others, and no restart would repair a cable.
         var (state, problem) = !device.Exists ? (ResourceState.Stopped, $"{device.Name} is not there")
             : !device.IsUp ? (ResourceState.Failed, $"{device.Name} is switched off")
             : (ResourceState.Started, "");

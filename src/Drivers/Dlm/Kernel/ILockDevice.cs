@@ -8,7 +8,7 @@ internal interface ILockDevice
 
     /// <summary>
     /// Answers a request. Unless that one waits for a lock, the kernel gives the answer to the oldest request that was
-    /// read, whoever made it. It drops an answer that nobody waits for.
+    /// read, no matter who made it. It drops an answer that nobody waits for.
     /// </summary>
     void Write(ReadOnlySpan<byte> answer);
 }

@@ -268,7 +268,7 @@ internal sealed class LockspaceController
         where instance is not null
         select new Lockspace { Name = name, Instance = instance.Value };
 
-    /// <summary>Frees whoever began to wait while no driver listened.</summary>
+    /// <summary>Frees processes that began to wait while no driver listened.</summary>
     private HashSet<string> AnswerMissed(IReadOnlyList<KernelLockspace> there)
     {
         var unexplained = there.Where(lockspace => lockspace.Id != 0).Select(lockspace => lockspace.Name)

@@ -26,7 +26,7 @@ internal static partial class ConfigurationText
                 options["fencing"] = spec.Sections["fencing"]["fencing"];
             }
 
-            // The cluster promotes; whoever merely opens the disk does not.
+            // The cluster promotes; a program that merely opens the disk does not.
             if (section == "options" && isNine)
             {
                 options.TryAdd("auto-promote", "no");

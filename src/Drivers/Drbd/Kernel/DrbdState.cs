@@ -34,7 +34,7 @@ internal sealed record DrbdState(
 
     /// <summary>
     /// Whether it has met no peer since its start, and one may have written on without it. Promoted, it would have that
-    /// peer fenced and go on with old data.
+    /// peer fenced and continue with old data.
     /// </summary>
     public bool MayBeOld => !IsPrimary && Disks.Any(disk => disk.State == "Consistent");
 

@@ -42,7 +42,7 @@ internal static class EventFeed
         }
         catch (System.ComponentModel.Win32Exception)
         {
-            // It cannot be started now. Whoever follows looks by itself now and then as well.
+            // It cannot be started now. The subscriber checks by itself now and then as well.
         }
     }
 }

@@ -18,7 +18,7 @@ internal sealed class SilenceBound
     private TimeSpan? _firstHeard;
     private TimeSpan _lastHeard;
 
-    /// <summary>Forgets what was seen: the peer has started anew or was silent.</summary>
+    /// <summary>Forgets what was seen: the peer has started again or was silent.</summary>
     public void Restart() => _firstHeard = null;
 
     /// <summary>Takes a beat of the peer, heard on any ring.</summary>

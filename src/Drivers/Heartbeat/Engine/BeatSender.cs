@@ -26,7 +26,7 @@ internal sealed class BeatSender(EngineState state, HeartbeatMetrics metrics)
     /// <summary>When the next beat is due.</summary>
     public TimeSpan Due => HasLeft ? TimeSpan.MaxValue : _nextBeat;
 
-    /// <summary>Starts to beat, or goes on in step when it does already.</summary>
+    /// <summary>Starts to beat, or continues in step when it does already.</summary>
     public void Start(TimeSpan now, TimeSpan interval)
     {
         if (HasLeft || _nextBeat == TimeSpan.Zero || _nextBeat > now + interval)

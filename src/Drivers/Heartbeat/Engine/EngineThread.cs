@@ -92,7 +92,7 @@ internal sealed partial class EngineThread : IDisposable
         {
             answer.SetResult(question());
         }
-#pragma warning disable CA1031 // The caller gets it; the thread must go on.
+#pragma warning disable CA1031 // The caller gets it; the thread must continue.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -133,7 +133,7 @@ internal sealed partial class EngineThread : IDisposable
             _engine.CoreAttached = _isCoreAttached();
             return _engine.Run();
         }
-#pragma warning disable CA1031 // Beats must go on.
+#pragma warning disable CA1031 // Beats must continue.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

@@ -14,7 +14,7 @@ internal sealed partial class FailureDetector(EngineState state, ILogger logger)
     /// <summary>Running time at which a verdict may be due; never after it, often before.</summary>
     public TimeSpan Due => _due;
 
-    /// <summary>Judges anew at once: the bounds changed.</summary>
+    /// <summary>Judges again at once: the bounds changed.</summary>
     public void Reconsider() => _due = TimeSpan.Zero;
 
     /// <summary>Takes note of a late wake-up: after a long one the peers have three intervals to be heard.</summary>

@@ -75,7 +75,7 @@ internal sealed class Link(
             return false;
         }
 
-        // The peer was configured anew: its link has a new number and counts from 1 again.
+        // The peer was configured again: its link has a new number and counts from 1 again.
         if (header.Link > _peerLink)
         {
             _peerLink = header.Link;
@@ -132,7 +132,7 @@ internal sealed class Link(
         return last.Instance == UInt128.Zero ? default : new BeatEcho(last.Instance, last.Sent, now - last.Arrived);
     }
 
-    /// <summary>Starts anew with another instance of the peer's driver.</summary>
+    /// <summary>Starts again with another instance of the peer's driver.</summary>
     public void ForgetPeerInstance()
     {
         _window = default;

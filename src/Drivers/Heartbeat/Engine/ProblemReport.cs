@@ -13,7 +13,7 @@ internal sealed class ProblemReport(EngineState state)
     /// <summary>What is wrong, as of the last <see cref="Refresh"/>.</summary>
     public IReadOnlyList<string> Current { get; private set; } = [];
 
-    /// <summary>Looks anew; true when something changed.</summary>
+    /// <summary>Checks again; true when something changed.</summary>
     public bool Refresh(TimeSpan now)
     {
         List<string> found = [.. RingFaults().Select(fault => $"ring {fault.Ring}: {fault.Message}")];

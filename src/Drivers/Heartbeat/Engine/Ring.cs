@@ -24,7 +24,7 @@ internal sealed class Ring(RingSettings settings, IRingNetwork network) : IDispo
     /// <summary>Why the address cannot be bound; null when it is.</summary>
     public string? BindFault { get; private set; }
 
-    /// <summary>Whether the port was bound again only to join its group anew.</summary>
+    /// <summary>Whether the port was bound again only to join its group again.</summary>
     public bool IsRefreshed { get; private set; }
 
     /// <summary>Error number of the last send on this ring; 0 when it went well.</summary>
@@ -55,7 +55,7 @@ internal sealed class Ring(RingSettings settings, IRingNetwork network) : IDispo
         EncodeAddresses();
     }
 
-    /// <summary>Joins the group anew while nobody is heard there, or nothing can be sent.</summary>
+    /// <summary>Joins the group again while nobody is heard there, or nothing can be sent.</summary>
     public void Refresh(TimeSpan now)
     {
         if (Port is null || Group is null || now - _bound < JoinAgain)

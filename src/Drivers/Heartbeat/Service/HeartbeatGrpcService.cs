@@ -8,7 +8,7 @@ using Microkernel.Drivers.Heartbeat.Rings;
 
 namespace Microkernel.Drivers.Heartbeat.Service;
 
-/// <summary>Serves the rings to the core. Nothing is kept on disk: a restarted driver is configured anew.</summary>
+/// <summary>Serves the rings to the core. Nothing is kept on disk: a restarted driver is configured again.</summary>
 internal sealed class HeartbeatGrpcService : HeartbeatService.HeartbeatServiceBase, IAsyncDisposable
 {
     private readonly IDriverSession _session;

@@ -196,7 +196,7 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
     }
 
     /// <summary>
-    /// Looks anew over every session with the target of a device: it says so to each only when that is used.
+    /// Checks again over every session with the target of a device: it says so to each only when that is used.
     /// </summary>
     private async Task RescanAsync(string device)
     {

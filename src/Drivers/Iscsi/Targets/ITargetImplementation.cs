@@ -10,7 +10,7 @@ internal interface ITargetImplementation
     /// <summary>Exports the disks; a target that is there already is brought to what is declared.</summary>
     Task StartAsync(TargetSpec spec, CancellationToken deadline);
 
-    /// <summary>Brings a target that runs to what is declared now; initiators that are logged in go on.</summary>
+    /// <summary>Brings a target that runs to what is declared now; initiators that are logged in continue.</summary>
     Task ReloadAsync(TargetSpec spec, CancellationToken deadline) => StartAsync(spec, deadline);
 
     /// <summary>Ends the target and lets go of its disks; without a target it does nothing.</summary>

@@ -20,7 +20,7 @@ internal sealed class MultipathDaemon(string address = MultipathDaemon.DefaultAd
     /// <summary>Longest answer that is read: some 1 KiB a path, and a host has thousands at most.</summary>
     private const int AnswerBytesMax = 16 << 20;
 
-    /// <summary>multipathd answers at once, but for when it reads its configuration anew.</summary>
+    /// <summary>multipathd answers at once, but for when it reads its configuration again.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Gives a command; one that multipathd refuses is an error.</summary>

@@ -1,6 +1,6 @@
 namespace Microkernel.Drivers.Multipath.Maps;
 
-/// <summary>The maps that the kernel has, whoever tends them.</summary>
+/// <summary>The maps that the kernel has, no matter what manages them.</summary>
 internal static class KernelMaps
 {
     private const string Devices = "/sys/class/block";

@@ -80,7 +80,7 @@ internal sealed class MapController(MultipathDaemon daemon, MapConfiguration con
 
     /// <summary>
     /// Keeps paths under maintenance out of use; and where the time without paths is over, has what waits for one fail,
-    /// so that whoever uses the disk can be stopped. When there is a path again I/O waits for the next one as
+    /// so that what uses the disk can be stopped. When there is a path again I/O waits for the next one as
     /// configured: multipathd does not see to that by itself.
     /// </summary>
     public async Task TendAsync(MapSpec spec, MapListing map, bool isLost, CancellationToken deadline)

@@ -7,7 +7,7 @@ namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
 /// What agents on this node set of nodes and of the cluster, as files in a folder: agents are scripts, and what they
-/// start goes on without them, and without this driver. Each file has the number of its change, so that the cluster
+/// start continues without them, and without this driver. Each file has the number of its change, so that the cluster
 /// counts it once and nobody takes it for newer than what another node set since.
 /// </summary>
 internal sealed class ReportedAttributes : IDisposable

@@ -42,7 +42,7 @@ internal static class LsbHeader
                 agent.Summary = text["Short-Description:".Length..].Trim();
             }
 
-            // A line that begins with a tab or two blanks after the # goes on with the description.
+            // A line that begins with a tab or two blanks after the # continues with the description.
             continues = text.StartsWith("Description:", StringComparison.OrdinalIgnoreCase)
                 || (continues && (line.StartsWith("#\t", StringComparison.Ordinal)
                     || line.StartsWith("#  ", StringComparison.Ordinal)));

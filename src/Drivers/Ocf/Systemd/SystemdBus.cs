@@ -163,7 +163,7 @@ internal sealed class SystemdBus(string address)
         await connection.DisconnectedAsync().WaitAsync(ct);
     }
 
-    /// <summary>Has systemd read its unit files anew.</summary>
+    /// <summary>Has systemd read its unit files again.</summary>
     public async Task ReloadAsync(CancellationToken ct)
     {
         using var connection = await ConnectAsync(ct);

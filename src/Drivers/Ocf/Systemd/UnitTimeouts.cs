@@ -17,7 +17,7 @@ internal readonly record struct UnitTimeouts(TimeSpan Start, TimeSpan Stop)
     private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
 
     /// <summary>
-    /// Takes TimeoutStartSec= and TimeoutStopSec=, each of which applies to every command anew (systemd.service(5)).
+    /// Takes TimeoutStartSec= and TimeoutStopSec=, each of which applies to every command again (systemd.service(5)).
     /// </summary>
     /// <param name="startMicroseconds">TimeoutStartUSec.</param>
     /// <param name="stopMicroseconds">TimeoutStopUSec.</param>

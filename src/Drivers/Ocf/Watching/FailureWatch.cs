@@ -150,7 +150,7 @@ internal sealed partial class FailureWatch : IDisposable
         }
     }
 
-    /// <summary>A pid file may lie on a disk that hangs: the monitor then goes on without the search.</summary>
+    /// <summary>A pid file may lie on a disk that hangs: the monitor then continues without the search.</summary>
     private async Task SearchAsync(WatchedResource resource, Func<DaemonSearch, IEnumerable<HostProcess>> find) =>
         await Task.Run(() => Search(resource, find)).WaitAsync(SearchPatience)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

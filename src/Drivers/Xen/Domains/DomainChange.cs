@@ -5,7 +5,7 @@ using Microkernel.Drivers.Xen.Toolstack;
 
 namespace Microkernel.Drivers.Xen.Domains;
 
-/// <summary>Gives a running domain another size, and pauses it or lets it go on.</summary>
+/// <summary>Gives a running domain another size, and pauses it or lets it continue.</summary>
 internal static class DomainChange
 {
     /// <exception cref="ResourceActionException">Xen does not do it: memory above maxmem of its file, for

@@ -28,7 +28,7 @@ internal static class DomainStop
         await DestroyAsync(name, cancellationToken);
     }
 
-    /// <summary>Destroys a domain, and the process that would make it anew.</summary>
+    /// <summary>Destroys a domain, and the process that would make it again.</summary>
     public static async Task DestroyAsync(string name, CancellationToken cancellationToken)
     {
         while (await DomainView.OfAsync(name, cancellationToken) is { IsGone: false } domain)

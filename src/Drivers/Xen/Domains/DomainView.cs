@@ -7,7 +7,7 @@ namespace Microkernel.Drivers.Xen.Domains;
 /// <summary>What one domain does now.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Entry">Its line in the list; null when it is not there.</param>
-/// <param name="IsKept">Whether the process may live that makes it anew when it reboots.</param>
+/// <param name="IsKept">Whether the process may live that makes it again when it reboots.</param>
 internal sealed record DomainView(string Name, DomainEntry? Entry, bool IsKept)
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
@@ -32,7 +32,7 @@ internal sealed record DomainView(string Name, DomainEntry? Entry, bool IsKept)
         return new DomainView(name, await EntryAsync(name, cancellationToken), isKept);
     }
 
-    /// <summary>Looks at a domain until it is clear whether it goes on.</summary>
+    /// <summary>Looks at a domain until it is clear whether it continues.</summary>
     /// <exception cref="ResourceActionException">Xen does not answer.</exception>
     public static async Task<DomainView> SettledAsync(string name, CancellationToken cancellationToken)
     {

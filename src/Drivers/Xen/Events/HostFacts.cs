@@ -46,7 +46,7 @@ internal sealed class HostFacts : IDisposable
             description: "Memory of the host that no domain has.");
     }
 
-    /// <summary>Looks anew.</summary>
+    /// <summary>Checks again.</summary>
     /// <exception cref="ResourceActionException">Xen does not answer.</exception>
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {

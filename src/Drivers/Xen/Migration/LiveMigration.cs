@@ -13,7 +13,7 @@ internal static class LiveMigration
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// How long the last part may go on when the time is up: cut there, the domain would run nowhere.
+    /// How long the last part may continue when the time is up: cut there, the domain would run nowhere.
     /// </summary>
     private static readonly TimeSpan LastPartMax = TimeSpan.FromMinutes(1);
 

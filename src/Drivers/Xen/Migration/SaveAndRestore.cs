@@ -8,7 +8,7 @@ namespace Microkernel.Drivers.Xen.Migration;
 
 /// <summary>
 /// Moves a domain whose memory cannot be followed while it runs: it stands still, is written to the other host, and
-/// goes on there. Both copies are paused until the one here is destroyed, so that never both run.
+/// continues there. Both copies are paused until the one here is destroyed, so that never both run.
 /// </summary>
 internal static class SaveAndRestore
 {
@@ -23,7 +23,7 @@ internal static class SaveAndRestore
     public static async Task RunAsync(string name, string host, MigrationTransport transport, TimeSpan timeout)
     {
         var seconds = (timeout.TotalSeconds * CopyShare).ToString("F0", CultureInfo.InvariantCulture);
-        // The transport is ended in time, never xl: a broken pipe makes that let the domain go on. It opens files by
+        // The transport is ended in time, never xl: a broken pipe makes that let the domain continue. It opens files by
         // name, and what sshd gives to a program may be a socket, which cannot be opened so: hence cat.
         var script = $"xl save -p \"$1\" /proc/self/fd/1 | timeout {seconds} {transport.Command} \"$2\" "
             + "'cat | xl restore -p /proc/self/fd/0'";

@@ -2,7 +2,7 @@ namespace Microkernel.Drivers.Xen.Toolstack;
 
 /// <summary>
 /// Finds the process that `xl create` leaves behind for each domain: it clears away what has ended, and makes the
-/// domain anew when the guest reboots. While it lives, a domain that is not listed may be back in a moment.
+/// domain again when the guest reboots. While it lives, a domain that is not listed may be back in a moment.
 /// </summary>
 internal static class XlDaemon
 {

@@ -158,7 +158,7 @@ internal sealed partial class DriverSwap(
         }
     }
 
-    /// <summary>The old instance acts no more; what it has under way goes on to its end.</summary>
+    /// <summary>The old instance acts no more; what it has under way continues to its end.</summary>
     private async Task LetGoAsync()
     {
         await TryAsync("make the old instance an observer", () => StepAsync("let go", async () =>

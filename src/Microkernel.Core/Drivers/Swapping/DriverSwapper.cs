@@ -88,7 +88,7 @@ internal sealed partial class DriverSwapper : IDisposable
         var successor = _registry.Drivers.FirstOrDefault(
                 driver => driver.Name == old.Name && driver.InstanceName == instance && driver != old)
             ?? throw Refuse(StatusCode.NotFound, $"driver {old.Name} has no other instance '{instance}'");
-        // Whoever runs the old one ends it; until then it stands by.
+        // The supervisor of the old one ends it; until then it stands by.
         return (await RunAsync(old, successor, options, ct), successor.Handshake?.Version ?? "");
     }
 

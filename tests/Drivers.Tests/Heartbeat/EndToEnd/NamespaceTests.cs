@@ -32,7 +32,7 @@ public sealed class NamespaceTests
         await n2.UntilAsync("n1", IsHeardOnBoth, "heard again on both rings");
     }
 
-    /// <summary>What rebinds corosync to loopback, so that both halves go on alone (corosync issue 348).</summary>
+    /// <summary>What rebinds corosync to loopback, so that both halves continue alone (corosync issue 348).</summary>
     [Fact]
     public async Task Address_TakenAwayAndGivenBack_SilentOnlyMeanwhile()
     {

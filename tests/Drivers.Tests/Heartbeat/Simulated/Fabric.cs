@@ -47,7 +47,7 @@ internal sealed class Fabric(ManualTime time)
     private static bool OnOneNetwork(IPAddress a, IPAddress b) =>
         a.GetAddressBytes().AsSpan(0, 3).SequenceEqual(b.GetAddressBytes().AsSpan(0, 3));
 
-    /// <summary>Lets a datagram arrive, whoever sent it.</summary>
+    /// <summary>Lets a datagram arrive, no matter who sent it.</summary>
     public void Arrive(Datagram datagram, TimeSpan when)
     {
         if (_ports.TryGetValue(datagram.To, out var port))

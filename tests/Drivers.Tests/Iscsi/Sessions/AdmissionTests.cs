@@ -2,7 +2,7 @@ using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Iscsi.Tests.Sessions;
 
-/// <summary>Who is let in, and what whoever is not gets to read.</summary>
+/// <summary>Who is let in, and what a refused initiator gets to read.</summary>
 public sealed class AdmissionTests : KernelTarget
 {
     private const string Password = "correct-horse-1", MutualPassword = "battery-staple-2";

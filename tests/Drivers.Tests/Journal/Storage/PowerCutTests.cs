@@ -64,7 +64,7 @@ public sealed class PowerCutTests
         await feeder.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         // A checkpoint first brings the log to the disk: nothing of it can be lost then, nor afterwards, until the next
-        // record begins the log anew.
+        // record begins the log again.
         var isOnDisk = synced == kept || File.Exists(Path.Combine(journal.Folder, "checkpoint"));
         var zeroed = isOnDisk ? 0 : ZeroPages(journal.Folder, random);
         using var writer = journal.Write();

@@ -47,7 +47,7 @@ public sealed class MapTests : KernelTarget
         var held = Stopwatch.StartNew();
         await SeesAsync("no path of images works");
         Assert.False(write.HasExited);
-        // So that whoever uses the disk can be stopped, what waits gets an error when the monitor fails.
+        // So that what uses the disk can be stopped, what waits gets an error when the monitor fails.
         await write.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.NotEqual(0, write.ExitCode);
         Assert.True(held.Elapsed > LostAfter / 2, $"it was held for {held.Elapsed} only");

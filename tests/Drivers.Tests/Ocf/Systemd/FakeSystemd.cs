@@ -5,7 +5,7 @@ namespace Microkernel.Drivers.Ocf.Tests.Systemd;
 
 /// <summary>
 /// Stands in for systemd on a bus, by the rules of org.freedesktop.systemd1(5): jobs are queued and end later, signals
-/// are sent only when somebody subscribed, unit files count when they are loaded or all are read anew. What a unit does
+/// are sent only when somebody subscribed, unit files count when they are loaded or all are re-read. What a unit does
 /// is in its file, as settings that begin with X.
 /// </summary>
 internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
@@ -27,7 +27,7 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
 
     public bool HandlesChildPaths => true;
 
-    /// <summary>How often all unit files were read anew.</summary>
+    /// <summary>How often all unit files were re-read.</summary>
     public int Reloads { get; private set; }
 
     public static async Task<FakeSystemd> StartAsync(string folder, string address)

@@ -22,7 +22,7 @@ internal sealed class FakeUnit(string name, string folder)
     /// <summary>How often somebody asked what it does.</summary>
     public int Looks { get; set; }
 
-    /// <summary>Lets a job that its file holds ("X-Hold=yes") go on.</summary>
+    /// <summary>Lets a job that its file holds ("X-Hold=yes") continue.</summary>
     public TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Paths of the drop-ins that were read.</summary>

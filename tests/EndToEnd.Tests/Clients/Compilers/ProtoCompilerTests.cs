@@ -53,7 +53,7 @@ public sealed class ProtoCompilerTests : IDisposable
             """);
     }
 
-    /// <summary>What was written against the released protos goes on working.</summary>
+    /// <summary>What was written against the released protos keeps working.</summary>
     [Fact]
     public async Task Buf_AgainstTheReleasedProtos_FindsNothingBroken()
     {

@@ -55,7 +55,7 @@ public sealed class SharedFilesTests : StackTest
 
         await Task.WhenAll(WritesOnAsync(lab["n1"]), WritesOnAsync(lab["n2"]));
 
-        // Were the disk started anew for this, nobody could write on.
+        // Were the disk started again for this, nobody could write on.
         await cluster.ApplyTextAsync(await MachineCluster.ReadAsync("dual-primary.yaml") + "    resync-rate: 100M\n");
         foreach (var node in new[] { "n1", "n2" })
         {

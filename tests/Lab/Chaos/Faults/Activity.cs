@@ -1,6 +1,6 @@
 namespace Microkernel.EndToEnd.Chaos.Faults;
 
-/// <summary>Something that goes on until it is disposed of.</summary>
+/// <summary>Something that continues until it is disposed of.</summary>
 internal sealed class Activity : IAsyncDisposable
 {
     private readonly CancellationTokenSource _end = new();

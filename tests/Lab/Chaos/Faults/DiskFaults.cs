@@ -6,7 +6,7 @@ namespace Microkernel.EndToEnd.Chaos.Faults;
 /// <summary>Harms the disk of a node's core.</summary>
 /// <param name="Name">For people.</param>
 /// <param name="HarmAsync">Does it.</param>
-/// <param name="MendAsync">Mends it; null where only a boot of the host helps.</param>
+/// <param name="MendAsync">Repairs it; null where only a boot of the host helps.</param>
 public sealed record DiskFault(string Name, Func<NodeDisk, Task> HarmAsync, Func<NodeDisk, Task>? MendAsync = null)
     : Fault(Name)
 {

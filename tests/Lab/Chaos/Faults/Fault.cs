@@ -2,7 +2,7 @@ using Microkernel.EndToEnd.Chaos.Site;
 
 namespace Microkernel.EndToEnd.Chaos.Faults;
 
-/// <summary>Something that breaks on a node, and is mended after a while.</summary>
+/// <summary>Something that breaks on a node, and is repaired after a while.</summary>
 /// <param name="Name">For people, as "kill -9 of the core".</param>
 public abstract record Fault(string Name)
 {
@@ -22,6 +22,6 @@ public abstract record Fault(string Name)
 /// <summary>What was done.</summary>
 /// <param name="What">In words.</param>
 /// <param name="MendAsync">
-/// Mends it, where that takes somebody. The victim may have been switched off and on again meanwhile.
+/// Repairs it, where that takes somebody. The victim may have been switched off and on again meanwhile.
 /// </param>
 public sealed record Harm(string What, Func<Task>? MendAsync = null);

@@ -2,7 +2,7 @@ using Microkernel.EndToEnd.Chaos.Site;
 
 namespace Microkernel.EndToEnd.Chaos.Faults;
 
-/// <summary>Ends a daemon with SIGKILL; whoever watches over it starts it again.</summary>
+/// <summary>Ends a daemon with SIGKILL; its supervisor starts it again.</summary>
 public sealed record KillFault(string Program) : Fault($"kill -9 of {Program}")
 {
     /// <inheritdoc/>
@@ -13,7 +13,7 @@ public sealed record KillFault(string Program) : Fault($"kill -9 of {Program}")
     }
 }
 
-/// <summary>Stops a daemon where it is with SIGSTOP, and lets it go on later: it hangs.</summary>
+/// <summary>Stops a daemon where it is with SIGSTOP, and lets it continue later: it hangs.</summary>
 public sealed record HangFault(string Program) : Fault($"{Program} hangs")
 {
     /// <inheritdoc/>

@@ -80,7 +80,7 @@ public sealed class RoundRunner(ChaosSite site, bool restarts)
         }
     }
 
-    /// <summary>Switches hosts on as somebody would who finds them off, and mends what takes that.</summary>
+    /// <summary>Switches hosts on as somebody would who finds them off, and repairs what takes that.</summary>
     private async Task MendAsync(Harm harm, CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)

@@ -81,7 +81,7 @@ public sealed class ChaosNode : IDisposable
     /// <summary>Sets the time of day that the node's daemons see, as so much from the true one.</summary>
     public async Task SetClockAsync(TimeSpan offset)
     {
-        // Programs have mapped the file: it is never made anew.
+        // Programs have mapped the file: it is never re-created.
         await using var clock = new FileStream(Path.Combine(Host.Home, "clock"), FileMode.OpenOrCreate);
         await clock.WriteAsync(BitConverter.GetBytes((long)offset.TotalSeconds));
     }

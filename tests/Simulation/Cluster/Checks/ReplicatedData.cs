@@ -4,7 +4,7 @@ using Simulation.Cluster.Hosts;
 namespace Simulation.Cluster.Checks;
 
 /// <summary>
-/// Which copies of the replicated disk have all that was written. Whoever is promoted writes all the time.
+/// Which copies of the replicated disk have all that was written. The promoted instance writes all the time.
 /// </summary>
 internal sealed class ReplicatedData(ClusterWorld world)
 {

@@ -19,7 +19,7 @@ internal sealed class Settling(ClusterWorld world)
     public void Run(int limitMs)
     {
         var until = world.NowMs + limitMs;
-        // Whoever was asked may be gone before it is done.
+        // The core that was asked may be gone before it is done.
         for (var round = 0; round < 3; round++)
         {
             world.RunUntil(world.NowMs + 15_000, null);

@@ -6,7 +6,7 @@ namespace Simulation.Cluster.Checks;
 internal sealed class Truth(ClusterWorld world)
 {
     /// <summary>
-    /// Resources that ended by themselves since their last start: what stands on them could not be stopped before.
+    /// Resources that ended by themselves since their last start: what depends on them could not be stopped before.
     /// </summary>
     private readonly HashSet<string> _ended = [];
 

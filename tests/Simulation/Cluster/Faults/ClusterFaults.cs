@@ -55,7 +55,7 @@ internal sealed class ClusterFaults(ClusterWorld world)
         }
     }
 
-    /// <summary>Mends all; who has no power gets it back, again and again.</summary>
+    /// <summary>Repairs all; who has no power gets it back, again and again.</summary>
     public void End()
     {
         _hasEnded = true;

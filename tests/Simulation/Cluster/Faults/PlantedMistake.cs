@@ -32,7 +32,7 @@ internal enum PlantedMistake
     /// <summary>A node that is silent counts as off.</summary>
     SilenceIsDeath,
 
-    /// <summary>After a shot in vain no device is ever used again.</summary>
+    /// <summary>After a failed fencing no device is ever used again.</summary>
     FencingGivenUp,
 
     /// <summary>What is to go first is not known.</summary>
@@ -59,7 +59,7 @@ internal enum PlantedMistake
     /// <summary>The kernel is not told that a host has failed which shared its locks.</summary>
     FailedPeerKept,
 
-    /// <summary>A lockspace goes on while its members change.</summary>
+    /// <summary>A lockspace continues while its members change.</summary>
     LockspaceNotStopped,
 
     /// <summary>A promotion score that its agent takes back stays.</summary>

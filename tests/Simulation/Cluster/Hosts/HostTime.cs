@@ -57,7 +57,7 @@ internal sealed class HostTime(ClusterWorld world, SimulatedHost host, Simulated
                     Plan(period, period, version);
                 }
 
-                // A paused process may have disposed it by the time that it goes on.
+                // A paused process may have disposed it by the time that it continues.
                 process.Tick(() =>
                 {
                     if (version == _version)

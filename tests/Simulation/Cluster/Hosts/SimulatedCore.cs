@@ -135,7 +135,7 @@ internal sealed class SimulatedCore
     /// <summary>Makes a part of the product that this core does not run by itself.</summary>
     public T Create<T>() => ActivatorUtilities.CreateInstance<T>(_services);
 
-    /// <summary>What ended a loop that never must end; null while all go on.</summary>
+    /// <summary>What ended a loop that never must end; null while all continue.</summary>
     public Exception? Failure => _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "ExecuteAsync")]

@@ -72,7 +72,7 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
         }
     }
 
-    /// <summary>Tells whoever watches.</summary>
+    /// <summary>Notifies the watchers.</summary>
     public void Publish(WatchStateResponse change)
     {
         change.Sequence = ++_changes;

@@ -39,7 +39,7 @@ internal sealed class SimulatedHost
 
     public bool HasPower { get; private set; }
 
-    /// <summary>It does not come on, whoever gives it power.</summary>
+    /// <summary>It does not come on, no matter who gives it power.</summary>
     public bool IsBroken { get; set; }
 
     /// <summary>Its core does not start.</summary>

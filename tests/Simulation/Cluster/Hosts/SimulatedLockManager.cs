@@ -5,7 +5,7 @@ namespace Simulation.Cluster.Hosts;
 
 /// <summary>
 /// The lock manager of a host's kernel, which does what it is told, and the check that it is told nothing that costs
-/// data: no host goes on with locks that others take for free, and whose journal is not clean has it replayed.
+/// data: no host continues with locks that others take for free, and whose journal is not clean has it replayed.
 /// </summary>
 internal sealed class SimulatedLockManager(ClusterWorld world, SimulatedHost host) : ILockManager
 {

@@ -87,7 +87,7 @@ internal sealed class SimulatedLocks : IMembershipObserver
 
     void IMembershipObserver.Waiting()
     {
-        // Whoever waits for ever is found by what is not shared in the end.
+        // A host that waits forever is found by what is not shared in the end.
     }
 
     void IMembershipObserver.Applied(LockspaceController keeper) => _note = (keeper.Applied, keeper.Round);

@@ -64,7 +64,7 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
         }
     }
 
-    /// <summary>Whoever shares its outlet goes with it, and is found off by somebody later.</summary>
+    /// <summary>A host that shares its outlet goes with it, and is found off by somebody later.</summary>
     private void SwitchOff(SimulatedHost target, string why)
     {
         world.Harm.Fenced(target);

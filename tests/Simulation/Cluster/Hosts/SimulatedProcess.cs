@@ -41,7 +41,7 @@ internal sealed class SimulatedProcess(ClusterWorld world, string name) : Synchr
             throw new ViolationException("loops wait", $"{name} goes round without an end:\n{Environment.StackTrace}");
         }
 
-        // Threads of a pool go on in any order.
+        // Threads of a pool continue in any order.
         var delay = DelayMsMax > 0 ? world.Random.Next(DelayMsMax) : world.Random.Next(16) == 0 ? 1 : 0;
         world.Events.Plan(delay, () => Run(d, state));
     }

@@ -135,7 +135,7 @@ internal sealed class ClusterHost : IAsyncDisposable
         return leader!;
     }
 
-    /// <summary>Changes the membership on whoever leads: on a busy machine that may change at any time.</summary>
+    /// <summary>Changes the membership on the leader: on a busy machine that may change at any time.</summary>
     public async Task ChangeAsync(Func<RaftMember, MembershipChange> change)
     {
         for (var attempt = 0; ; attempt++)

@@ -20,7 +20,7 @@ public sealed class DiskTests
         var next = cluster.Members.First(member => member.Status.IsQuorateLeader && member.Status.Id != old);
         await ClusterHost.ProposeAsync(next, "after");
 
-        // Ticks and messages go on while the disk hangs: the old leader follows the new one.
+        // Ticks and messages continue while the disk hangs: the old leader follows the new one.
         await Eventually.TrueAsync(
             () => leader.Status.LeaderId == next.Status.Id && leader.Status.HasQuorum, () => $"{leader.Status}");
 
@@ -113,10 +113,10 @@ public sealed class DiskTests
         await cluster.KillAsync(emptied);
         Directory.Delete(cluster.DirectoryOf(emptied), recursive: true);
 
-        // It starts like a member of a new cluster, and would vote for whoever asks.
+        // It starts like a member of a new cluster, and would vote for any candidate.
         await cluster.StartMemberAsync(emptied);
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() => cluster.Member(emptied).Completion);
-        // Whoever is first: one that knows the directory, or the leader, which knows what the member had.
+        // Either may be first: one that knows the directory, or the leader, which knows what the member had.
         Assert.True(refusal is ForeignStorageException or LostEntriesException, refusal.Message);
         Assert.Contains("another data directory", refusal.Message);
         await cluster.KillAsync(emptied);

@@ -1,6 +1,6 @@
 namespace Consensus.Tests.Cluster;
 
-/// <summary>A leader whose process stands still for longer than the others wait, and then goes on.</summary>
+/// <summary>A leader whose process stands still for longer than the others wait, and then continues.</summary>
 public sealed class PausedLeaderTests
 {
     [Fact]

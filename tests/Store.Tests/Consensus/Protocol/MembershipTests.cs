@@ -38,7 +38,7 @@ public sealed class MembershipTests
             _group.Deliver();
         }
 
-        // Whoever ended it hands over if it votes no more.
+        // The member that ended it hands over if it votes no more.
         var leader = Others().Single(node => node.Role == RaftRole.Leader);
         Assert.False(leader.Membership.IsJoint);
         Assert.Equal([1UL, 2, 3, 5], leader.Membership.Configuration.Voters);

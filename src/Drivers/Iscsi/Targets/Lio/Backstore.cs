@@ -22,7 +22,7 @@ internal sealed class Backstore(ConfigTree tree, string iqn, LunSpec lun)
     {
         tree.Make(_path);
         tree.Write($"{_path}/control", Control());
-        // For whoever looks; only this says it for every kind of disk.
+        // For operators; only this says it for every kind of disk.
         tree.Write($"{_path}/udev_path", lun.Device);
         tree.Write($"{_path}/enable", "1");
         // Only before the first export does the kernel take these.

@@ -17,7 +17,7 @@ internal sealed class PortalGroup(ConfigTree tree, string iqn)
 
     /// <summary>
     /// Brings the target to what is declared. LUNs, initiators and portals come and go while it runs; for the rest it
-    /// is made anew. It listens last, so that no initiator meets a target that is not whole.
+    /// is re-created. It listens last, so that no initiator meets a target that is not whole.
     /// </summary>
     public void Apply(TargetSpec spec)
     {

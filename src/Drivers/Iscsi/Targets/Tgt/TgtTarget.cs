@@ -56,7 +56,7 @@ internal sealed class TgtTarget(int controlPort) : ITargetImplementation, IDispo
 
     public async Task ReloadAsync(TargetSpec spec, CancellationToken deadline)
     {
-        // tgtadm does not tell all that a target has, so that it is made anew; initiators log in again by themselves.
+        // tgtadm does not tell all that a target has, so that it is re-created; initiators log in again by themselves.
         await StopAsync(spec, deadline);
         await StartAsync(spec, deadline);
     }
