@@ -1,46 +1,43 @@
 using Microkernel.Core.State;
 using Microkernel.Core.StatusReporting;
-using Microkernel.Core.Tests.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.StatusReporting;
 
-/// <summary>Problems that drivers report of their resources.</summary>
 public class HostProblemsTests
 {
-    private const string SplitBrain = "critical MK-DRBD-SPLIT-BRAIN db has a split brain. | mkctl drbd resolve db";
-
-    private static readonly ClusterSnapshot Running = Snapshots.Online("a", "b").Resources("db").Run("a", "db");
+    private static readonly MemberRecord Online = new() { State = MemberState.Online };
 
     [Fact]
-    public void Problem_ThatTwoNodesReport_IsListedOnce()
+    public void Add_DiskNearlyFull_IsCritical()
     {
-        var problem = Assert.Single(ProblemsOf(Reporting(Reporting(Running, "a", SplitBrain), "b", SplitBrain)));
+        var problem = Assert.Single(Find(new NodeReport { DiskFull = true }, leader: "b"));
 
-        Assert.Equal(
-            ("MK-DRBD-SPLIT-BRAIN", Severity.Critical, "db", "db has a split brain.", "mkctl drbd resolve db"),
-            (problem.Code, problem.Severity, problem.About.Name, problem.Message, problem.Remedy));
+        Assert.Equal(("MK-DISK-FULL", Severity.Critical, "a"), (problem.Code, problem.Severity, problem.About.Name));
     }
 
-    [Fact]
-    public void Problem_OfANodeThatIsOffline_IsNotListed() =>
-        Assert.Empty(ProblemsOf(Reporting(Running, "b", SplitBrain).Member("b", MemberState.Offline)));
-
-    [Fact]
-    public void Attribute_ThatIsMalformed_IsNoProblem() => Assert.Empty(ProblemsOf(Reporting(Running, "a", "1")));
-
-    private static ClusterSnapshot Reporting(ClusterSnapshot snapshot, string node, string value) => snapshot with
+    [Theory]
+    [InlineData("a", 7200, "The clock of b is 2h ahead of that of a.")]
+    [InlineData("a", -60, "The clock of b is 1m behind that of a.")]
+    [InlineData("b", 7200, null)]
+    public void Add_ClockThatDiffers_IsReportedWhileThatNodeLeads(string leader, long seconds, string? message)
     {
-        Attributes = snapshot.Attributes.SetItem(
-            new AttributeOfNode(node, "problem:db"),
-            new AttributeRecord { Value = value, BootId = snapshot.Reports[node].BootId }),
-    };
+        var problems = Find(new NodeReport { ClockOffsets = { ["b"] = seconds } }, leader);
 
-    private static List<Problem> ProblemsOf(ClusterSnapshot snapshot)
+        Assert.Equal(message, problems.SingleOrDefault()?.Message);
+    }
+
+    private static List<Problem> Find(NodeReport report, string leader)
     {
+        var empty = ClusterSnapshot.Empty;
         var problems = new List<Problem>();
-        HostProblems.Add(problems, snapshot);
+        HostProblems.Add(problems, empty with
+        {
+            Leader = new LeaderRecord { Node = leader },
+            Members = empty.Members.Add("a", Online),
+            Reports = empty.Reports.Add("a", report),
+        });
         return problems;
     }
 }
