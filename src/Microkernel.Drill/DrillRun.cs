@@ -82,7 +82,7 @@ internal static class DrillRun
         }
     }
 
-    /// <summary>Has each node ask each device of each other node's levels.</summary>
+    /// <summary>Has each node that may fence ask each device of each other node's levels.</summary>
     private static async Task<IReadOnlyDictionary<FenceQuestion, CheckFenceStepResponse>> DeviceAnswersAsync(
         ClusterQueries queries, DrillSnapshot snapshot)
     {
@@ -93,7 +93,7 @@ internal static class DrillRun
             from step in level.FencingLevel.Devices.Index()
             let device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Item.Device)
             where device is { FenceDevice.Agent: not BuiltInDevices.Arbiter }
-            from asker in snapshot.Online
+            from asker in snapshot.Fencers
             where asker != lost
             group (Asker: asker.Name, Level: level, step.Index, Device: device) by device.Name();
         var answers = new ConcurrentDictionary<FenceQuestion, CheckFenceStepResponse>();

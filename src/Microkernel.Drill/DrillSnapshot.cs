@@ -18,6 +18,8 @@ internal sealed record DrillSnapshot(
     /// </summary>
     public const string Ignore = "drill/ignore";
 
+    private const int FencersMax = 7;
+
     private readonly Dictionary<(Object.SpecOneofCase, string), Object> _objects = Objects.ToDictionary(
         one => (one.SpecCase, one.Name()));
     private readonly Dictionary<string, ResourceStatus> _resources = Status.Resources.DistinctBy(one => one.Name)
@@ -36,6 +38,13 @@ internal sealed record DrillSnapshot(
     /// <summary>The nodes that can be lost, and those that are left then.</summary>
     public IReadOnlyList<NodeStatus> Online { get; } =
         [.. Status.Nodes.Where(node => node.State is NodeState.Online or NodeState.Joining)];
+
+    /// <summary>
+    /// The online nodes that may come to fence. In a large cluster those are the voters, as only they lead; each node
+    /// asking each device about each other one would be a load of its own.
+    /// </summary>
+    public IReadOnlyList<NodeStatus> Fencers => field ??=
+        [.. Online.Intersect(Online.OrderBy(node => !node.Leader && !Voters.Contains(node.Name)).Take(FencersMax))];
 
     public Object? Find(Object.SpecOneofCase kind, string name) => _objects.GetValueOrDefault((kind, name));
 

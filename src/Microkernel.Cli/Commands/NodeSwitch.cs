@@ -104,7 +104,10 @@ internal sealed record NodeSwitch(
     /// do.
     /// </summary>
     private static string? MissingToPowerOff(GetStatusResponse status, NodeStatus node) =>
-        node.MayPowerOff || (node.State == NodeState.Offline && status.Voters != 2) ? null
+        node.MayPowerOff ? null
+        : node is { State: NodeState.Offline, Voter: true } && StatusView.StatusSummary.HasChosenVoters(status)
+            ? "its vote has yet to pass to another node"
+        : node.State == NodeState.Offline && status.Voters != 2 ? null
         : node.State == NodeState.Offline ? "the other host cannot continue without it yet"
         : Running(status, node.Name) ?? (node.Groups.Count > 0
             ? $"its drivers belong to the groups {string.Join(", ", node.Groups)}: end what it shares with other nodes, as mounts"

@@ -7,7 +7,7 @@ namespace Microkernel.Cli.StatusView;
 internal static class FenceDeviceSection
 {
     /// <summary>Writes the section where there is a device.</summary>
-    public static void Write(StatusPage page, GetStatusResponse status)
+    public static void Write(StatusPage page, GetStatusResponse status, bool isWide)
     {
         if (status.FenceDevices.Count == 0)
         {
@@ -16,7 +16,10 @@ internal static class FenceDeviceSection
 
         page.WriteTitle("Fence devices");
         var table = new TextTable("NAME", "AGENT", "LAST ANSWER");
-        foreach (var device in status.FenceDevices)
+        var listed = isWide || status.FenceDevices.Count <= Repetition.NamedMax
+            ? [.. status.FenceDevices]
+            : status.FenceDevices.Where(device => device.Reason.Length > 0).Take(Repetition.NamedMax).ToList();
+        foreach (var device in listed)
         {
             var age = AgeText.Since(device.LastAnswer, status.Time);
             table.Add(
@@ -27,6 +30,15 @@ internal static class FenceDeviceSection
             table.AddNote(Repetition.Unless(status, "FenceDevice", device.Name, device.Reason), Tone.Bad);
         }
 
-        page.WriteTable(table);
+        if (table.Count > 0)
+        {
+            page.WriteTable(table);
+        }
+
+        foreach (var alike in status.FenceDevices.Except(listed).GroupBy(device => device.Reason.Length == 0))
+        {
+            page.WriteText($"{alike.Count()} {(alike.Key ? "answered" : "more did not answer")}: "
+                + NameRanges.Of([.. alike.Select(device => device.Name)]));
+        }
     }
 }

@@ -14,6 +14,13 @@ internal static class NodeListText
         }
 
         var places = resource.Instances.Select(instance => Place(resource, instance)).Distinct().ToList();
+        if (places.Count > Repetition.NamedMax)
+        {
+            var hasWords = places.ToLookup(place => place.Contains(' ', StringComparison.Ordinal));
+            string[] parts = [Repetition.Names([.. hasWords[true]]), NameRanges.Of([.. hasWords[false]])];
+            return string.Join(", ", parts.Where(part => part.Length > 0));
+        }
+
         return string.Join(places.Any(place => place.Contains(' ', StringComparison.Ordinal)) ? ", " : " ", places);
     }
 

@@ -3,9 +3,12 @@ using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
 
-/// <summary>The nodes and their drivers.</summary>
+/// <summary>The nodes and their drivers. Where there are many, those that are as they should be share a line.</summary>
 internal static class NodeSection
 {
+    /// <summary>With more nodes than this only those that differ are listed, and no more than this of them.</summary>
+    private const int ListedMax = 8;
+
     private static readonly string[] Wide = ["ID", "VERSION"];
 
     /// <summary>Writes the section.</summary>
@@ -18,21 +21,41 @@ internal static class NodeSection
 
         page.WriteTitle("Nodes");
         var table = new TextTable(["NAME", "STATE", "SINCE", "ROLE", "DRIVERS", .. isWide ? Wide : []]);
-        foreach (var node in status.Nodes)
+        var listed = isWide || status.Nodes.Count <= ListedMax
+            ? [.. status.Nodes]
+            : status.Nodes.Where(node => !IsQuiet(node, status))
+                .OrderByDescending(node => State(node, status).Tone == Tone.Bad).Take(ListedMax).ToList();
+        foreach (var node in listed)
         {
             Cell[] wide = isWide ? [$"{node.Id}", node.Version] : [];
             table.Add(
             [
-                node.Name, State(node, status), AgeText.Since(node.Since, status.Time), Role(node), Drivers(node),
-                .. wide,
+                node.Name, State(node, status), AgeText.Since(node.Since, status.Time), Role(node, status),
+                Drivers(node), .. wide,
             ]);
             table.AddNote(status.QuorumLost is { } lost && node.Name != status.Node ? $"as of {page.Clock(lost)}"
                 : node.State == NodeState.Online ? string.Empty
                 : Repetition.Unless(status, "Node", node.Name, node.Reason));
         }
 
-        page.WriteTable(table);
+        if (table.Count > 0)
+        {
+            page.WriteTable(table);
+        }
+
+        foreach (var alike in status.Nodes.Except(listed).GroupBy(node => Words(node, status)))
+        {
+            page.WriteText($"{alike.Count()} {alike.Key}: {NameRanges.Of([.. alike.Select(node => node.Name)])}");
+        }
     }
+
+    private static bool IsQuiet(NodeStatus node, GetStatusResponse status) =>
+        node is { State: NodeState.Online, Fencing: false, Standby: false, Maintenance: false }
+        && Drivers(node).Tone != Tone.Bad && (status.QuorumLost is null || node.Name != status.Node);
+
+    private static string Words(NodeStatus node, GetStatusResponse status) => State(node, status).Text
+        + (node.Standby ? ", STANDBY" : "") + (node.Maintenance ? ", MAINTENANCE" : "")
+        + (Drivers(node).Tone == Tone.Bad ? ", a driver FAILS" : "");
 
     private static Cell State(NodeStatus node, GetStatusResponse status) =>
         node.Fencing ? new Cell("being fenced", Tone.Bad)
@@ -49,9 +72,10 @@ internal static class NodeSection
         _ => new Cell("unknown", Tone.Warning),
     };
 
-    private static Cell Role(NodeStatus node)
+    private static Cell Role(NodeStatus node, GetStatusResponse status)
     {
-        var words = new List<string> { node.Witness ? "witness" : node.Leader ? "leader" : "member" };
+        var isChosen = node.Voter && StatusSummary.HasChosenVoters(status);
+        List<string> words = [node.Witness ? "witness" : node.Leader ? "leader" : isChosen ? "voter" : "member"];
         if (node is { Witness: true, Leader: true })
         {
             words.Add("leader");

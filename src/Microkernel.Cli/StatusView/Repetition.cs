@@ -6,7 +6,8 @@ namespace Microkernel.Cli.StatusView;
 /// <summary>Keeps one cause from being reported many times.</summary>
 internal static partial class Repetition
 {
-    private const int NamedMax = 8;
+    /// <summary>Of more names than this the rest is counted.</summary>
+    public const int NamedMax = 8;
 
     /// <summary>Returns a text without what differs between objects that have the same trouble.</summary>
     public static string Shape(string text, string name) =>

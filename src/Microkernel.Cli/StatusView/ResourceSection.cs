@@ -1,4 +1,5 @@
 using Microkernel.Cli.Output;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
@@ -68,8 +69,8 @@ internal static class ResourceSection
             var places = started
                 .CountBy(
                     r => r.Nodes[0] + (ResourceState.IsOld(r, status) ? $" as of {page.Clock(status.QuorumLost)}" : ""))
-                .OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Value} on {pair.Key}");
-            page.WriteText($"{started.Count} started: {string.Join(", ", places)}");
+                .OrderBy(pair => pair.Key, NameOrder.Instance).ToList();
+            page.WriteText($"{started.Count} started: {Places(places)}");
         }
 
         if (quiet.Count > started.Count)
@@ -78,6 +79,14 @@ internal static class ResourceSection
         }
 
         page.WriteText("-o wide lists all");
+    }
+
+    private static string Places(List<KeyValuePair<string, int>> counts)
+    {
+        var (least, most) = (counts.Min(count => count.Value), counts.Max(count => count.Value));
+        return counts.Count <= Repetition.NamedMax
+            ? string.Join(", ", counts.Select(count => $"{count.Value} on {count.Key}"))
+            : $"{(least == most ? $"{most}" : $"{least} to {most}")} on each of {counts.Count} nodes";
     }
 
     private static void AddGroup(

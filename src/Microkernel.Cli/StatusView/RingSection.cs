@@ -31,7 +31,8 @@ internal static class RingSection
                 new Cell($"{heard.Count} of {ring.Peers.Count}", silent.Count == 0 ? Tone.Good : Tone.Bad),
                 Loss(heard.Select(p => p.LossRatio).DefaultIfEmpty().Max()),
                 Trip(heard.Select(p => p.RoundTrip?.ToTimeSpan() ?? TimeSpan.Zero).DefaultIfEmpty().Max()),
-                new Cell(string.Join(' ', silent), Tone.Bad));
+                new Cell(
+                    silent.Count > Repetition.NamedMax ? NameRanges.Of(silent) : string.Join(' ', silent), Tone.Bad));
         }
 
         return table;

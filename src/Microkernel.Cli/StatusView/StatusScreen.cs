@@ -27,7 +27,7 @@ internal static class StatusScreen
         NodeSection.Write(page, status, isWide);
         ResourceSection.Write(page, status, isWide);
         RingSection.Write(page, status, isWide);
-        FenceDeviceSection.Write(page, status);
+        FenceDeviceSection.Write(page, status, isWide);
         if (events.Count > 0)
         {
             page.WriteTitle("Last events");

@@ -6,6 +6,8 @@ namespace Microkernel.Cli.StatusView;
 /// <summary>The first lines of the status: what an operator wants to know before anything else.</summary>
 internal static class StatusSummary
 {
+    private const int AllVoteMax = 5;
+
     /// <summary>Writes the lines.</summary>
     public static void Write(StatusPage page, GetStatusResponse status)
     {
@@ -33,6 +35,11 @@ internal static class StatusSummary
             : "none";
         page.WriteFact(
             "Leader", $"{leader} (term {status.Term})", status.Leader.Length > 0 ? Tone.Plain : Tone.Warning);
+        if (HasChosenVoters(status))
+        {
+            page.WriteFact("Voters", Names(status, node => node.Voter));
+        }
+
         if (status.Maintenance)
         {
             page.WriteFact("Mode", "MAINTENANCE: everything is watched, nothing is touched", Tone.Warning);
@@ -45,13 +52,17 @@ internal static class StatusSummary
 
         if (status.Transition is { } transition)
         {
-            var running = transition.Running.Count > 0 ? $": {string.Join("; ", transition.Running)}" : string.Empty;
+            var running = transition.Running.Count > 0 ? $": {Steps(transition.Running)}" : string.Empty;
             page.WriteFact("Doing", $"{transition.Done} of {transition.Total} steps done{running}", Tone.Warning);
         }
 
         WriteHealth(page, status);
         Drills.DrillView.WriteLine(page, status);
     }
+
+    /// <summary>Whether the cluster is one of those in which only some nodes vote.</summary>
+    public static bool HasChosenVoters(GetStatusResponse status) =>
+        status.Nodes.Count > Math.Max(AllVoteMax, status.Voters) && status.Nodes.Any(node => node.Voter);
 
     private static void WriteHealth(StatusPage page, GetStatusResponse status)
     {
@@ -111,6 +122,10 @@ internal static class StatusSummary
 
     private static string Names(GetStatusResponse status, Func<NodeStatus, bool> which) =>
         Repetition.Names([.. status.Nodes.Where(which).Select(node => node.Name)]);
+
+    private static string Steps(IReadOnlyList<string> running) =>
+        string.Join("; ", running.Take(Repetition.NamedMax))
+        + (running.Count > Repetition.NamedMax ? $"; {running.Count - Repetition.NamedMax} more" : "");
 
     private static string Online(GetStatusResponse status) =>
         $"{status.Nodes.Count(n => n.State == NodeState.Online)} of {Count(status.Nodes.Count, "node")} online";

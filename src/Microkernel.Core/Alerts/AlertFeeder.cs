@@ -3,6 +3,7 @@ using Etcdserverpb;
 using Google.Protobuf;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Events;
+using Microkernel.Core.Heartbeat;
 using Microkernel.Core.State;
 using Microkernel.Core.StatusReporting;
 using Microkernel.Core.Threading;
@@ -21,7 +22,7 @@ namespace Microkernel.Core.Alerts;
 /// </summary>
 internal sealed partial class AlertFeeder(
     ClusterTracker tracker, IQuorum quorum, PeerTable peers, StatusBuilder status, AlertReceivers receivers,
-    DriverRegistry drivers,
+    DriverRegistry drivers, PeerInquiry inquiry,
     EventRecorder events, IKeyValueStore store, StateWriter writer, NodeIdentity self, TimeProvider time,
     ILogger<AlertFeeder> logger)
     : RetryingService(time, Interval)
@@ -106,7 +107,9 @@ internal sealed partial class AlertFeeder(
         var sends = hasQuorum
             ? NotifierElection.WithQuorum(snapshot, quorum.Leader) == self.Node
             : NotifierElection.IsFirstWithoutQuorum(snapshot, self.Node, node =>
-                peers.Find(node)?.Change is { State: PeerState.Heard, CoreAttached: true });
+                peers.Find(node)?.Change is { State: PeerState.Heard, CoreAttached: true })
+                && !(ClusterSize.HasPartialMesh(snapshot)
+                    && await inquiry.DoesAnyAnswerAsync(NotifierElection.Before(snapshot, self.Node), ct));
         var began = Time.GetTimestamp();
         if (sends && status.Build() is var now && now.Quorate == hasQuorum)
         {

@@ -12,5 +12,9 @@ internal static class NotifierElection
 
     /// <summary>Whether no node before this one, by name, is heard and had a notify driver.</summary>
     public static bool IsFirstWithoutQuorum(ClusterSnapshot snapshot, string self, Func<string, bool> isHeard) =>
-        !AlertProblems.Senders(snapshot).Any(node => string.CompareOrdinal(node, self) < 0 && isHeard(node));
+        !Before(snapshot, self).Any(isHeard);
+
+    /// <summary>The nodes before this one, by name, that had a notify driver.</summary>
+    public static IEnumerable<string> Before(ClusterSnapshot snapshot, string self) =>
+        AlertProblems.Senders(snapshot).Where(node => string.CompareOrdinal(node, self) < 0);
 }

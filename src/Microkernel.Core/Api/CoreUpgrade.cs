@@ -133,8 +133,8 @@ internal sealed partial class CoreUpgrade(
                 $"driver {swap} of {self.Node} is being replaced: wait for its end");
         }
 
-        var others = OthersOnline();
-        if (quorum.Voters > 2 && others < quorum.Voters / 2 + 1)
+        var others = OthersOnline().Count(quorum.Votes);
+        if (quorum.Voters > 2 && quorum.Votes(self.Node) && others < quorum.Voters / 2 + 1)
         {
             throw Refuse(StatusCode.FailedPrecondition,
                 $"without {self.Node} the group would lose its quorum: only {others} of {quorum.Voters - 1} others "
@@ -142,8 +142,9 @@ internal sealed partial class CoreUpgrade(
         }
     }
 
-    private int OthersOnline() =>
-        tracker.Current.Members.Count(member => member.Key != self.Node && member.Value.State == MemberState.Online);
+    private IEnumerable<string> OthersOnline() => tracker.Current.Members
+        .Where(member => member.Key != self.Node && member.Value.State == MemberState.Online)
+        .Select(member => member.Key);
 
     private async Task HandLeadershipOverAsync(CancellationToken ct)
     {
@@ -152,7 +153,7 @@ internal sealed partial class CoreUpgrade(
             return;
         }
 
-        if (OthersOnline() == 0)
+        if (!OthersOnline().Any())
         {
             throw Refuse(StatusCode.FailedPrecondition, $"{self.Node} leads, and no other node is online to lead");
         }

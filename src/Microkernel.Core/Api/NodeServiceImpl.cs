@@ -11,18 +11,26 @@ namespace Microkernel.Core.Api;
 /// <summary>Receives the actions that the leader dispatches to this node.</summary>
 internal sealed class NodeServiceImpl(
     LocalNode node, ClusterTracker tracker, FenceDeviceClient deviceClient, UnfencedDevices unfenced, NodeIdentity self,
-    TermGuard terms, IQuorum quorum) : NodeService.NodeServiceBase
+    TermGuard terms, IQuorum quorum, PeerTable peers) : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
         Microkernel.Node.V1.ExecuteRequest request, ServerCallContext context) =>
         node.ExecuteAsync(request, context.CancellationToken);
 
-    public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context) =>
-        Task.FromResult(new CheckResponse
+    public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context)
+    {
+        var response = new CheckResponse
         {
             Revision = tracker.Current.Revision,
             Obstacle = quorum.IsStalled ? "waits for its disk" : quorum.HasQuorum ? "" : "has no quorum",
-        });
+        };
+        if (peers.Find(request.Peer)?.Change is { State: not PeerState.Unspecified } peer)
+        {
+            response.HearsPeer = peer.State == PeerState.Heard;
+        }
+
+        return Task.FromResult(response);
+    }
 
     public override async Task<ShootResponse> Shoot(ShootRequest request, ServerCallContext context)
     {

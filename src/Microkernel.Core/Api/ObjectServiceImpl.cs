@@ -152,7 +152,8 @@ internal sealed class ObjectServiceImpl(
 
     private static IEnumerable<Object> Of(ClusterSnapshot snapshot, string kind) => kind.Length == 0
         ? snapshot.Objects.Values.OrderBy(found => found.KindName(), StringComparer.Ordinal)
-        : snapshot.OfKind(KindOf(kind).Case);
+            .ThenBy(found => found.Name(), NameOrder.Instance)
+        : snapshot.OfKind(KindOf(kind).Case).OrderBy(found => found.Name(), NameOrder.Instance);
 
     private static Kind KindOf(string name) => Kinds.TryGet(name, out var kind)
         ? kind

@@ -3,6 +3,7 @@ using Grpc.Core;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
+using Microkernel.Core.Heartbeat;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
@@ -21,8 +22,7 @@ namespace Microkernel.Core.Api;
 internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingHistory history, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
-    NodeIdentity self,
-    TimeProvider time, TwoNodeTakeover? takeover = null)
+    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -147,7 +147,8 @@ internal sealed class OperationServiceImpl(
     {
         var snapshot = tracker.Current;
         NodeOf(snapshot, request.Node);
-        if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard)
+        if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard
+            || await inquiry.IsHeardElsewhereAsync(snapshot, request.Node, context.CancellationToken))
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"heartbeats of {request.Node} arrive: it is not off"));

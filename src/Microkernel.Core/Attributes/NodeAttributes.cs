@@ -124,7 +124,9 @@ internal static class NodeAttributes
 
     /// <summary>How good it would be to promote a resource on a node; null when nothing was told.</summary>
     public static int? PromotionScoreOf(IReadOnlyDictionary<string, string> attributes, string resource) =>
-        attributes.TryGetValue(PromotionPrefix + resource, out var value) ? Number(value) : null;
+        attributes.Count > 0 && attributes.TryGetValue(PromotionPrefix + resource, out var value)
+            ? Number(value)
+            : null;
 
     /// <summary>
     /// The resource that an attribute is about, which only its own agent may tell; null for all others.

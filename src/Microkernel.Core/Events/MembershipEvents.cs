@@ -20,6 +20,15 @@ internal static class MembershipEvents
     public static Event Left(string node, string reason) => EventFactory.About(
         "Node", node, "NodeLeft", Severity.Info, $"{node} is offline: {reason}");
 
+    public static Event VotersChanged(string? promoted, IReadOnlyList<string> demoted, string reason) =>
+        EventFactory.About("Node", promoted ?? demoted[0], "VotersChanged", Severity.Info, (promoted, demoted) switch
+        {
+            (null, [var one]) => $"{one} no longer votes: {reason}",
+            (null, _) => $"{demoted.Count} nodes no longer vote: {reason}",
+            (_, []) => $"{promoted} votes: {reason}",
+            _ => $"{promoted} votes instead of {demoted[0]}: {reason}",
+        });
+
     public static Event HeartbeatKeyReplaced(uint key) => EventFactory.About(
         "Cluster", "cluster", "HeartbeatKeyReplaced", Severity.Info,
         $"heartbeats are encrypted with key {key} alone; no node has the old one any more", ("key", $"{key}"));

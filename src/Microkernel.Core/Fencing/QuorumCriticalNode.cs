@@ -9,7 +9,7 @@ internal static class QuorumCriticalNode
 {
     /// <summary>Whether the leader has its quorum by a node.</summary>
     /// <param name="node">The node.</param>
-    /// <param name="answering">The nodes that answer the leader now, without the leader.</param>
+    /// <param name="answering">The voters that answer the leader now, without the leader.</param>
     /// <param name="voters">How many vote. One of two continues alone once the other is fenced.</param>
     public static bool IsOf(string node, IReadOnlyCollection<string> answering, int voters) =>
         voters > 2 && answering.Contains(node) && answering.Count <= voters / 2;

@@ -13,12 +13,17 @@ namespace Microkernel.Core.Heartbeat;
 /// <summary>Builds the heartbeat driver's configuration from the store.</summary>
 internal static class HeartbeatConfigurationBuilder
 {
+    /// <summary>Round trips and jitter, which only people look at, may be this old.</summary>
+    private static readonly TimeSpan CalmReportInterval = TimeSpan.FromSeconds(10);
+
     /// <summary>The configuration that the objects ask for; null while there is no key yet.</summary>
     /// <param name="snapshot">The store.</param>
     /// <param name="core">Who asks.</param>
     /// <param name="open">Opens a sealed key.</param>
+    /// <param name="peers">The nodes that this one beats with; null for all.</param>
     public static ConfigureRequest? Build(
-        ClusterSnapshot snapshot, CoreHandshake core, Func<HeartbeatKeyMaterial, byte[]> open)
+        ClusterSnapshot snapshot, CoreHandshake core, Func<HeartbeatKeyMaterial, byte[]> open,
+        IReadOnlySet<string>? peers = null)
     {
         if (snapshot.HeartbeatKey is not { } keys)
         {
@@ -34,6 +39,11 @@ internal static class HeartbeatConfigurationBuilder
             Interval = Duration.FromTimeSpan(cluster.HeartbeatInterval),
             Timeout = Duration.FromTimeSpan(cluster.HeartbeatTimeout),
             RingMode = cluster.IsPassive ? RingMode.Passive : RingMode.Active,
+            // The leader must learn at once that a node is still heard after it was proven off.
+            ReportInterval = snapshot.Leader?.Node == core.Node
+                && snapshot.Members.Values.Any(one => one.Proof is not null)
+                ? null
+                : Duration.FromTimeSpan(CalmReportInterval),
             Keys =
             {
                 HeartbeatKeyRotation.InOrder(keys)
@@ -45,7 +55,7 @@ internal static class HeartbeatConfigurationBuilder
             return request;
         }
 
-        request.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(ring, core.Node))
+        request.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(ring, core.Node, peers))
             .OfType<RingConfiguration>());
         return request;
     }
@@ -54,12 +64,14 @@ internal static class HeartbeatConfigurationBuilder
     public static bool HasLeft(ClusterSnapshot snapshot, CoreHandshake core) =>
         snapshot.Reports.GetValueOrDefault(core.Node) is { Left: true } report && report.CoreEpoch == core.CoreEpoch;
 
-    /// <summary>A ring as one node uses it; null when the node, or everybody else, is not on it.</summary>
-    private static RingConfiguration? RingOf(Object ring, string node)
+    /// <summary>A ring as one node uses it; null when the node, or each of its peers, is not on it.</summary>
+    private static RingConfiguration? RingOf(Object ring, string node, IReadOnlySet<string>? peers)
     {
         var spec = ring.Ring;
         var own = spec.Addresses.FirstOrDefault(address => address.Node == node);
-        if (own is null || spec.Addresses.Count == 1)
+        var isPeer = spec.Addresses.Where(address => address.Node != node)
+            .ToLookup(address => peers?.Contains(address.Node) != false);
+        if (own is null || !isPeer.Contains(true))
         {
             return null;
         }
@@ -73,11 +85,8 @@ internal static class HeartbeatConfigurationBuilder
             Multicast = spec.Multicast is { } multicast
                 ? new RingMulticast { Address = multicast.Address, Ttl = multicast.Ttl }
                 : null,
-            Members =
-            {
-                spec.Addresses.Where(address => address.Node != node)
-                    .Select(address => new RingMember { Node = address.Node, Address = address.Address }),
-            },
+            Members = { isPeer[true].Select(peer => new RingMember { Node = peer.Node, Address = peer.Address }) },
+            OtherAddresses = { isPeer[false].Select(other => other.Address) },
         };
     }
 }

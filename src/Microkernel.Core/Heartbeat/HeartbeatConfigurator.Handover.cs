@@ -19,7 +19,7 @@ internal sealed partial class HeartbeatConfigurator
             }
 
             var wanted = _peers.All.Where(peer => peer.Change.State == PeerState.Heard)
-                .Select(peer => peer.Change.Node).ToHashSet();
+                .Select(peer => peer.Change.Node).Where(node => PeersOf(request)?.Contains(node) != false).ToHashSet();
             _listeningTo = null;
             await ConfigureAsync(successor, request, ct);
             await WaitUntilHeardAsync(successor, wanted, request.Timeout.ToTimeSpan(), ct);

@@ -27,6 +27,7 @@ internal sealed partial class HeartbeatConfigurator : BackgroundService, IReport
     private readonly ClusterTracker _tracker;
     private readonly SecretVault _vault;
     private readonly PeerTable _peers;
+    private readonly IQuorum _quorum;
     private readonly CoreHandshake _core;
     private readonly TimeProvider _time;
     private readonly ILogger<HeartbeatConfigurator> _logger;
@@ -38,17 +39,18 @@ internal sealed partial class HeartbeatConfigurator : BackgroundService, IReport
 
     public HeartbeatConfigurator(
         DriverRegistry drivers, ClusterTracker tracker, SecretVault vault, PeerTable peers, CoreHandshake core,
-        TimeProvider time,
-        ILogger<HeartbeatConfigurator> logger)
+        IQuorum quorum, TimeProvider time, ILogger<HeartbeatConfigurator> logger)
     {
         (_drivers, _tracker, _vault, _peers) = (drivers, tracker, vault, peers);
-        (_core, _time, _logger) = (core, time, logger);
+        (_core, _quorum, _time, _logger) = (core, quorum, time, logger);
         // The driver may outlive this core and refuses lower versions: start above those of earlier cores.
         _version = core.CoreEpoch << 32;
         _drivers.Changed += _signal.Set;
         _tracker.Changed += _signal.Set;
         // Without a heartbeat driver, the keys that the node would use are those of the store.
         _tracker.Changed += () => Changed?.Invoke();
+        _quorum.Changed += _signal.Set;
+        _peers.Changed += () => Changed?.Invoke();
         _drivers.StateReceived += OnState;
     }
 
@@ -68,6 +70,17 @@ internal sealed partial class HeartbeatConfigurator : BackgroundService, IReport
     {
         report.HeartbeatKeys.Add(KeyIds);
         report.HeartbeatProblems.Add(DriverProblems);
+        if (_tracker.Current is var snapshot && snapshot.Leader?.Node == _core.Node
+            && ClusterSize.HasPartialMesh(snapshot))
+        {
+            report.RingFaults.Add(
+                from peer in _peers.All
+                where peer.Change.State == PeerState.Heard
+                from ring in peer.Change.Rings
+                where !ring.Heard
+                orderby ring.Ring, peer.Change.Node
+                select new RingFault { Ring = ring.Ring, Node = peer.Change.Node });
+        }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -160,11 +173,18 @@ internal sealed partial class HeartbeatConfigurator : BackgroundService, IReport
         _peers.Update(driver.Known.Peers);
     }
 
-    private ConfigureRequest? Build(ClusterSnapshot snapshot) =>
-        HeartbeatConfigurationBuilder.Build(snapshot, _core, _vault.OpenHeartbeatKey);
+    private ConfigureRequest? Build(ClusterSnapshot snapshot) => HeartbeatConfigurationBuilder.Build(
+        snapshot, _core, _vault.OpenHeartbeatKey, HeartbeatTopology.PeersOf(snapshot, _core.Node, _quorum.Votes));
+
+    /// <summary>The nodes that a configuration beats with; null where all hear each other.</summary>
+    private HashSet<string>? PeersOf(ConfigureRequest request) =>
+        ClusterSize.HasPartialMesh(_tracker.Current) || request.Rings.Any(ring => ring.OtherAddresses.Count > 0)
+            ? [.. request.Rings.SelectMany(ring => ring.Members).Select(member => member.Node)]
+            : null;
 
     private async Task ConfigureAsync(DriverConnection driver, ConfigureRequest request, CancellationToken ct)
     {
+        _peers.Expect(PeersOf(request));
         var sent = request.Clone();
         sent.Version = ++_version;
         sent.DriverGeneration = driver.Generation;

@@ -22,6 +22,9 @@ internal sealed class CoreHealthMonitor(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    /// <summary>For the many nodes of a large cluster that do not vote, as long as all is well with them.</summary>
+    private static readonly TimeSpan CalmInterval = TimeSpan.FromSeconds(5);
+
     /// <summary>A core that is replaced, or started again, is back in less: the status says nothing of it.</summary>
     private static readonly TimeSpan ReportedAfter = TimeSpan.FromSeconds(5);
 
@@ -55,15 +58,20 @@ internal sealed class CoreHealthMonitor(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var stopwatch = new PauseAwareStopwatch(time, Interval);
+        var changed = new Signal();
+        quorum.Changed += changed.Set;
         while (!stoppingToken.IsCancellationRequested)
         {
+            var leads = quorum.IsLeader;
             foreach (var (node, watched) in Due(stopwatch.Look()))
             {
                 _ = CheckAsync(node, watched, stoppingToken);
             }
 
             Tell();
-            await Task.Delay(Interval, time, stoppingToken).Ended();
+            await (leads
+                ? Task.Delay(Interval, time, stoppingToken)
+                : changed.WaitAsync(Timeout.InfiniteTimeSpan, time, stoppingToken)).Ended();
         }
     }
 
@@ -71,7 +79,7 @@ internal sealed class CoreHealthMonitor(
 
     private List<(string Node, Watched Watched)> Due(TimeSpan awake)
     {
-        var reports = tracker.Current.Reports;
+        var (reports, isLarge) = (tracker.Current.Reports, ClusterSize.IsLarge(tracker.Current));
         List<string> names = quorum.IsLeader
             ? [.. members.All.Select(member => member.Name)
                 .Where(node => reports.GetValueOrDefault(node) is not { Left: true })]
@@ -89,15 +97,23 @@ internal sealed class CoreHealthMonitor(
 
             foreach (var node in names)
             {
-                _watched.TryAdd(node, new Watched(IncarnationOf(node)));
+                _watched.TryAdd(node, new Watched(IncarnationOf(node)) { AskedAt = awake });
             }
 
             List<(string, Watched Watched)> due =
-                [.. _watched.Where(pair => !pair.Value.IsAsked).Select(pair => (pair.Key, pair.Value))];
-            due.ForEach(one => one.Watched.IsAsked = true);
+            [
+                .. _watched.Where(pair => !pair.Value.IsAsked && !(isLarge && CanWait(pair.Key, pair.Value)))
+                    .Select(pair => (pair.Key, pair.Value)),
+            ];
+            due.ForEach(one => (one.Watched.IsAsked, one.Watched.AskedAt) = (true, awake));
             return due;
         }
     }
+
+    /// <summary>One that was never asked waits too: a new leader has more urgent work than to connect to all.</summary>
+    private bool CanWait(string node, Watched watched) =>
+        watched.Failing is null && _awake - watched.AskedAt < CalmInterval && node != self.Node && !quorum.Votes(node)
+        && tracker.Current.Members.GetValueOrDefault(node)?.State == MemberState.Online;
 
     private async Task CheckAsync(string node, Watched watched, CancellationToken ct)
     {
@@ -188,6 +204,8 @@ internal sealed class CoreHealthMonitor(
         public string Incarnation => incarnation;
 
         public bool IsAsked { get; set; }
+
+        public TimeSpan AskedAt { get; set; }
 
         public bool IsChecked { get; set; }
 

@@ -44,7 +44,7 @@ internal static class CoreServices
         {
             RequestBytes = options.ExternalStore is null ? Limits.StoreRequestBytes : Limits.EtcdRequestBytes,
         });
-        services.AddSingleton<PeerTable>();
+        services.AddSingleton<PeerTable>().AddSingleton<PeerInquiry>().AddSingleton<SilenceChecker>();
         services.AddSingleton<FenceDeviceClient>();
         services.AddSingleton<WatchdogFence>();
         services.AddSingleton<FenceDeviceDispatcher>();

@@ -36,6 +36,8 @@ internal sealed class RaftQuorum : IQuorum, IDisposable
 
     public bool Votes(string node) => _members.Find(node) is { } found && Voting.Contains(found.Id);
 
+    public bool CanLead(string node) => !_raft.Status.Members.Any(member => member.Name == node && member.NeverVotes);
+
     public bool IsNeeded(string node) => Voters == 2 && Votes(node);
 
     public NodePair? Pair => NodePair.Of(_raft.Status, _members);

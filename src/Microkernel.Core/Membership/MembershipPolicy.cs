@@ -25,7 +25,14 @@ internal sealed record MembershipInput(
     ClusterSnapshot Snapshot, string Self, DateTimeOffset Now, TimeSpan? Listening, TimeSpan Leading,
     Func<string, PeerChange?> Peer, Func<string, bool> Straggles, Func<string, TimeSpan?> CoreDetached,
     Func<string, TimeSpan?> SinceAnswer,
-    Func<string, bool> Fencing, Func<string, CoreCondition?> Core);
+    Func<string, bool> Fencing, Func<string, CoreCondition?> Core)
+{
+    /// <summary>What came of asking about a node that is not heard; null where nobody is asked.</summary>
+    public Func<string, SilenceFinding?> Silence { get; init; } = _ => null;
+
+    /// <summary>Whether a node can be given a vote.</summary>
+    public Func<string, bool> CanVote { get; init; } = _ => true;
+}
 
 /// <summary>A change of a node's membership state.</summary>
 internal sealed record MemberChange(string Node, MemberRecord Before, MemberRecord After);
@@ -191,7 +198,7 @@ internal static class MembershipPolicy
                 : (MemberState.Unclean,
                     $"its heartbeats come but its core has been missing for {detached.TotalSeconds:F0} s");
         }
-        if (peer.Deaf && !(input.SinceAnswer(name) < input.Snapshot.Cluster.HeartbeatTimeout))
+        if (peer.Deaf && !MayLive(input, name, before))
         {
             const string OneWay = "its heartbeats arrive, but ours reach it on no ring, and its core does not answer";
             return before.State == MemberState.Online
@@ -232,8 +239,7 @@ internal static class MembershipPolicy
         }
 
         var timeout = input.Snapshot.Cluster.HeartbeatTimeout;
-        // Its heartbeat driver may have been killed: a core that answers is not lost.
-        if (input.SinceAnswer(name) < timeout)
+        if (MayLive(input, name, before))
         {
             return null;
         }
@@ -244,7 +250,10 @@ internal static class MembershipPolicy
             return null;
         }
 
-        var met = peer is { State: PeerState.Silent or PeerState.Left } || input.SinceAnswer(name) is not null;
+        // A node without a vote may answer a new leader in Raft before it sends heartbeats there.
+        var met = peer is { State: PeerState.Silent or PeerState.Left } || (input.Silence(name) is { } finding
+            ? finding == SilenceFinding.Confirmed
+            : input.SinceAnswer(name) is not null);
         if (before.State == MemberState.Unspecified || !met)
         {
             var grace = input.Snapshot.Cluster.PostJoinDelay;
@@ -262,6 +271,15 @@ internal static class MembershipPolicy
             ? "it does not respond on any ring"
             : "no heartbeats since the cluster formed");
     }
+
+    /// <summary>
+    /// Its heartbeat driver may have been killed, or only the way to the leader be cut: a node is not lost while its
+    /// core answers or another node hears it. <see cref="Fault"/> bounds the wait for the second.
+    /// </summary>
+    private static bool MayLive(MembershipInput input, string name, MemberRecord before) =>
+        input.SinceAnswer(name) < input.Snapshot.Cluster.HeartbeatTimeout
+        || input.Silence(name) == SilenceFinding.MayLive && Fault(input, name) is null
+        && before.State is MemberState.Online or MemberState.Unspecified;
 
     /// <summary>
     /// A node that was fenced, even without success, is not believed again until it comes back again.

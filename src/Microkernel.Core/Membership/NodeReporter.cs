@@ -66,6 +66,7 @@ internal sealed partial class NodeReporter : RetryingService
             Refreshes = true,
             Renames = true,
             Restarts = true,
+            LimitsVoters = true,
         };
         foreach (var source in _sources)
         {

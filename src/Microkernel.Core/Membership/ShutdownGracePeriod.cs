@@ -37,8 +37,10 @@ internal static class ShutdownGracePeriod
                 Record: changes.Find(change => change.Node == node.Name())?.After
                     ?? input.Snapshot.Members.GetValueOrDefault(node.Name())))
             .Where(member => member.Record?.State == MemberState.Online).ToList();
+        // Votes pass to the nodes that stay, so the quorum lasts as long as enough of those are left.
         var isEnding = nodes.Any(node => node.Node.Leave)
-            && online.Count(member => !member.Node.Node.Leave) <= nodes.Count / 2;
+            && online.Count(member => !member.Node.Node.Leave && input.CanVote(member.Node.Name()))
+                <= ClusterSize.VotersOf(input.Snapshot, nodes.Count(node => input.CanVote(node.Name()))) / 2;
         foreach (var (node, record) in online.Where(member => member.Record!.MayBeShutDown != isEnding))
         {
             var name = node.Name();

@@ -22,11 +22,10 @@ internal static class ActiveState
 
     /// <summary>Instances that may be active on a node.</summary>
     public static IEnumerable<string> On(ClusterSnapshot snapshot, string node) =>
-        snapshot.ResourcesByNode[node].Where(pair => IsPossible(snapshot, node, pair.Value))
+        snapshot.Resources.NotableOn(node).Where(pair => IsPossible(snapshot, node, pair.Value))
             .Select(pair => pair.Key.Resource);
 
     /// <summary>Records of all that may be active anywhere.</summary>
     public static IEnumerable<KeyValuePair<ResourceOnNode, ResourceRecord>> Anywhere(ClusterSnapshot snapshot) =>
-        snapshot.ResourcesByNode.SelectMany(records => records)
-            .Where(pair => IsPossible(snapshot, pair.Key.Node, pair.Value));
+        snapshot.Resources.Notable.Where(pair => IsPossible(snapshot, pair.Key.Node, pair.Value));
 }

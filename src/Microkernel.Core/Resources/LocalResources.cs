@@ -82,7 +82,7 @@ internal sealed partial class LocalResources : RetryingService
     public IReadOnlyDictionary<string, ResourceRecord> All()
     {
         var (all, snapshot) = (new Dictionary<string, ResourceRecord>(), _tracker.Current);
-        foreach (var (at, record) in snapshot.ResourcesByNode[_self.Node])
+        foreach (var (at, record) in snapshot.Resources.On(_self.Node))
         {
             all[at.Resource] = record;
         }
@@ -129,7 +129,7 @@ internal sealed partial class LocalResources : RetryingService
             // Those of this node's earlier cores are all there with the first action; later ones are given here.
             if (_startSequence == 0)
             {
-                _startSequence = _tracker.Current.ResourcesByNode[_self.Node]
+                _startSequence = _tracker.Current.Resources.On(_self.Node)
                     .Select(pair => pair.Value.StartSequence).DefaultIfEmpty().Max();
             }
 

@@ -55,7 +55,7 @@ internal sealed class ReprobeOnDriverStart(
     private void Forgive(IReadOnlyCollection<string> agentClasses)
     {
         var snapshot = tracker.Current;
-        foreach (var at in snapshot.ResourcesByNode[self.Node].Select(pair => pair.Key))
+        foreach (var at in snapshot.Resources.On(self.Node).Select(pair => pair.Key))
         {
             // What an earlier core recorded is looked at anyway.
             if (local.Find(at.Resource) is { } record && record.Incarnation == self.Incarnation &&

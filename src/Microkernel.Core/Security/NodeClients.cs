@@ -40,6 +40,7 @@ internal sealed class NodeClients(MemberDirectory members, ClusterTracker tracke
             HttpHandler = new SocketsHttpHandler
             {
                 KeepAlivePingDelay = TimeSpan.FromSeconds(1),
+                KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
                 KeepAlivePingTimeout = TimeSpan.FromSeconds(1),
                 ConnectCallback = async (_, ct) => await dialer.ConnectAsync(Find(node), ct),
             },

@@ -38,8 +38,10 @@ internal static class ClusterSnapshotChanges
         {
             return current with
             {
-                StoredResources = Changed(
-                    current.StoredResources, new ResourceOnNode(node, resource), value, ResourceRecord.Parser),
+                StoredResources = value is null
+                    ? current.StoredResources.Remove(new ResourceOnNode(node, resource))
+                    : current.StoredResources.SetItem(
+                        new ResourceOnNode(node, resource), ResourceRecord.Parser.ParseFrom(value)),
             };
         }
 

@@ -17,12 +17,14 @@ internal sealed record ClusterSnapshot
 {
     public static readonly ClusterSnapshot Empty = new();
 
-    private ILookup<string, KeyValuePair<ResourceOnNode, ResourceRecord>>? _resourcesByNode;
-    private ImmutableDictionary<ResourceOnNode, ResourceRecord>? _resources;
+    private ResourceRecords? _resources;
     private ObjectIndex? _index;
 
     /// <summary>Store revision that this is true at.</summary>
     public long Revision { get; init; }
+
+    /// <summary>Revision of the last change of anything that is kept here; events and grants are not.</summary>
+    public long ContentRevision { get; init; }
 
     /// <summary>Revision of the last change of an object: plans made from the same objects can share work.</summary>
     public long ObjectsRevision { get; init; }
@@ -34,14 +36,14 @@ internal sealed record ClusterSnapshot
     public ImmutableSortedDictionary<string, Object> Objects
     {
         get;
-        init => (field, _index, _resources, _resourcesByNode) = (value, null, null, null);
+        init => (field, _index, _resources) = (value, null, null);
     } = ImmutableSortedDictionary.Create<string, Object>(StringComparer.Ordinal);
 
     /// <summary>What was deleted and may still be active, by store key, the oldest first.</summary>
     public ImmutableSortedDictionary<string, DeletionRecord> Deletions
     {
         get;
-        init => (field, _index, _resources, _resourcesByNode) = (value, null, null, null);
+        init => (field, _index, _resources) = (value, null, null);
     } = ImmutableSortedDictionary.Create<string, DeletionRecord>(StringComparer.Ordinal);
 
     /// <summary>
@@ -105,14 +107,14 @@ internal sealed record ClusterSnapshot
     public ImmutableDictionary<string, long> MemberRevisions { get; init; } = ImmutableDictionary<string, long>.Empty;
 
     /// <summary>What nodes recorded of resources, by the names that agents know them by, as in the store.</summary>
-    public ImmutableDictionary<ResourceOnNode, ResourceRecord> StoredResources
+    public ResourceRecords StoredResources
     {
         get;
-        init => (field, _resources, _resourcesByNode) = (value, null, null);
-    } = ImmutableDictionary<ResourceOnNode, ResourceRecord>.Empty;
+        init => (field, _resources) = (value, null);
+    } = ResourceRecords.Empty;
 
     /// <summary>The same by the names that they are declared with.</summary>
-    public ImmutableDictionary<ResourceOnNode, ResourceRecord> Resources
+    public ResourceRecords Resources
     {
         get => _resources ??= Renamed.ByName(StoredResources);
         init => (StoredResources, _resources) = (value, value);
@@ -120,12 +122,6 @@ internal sealed record ClusterSnapshot
 
     /// <summary>Resources whose agents know them by another name.</summary>
     public RenamedResources Renamed => Index.Renamed;
-
-    /// <summary>
-    /// The same by node. There can be 100,000, and going through the dictionary is slow: once is enough.
-    /// </summary>
-    public ILookup<string, KeyValuePair<ResourceOnNode, ResourceRecord>> ResourcesByNode =>
-        _resourcesByNode ??= Resources.ToLookup(pair => pair.Key.Node);
 
     /// <summary>What drivers told of nodes; what operators declared of them is in the Node objects.</summary>
     public ImmutableDictionary<AttributeOfNode, AttributeRecord> Attributes { get; init; } =
@@ -229,6 +225,9 @@ internal sealed record ClusterSnapshot
 
     /// <summary>Whether the cluster acts on a resource, on nodes that are not in maintenance.</summary>
     public bool IsManaged(Object resource) => resource.Resource.IsManaged(GroupOf(resource), Cluster);
+
+    /// <summary>Names of the resources whose instances are numbered: those of globally unique clones.</summary>
+    public IReadOnlySet<string> UniqueClones => Index.UniqueClones;
 
     /// <summary>Resources that locations keep from being probed on a node.</summary>
     public IReadOnlySet<string> NotProbedOn(string node) => Index.NotProbedOn(node);

@@ -71,7 +71,7 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
             snapshot = snapshot.With(pair.Key.ToStringUtf8(), pair.Value, pair.ModRevision);
         }
 
-        Publish(snapshot with { Revision = all.Header.Revision });
+        Publish(snapshot with { Revision = all.Header.Revision, ContentRevision = all.Header.Revision });
 
         var watch = new WatchCreateRequest
         {
@@ -108,7 +108,12 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
                 Volatile.Write(ref _lastChange, response.Events[^1].Kv.ModRevision);
             }
 
-            Publish(snapshot with { Revision = Math.Max(snapshot.Revision, response.Header.Revision) });
+            var revision = Math.Max(snapshot.Revision, response.Header.Revision);
+            Publish(snapshot with
+            {
+                Revision = revision,
+                ContentRevision = ReferenceEquals(snapshot, _current) ? snapshot.ContentRevision : LastChange,
+            });
         }
         throw new InvalidOperationException("the watch ended");
     }

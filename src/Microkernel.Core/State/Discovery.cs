@@ -21,10 +21,9 @@ internal static class Discovery
 
         var leftOut = snapshot.NotProbedOn(node);
         return snapshot.OfKind(Object.SpecOneofCase.Resource).Select(resource => resource.Name())
-            .Where(name => !leftOut.Contains(name) && !(snapshot.CloneOf(name) is { GloballyUnique: true }
-                ? snapshot.Resources.Where(pair => pair.Key.Node == node
+            .Where(name => !leftOut.Contains(name) && !(snapshot.UniqueClones.Contains(name)
+                ? snapshot.Resources.On(node).Any(pair => pair.Value.Incarnation == incarnation
                     && InstanceNames.ResourceOf(pair.Key.Resource) == name)
-                    .Any(pair => pair.Value.Incarnation == incarnation)
                 : snapshot.Resources.GetValueOrDefault(new ResourceOnNode(node, name))?.Incarnation == incarnation));
     }
 

@@ -37,6 +37,9 @@ internal interface IQuorum
     /// <summary>Whether a node votes; none does where an external store decides.</summary>
     bool Votes(string node) => false;
 
+    /// <summary>Whether a node can lead, now or once it has been given a vote.</summary>
+    bool CanLead(string node) => true;
+
     /// <summary>
     /// Whether the others could decide nothing if a node were switched off: it is one of two that vote.
     /// </summary>

@@ -13,8 +13,8 @@ internal static class LeadershipTransfer
         snapshot.OfKind(Object.SpecOneofCase.Node)
             .Where(node => node.Name() != leader
                 && snapshot.Members.GetValueOrDefault(node.Name())?.State == MemberState.Online)
-            .Where(node => !IsWitness(node) || !quorum.WitnessesHandBack)
-            .OrderBy(node => node.Node.Leave).ThenBy(IsWitness);
+            .Where(node => quorum.CanLead(node.Name()) && (!IsWitness(node) || !quorum.WitnessesHandBack))
+            .OrderBy(node => !quorum.Votes(node.Name())).ThenBy(node => node.Node.Leave).ThenBy(IsWitness);
 
     private static bool IsWitness(Object node) => node.Node.EffectiveRole() == NodeRole.Witness;
 }

@@ -69,6 +69,12 @@ internal sealed class ObjectIndex
     public ILookup<string, Object> Files =>
         _files ??= FileNeeds.Of(ByKind[Object.SpecOneofCase.Resource], ByKind[Object.SpecOneofCase.File]);
 
+    /// <summary>Declared resources that are globally unique clones, by themselves or with their groups.</summary>
+    public IReadOnlySet<string> UniqueClones => field ??= ByKind[Object.SpecOneofCase.Resource]
+        .Where(found => (found.Resource.Clone_ ?? GroupsOfMembers.GetValueOrDefault(found.Name())?.Clone_)
+            is { GloballyUnique: true })
+        .Select(found => found.Name()).ToHashSet();
+
     /// <summary>Objects by kind, sorted by name.</summary>
     public ILookup<Object.SpecOneofCase, Object> ByKind { get; }
 

@@ -15,6 +15,9 @@ internal sealed class PeerTable(TimeProvider time)
     private readonly Dictionary<string, PeerView> _peers = [];
     private long? _listeningSince;
 
+    /// <summary>Since when each node is a peer; null where all nodes are.</summary>
+    private Dictionary<string, long>? _expected;
+
     /// <summary>A peer's state, or whether anyone listens, changed.</summary>
     public event Action? Changed;
 
@@ -54,6 +57,30 @@ internal sealed class PeerTable(TimeProvider time)
         }
     }
 
+    /// <summary>Whether a node should be heard here: it is a peer, and has had some time to learn that.</summary>
+    public bool Expects(string node, TimeSpan grace)
+    {
+        lock (_lock)
+        {
+            return _expected is null || _expected.TryGetValue(node, out var since)
+                && (time.GetElapsedTime(since) > grace || _peers.GetValueOrDefault(node)?.HeardAt is not null);
+        }
+    }
+
+    /// <summary>Forgets all but some nodes, and takes no report of the others; null stands for all nodes.</summary>
+    public void Expect(IReadOnlySet<string>? nodes)
+    {
+        lock (_lock)
+        {
+            var now = time.GetTimestamp();
+            _expected = nodes?.ToDictionary(node => node, node => _expected?.GetValueOrDefault(node, now) ?? now);
+            foreach (var node in _peers.Keys.Where(node => nodes?.Contains(node) == false).ToList())
+            {
+                _peers.Remove(node);
+            }
+        }
+    }
+
     /// <summary>The driver was configured and listens from now on.</summary>
     public void StartListening()
     {
@@ -87,12 +114,14 @@ internal sealed class PeerTable(TimeProvider time)
         var matters = false;
         lock (_lock)
         {
-            foreach (var change in changes)
+            foreach (var change in changes.Where(change => _expected?.ContainsKey(change.Node) != false))
             {
                 var before = _peers.GetValueOrDefault(change.Node);
                 matters |= before is null || before.Change.State != change.State ||
                     before.Change.CoreAttached != change.CoreAttached || before.Change.Deaf != change.Deaf ||
-                    before.Change.CoreEpoch != change.CoreEpoch;
+                    before.Change.CoreEpoch != change.CoreEpoch ||
+                    !before.Change.Rings.Select(ring => ring.Heard)
+                        .SequenceEqual(change.Rings.Select(ring => ring.Heard));
                 var isDetached = change is { State: PeerState.Heard, CoreAttached: false };
                 _peers[change.Node] = new PeerView(
                     change, isDetached ? before?.CoreDetachedSince ?? time.GetTimestamp() : null, HeardAt(change));

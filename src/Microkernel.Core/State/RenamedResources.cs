@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microkernel.Model;
-using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.State;
@@ -38,8 +36,7 @@ internal sealed class RenamedResources
         _names.Count > 0 && _instanceNames.ContainsKey(InstanceNames.ResourceOf(instance));
 
     /// <summary>Records as they are stored, by declared names.</summary>
-    public ImmutableDictionary<ResourceOnNode, ResourceRecord> ByName(
-        ImmutableDictionary<ResourceOnNode, ResourceRecord> stored)
+    public ResourceRecords ByName(ResourceRecords stored)
     {
         if (_names.Count == 0)
         {
@@ -48,9 +45,9 @@ internal sealed class RenamedResources
 
         var affected = stored.Where(pair => IsLeftOver(pair.Key.Resource)
             || _names.ContainsKey(InstanceNames.ResourceOf(pair.Key.Resource))).ToList();
-        return stored.RemoveRange(affected.Select(pair => pair.Key))
-            .SetItems(affected.Where(pair => !IsLeftOver(pair.Key.Resource))
-            .Select(pair => KeyValuePair.Create(pair.Key with { Resource = NameOf(pair.Key.Resource) }, pair.Value)));
+        return affected.Where(pair => !IsLeftOver(pair.Key.Resource)).Aggregate(
+            affected.Aggregate(stored, (records, pair) => records.Remove(pair.Key)),
+            (records, pair) => records.SetItem(pair.Key with { Resource = NameOf(pair.Key.Resource) }, pair.Value));
     }
 
     private static string Translate(Dictionary<string, string> names, string name) =>

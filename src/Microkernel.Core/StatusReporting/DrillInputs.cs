@@ -41,7 +41,7 @@ internal static class DrillInputs
                 yield return $"{node} {driver.Name} {driver.State}";
             }
         }
-        foreach (var (at, record) in snapshot.StoredResources)
+        foreach (var (at, record) in snapshot.StoredResources.Notable)
         {
             if (record.State != RecordedState.Stopped || record.LastFailure is not null)
             {

@@ -25,6 +25,7 @@ internal static class HeartbeatProblems
         }
 
         AddKeys(problems, snapshot);
+        AddLeadersRingFaults(problems, snapshot, status);
         foreach (var (node, report) in snapshot.Reports.OrderBy(pair => pair.Key, StringComparer.Ordinal))
         {
             if (snapshot.Members.GetValueOrDefault(node) is not { State: MemberState.Online })
@@ -81,6 +82,25 @@ internal static class HeartbeatProblems
             $"The core of {core.Key} {core.Value.Reason}: what runs there is not known. After "
             + $"{snapshot.Cluster.CoreTimeout.TotalSeconds:F0} s the node is fenced, unless it is a witness.",
             $"Check that the cores reach each other on their TCP port, and look at the log of microkerneld on {core.Key}."));
+
+    /// <summary>In a large cluster only the leader hears all nodes.</summary>
+    private static void AddLeadersRingFaults(List<Problem> problems, ClusterSnapshot snapshot, GetStatusResponse status)
+    {
+        if (status.Leader == status.Node || snapshot.Reports.GetValueOrDefault(status.Leader) is not { } report)
+        {
+            return;
+        }
+
+        problems.AddRange([
+            .. from fault in report.RingFaults
+               where snapshot.Members.GetValueOrDefault(fault.Node)?.State == MemberState.Online
+               group fault.Node by fault.Ring into unheard
+               where !problems.Exists(own => own.Code == ProblemKind.RingFault.Code && own.About.Name == unheard.Key)
+               select ProblemFinder.Make(ProblemKind.RingFault, "Ring", unheard.Key,
+                   $"{status.Leader} does not hear {string.Join(", ", unheard)} on ring {unheard.Key}.",
+                   "Look at its network. Meanwhile another ring carries heartbeats."),
+        ]);
+    }
 
     private static void AddKeys(List<Problem> problems, ClusterSnapshot snapshot)
     {

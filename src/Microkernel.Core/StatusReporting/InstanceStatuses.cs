@@ -1,6 +1,7 @@
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
@@ -10,11 +11,15 @@ namespace Microkernel.Core.StatusReporting;
 /// <summary>Builds the status of each instance of a resource.</summary>
 internal static class InstanceStatuses
 {
-    /// <summary>What nodes recorded, by the name of the resource, sorted by node and instance.</summary>
-    public static ILookup<string, (ResourceOnNode At, ResourceRecord Record)> ByResource(ClusterSnapshot snapshot) =>
-        snapshot.Resources.OrderBy(pair => pair.Key.Node, StringComparer.Ordinal)
-            .ThenBy(pair => pair.Key.Resource, StringComparer.Ordinal)
-            .ToLookup(pair => InstanceNames.ResourceOf(pair.Key.Resource), pair => (pair.Key, pair.Value));
+    /// <summary>
+    /// What nodes recorded of all that is more than stopped or is acted on, by the name of the resource, sorted by node
+    /// and instance.
+    /// </summary>
+    public static ILookup<string, (ResourceOnNode At, ResourceRecord Record)> ByResource(
+        ClusterSnapshot snapshot, IEnumerable<ResourceOnNode> actedOn) =>
+        snapshot.Resources.Notable.Select(pair => pair.Key).Union(actedOn.Where(snapshot.Resources.ContainsKey))
+            .OrderBy(at => at.Node, NameOrder.Instance).ThenBy(at => at.Resource, NameOrder.Instance)
+            .ToLookup(at => InstanceNames.ResourceOf(at.Resource), at => (at, snapshot.Resources[at]));
 
     /// <summary>The instances that are active, may be, or are acted on.</summary>
     public static IEnumerable<InstanceStatus> Of(

@@ -24,7 +24,7 @@ internal sealed class LocalStatus(
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot)
     {
         var resources = snapshot.Resources;
-        var names = snapshot.ResourcesByNode[self.Node].Select(pair => pair.Key.Resource)
+        var names = snapshot.Resources.On(self.Node).Select(pair => pair.Key.Resource)
             .Concat(local.MaybeActive().Select(active => active.Resource)).Distinct();
         foreach (var name in names.ToList())
         {

@@ -29,7 +29,7 @@ internal static class PowerOffReadiness
             return false;
         }
 
-        if (snapshot.ResourcesByNode[node].Any(pair => ActiveState.IsPossible(pair.Value)))
+        if (snapshot.Resources.NotableOn(node).Any(pair => ActiveState.IsPossible(pair.Value)))
         {
             return false;
         }
@@ -37,6 +37,12 @@ internal static class PowerOffReadiness
         return snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Offline &&
             (quorum.Leader == node
                 ? !LeadershipTransfer.Candidates(snapshot, node, quorum).Any()
-                : !quorum.IsNeeded(node));
+                : !quorum.IsNeeded(node) && !HasVoteToPassOn(snapshot, node, quorum));
     }
+
+    /// <summary>Four voters that are shut down together would take the quorum from all other nodes.</summary>
+    private static bool HasVoteToPassOn(ClusterSnapshot snapshot, string node, IQuorum quorum) =>
+        quorum.Votes(node) && snapshot.Members.Any(other => other.Value.State == MemberState.Online
+            && !quorum.Votes(other.Key) && quorum.CanLead(other.Key) && !snapshot.Removals.ContainsKey(other.Key)
+            && !GracefulLeave.IsWantedOf(snapshot, other.Key));
 }

@@ -191,6 +191,12 @@ internal static class ProblemFinder
             problems.Add(Make(ProblemKind.WitnessLost, "Node", node.Name,
                 $"Witness {node.Name} does not respond: one more loss costs the quorum.", "Bring it back."));
         }
+        else if (node.State == NodeState.Joining && snapshot.InFlightFencings.ContainsKey(node.Name))
+        {
+            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
+                $"{node.Name} is back, but a fencing that began earlier may still hit it: what it may run waits.",
+                "Wait: it joins when the timeout of that fencing has passed."));
+        }
         else if (node.State == NodeState.Joining && missing.Count > 0)
         {
             problems.Add(MissingDriver(

@@ -14,7 +14,7 @@ internal static class RecordedTransition
     public static TransitionStatus? Of(ClusterSnapshot snapshot)
     {
         var running = new List<string>();
-        foreach (var (at, record) in snapshot.Resources)
+        foreach (var (at, record) in snapshot.Resources.Notable)
         {
             var member = snapshot.Members.GetValueOrDefault(at.Node)?.State;
             if (InstanceStatuses.RecordedAction(record, member) is { } action

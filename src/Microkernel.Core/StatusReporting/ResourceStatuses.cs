@@ -31,12 +31,13 @@ internal static class ResourceStatuses
             }
         }
 
-        var records = InstanceStatuses.ByResource(snapshot);
+        var records = InstanceStatuses.ByResource(
+            snapshot, publisher.UnderWayKeys.Select(key => new ResourceOnNode(key.Node, key.Resource)));
         return snapshot.OfKind(Object.SpecOneofCase.Resource)
             .Concat(snapshot.Deleted.Where(deleted => deleted.Resource is not null))
             .OrderBy(found => place.TryGetValue(found.Name(), out var at)
                 ? at.Group.Name()
-                : found.Name(), StringComparer.Ordinal)
+                : found.Name(), NameOrder.Instance)
             .ThenBy(found => place.TryGetValue(found.Name(), out var at) ? at.Index : 0)
             .Select(found => StatusOf(
                 monitoring, publisher, heldUp, found, place.GetValueOrDefault(found.Name()).Group,

@@ -11,7 +11,8 @@ internal static class RingRedundancy
     /// <param name="without">The ring that fails; empty where none is known to.</param>
     public static string Of(GetStatusResponse status, IReadOnlyCollection<string> nodes, string without = "")
     {
-        var heardOn = nodes.Where(node => node != status.Node).ToDictionary(node => node, node => status.Rings
+        var heardOn = nodes.Where(node => status.Rings.Any(ring => ring.Peers.Any(peer => peer.Node == node)))
+            .ToDictionary(node => node, node => status.Rings
             .Where(ring => ring.Name != without && ring.Peers.Any(peer => peer.Node == node && peer.Heard))
             .Select(ring => ring.Name).ToList());
         var cut = heardOn.Where(heard => heard.Value.Count == 0).Select(heard => heard.Key).ToList();

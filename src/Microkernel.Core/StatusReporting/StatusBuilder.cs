@@ -47,14 +47,15 @@ internal sealed class StatusBuilder(
             Time = time.GetUtcNow().ToTimestamp(),
             Transition = quorum.IsLeader || lost is not null ? publisher.Current : RecordedTransition.Of(snapshot),
         };
-        response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(snapshot, node)));
-        response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(RingOf));
+        response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).OrderBy(node => node.Name(), NameOrder.Instance)
+            .Select(node => NodeOf(snapshot, node)));
+        response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(snapshot, ring)));
         var heldUp = plans.ReadHeldUp();
         response.Resources.Add(ResourceStatuses.Of(
             new MonitoringGaps(snapshot, self.Node, lost, CoreGone), publisher, heldUp, time.GetUtcNow()));
         response.Pending.Add(new PendingRequests(snapshot, response, heldUp).All());
-        response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice).Select(device =>
-            DeviceOf(snapshot, device)));
+        response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice)
+            .OrderBy(device => device.Name(), NameOrder.Instance).Select(device => DeviceOf(snapshot, device)));
         if (quorum.Problem is { } problem)
         {
             response.Problems.Add(problem);
@@ -104,6 +105,7 @@ internal sealed class StatusBuilder(
             State = StateOf(member, report, unprobed),
             Since = member?.Since,
             Leader = quorum.Leader == name,
+            Voter = quorum.Votes(name),
             Witness = node.Node.EffectiveRole() == NodeRole.Witness,
             Standby = node.Node.Standby,
             Maintenance = node.Node.Maintenance,
@@ -167,7 +169,14 @@ internal sealed class StatusBuilder(
             return "its core has restarted and joins again";
         }
 
-        return unprobed.Count == 0 ? "" : $"not yet known whether active there: {string.Join(", ", unprobed)}";
+        return unprobed.Count == 0 ? "" : $"not yet known whether active there: {Some(unprobed)}";
+    }
+
+    private static string Some(IReadOnlyList<string> names)
+    {
+        const int NamedMax = 10;
+        return string.Join(", ", names.Take(NamedMax))
+            + (names.Count > NamedMax ? $" and {names.Count - NamedMax} more" : "");
     }
 
     private static DriverStatus DriverOf(DriverReport driver)
@@ -188,7 +197,7 @@ internal sealed class StatusBuilder(
         return status;
     }
 
-    private RingStatus RingOf(Object ring)
+    private RingStatus RingOf(ClusterSnapshot snapshot, Object ring)
     {
         var status = new RingStatus { Name = ring.Metadata.Name };
         // A node that is not on a ring does not miss anybody there.
@@ -197,9 +206,9 @@ internal sealed class StatusBuilder(
             return status;
         }
 
-        foreach (var address in ring.Ring.Addresses.OrderBy(address => address.Node, StringComparer.Ordinal))
+        foreach (var address in ring.Ring.Addresses.OrderBy(address => address.Node, NameOrder.Instance))
         {
-            if (address.Node == self.Node)
+            if (address.Node == self.Node || !peers.Expects(address.Node, 2 * snapshot.Cluster.HeartbeatTimeout))
             {
                 continue;
             }

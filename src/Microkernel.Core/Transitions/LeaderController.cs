@@ -44,6 +44,7 @@ internal sealed partial class LeaderController : RetryingService
     private readonly StateWriter _writer;
     private readonly PeerTable _peers;
     private readonly CoreHealthMonitor _cores;
+    private readonly SilenceChecker _silences;
     private readonly FencingCoordinator _fencing;
     private readonly Unfencer _unfencer;
     private readonly TransitionExecutor _executor;
@@ -59,14 +60,14 @@ internal sealed partial class LeaderController : RetryingService
     private LeaderToken? _office;
     private RecordClock? _records;
     private TimeSpan _planned;
-    private (ClusterSnapshot Snapshot, IReadOnlySet<ActionKey> UnderWay, Plan Plan, long At, TimeSpan? Lasts)? _last;
+    private (long Revision, IReadOnlySet<ActionKey> UnderWay, Plan Plan, long At, TimeSpan? Lasts)? _last;
 
     public LeaderController(
         MemberDirectory members, IQuorum quorum, ClusterTracker tracker, SecretVault vault, StateWriter writer,
         PeerTable peers,
         FencingCoordinator fencing, Unfencer unfencer, TransitionExecutor executor, TransitionPublisher publisher,
         PlanHistory plans,
-        CoreHealthMonitor cores, NodeIdentity self,
+        CoreHealthMonitor cores, SilenceChecker silences, NodeIdentity self,
         EventRecorder events, TimeProvider time, ILogger<LeaderController> logger)
         : base(time, RetryInterval)
     {
@@ -74,11 +75,12 @@ internal sealed partial class LeaderController : RetryingService
             (members, quorum, tracker, vault, writer, peers, fencing);
         (_unfencer, _executor, _publisher, _plans, _self, _events) =
             (unfencer, executor, publisher, plans, self, events);
-        (_cores, _time, _logger) = (cores, time, logger);
+        (_cores, _silences, _time, _logger) = (cores, silences, time, logger);
         _staleHeartbeats = new StaleHeartbeatFilter(peers, time);
         _quorum.Changed += _signal.Set;
         _tracker.Changed += _signal.Set;
         _peers.Changed += _signal.Set;
+        _silences.Changed += _signal.Set;
         _executor.Progressed += _signal.Set;
     }
 
@@ -276,8 +278,8 @@ internal sealed partial class LeaderController : RetryingService
     {
         var (underWay, quorate) = (_publisher.UnderWayKeys, _quorum.HasQuorum);
         var holds = _executor.Holds(snapshot);
-        if (quorate && _last is { } last && last.Snapshot == snapshot && last.UnderWay.SetEquals(underWay) &&
-            holds.SetEquals(_publisher.Holds) && !_inputs.IsAnythingHeldBack
+        if (quorate && _last is { } last && last.Revision == snapshot.ContentRevision
+            && last.UnderWay.SetEquals(underWay) && holds.SetEquals(_publisher.Holds) && !_inputs.IsAnythingHeldBack
             && !(_time.GetElapsedTime(last.At) >= last.Lasts))
         {
             return last.Plan;
@@ -286,7 +288,7 @@ internal sealed partial class LeaderController : RetryingService
         var dated = (_records ??= new RecordClock(_time)).Correct(snapshot, now);
         var input = _inputs.Build(dated, quorate, underWay, now, _time.Uptime()) with { Holds = [.. holds] };
         var plan = Scheduler.Plan(input);
-        _last = quorate ? (snapshot, underWay, plan, _time.GetTimestamp(), plan.RecheckAt - now) : null;
+        _last = quorate ? (snapshot.ContentRevision, underWay, plan, _time.GetTimestamp(), plan.RecheckAt - now) : null;
         _publisher.Planned(plan, input.Holds);
         _plans.Planned(input, plan, snapshot);
         return plan;
@@ -320,13 +322,18 @@ internal sealed partial class LeaderController : RetryingService
     {
         var snapshot = _tracker.Current;
         _staleHeartbeats.Observe(snapshot);
+        _silences.Follow(snapshot, ct);
         var input = new MembershipInput(
             snapshot, _self.Node, _time.GetUtcNow(),
             _peers.ListeningSince is { } listening ? _time.GetElapsedTime(listening) : null,
             _time.GetElapsedTime(since),
             node => _peers.Find(node)?.Change, _staleHeartbeats.Include,
             node => _peers.Find(node)?.CoreDetachedSince is { } detached ? _time.GetElapsedTime(detached) : null,
-            _quorum.SinceAnswer, _fencing.IsUnderWay, _cores.Of);
+            _quorum.SinceAnswer, _fencing.IsUnderWay, _cores.Of)
+        {
+            Silence = node => _silences.Of(snapshot, node),
+            CanVote = _quorum.CanLead,
+        };
         var changes = MembershipPolicy.Evaluate(input);
         if (changes.Count == 0)
         {

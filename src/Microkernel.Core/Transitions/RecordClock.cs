@@ -26,7 +26,7 @@ internal sealed class RecordClock(TimeProvider time)
     {
         var (known, uptime, records) =
             (new Dictionary<(ResourceOnNode, Timestamp), TimeSpan>(), time.Uptime(), snapshot.Resources);
-        foreach (var (at, record) in snapshot.ResourcesByNode.SelectMany(node => node))
+        foreach (var (at, record) in snapshot.Resources.Notable)
         {
             var recorded = (record.LastFailure?.Time, record.LeftAt, record.FencedForStop);
             if (recorded is (null, null, null))

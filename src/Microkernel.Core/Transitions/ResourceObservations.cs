@@ -85,7 +85,7 @@ internal static class ResourceObservations
     private static ActionKind? PendingAt(
         ResourceOnNode at, ResourceRecord record, IReadOnlyCollection<ActionKey> underWay)
     {
-        foreach (var kind in Pending)
+        foreach (var kind in underWay.Count > 0 ? Pending : [])
         {
             if (underWay.Contains(new ActionKey(kind, at.Node, at.Resource)) && !HasEnded(kind, record))
             {

@@ -16,6 +16,7 @@ namespace Microkernel.Core.Transitions;
 internal sealed class SchedulerInputs
 {
     private static readonly Dictionary<string, string> NoAttributes = [];
+    private static readonly HashSet<ActionKey> NoActions = [];
 
     private readonly AttributeDampening _dampening = new();
     private (long Revision, ClusterConfiguration Configuration)? _cached;
@@ -39,6 +40,7 @@ internal sealed class SchedulerInputs
         }
 
         var told = _dampening.Settle(snapshot, uptime);
+        var byResource = underWay.GroupBy(key => key.Resource).ToDictionary(keys => keys.Key, keys => keys.ToHashSet());
         return new SchedulerInput
         {
             Time = now,
@@ -48,7 +50,7 @@ internal sealed class SchedulerInputs
             Nodes =
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
-                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NoAttributes, underWay, now)),
+                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now)),
             ],
             Moves =
             [
@@ -64,13 +66,13 @@ internal sealed class SchedulerInputs
     /// group whose first member is not known and whose second is active must not be taken apart for that.
     /// </summary>
     private static bool IsAnythingInDoubt(ClusterSnapshot snapshot, string node, MemberRecord member) =>
-        snapshot.ResourcesByNode[node].Any(pair => ActiveState.IsPossible(pair.Value) &&
+        snapshot.Resources.NotableOn(node).Any(pair => ActiveState.IsPossible(pair.Value) &&
             (pair.Value.Incarnation != member.Incarnation || Refreshes.IsDue(snapshot, pair.Key, pair.Value)) &&
             snapshot.DeclarationOf(pair.Key.Resource) is not null);
 
     private static NodeObservation NodeOf(
-        ClusterSnapshot snapshot, Object node, Dictionary<string, string> told, IReadOnlyCollection<ActionKey> underWay,
-        DateTimeOffset now)
+        ClusterSnapshot snapshot, Object node, Dictionary<string, string> told,
+        Dictionary<string, HashSet<ActionKey>> underWay, DateTimeOffset now)
     {
         var name = node.Name();
         var attributes = NodeAttributes.Merge(node, told.Select(one => (one.Key, one.Value)));
@@ -100,11 +102,13 @@ internal sealed class SchedulerInputs
             Attributes = attributes,
             Capacity = NodeAttributes.CapacityOf(node, attributes),
             Unfenced = !UnfencingPolicy.Missing(snapshot, name).Any(),
-            FenceUnderWay = underWay.Contains(new ActionKey(ActionKind.Fence, name, "")),
+            FenceUnderWay = underWay.GetValueOrDefault("", NoActions)
+                .Contains(new ActionKey(ActionKind.Fence, name, "")),
             Resources =
             [
-                .. snapshot.ResourcesByNode[name].Select(pair =>
-                    ResourceObservations.Of(snapshot, pair.Key, pair.Value, member, attributes, underWay, now)),
+                .. snapshot.Resources.On(name).Select(pair => ResourceObservations.Of(
+                    snapshot, pair.Key, pair.Value, member, attributes,
+                    underWay.GetValueOrDefault(pair.Key.Resource, NoActions), now)),
                 // What is not probed on a node has no record there.
                 .. from resource in snapshot.NotProbedOn(name).Order(StringComparer.Ordinal)
                    let unfit = LocalFiles.WhyUnfit(snapshot, name, resource)

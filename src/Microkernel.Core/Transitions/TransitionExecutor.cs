@@ -86,7 +86,7 @@ internal sealed partial class TransitionExecutor(
     private bool HasDecidingVote(string node, ClusterSnapshot snapshot) =>
         !snapshot.FenceRequests.ContainsKey(node) && QuorumCriticalNode.IsOf(
             node,
-            [.. snapshot.Members.Keys.Where(other => other != self.Node
+            [.. snapshot.Members.Keys.Where(other => other != self.Node && quorum.Votes(other)
                 && quorum.SinceAnswer(other) < 2 * snapshot.Cluster.HeartbeatTimeout)],
             quorum.Voters);
 

@@ -41,7 +41,7 @@ internal static class Fencing
         DrillSnapshot snapshot, NodeStatus lost, IReadOnlyDictionary<FenceQuestion, CheckFenceStepResponse> answers,
         bool holdsUpResources)
     {
-        var survivors = snapshot.Online.Where(node => node != lost).ToList();
+        var survivors = snapshot.Fencers.Where(node => node != lost).ToList();
         if (lost.Witness || !snapshot.Cluster.FencingEnabled || survivors.Count == 0)
         {
             return [];

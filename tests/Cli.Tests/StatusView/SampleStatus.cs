@@ -89,6 +89,35 @@ internal static class SampleStatus
         return status;
     }
 
+    /// <summary>Returns 64 nodes with ten resources and a device each; one is off, one in standby.</summary>
+    public static GetStatusResponse ManyNodes()
+    {
+        var status = Healthy();
+        (status.Node, status.Leader, status.Voters, status.Quorum) = ("n1", "n1", 7, 4);
+        status.Nodes.Clear();
+        status.Resources.Clear();
+        status.FenceDevices.Clear();
+        var clone = Resource("ping", "ocf:pacemaker:ping", string.Empty);
+        status.Resources.Add(clone);
+        foreach (var id in Enumerable.Range(1, 64))
+        {
+            var node = Node($"n{id}", (uint)id, id == 12 ? NodeState.Offline : NodeState.Online, leader: id == 1);
+            (node.Voter, node.Standby) = (id % 10 == 1, id == 31);
+            status.Nodes.Add(node);
+            status.FenceDevices.Add(
+                new FenceDeviceStatus { Name = $"bmc{id:00}", Agent = "fence_ipmilan", LastAnswer = status.Time });
+            if (id is not (12 or 31))
+            {
+                clone.Nodes.Add(node.Name);
+                clone.Instances.Add(new InstanceStatus { Name = "ping", Node = node.Name, State = RunState.Started });
+                status.Resources.Add(
+                    Enumerable.Range(1, 10).Select(one => Resource($"r{id}-{one}", "lsb:app", "", node.Name)));
+            }
+        }
+
+        return status;
+    }
+
     /// <summary>Returns what a node without quorum knows: what it runs, and what the others ran.</summary>
     public static GetStatusResponse CutOff()
     {

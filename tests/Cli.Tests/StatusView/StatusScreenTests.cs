@@ -7,7 +7,7 @@ namespace Microkernel.Cli.Tests.StatusView;
 public class StatusScreenTests
 {
     public static TheoryData<string> Samples => ["healthy", "troubled", "syncing", "large", "one-cause",
-        "troubled-wide", "cut-off", "unwatched"];
+        "troubled-wide", "cut-off", "unwatched", "many-nodes"];
 
     [Theory]
     [MemberData(nameof(Samples))]
@@ -127,6 +127,7 @@ public class StatusScreenTests
             "healthy" => SampleStatus.Healthy(),
             "syncing" => SampleStatus.Syncing(),
             "large" => SampleStatus.Large(),
+            "many-nodes" => SampleStatus.ManyNodes(),
             "one-cause" => SampleStatus.OneCause(),
             "cut-off" => SampleStatus.CutOff(),
             "unwatched" => SampleStatus.Unwatched(),

@@ -50,7 +50,7 @@ public sealed class HeartbeatHandoverTests
         var peers = new PeerTable(TimeProvider.System);
         using var configurator = new HeartbeatConfigurator(
             bench.Host, state.Tracker, new SecretVault(new DataKeyRing([])), peers,
-            new CoreHandshake("test", "a", 1, "1.0", ""),
+            new CoreHandshake("test", "a", 1, "1.0", ""), new ManualQuorum(),
             TimeProvider.System, NullLogger<HeartbeatConfigurator>.Instance);
         IHeartbeatHandover rings = configurator;
 

@@ -56,8 +56,8 @@ public class PriorityFencingTests
         {
             Objects = ClusterSnapshot.Empty.Objects.AddRange(
                 declared.Select(o => KeyValuePair.Create(ObjectCodec.Key(o), o))),
-            Resources = ClusterSnapshot.Empty.Resources.AddRange(active.Select(on => KeyValuePair.Create(
-                new ResourceOnNode(on.Node, on.Resource), new ResourceRecord { State = RecordedState.Started }))),
+            Resources = active.Aggregate(ResourceRecords.Empty, (records, on) => records.SetItem(
+                new ResourceOnNode(on.Node, on.Resource), new ResourceRecord { State = RecordedState.Started })),
         };
     }
 }

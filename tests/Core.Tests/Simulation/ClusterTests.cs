@@ -24,6 +24,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--first", "1001", "--seeds", "3"));
 
     [Fact]
+    public async Task MoreCoresThanVoters_UnderFaultsAndPartitions_RunNothingTwiceAndComeToRest() =>
+        Assert.Equal(0, await SimulateAsync("--hosts", "10", "--seeds", "20"));
+
+    [Fact]
     public Task Core_KilledBesideADriverThatRunsOn_MeetsTheOtherNodesAgain() => PlayUntilAsync(
         @"(n\d) +its core is killed(?:(?!\1 +(loses its power|its driver is killed|a newer driver)).)*?\1 +its core starts",
         Enumerable.Range(276, SeedsMax), "--hazards", "None");
@@ -53,6 +57,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Certificates")]
     [InlineData("Renames")]
     [InlineData("Requests")]
+    [InlineData("LargeClusters")]
     [InlineData("Traits")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));

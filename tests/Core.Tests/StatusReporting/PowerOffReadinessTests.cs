@@ -32,7 +32,7 @@ public class PowerOffReadinessTests
         var hosts = Hosts(("a", Leave: true, MemberState.Online));
         hosts = hosts with
         {
-            Resources = hosts.Resources.Add(
+            Resources = hosts.Resources.SetItem(
                 new ResourceOnNode("a", "db"), new ResourceRecord { State = RecordedState.Started }),
         };
 

@@ -8,7 +8,7 @@ internal sealed record ClusterOptions
 {
     public required int Seed { get; init; }
 
-    /// <summary>Hosts, 2 to 7; null: drawn.</summary>
+    /// <summary>Hosts, 2 to 64; null: up to 7 are drawn.</summary>
     public int? Hosts { get; init; }
 
     /// <summary>What the world has beside the faults of all worlds; null: drawn.</summary>

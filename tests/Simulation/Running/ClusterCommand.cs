@@ -22,7 +22,7 @@ internal static class ClusterCommand
             DefaultValueFactory = _ => Environment.ProcessorCount,
         };
         var replay = new Option<int?>("--replay") { Description = "Run one seed and tell its story." };
-        var hosts = new Option<int?>("--hosts") { Description = "Hosts, 2 to 7; drawn unless given." };
+        var hosts = new Option<int?>("--hosts") { Description = "Hosts, 2 to 64; by default 2 to 7." };
         var hazards = new Option<Hazards?>("--hazards")
         {
             Description = "What the worlds have beside the usual faults; drawn unless given.",

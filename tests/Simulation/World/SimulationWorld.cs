@@ -34,7 +34,7 @@ internal sealed class SimulationWorld
         // Without this draw each seed that a test names would play another story.
         _ = _random.Next(3);
         var voters = options.Voters ?? DrawVoters();
-        for (var id = 1UL; id <= MembersMax; id++)
+        for (var id = 1UL; id <= Math.Max(MembersMax, (ulong)voters); id++)
         {
             _members.Add(new SimulatedMember(this, id, joins: id > (ulong)voters, _random));
         }

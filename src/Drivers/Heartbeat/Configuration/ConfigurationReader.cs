@@ -17,6 +17,8 @@ internal static class ConfigurationReader
     private static readonly TimeSpan LongestInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromMilliseconds(450);
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan ShortestReportInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongestReportInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads a configuration.</summary>
     /// <exception cref="Grpc.Core.RpcException">A field is missing, malformed or out of range.</exception>
@@ -52,10 +54,19 @@ internal static class ConfigurationReader
                 "timeout", timeout, $"{AgentDuration.Format(interval * FewestIntervals)} (three intervals) to 10 min");
         }
 
+        var reportInterval = Read("report_interval", request.ReportInterval, ShortestReportInterval);
+        if (reportInterval < ShortestReportInterval || reportInterval > LongestReportInterval)
+        {
+            throw DriverErrors.Invalid("report_interval", reportInterval, "1 s to 1 min");
+        }
+
         return new HeartbeatConfiguration(
             request.Version, request.DriverGeneration, request.Cluster, request.Node,
             RingReader.Read(request), ReadKeys(request), interval, timeout, request.CoreEpoch,
-            IsPassive(request.RingMode));
+            IsPassive(request.RingMode))
+        {
+            ReportInterval = reportInterval,
+        };
     }
 
     private static bool IsPassive(RingMode mode) => mode switch

@@ -69,7 +69,14 @@ internal static class RingReader
         return new RingSettings(
             ring.Name, new IPEndPoint(local, ring.Port == 0 ? DefaultPort : (int)ring.Port), members,
             ring.Multicast is { } multicast ? Read($"{field}.multicast", multicast, local) : null,
-            PacketSize.Read($"{field}.mtu", ring.Mtu, local.AddressFamily));
+            PacketSize.Read($"{field}.mtu", ring.Mtu, local.AddressFamily))
+        {
+            Others =
+            [
+                .. ring.OtherAddresses.Select(
+                    (address, i) => FieldChecks.Address($"{field}.other_addresses[{i}]", address)),
+            ],
+        };
     }
 
     private static MulticastSettings Read(string field, RingMulticast multicast, IPAddress local)

@@ -61,6 +61,10 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
                 link.Drops.Add(reason, arrived);
             }
         }
+        else if (ring.Others.Contains(source))
+        {
+            return;
+        }
         else
         {
             dropped = DropReason.UnknownSource;

@@ -150,8 +150,15 @@ internal sealed partial class HeartbeatEngine : IDisposable
                 continue;
             }
 
-            peer.Changed = false;
-            (reports ??= []).Add(Report(peer, now));
+            var report = Report(peer, now);
+            if (!peer.Changed && peer.Reported is var (last, at) && report.IsAsBefore(last)
+                && now - at < _state.Configuration!.ReportInterval - StatisticsEvery / 2)
+            {
+                continue;
+            }
+
+            (peer.Changed, peer.Reported) = (false, (report, now));
+            (reports ??= []).Add(report);
         }
         if (reports is not null)
         {

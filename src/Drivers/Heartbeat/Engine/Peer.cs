@@ -28,6 +28,9 @@ internal sealed class Peer(string node)
     /// <summary>Whether something changed that was not reported yet.</summary>
     public bool Changed { get; set; } = true;
 
+    /// <summary>Its last report, and the monotonic time of that; null before the first.</summary>
+    public (PeerReport Report, TimeSpan At)? Reported { get; set; }
+
     /// <summary>The instance of its driver that proved to live; 0 when none did.</summary>
     public UInt128 Instance { get; private set; }
 

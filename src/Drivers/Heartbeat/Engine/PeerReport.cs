@@ -19,7 +19,16 @@ internal sealed record PeerReport(
     ulong CoreEpoch,
     bool IsDeaf,
     string Obstacle,
-    TimeSpan Lateness);
+    TimeSpan Lateness)
+{
+    /// <summary>Whether nothing but times differs from an earlier report, and no silence grows.</summary>
+    public bool IsAsBefore(PeerReport before) =>
+        Obstacle == before.Obstacle && Links.All(link => link.Heard || link.Silence is null)
+        && Links.Select(Findings).SequenceEqual(before.Links.Select(Findings));
+
+    private static (bool, bool, double, bool) Findings(LinkReport link) =>
+        (link.Heard, link.IsDeaf, link.LossRatio, link.RoundTrip is null);
+}
 
 /// <summary>One ring's view of a peer.</summary>
 /// <param name="Ring">Name of the ring.</param>

@@ -33,6 +33,9 @@ internal sealed class Ring(RingSettings settings, IRingNetwork network) : IDispo
     /// <summary>Links by the peer's address.</summary>
     public Dictionary<RingAddress, Link> Links { get; private set; } = [];
 
+    /// <summary>Addresses of nodes that are no peers now.</summary>
+    public HashSet<RingAddress> Others { get; private set; } = [];
+
     /// <summary>The members' links, in order.</summary>
     public IReadOnlyList<Link> Members { get; private set; } = [];
 
@@ -51,6 +54,7 @@ internal sealed class Ring(RingSettings settings, IRingNetwork network) : IDispo
         Settings = changed;
         Members = links;
         Links = links.ToDictionary(link => RingAddress.From(link.Member.Address));
+        Others = [.. changed.Others.Select(RingAddress.From)];
         Group = group;
         EncodeAddresses();
     }

@@ -25,7 +25,11 @@ internal sealed record HeartbeatConfiguration(
     TimeSpan Interval,
     TimeSpan Timeout,
     ulong CoreEpoch,
-    bool IsPassive = false);
+    bool IsPassive = false)
+{
+    /// <summary>Longest time between two reports of a peer that is heard as before; 1 s to 1 min.</summary>
+    public TimeSpan ReportInterval { get; init; } = TimeSpan.FromSeconds(1);
+}
 
 /// <summary>One ring.</summary>
 /// <param name="Name">Unique name.</param>
@@ -43,6 +47,9 @@ internal sealed record RingSettings(
     private const int UdpHeader = 8;
     private const int IPv4Header = 20;
     private const int IPv6Header = 40;
+
+    /// <summary>Addresses of the ring's nodes that are no peers now; what comes from them is ignored.</summary>
+    public IReadOnlyList<IPAddress> Others { get; init; } = [];
 
     /// <summary>Largest datagram that fits into a packet, in bytes.</summary>
     public int LongestDatagram =>

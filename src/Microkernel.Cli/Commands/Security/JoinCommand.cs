@@ -70,7 +70,7 @@ internal sealed class JoinCommand : ClusterCommand
                 ("cluster", answer.Cluster), ("node", request.Node), ("settings", setup.ConfigurationFile)),
             [$"Node/{request.Node}"],
             () => session.Out.WriteLine(
-                $"{request.Node} belongs to cluster {answer.Cluster}; it votes once it has caught up."));
+                $"{request.Node} belongs to cluster {answer.Cluster}."));
         session.Remark(toDo ?? "The core runs: see with 'mkctl status'.");
         await HostChecks.RemarkOnNewNodeAsync(
             session, setup.ConfigurationFile, request.Witness ? null : request.Node, cancellation);

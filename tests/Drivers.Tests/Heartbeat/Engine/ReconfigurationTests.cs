@@ -37,6 +37,49 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
+    public void Peer_IsDroppedAndTakenAgainBeforeItKnows_IsNoProblemAndIsHeardAtOnce()
+    {
+        using var cluster = new SimulatedCluster(3);
+        cluster.Settle();
+        var all = cluster.ConfigurationOf(1);
+
+        cluster[1].Apply(all with
+        {
+            Rings =
+            [
+                .. all.Rings.Select(
+                    ring => ring with { Members = [ring.Members[0]], Others = [ring.Members[1].Address] }),
+            ],
+        });
+        cluster.RunFor(2 * Second);
+        Assert.Empty(cluster[1].Problems);
+        Assert.Equal(PeerLiveness.Silent, cluster[3].Standing("n1"));
+        cluster[1].Apply(all);
+        cluster.RunFor(2 * SimulatedCluster.Interval);
+
+        Assert.Equal(PeerLiveness.Heard, cluster[1].Standing("n3"));
+        Assert.Equal(PeerLiveness.Heard, cluster[3].Standing("n1"));
+    }
+
+    [Fact]
+    public void ReportInterval_IsLong_ACalmPeerIsNotReportedAndALostOneAtOnce()
+    {
+        using var cluster = new SimulatedCluster();
+        cluster[1].Apply(cluster.ConfigurationOf(1) with { ReportInterval = 30 * Second });
+        cluster.Settle();
+        var last = cluster[1].Peers["n2"];
+
+        cluster.RunFor(20 * Second);
+        Assert.Same(last, cluster[1].Peers["n2"]);
+        cluster.RunFor(11 * Second);
+        Assert.NotSame(last, cluster[1].Peers["n2"]);
+        cluster.Kill(2);
+        cluster.RunFor(SimulatedCluster.Timeout);
+
+        Assert.Equal(PeerLiveness.Silent, cluster[1].Standing("n2"));
+    }
+
+    [Fact]
     public void Apply_SameRings_KeepsStatisticsAndLosesNoBeat()
     {
         using var cluster = new SimulatedCluster();

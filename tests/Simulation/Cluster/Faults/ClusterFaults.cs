@@ -1,3 +1,5 @@
+using Microkernel.Core.Heartbeat;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
@@ -42,6 +44,11 @@ internal sealed class ClusterFaults(ClusterWorld world)
         {
             Repeat(world.HazardRandom, 25_000, CutPower);
             Repeat(world.HazardRandom, 5000, new Confirmations(world).Consider);
+        }
+
+        if (world.Hosts.Count > ClusterSize.VotersMax)
+        {
+            Repeat(world.HazardRandom, 60_000, TroubleSeveral);
         }
 
         if (world.HasArbiter)
@@ -165,6 +172,33 @@ internal sealed class ClusterFaults(ClusterWorld world)
     {
         host.PowerOff("a fault");
         Later(host.PowerOn);
+    }
+
+    /// <summary>What only a cluster with more nodes than voters can meet.</summary>
+    private void TroubleSeveral(SimulatedHost host)
+    {
+        var random = world.HazardRandom;
+        var share = random.Next(20, 60);
+        List<SimulatedHost> some = random.Next(3) switch
+        {
+            0 => [.. world.Hosts.Where(other => host.Core?.Raft.Status.Voters.Contains(other.Id) == true)
+                .OrderBy(_ => random.Next()).Take(random.Next(1, 6))],
+            1 when host.Core is { } core => [host, .. world.Hosts.Where(
+                other => HeartbeatTopology.ObserversOf(core.Snapshot, host.Name).Contains(other.Name))],
+            _ => [.. world.Hosts.Where(_ => random.Next(100) < share)],
+        };
+        if (random.Next(2) == 0)
+        {
+            new Script(world).Partition(some);
+            Later(world.Consensus.Network.HealAll);
+            return;
+        }
+
+        foreach (var victim in some)
+        {
+            world.Harm.Troubled(victim);
+            world.Events.Plan(random.Next(2) * random.Next(2000), () => CutPower(victim));
+        }
     }
 
     private void TroubleArbiter(SimulatedHost host)

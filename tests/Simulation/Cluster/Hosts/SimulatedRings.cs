@@ -12,9 +12,6 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
 {
     private const int BeatMs = 100;
 
-    /// <summary>What is heard is told this often, changed or not.</summary>
-    private const int ToldEveryMs = 1000;
-
     private readonly Dictionary<SimulatedHost, Peer> _peers = [];
     private int _timeoutMs = 450;
     private ulong _coreEpoch;
@@ -40,6 +37,15 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
         _timeoutMs = (int)request.Timeout.ToTimeSpan().TotalMilliseconds;
         _coreEpoch = request.CoreEpoch;
         Configuration = request;
+        foreach (var (other, peer) in _peers.ToList())
+        {
+            peer.Told = null;
+            if (request.Rings.Count > 0 && !BeatsWith(other))
+            {
+                _peers.Remove(other);
+            }
+        }
+
         var beats = request.Rings.Count > 0;
         if (beats && !IsBeating)
         {
@@ -66,12 +72,18 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
                 continue;
             }
 
-            foreach (var other in world.Hosts.Where(other => other != host))
+            foreach (var other in world.Hosts.Where(BeatsWith))
             {
                 Listen(other);
             }
         }
     }
+
+    /// <summary>What is heard is told this often, changed or not.</summary>
+    private double ToldEveryMs => Configuration?.ReportInterval?.ToTimeSpan().TotalMilliseconds ?? 1000;
+
+    private bool BeatsWith(SimulatedHost other) =>
+        Configuration?.Rings.Any(ring => ring.Members.Any(member => member.Node == other.Name)) == true;
 
     private void Listen(SimulatedHost other)
     {
@@ -91,7 +103,7 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
             {
                 peer.SaidGoodbye = true;
             }
-            else if (rings.IsBeating)
+            else if (rings.IsBeating && rings.BeatsWith(host))
             {
                 (peer.HeardMs, peer.SaidGoodbye) = (world.NowMs, false);
                 peer.HearsUs = rings._peers.GetValueOrDefault(host) is { HeardMs: { } heard }

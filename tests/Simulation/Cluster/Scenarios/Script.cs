@@ -27,10 +27,11 @@ internal sealed class Script(ClusterWorld world)
     public bool AllRuns =>
         ClusterManifest.Once.All(resource => world.Hosts.Any(host => host.Active.Contains(resource)));
 
-    /// <summary>Whether everything runs, and every host votes and has a replica.</summary>
+    /// <summary>Whether everything runs, as many hosts vote as should, and each has a replica.</summary>
     public bool IsWhole => AllRuns && world.Hosts.All(host =>
-        host.Core?.Raft.Status is { HasQuorum: true, MayTakeOver: true, OutgoingVoters.Count: 0 } status
-        && status.Voters.Count == world.Hosts.Count
+        host.Core?.Raft.Status is { HasQuorum: true, OutgoingVoters.Count: 0 } status
+        && (status.MayTakeOver || !status.Voters.Contains(status.Id))
+        && status.Voters.Count == world.Hosts.Count switch { 6 => 5, > 7 => 7, var all => all }
         && (host.IsWitness || host.Active.Contains(ClusterManifest.Replica)));
 
     public static bool RunsAll(SimulatedHost host) => ClusterManifest.Once.All(host.Active.Contains);
@@ -67,6 +68,19 @@ internal sealed class Script(ClusterWorld world)
         {
             world.Consensus.Network.Cut(host.Id, other.Id);
             world.Consensus.Network.Cut(other.Id, host.Id);
+        }
+    }
+
+    /// <summary>Cuts the network between some hosts and the others.</summary>
+    public void Partition(IReadOnlyCollection<SimulatedHost> side)
+    {
+        world.Tell("world", $"{string.Join(", ", side.Select(host => host.Name))} are cut from the others");
+        world.Harm.ExcuseAll();
+        world.Harm.Changed();
+        foreach (var (one, other) in from one in side from other in world.Hosts.Except(side) select (one, other))
+        {
+            world.Consensus.Network.Cut(one.Id, other.Id);
+            world.Consensus.Network.Cut(other.Id, one.Id);
         }
     }
 
