@@ -9,6 +9,7 @@ using Microkernel.EndToEnd.Machines;
 using Microkernel.EndToEnd.Playground;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Site;
+using Microkernel.EndToEnd.Size;
 using Microkernel.EndToEnd.Torture;
 
 // Anyone who ends this program wants the lab cleared away first.
@@ -29,6 +30,7 @@ var commands = new RootCommand("Microkernel's laboratory: hosts as namespaces on
     ChaosCommand.Create(),
     LoadCommand.Create(),
     CompareCommand.Create(),
+    SizeCommand.Create(),
     TortureCommand.Create(),
     SimulateCommand.Create(),
     SiteCommand.Create(),

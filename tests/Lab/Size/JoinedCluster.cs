@@ -1,0 +1,60 @@
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Hosts;
+using Microkernel.EndToEnd.Topology;
+
+namespace Microkernel.EndToEnd.Size;
+
+/// <summary>Hosts on one network that become a cluster as a user's do: by <c>mkctl init</c> and <c>join</c>.</summary>
+internal sealed class JoinedCluster(Lab lab)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    public Lab Lab => lab;
+
+    public IReadOnlyList<Host> Hosts { get; } = [.. lab.Topology.Hosts.Select(host => lab[host.Name])];
+
+    public static LabTopology Topology(int hosts) => new(
+        [LabTopology.Demo.Network(LabTopology.FirstRing)],
+        [.. Enumerable.Range(1, hosts).Select(number => new HostSpec($"n{number}", number, [LabTopology.FirstRing]))]);
+
+    /// <summary>Boots the hosts with their drivers, and takes them in one after the other.</summary>
+    public async Task FormAsync(CancellationToken ct)
+    {
+        var token = "";
+        foreach (var host in Hosts)
+        {
+            Install(host, ClusterPrograms.HeartbeatDriver);
+            Install(host, ClusterPrograms.OcfDriver);
+            Install(host, ClusterPrograms.FencingDriver, "--agent-dir", "/run/lab/agents");
+            Install(host, ClusterPrograms.Journal, "--directory", "/run/host/journal");
+            await host.TurnOnAsync(ct);
+            var address = lab.Topology.Networks[0].AddressOf(host.Spec);
+            Install(host, ClusterPrograms.Core, "--config", "/etc/microkernel/microkerneld.yaml",
+                "--driver-manifests", "/run/host/drivers.d");
+            await ShellAsync(host, $"{(token.Length == 0 ? "mkctl init large" : token)} --address {address}\n"
+                + $"sh /run/services/service start {ClusterPrograms.Core}", ct);
+            token = host == Hosts[^1] ? "" : await ShellAsync(
+                Hosts[0],
+                $"until mkctl node add n{host.Spec.Number + 1}; do sleep 0.2; done | grep -o 'mkctl join.*'", ct);
+        }
+    }
+
+    /// <summary>Runs a script on a host, with <c>mkctl</c> in its path, and returns what it printed.</summary>
+    public static async Task<string> ShellAsync(Host host, string script, CancellationToken ct)
+    {
+        var folder = Path.GetDirectoryName(ClusterPrograms.OnHost(ClusterPrograms.Client));
+        return (await host.ExecuteAsync(["sh", "-ec", $"PATH={folder}:$PATH\n{script}"], Patience, ct))
+            .EnsureSuccess().Output.Trim();
+    }
+
+    /// <summary>Applies manifests.</summary>
+    public async Task ApplyAsync(IEnumerable<string> documents, CancellationToken ct)
+    {
+        await File.WriteAllTextAsync(
+            Path.Combine(lab.Directory, "shared", "size.yaml"), string.Join("\n---\n", documents) + '\n', ct);
+        await ShellAsync(Hosts[0], "mkctl apply -f /run/lab/size.yaml", ct);
+    }
+
+    private static void Install(Host host, string program, params string[] arguments) =>
+        new HostService(host, program).Install([ClusterPrograms.OnHost(program), .. arguments]);
+}

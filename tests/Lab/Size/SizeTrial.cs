@@ -1,0 +1,154 @@
+using System.Diagnostics;
+using Microkernel.V1;
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Comparison;
+using Microkernel.EndToEnd.Hosts;
+using Microkernel.EndToEnd.Load.Watching;
+using Microkernel.EndToEnd.Topology;
+
+namespace Microkernel.EndToEnd.Size;
+
+/// <summary>Measures a large cluster by what its hosts show, and prints each row as soon as it is known.</summary>
+internal sealed class SizeTrial(JoinedCluster cluster, int resources, string agent) : IDisposable
+{
+    private const double RestPercentMax = 60;
+
+    private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(12), Rest = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(30);
+
+    private readonly ServiceFiles _files = new();
+
+    /// <summary>The first process of each host that is on.</summary>
+    private readonly Dictionary<Host, int> _on = [];
+
+    /// <summary>Gets the goals that were missed.</summary>
+    public List<string> Missed { get; } = [];
+
+    public async Task RunAsync(CancellationToken ct)
+    {
+        Console.WriteLine($"| {cluster.Hosts.Count} nodes, {resources} resources of `{agent}` | |\n| --- | --- |");
+        await FormAsync(ct);
+        await StartAsync(ct);
+        await RestAsync(ct);
+        await LoseAsync("a host without a vote", node => !node.Voter, ct);
+        await LoseAsync("the leader", node => node.Leader, ct);
+        await LoseAsync("another voter", node => node is { Voter: true, Leader: false }, ct);
+        await Console.Error.WriteLineAsync(
+            await JoinedCluster.ShellAsync(_on.Keys.Last(), "mkctl status || [ $? -ge 10 ]", ct));
+        Missed.AddRange(_files.Doubles.Select(twice => $"{twice} at once"));
+    }
+
+    public void Dispose() => _files.Dispose();
+
+    private async Task FormAsync(CancellationToken ct)
+    {
+        var took = Stopwatch.StartNew();
+        await cluster.FormAsync(ct);
+        foreach (var host in cluster.Hosts)
+        {
+            _on[host] = await host.FirstProcessAsync(ct);
+            await _files.FollowAsync(host, ct);
+        }
+
+        await SettleAsync(ct);
+        Row("booted and joined, one after the other", $"{took.Elapsed.TotalSeconds:0} s");
+        await cluster.ApplyAsync(cluster.Hosts.SelectMany(host => (string[])
+        [
+            $"kind: FenceDevice\nmetadata: {{ name: bmc{host.Spec.Number} }}\nspec: {{ agent: fence_lab }}",
+            $"kind: FencingLevel\nmetadata: {{ name: {host.Name} }}\n"
+                + $"spec: {{ node: {host.Name}, level: 1, devices: [{{ device: bmc{host.Spec.Number} }}], powerOn: false }}",
+        ]), ct);
+    }
+
+    private async Task StartAsync(CancellationToken ct)
+    {
+        var took = Stopwatch.StartNew();
+        await cluster.ApplyAsync(Enumerable.Range(1, resources).Select(number =>
+            $"kind: Resource\nmetadata: {{ name: r{number} }}\n"
+            + $"spec: {{ agent: '{agent}', parameters: {{ state: {ServiceFiles.PathOf(number, 1)} }} }}"), ct);
+        await WaitAsync(() => _files.CountRunning(1) == resources, "all resources run", Patience, ct);
+        Row("each resource probed on each node, and started", $"{took.Elapsed.TotalSeconds:0} s");
+    }
+
+    private async Task RestAsync(CancellationToken ct)
+    {
+        await Task.Delay(Settling, ct);
+        var (before, passed) = (HostUsage.Of(_on.Values), Stopwatch.StartNew());
+        await Task.Delay(Rest, ct);
+        var seconds = passed.Elapsed.TotalSeconds;
+        var after = HostUsage.Of(_on.Values);
+        var percent = 100 * (after.ProcessorSeconds - before.ProcessorSeconds) / seconds;
+        Row("processor of all nodes at rest, with monitors every 10 s", $"{percent:0} % of a core");
+        Row("memory of a node: resident; anonymous",
+            $"{after.ResidentBytes / 1e6 / _on.Count:0}; {after.AnonymousBytes / 1e6 / _on.Count:0} MB");
+        Demand(percent < RestPercentMax, $"under {RestPercentMax} % of a core at rest");
+    }
+
+    private async Task LoseAsync(string who, Func<NodeStatus, bool> isChosen, CancellationToken ct)
+    {
+        var before = await SettleAsync(ct);
+        var victim = cluster.Lab[before.Nodes.Last(node => node.State == NodeState.Online && isChosen(node)).Name];
+        var (ran, stops) = (Directory.GetFiles($"/proc/{_on[victim]}/root/run", "load-*").Length, _files.Stops);
+        using var first = Process.GetProcessById(_on[victim]);
+        _on.Remove(victim);
+        var took = Stopwatch.StartNew();
+        // A host that loses its power closes no connections.
+        (await cluster.Lab.ExecuteAsync(["ip", "link", "set", victim.Spec.PortOn(LabTopology.FirstRing), "down"]))
+            .EnsureSuccess();
+        first.Kill();
+        // One that ran on a host that is off counts as stopped when it is seen elsewhere.
+        await WaitAsync(() => _files.Stops >= stops + ran, $"the resources of {victim.Name} run", Rest * 3, ct);
+        var recovery = took.Elapsed;
+        Row($"{who} loses its power, until its {ran} resources run elsewhere", $"{recovery.TotalSeconds:0.00} s");
+        Demand(recovery < RecoveryMax, $"{who} recovered within {RecoveryMax.TotalSeconds} s");
+        await Task.Delay(Settling / 2, ct);
+        var after = await SettleAsync(ct);
+        Demand(_files.Stops == stops + ran, $"nothing else stops with {who}");
+        Demand(
+            after.Nodes.Zip(before.Nodes)
+                .All(node => node.First.Name == victim.Name || node.First.Since.Equals(node.Second.Since)),
+            $"no other node is lost or joins again with {who}");
+        Demand(
+            after.Nodes.Count(node => node is { Voter: true, State: NodeState.Online }) == Math.Min(7, _on.Count),
+            $"all voters are online after {who}");
+    }
+
+    /// <summary>Waits until all hosts that are on are online.</summary>
+    private async Task<GetStatusResponse> SettleAsync(CancellationToken ct)
+    {
+        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Rest * 3; await Task.Delay(500, ct))
+        {
+            var status = await CoreSocket.StatusAsync(_on.Keys.First());
+            if (status.Quorate && status.Nodes.Count(node => node.State == NodeState.Online) == _on.Count)
+            {
+                return status;
+            }
+        }
+
+        throw new TimeoutException($"Expected: {_on.Count} nodes online. The logs are in {cluster.Lab.Directory}.");
+    }
+
+    private async Task WaitAsync(Func<bool> holds, string expected, TimeSpan limit, CancellationToken ct)
+    {
+        for (var waited = Stopwatch.StartNew(); !holds(); await Task.Delay(limit == Patience ? 250 : 10, ct))
+        {
+            if (waited.Elapsed > limit)
+            {
+                throw new TimeoutException(
+                    $"Expected within {limit}: {expected}. The logs are in {cluster.Lab.Directory}.");
+            }
+        }
+    }
+
+    private void Demand(bool holds, string goal)
+    {
+        if (!holds)
+        {
+            Missed.Add(goal);
+        }
+    }
+
+    private static void Row(string name, FormattableString value) =>
+        Console.WriteLine($"| {name} | {FormattableString.Invariant(value)} |");
+}
