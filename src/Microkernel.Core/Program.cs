@@ -33,14 +33,14 @@ root.SetAction(async (parsed, ct) =>
 {
     try
     {
-        var options = Load(parsed);
         if (parsed.GetValue(check))
         {
+            Load(parsed);
             Console.WriteLine($"{CoreProgram.Name} {NodeIdentityFactory.Version}: the settings can be used");
             return 0;
         }
         ProcessHardening.Apply(alsoChildren: true);
-        var (exitCode, successor) = await CoreHost.RunAsync(options, ct);
+        var (exitCode, successor) = await CoreHost.RunAsync(() => Load(parsed), ct);
         if (successor is null)
         {
             return exitCode;

@@ -9,7 +9,7 @@ public sealed partial class LayeringTests
     [
         "Configuration", "Threading", "State", "Throttling", "HostHealth", "Drivers", "History", "Events", "Audit",
         "Attributes", "Heartbeat", "ProcessGroups",
-        "Resources", "Arbitration", "SelfFencing", "Fencing", "Membership", "Transitions", "Security",
+        "Resources", "Arbitration", "SelfFencing", "Fencing", "Membership", "Transitions", "Security", "Rejoining",
         "StatusReporting", "Alerts", "Metrics",
         "WebConsole", "Api", "Hosting",
     ];

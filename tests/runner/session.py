@@ -32,6 +32,8 @@ class Session:
     def run(self, named, touched):
         """Runs all parts that are named, and of the touched ones those that fit. Returns the exit code."""
         os.environ.update(MSBUILDDISABLENODEREUSE="1", DOTNET_CLI_TELEMETRY_OPTOUT="1", DOTNET_NOLOGO="1")
+        # Cores outside of the lab keep their data in /tmp, which may be a tmpfs.
+        os.environ.update(MICROKERNEL_DATA_DIR_IN_MEMORY="false")
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, self.interrupt)
         left = []

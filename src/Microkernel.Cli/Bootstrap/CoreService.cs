@@ -15,6 +15,11 @@ internal static class CoreService
     public static async Task<string?> StartAsync(
         string configurationFile, bool wanted, CancellationToken cancellation)
     {
+        if (Path.GetFileName(configurationFile) == "member.yaml")
+        {
+            return "The core that waits on this host starts now: see with 'mkctl status'.";
+        }
+
         var byHand = $"Start the core: microkerneld --config {configurationFile}";
         // sd_booted(3).
         if (!wanted || !Directory.Exists("/run/systemd/system") || configurationFile != NodeSetup.DefaultFile)

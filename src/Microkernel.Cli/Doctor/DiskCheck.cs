@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Microkernel.Consensus.Storage;
 
 namespace Microkernel.Cli.Doctor;
 
@@ -17,6 +18,14 @@ internal static class DiskCheck
         while (!Directory.Exists(folder))
         {
             folder = Path.GetDirectoryName(folder)!;
+        }
+
+        if (VolatileStorage.Holds(folder))
+        {
+            yield return Finding.Warning(
+                "disk", $"{folder} is in memory: this node never votes, and rejoins after each boot.",
+                "If it is meant to vote, put data-dir on a disk, NFS or iSCSI.");
+            yield break;
         }
 
         var free = new DriveInfo(folder).AvailableFreeSpace;

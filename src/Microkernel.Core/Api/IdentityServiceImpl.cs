@@ -14,7 +14,7 @@ namespace Microkernel.Core.Api;
 /// </summary>
 internal sealed class IdentityServiceImpl(
     TokenIssuer tokens, Sessions sessions, CertificateIssuer certificates, CertificateAuthorityStore authority,
-    JoinHandler joinHandler, NodeRemoval removal,
+    JoinHandler joinHandler, RejoinHandler rejoinHandler, AuditTrail audit, NodeRemoval removal,
     RemovalRequests removals, DataKeyRotation rotation, IQuorum quorum, INodeClients nodes, NodeIdentity self)
     : IdentityService.IdentityServiceBase
 {
@@ -45,6 +45,19 @@ internal sealed class IdentityServiceImpl(
     public override Task<JoinResponse> Join(JoinRequest request, ServerCallContext context) => OnLeaderAsync(
         () => joinHandler.JoinAsync(request, context.CancellationToken),
         (leader, options) => leader.JoinAsync(request, options), context);
+
+    public override async Task<RejoinResponse> Rejoin(RejoinRequest request, ServerCallContext context)
+    {
+        var answer = await StoreErrors.TranslateAsync(
+            () => rejoinHandler.AnswerAsync(request, Caller.Of(context), context.CancellationToken));
+        if (answer.Joined is not null)
+        {
+            await audit.WriteAsync(
+                audit.Begin(context, "Node/" + answer.Node, request.Token.Length > 0 ? $"token {request.Token}" : ""));
+        }
+
+        return answer;
+    }
 
     public override Task<LeaveResponse> Leave(LeaveRequest request, ServerCallContext context) => OnLeaderAsync(
         async () =>

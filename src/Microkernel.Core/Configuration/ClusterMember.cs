@@ -17,8 +17,14 @@ public sealed record ClusterMember(string Name, uint Id, IReadOnlyList<string> A
     /// <summary>Gets the node's number, 1 to 64: <c>id</c> of its Node.</summary>
     public uint Number => NumberOf(Id);
 
+    /// <summary>Gets whether its data directory is in memory; only the log says so, no setting.</summary>
+    public bool NeverVotes { get; init; }
+
     /// <summary>Returns the number of the node that a Raft member belongs to.</summary>
     public static uint NumberOf(ulong id) => (uint)(id % IdStep);
+
+    /// <summary>Returns whether another member is this one, or an earlier or later one of the same node.</summary>
+    public bool IsSameNode(ClusterMember other) => (other?.Name, other?.Number) == (Name, Number);
 
     /// <summary>Returns the member that takes this one's place when the node has lost its state.</summary>
     public ClusterMember Successor() => this with { Id = Id + IdStep };

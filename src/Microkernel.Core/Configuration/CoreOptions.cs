@@ -8,7 +8,7 @@ namespace Microkernel.Core.Configuration;
 /// <summary>Settings of one core. <see cref="CoreSettings"/> is where their names, texts and defaults are.</summary>
 public sealed class CoreOptions
 {
-    /// <summary>Name of this node; one of <see cref="InitialCluster"/>.</summary>
+    /// <summary>Name of this node; one of <see cref="InitialCluster"/>. Empty until the cluster has given it.</summary>
     public string Node { get; set; } = "";
 
     /// <summary>Name of the cluster; nodes of another are refused.</summary>
@@ -16,6 +16,15 @@ public sealed class CoreOptions
 
     /// <summary>Directory of the write-ahead log and snapshots; belongs to this node alone.</summary>
     public string DataDirectory { get; set; } = "";
+
+    /// <summary>The part of <see cref="DataDirectory"/> that is Raft's.</summary>
+    public string LogDirectory => Path.Combine(DataDirectory, "raft");
+
+    /// <summary>Whether <see cref="DataDirectory"/> is lost with the power; null: as its file system shows.</summary>
+    public bool? DataDirectoryIsInMemory { get; set; }
+
+    /// <summary>File with the token that gives a host without state its name and keys; empty for none.</summary>
+    public string BootTokenFile { get; set; } = "";
 
     /// <summary>Directory that drivers put their sockets into.</summary>
     public string DriverDirectory { get; set; } = "";

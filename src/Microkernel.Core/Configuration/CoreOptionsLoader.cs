@@ -4,6 +4,7 @@ using YamlDotNet.RepresentationModel;
 namespace Microkernel.Core.Configuration;
 
 /// <summary>Puts the settings together: flags over environment over file over defaults.</summary>
+/// <remarks>Between the last two comes the <see cref="MemberFile"/> of the data directory.</remarks>
 public static class CoreOptionsLoader
 {
     /// <summary>Reads all sources and validates the whole.</summary>
@@ -16,24 +17,69 @@ public static class CoreOptionsLoader
     {
         var fromFile = file is null ? new Dictionary<string, string>() : ReadFile(file);
         var options = new CoreOptions();
+        var unset = new List<CoreSetting>();
         foreach (var setting in CoreSettings.All)
         {
             var (value, source) =
                 flags.TryGetValue(setting.Name, out var flag) ? (flag, $"flag --{setting.Name}")
                 : environment(setting.EnvironmentVariable) is { } variable
                     ? (variable, $"environment variable {setting.EnvironmentVariable}")
-                : fromFile.TryGetValue(setting.Name, out var entry) ? (entry, $"file {file}")
-                : (setting.Default, "default");
+                : (fromFile.GetValueOrDefault(setting.Name), $"file {file}");
             if (value is null)
             {
-                throw new CoreOptionsException(
-                    $"{setting.Name} is not set: give it in the file, as --{setting.Name} or as {setting.EnvironmentVariable}");
+                unset.Add(setting);
             }
 
-            Apply(options, setting, value, source);
+            if ((value ?? setting.Default) is { } given)
+            {
+                Apply(options, setting, given, source);
+            }
         }
+
+        TakeMemberFile(options, unset);
+        var asksCluster = options.BootTokenFile.Length > 0 && options.InitialCluster.Count == 0;
+        if (unset.Find(setting => setting.Default is null && !(asksCluster && MemberFile.Has(setting))) is { } missing)
+        {
+            throw new CoreOptionsException(
+                $"{missing.Name} is not set: give it in the file, as --{missing.Name} or as {missing.EnvironmentVariable}");
+        }
+
+        if (!asksCluster)
+        {
+            ValidateMembers(options);
+        }
+
         Validate(options);
         return options;
+    }
+
+    /// <summary>Fills in what no other source has set, and takes the id that the node has got by rejoining.</summary>
+    private static void TakeMemberFile(CoreOptions options, List<CoreSetting> unset)
+    {
+        var path = MemberFile.PathIn(options.DataDirectory);
+        if (!File.Exists(path))
+        {
+            return;
+        }
+
+        var values = ReadFile(path);
+        var recorded = new CoreOptions();
+        foreach (var setting in CoreSettings.All.Where(one => MemberFile.Has(one) && values.ContainsKey(one.Name)))
+        {
+            Apply(recorded, setting, values[setting.Name], $"file {path}");
+        }
+
+        if (unset.RemoveAll(setting => setting.Name == "node") > 0)
+        {
+            options.Node = recorded.Node;
+        }
+
+        if (MemberFile.Merge(options.Node, options.InitialCluster, recorded.InitialCluster) is { } members)
+        {
+            unset.RemoveAll(MemberFile.Has);
+            (options.InitialCluster, options.JoinsExisting, options.ClusterToken) =
+                (members, recorded.JoinsExisting, recorded.ClusterToken);
+        }
     }
 
     private static void Apply(CoreOptions options, CoreSetting setting, string value, string source)
@@ -102,7 +148,7 @@ public static class CoreOptionsLoader
         return values;
     }
 
-    private static void Validate(CoreOptions options)
+    private static void ValidateMembers(CoreOptions options)
     {
         var members = options.InitialCluster;
         if (members.Count == 0)
@@ -126,6 +172,17 @@ public static class CoreOptionsLoader
             throw new CoreOptionsException(
                 $"node = '{options.Node}': expected one of initial-cluster: " +
                 string.Join(", ", members.Select(member => member.Name)));
+        }
+    }
+
+    private static void Validate(CoreOptions options)
+    {
+        if (options.BootTokenFile.Length > 0
+            && (options.Insecure || options.TlsCertificate.Length > 0 || options.ExternalStore is not null))
+        {
+            throw new CoreOptionsException(
+                "boot-token-file: expected the embedded store and the cluster's own certificates; "
+                + "leave out store, tls-cert and insecure");
         }
 
         if (options.TlsCertificate.Length > 0 != options.TlsKey.Length > 0)

@@ -31,6 +31,17 @@ public static class CoreSettings
             (o, v) => o.InitialCluster = [.. Words(v).Select(ClusterMember.Parse)]),
         new("data-dir", "Directory of the log and snapshots; belongs to this node alone.", "/var/lib/microkernel",
             (o, v) => o.DataDirectory = AbsolutePath(v)),
+        new("data-dir-in-memory",
+            "Whether data-dir is lost with the power, so that this node never votes: auto, true or false.", "auto",
+            (o, v) => o.DataDirectoryIsInMemory = v switch
+            {
+                "auto" => null,
+                "true" or "false" => Flag(v),
+                _ => throw new FormatException("expected auto, true or false"),
+            }),
+        new("boot-token-file",
+            "File with a token of 'mkctl token create --role boot': the cluster then gives node, initial-cluster and keys.",
+            "", (o, v) => o.BootTokenFile = AbsolutePathOrNone(v)),
         new("driver-dir", "Directory that drivers put their sockets into.", "/run/microkernel/drivers",
             (o, v) => o.DriverDirectory = AbsolutePath(v)),
         new("driver-manifests",

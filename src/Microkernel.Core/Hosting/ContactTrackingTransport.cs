@@ -1,27 +1,32 @@
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
+using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
 using Microkernel.Raft.V1;
 
 namespace Microkernel.Core.Hosting;
 
 /// <summary>
-/// Wraps Raft's transport: records which members answer and which are refused, and also tries their ring addresses.
+/// Wraps Raft's transport: records which members answer and which are refused, also tries their ring addresses, and
+/// calls only the latest member of a node that has rejoined.
 /// </summary>
 internal sealed class ContactTrackingTransport(
-    IRaftTransport inner, LastContactTracker lastContact, RefusedMembers refused) : IRaftTransport
+    IRaftTransport inner, LastContactTracker lastContact, RefusedMembers refused, ClusterMember self) : IRaftTransport
 {
     private readonly Lock _lock = new();
     private IReadOnlyCollection<RaftPeer> _peers = [];
+    private volatile HashSet<ulong> _ids = [];
     private ClusterSnapshot _rings = ClusterSnapshot.Empty;
 
-    public void Start(IRaftReceiver receiver) => inner.Start(new Receiver(lastContact, refused, receiver));
+    public void Start(IRaftReceiver receiver) => inner.Start(new Receiver(lastContact, refused, Meet, receiver));
 
     public void SetPeers(IReadOnlyCollection<RaftPeer> peers)
     {
         lock (_lock)
         {
-            _peers = [.. peers];
+            _peers = Latest(peers, self);
+            _ids = [.. _peers.Select(peer => peer.Id)];
+            refused.Retain(_ids);
             inner.SetPeers([.. _peers.Select(
                 peer => peer with { Addresses = RingAddresses.AddTo(peer.Name, peer.Addresses, _rings) })]);
         }
@@ -50,7 +55,35 @@ internal sealed class ContactTrackingTransport(
 
     public ValueTask DisposeAsync() => inner.DisposeAsync();
 
-    private sealed class Receiver(LastContactTracker lastContact, RefusedMembers refused, IRaftReceiver member)
+    /// <summary>Settings, and a log that is behind, name earlier members at the addresses of later ones.</summary>
+    internal static List<RaftPeer> Latest(IEnumerable<RaftPeer> peers, ClusterMember self) =>
+    [
+        .. peers.GroupBy(peer => (peer.Name, Number: peer.Name.Length > 0 ? ClusterMember.NumberOf(peer.Id) : peer.Id))
+            .Where(node => node.Key != (self.Name, self.Number))
+            .Select(node => node.OrderByDescending(peer => peer.Id).ToList())
+            .Select(all => all[0] with { Addresses = [.. all.SelectMany(peer => peer.Addresses).Distinct()] }),
+    ];
+
+    /// <summary>A node may have rejoined while this one was off, and lead now: it has to be answered.</summary>
+    private void Meet(ulong id)
+    {
+        if (_ids.Contains(id))
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            if (_peers.FirstOrDefault(peer => peer.Name.Length > 0 && peer.Id < id
+                && ClusterMember.NumberOf(peer.Id) == ClusterMember.NumberOf(id)) is { } earlier)
+            {
+                SetPeers([.. _peers, earlier with { Id = id }]);
+            }
+        }
+    }
+
+    private sealed class Receiver(
+        LastContactTracker lastContact, RefusedMembers refused, Action<ulong> meet, IRaftReceiver member)
         : IRaftReceiver
     {
         public string ClusterId => member.ClusterId;
@@ -70,6 +103,7 @@ internal sealed class ContactTrackingTransport(
 
         public void Receive(Message message)
         {
+            meet(message.From);
             lastContact.Note(message);
             member.Receive(message);
         }

@@ -6,6 +6,7 @@ using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
 using Microkernel.Core.Metrics;
+using Microkernel.Core.Rejoining;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Core.WebConsole;
@@ -29,21 +30,49 @@ internal static class CoreHost
     /// Runs the core; answers the exit code: 0 after an orderly stop, 1 when the log or the disk failed; and the
     /// program that shall go on in its place, where there is one.
     /// </summary>
-    public static async Task<(int ExitCode, string? Successor)> RunAsync(CoreOptions options, CancellationToken ct)
+    /// <param name="load">Reads the settings, some of which change when the node rejoins.</param>
+    /// <param name="ct">Stops it.</param>
+    public static async Task<(int ExitCode, string? Successor)> RunAsync(Func<CoreOptions> load, CancellationToken ct)
     {
-        SupersededException? dropped = null;
+        var options = load();
+        Exception? ended = null;
         while (true)
         {
             try
             {
-                return await RunAsync(options, dropped, ct);
+                if (ended is StateLostException || ended is null && Rejoiner.IsNeeded(options))
+                {
+                    options = await RejoinAsync(options, load, ended as StateLostException, ct);
+                }
+
+                return await RunAsync(options, ended as SupersededException, ct);
             }
-            catch (SupersededException e)
+            catch (Exception e) when (e is SupersededException or StateLostException)
             {
-                // All that this core knows is of the history that is dropped.
-                dropped = e;
+                // All that this core knows is of a log that no longer counts.
+                ended = e;
+            }
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
+            {
+                return (0, null);
             }
         }
+    }
+
+    private static async Task<CoreOptions> RejoinAsync(
+        CoreOptions options, Func<CoreOptions> load, StateLostException? lost, CancellationToken ct)
+    {
+        using var loggers = LoggerFactory.Create(logging => ConfigureLogging(logging, options));
+        var rejoiner = new Rejoiner(TimeProvider.System, loggers.CreateLogger<Rejoiner>());
+        if (lost is not null)
+        {
+            rejoiner.SetAside(options, lost);
+        }
+
+        // The wait has no bound, and must not hold up the host's boot.
+        using var notice = new SystemdNotice();
+        notice.Ready();
+        return await rejoiner.RejoinAsync(load, isSure: lost is not null, ct);
     }
 
     private static async Task<(int ExitCode, string? Successor)> RunAsync(
@@ -99,11 +128,11 @@ internal static class CoreHost
             return (0, await EndAsync(app));
         }
 
-        if (store.Completion.Exception.GetBaseException() is SupersededException superseded)
+        if (store.Completion.Exception.GetBaseException() is (SupersededException or StateLostException) and var cause)
         {
             app.Lifetime.StopApplication();
             await shutdown;
-            throw superseded;
+            throw cause;
         }
         await Console.Error.WriteLineAsync($"microkerneld: {store.Completion.Exception.GetBaseException().Message}");
         return (1, null);
@@ -210,7 +239,7 @@ internal static class CoreHost
         services.AddSingleton<TokenIssuer>();
         CoreServices.AddHosted<Sessions>(services);
         services.AddSingleton<CertificateIssuer>();
-        services.AddSingleton<JoinHandler>();
+        services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>();
         services.AddSingleton<NodeRemoval>();
         services.AddSingleton<RemovalRequests>();
         CoreServices.AddHosted<NodeRemovalController>(services);

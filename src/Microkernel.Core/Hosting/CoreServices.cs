@@ -75,6 +75,8 @@ internal static class CoreServices
         services.AddSingleton<AgentTraitsLookup>();
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
         services.AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>().AddSingleton<ResourceRequests>();
+        services.AddSingleton<WaitingHosts>()
+            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<WaitingHosts>());
         services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>();
         AddHosted<StatusFeed>(services);
         services.AddSingleton<ConsoleFiles>();

@@ -4,6 +4,7 @@ using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.Membership;
+using Microkernel.Core.Rejoining;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Store;
@@ -23,7 +24,9 @@ internal sealed class EmbeddedCoreStore : CoreStore
     private readonly LastContactTracker _lastContact;
     private readonly RefusedMembers _refused = new();
     private readonly ContactTrackingTransport _contacts;
+    private readonly CancellationTokenSource _checking = new();
     private RaftMember _raft = null!;
+    private Task _completion = null!;
 
     private EmbeddedCoreStore(CoreOptions options, CoreSecurity security, TimeProvider time, ILoggerFactory loggers)
     {
@@ -31,12 +34,12 @@ internal sealed class EmbeddedCoreStore : CoreStore
         _stateMachine = new StoreStateMachine(time);
         _transport = new GrpcRaftTransport(security.RaftTransport(options.RaftElection), time, loggers);
         _lastContact = new LastContactTracker(time);
-        _contacts = new ContactTrackingTransport(_transport, _lastContact, _refused);
+        _contacts = new ContactTrackingTransport(_transport, _lastContact, _refused, options.Self);
     }
 
     public override IMemberLog Members => new RaftMemberLog(_raft);
 
-    public override Task Completion => _raft.Completion;
+    public override Task Completion => _completion;
 
     public static new async Task<EmbeddedCoreStore> StartAsync(
         CoreOptions options, CoreSecurity security, ProcessPriority priority, TimeProvider time, ILoggerFactory loggers,
@@ -46,12 +49,15 @@ internal sealed class EmbeddedCoreStore : CoreStore
         var mark = new QuorumMark(
             options.DataDirectory, Path.GetDirectoryName(Path.GetFullPath(options.Socket))!,
             NodeIdentityFactory.ReadBootId());
+        var wasEmpty = !Rejoiner.HasLog(options);
         RaftOptionsFactory.TakeToken(options);
         var raft = RaftOptionsFactory.Options(options, priority.RaiseThread);
         raft.WasOff = mark.WasOff();
         store._raft = await RaftMember.StartAsync(raft, store._stateMachine, store._contacts, time, loggers, ct);
+        var known = new KnownMembers(options);
         void Mark(RaftStatus status)
         {
+            known.Follow(status);
             if (status.HasQuorum)
             {
                 mark.Set();
@@ -59,6 +65,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         }
         store._raft.StatusChanged += Mark;
         Mark(store._raft.Status);
+        store._completion = store.RunAsync(wasEmpty, time);
         return store;
     }
 
@@ -93,5 +100,29 @@ internal sealed class EmbeddedCoreStore : CoreStore
         tracker.Changed += () => _contacts.Follow(tracker.Current);
     }
 
-    public override ValueTask DisposeAsync() => _raft.DisposeAsync();
+    public override async ValueTask DisposeAsync()
+    {
+        await _checking.CancelAsync();
+        await _raft.DisposeAsync();
+        _checking.Dispose();
+    }
+
+    private async Task RunAsync(bool wasEmpty, TimeProvider time)
+    {
+        var check = Rejoiner.CheckAsync(_options, () => _raft.Status, time, _checking.Token);
+        await Task.WhenAny(check, _raft.Completion);
+        if (check.Exception?.InnerException is StateLostException replaced)
+        {
+            throw replaced;
+        }
+
+        try
+        {
+            await _raft.Completion;
+        }
+        catch (Exception e) when (wasEmpty && e is ForeignStorageException or LostEntriesException)
+        {
+            throw new StateLostException("it was made at this start, and the others know an earlier one");
+        }
+    }
 }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Microkernel.Core.Configuration;
+using Microkernel.Core.State;
 
 namespace Microkernel.Core.Hosting;
 

@@ -12,7 +12,7 @@ internal static class RaftOptionsFactory
     /// </summary>
     public static void TakeToken(CoreOptions options)
     {
-        var log = LogDirectory(options);
+        var log = options.LogDirectory;
         if (options.ClusterToken.Length == 0
             || (Directory.Exists(log) && Directory.EnumerateFileSystemEntries(log).Any()))
         {
@@ -30,7 +30,7 @@ internal static class RaftOptionsFactory
             ClusterId = ClusterToken.ClusterId(options.Cluster, options.DataDirectory),
             Id = options.Self.Id,
             JoinExistingCluster = options.JoinsExisting,
-            DataDirectory = LogDirectory(options),
+            DataDirectory = options.LogDirectory,
             TickInterval = options.RaftHeartbeat,
             HeartbeatTicks = 1,
             ElectionTicks = (int)Math.Ceiling(options.RaftElection / options.RaftHeartbeat),
@@ -44,6 +44,4 @@ internal static class RaftOptionsFactory
 
         return raft;
     }
-
-    private static string LogDirectory(CoreOptions options) => Path.Combine(options.DataDirectory, "raft");
 }

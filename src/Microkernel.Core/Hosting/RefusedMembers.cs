@@ -15,6 +15,15 @@ internal sealed class RefusedMembers : IReportSource
 
     public void AddTo(NodeReport report) => report.RefusedMembers.Add(_refused.Keys.Order());
 
+    /// <summary>Forgets members that are gone.</summary>
+    public void Retain(IReadOnlySet<ulong> members)
+    {
+        foreach (var gone in _refused.Keys.Where(member => !members.Contains(member)))
+        {
+            Note(gone, isRefused: false);
+        }
+    }
+
     /// <summary>Takes note of how a member was met.</summary>
     public void Note(ulong member, bool isRefused)
     {

@@ -40,17 +40,30 @@ internal static class RestoreCommand
         try
         {
             var options = load();
+            if (options.InitialCluster.Count == 0)
+            {
+                throw new CoreOptionsException("this host has not joined yet: give --node and --initial-cluster");
+            }
+
             var backup = BackupFile.Check(file);
             var stored = backup.Read(StateKeys.MemberList, RestoredMembers.Nodes);
             if (RestoredMembers.Of(options, [.. given.Select(ClusterMember.Parse)], stored) is { } members)
             {
-                options.InitialCluster = members;
-                token ??= RestoredMembers.Token(backup.Sha256, members);
+                options.InitialCluster = RestoredMembers.Renewed(members);
+                token ??= RestoredMembers.Token(backup.Sha256, options.InitialCluster);
             }
+
+            options.InitialCluster = RestoredMembers.Renewed(options.InitialCluster);
             Directory.CreateDirectory(options.DataDirectory);
             var raft = RaftOptionsFactory.Options(options);
             raft.ClusterId = options.Cluster;
             var used = StoreRestore.Write(backup, raft, options.DataDirectory, token, TimeProvider.System);
+            if (options.BootTokenFile.Length > 0 || File.Exists(MemberFile.PathIn(options.DataDirectory)))
+            {
+                MemberFile.Write(
+                    options.DataDirectory, options.Node, options.InitialCluster.Select(member => $"{member}"), used);
+            }
+
             Console.WriteLine(
                 $"{options.DataDirectory}: node {options.Node} of the new cluster {options.Cluster}#{used}, "
                 + $"revision {backup.Revision}, {backup.Keys} keys.");

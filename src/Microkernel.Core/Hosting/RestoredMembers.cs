@@ -32,7 +32,7 @@ internal static class RestoredMembers
         {
             return given.CountBy(member => member.Name).Any(name => name.Value > 1)
                 ? throw new ArgumentException("--member: a name is there twice.")
-                : given.Any(IsSelf) ? given
+                : given.Any(self.IsSameNode) ? given
                 : throw new ArgumentException(
                     $"--member: this node is missing, or has another number: expected {self}.");
         }
@@ -44,7 +44,7 @@ internal static class RestoredMembers
         }
 
         var members = MemberList.Parse(list.Value);
-        if (members.Any(IsSelf))
+        if (members.Any(self.IsSameNode))
         {
             return members;
         }
@@ -53,9 +53,11 @@ internal static class RestoredMembers
             .Select(member => $"--member '{member}'");
         throw new ArgumentException(
             $"this machine joined after the backup was taken. Add on each node: {string.Join(' ', flags)}");
-
-        bool IsSelf(ClusterMember member) => member.Name == self.Name && member.Id == self.Id;
     }
+
+    /// <summary>A new cluster's members have their nodes' numbers as ids, however often those have rejoined.</summary>
+    public static IReadOnlyList<ClusterMember> Renewed(IEnumerable<ClusterMember> members) =>
+        [.. members.Select(member => member with { Id = member.Number })];
 
     /// <summary>A token that keeps nodes apart that were restored with different members.</summary>
     public static string Token(string checksum, IEnumerable<ClusterMember> members) =>
@@ -80,10 +82,10 @@ internal static class RestoredMembers
                     $"{node.Name()} (number {node.Node.Id}) is in the backup and not in initial-cluster: {Remedy}.");
             }
 
-            if (member is not null && member.Id != node.Node.Id)
+            if (member is not null && member.Number != node.Node.Id)
             {
                 throw new ArgumentException(
-                    $"{node.Name()} has number {node.Node.Id} in the backup and {member.Id} in initial-cluster: {Remedy}.");
+                    $"{node.Name()} has number {node.Node.Id} in the backup and {member.Number} in initial-cluster: {Remedy}.");
             }
         }
     }

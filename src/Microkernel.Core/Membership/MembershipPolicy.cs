@@ -109,6 +109,11 @@ internal static class MembershipPolicy
                 : (MemberState.Online, "it leads");
         }
 
+        if (node.Node is { Id: 0, Addresses.Count: > 0 } && before.State == MemberState.Unspecified)
+        {
+            return (MemberState.Offline, "its host has yet to boot and join");
+        }
+
         if (input.Fencing(name))
         {
             return null;

@@ -67,6 +67,7 @@ internal sealed partial class NodeReporter : RetryingService
             Renames = true,
             Restarts = true,
             LimitsVoters = true,
+            Rejoins = true,
         };
         foreach (var source in _sources)
         {

@@ -23,7 +23,7 @@ internal static class ShutdownGracePeriod
             : BootTime;
         return record is { MayBeShutDown: true, State: MemberState.Online or MemberState.Unspecified } &&
             !input.Snapshot.FenceRequests.ContainsKey(node) && !(input.SinceAnswer(node) < input.Leading)
-            && input.Leading < patience
+            && input.Leading < patience && WaitingHosts.ObstacleOf(input.Snapshot, node) is null
             ? $"it may have been shut down after the others, and has {DurationText.Format(patience)} to boot"
             : null;
     }

@@ -75,6 +75,8 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.IdentityService/GetAuthorities", Named, Anyone: true),
         new("/microkernel.v1.IdentityService/GetCaller", Named),
         new("/microkernel.v1.IdentityService/Join", Named, Anyone: true, Changes: true),
+        // A host that waits asks again and again: only the call that lets it in is in the audit trail.
+        new("/microkernel.v1.IdentityService/Rejoin", Named, Anyone: true),
         new("/microkernel.v1.IdentityService/Leave", Administer | Nodes, Changes: true),
         new("/microkernel.v1.IdentityService/ReplaceNode", Administer | Nodes, Changes: true),
         new("/microkernel.v1.IdentityService/RemoveNode", Administer | Nodes, Changes: true),

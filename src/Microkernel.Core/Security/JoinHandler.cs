@@ -1,5 +1,4 @@
-using System.Net;
-using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
 using Etcdserverpb;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
@@ -32,12 +31,16 @@ internal sealed class JoinHandler(
 
     private readonly SemaphoreSlim _oneByOne = new(1);
 
-    public async Task<JoinResponse> JoinAsync(JoinRequest request, CancellationToken ct)
+    public Task<JoinResponse> JoinAsync(JoinRequest request, CancellationToken ct) =>
+        OneByOneAsync(() => AdmitAsync(request, ct), ct);
+
+    /// <summary>Lets one host in at a time, so that no two get the same number.</summary>
+    public async Task<T> OneByOneAsync<T>(Func<Task<T>> admit, CancellationToken ct)
     {
         await _oneByOne.WaitAsync(ct);
         try
         {
-            return await AdmitAsync(request, ct);
+            return await admit();
         }
         finally
         {
@@ -80,19 +83,49 @@ internal sealed class JoinHandler(
         }
         events.Record(EventFactory.About(
             "Node", member.Name, "NodeAdded", Severity.Info, $"{member.Name} was taken into the cluster"));
-        return new JoinResponse
+        return Answer(member, certificate);
+    }
+
+    /// <summary>What a host needs to start its core; keys only with a new certificate.</summary>
+    public JoinResponse Answer(ClusterMember member, X509Certificate2? certificate)
+    {
+        var answer = new JoinResponse
         {
             Cluster = self.Cluster,
             ClusterToken = ClusterToken.Read(options.DataDirectory) ?? "",
-            Certificate = PemFiles.Text([certificate]),
-            Authorities = PemFiles.Text(authority.Authorities),
-            DataKeys =
-                { keys.Keys.Select(held => new V1.DataKey { Id = held.Id, Key = ByteString.CopyFrom(held.Bytes) }) },
-            Members =
-            {
-                members.All.Where(other => other.Name != member.Name).Append(member).Select(other => other.ToString()),
-            },
+            Members = { MembersWith(member).Select(other => other.ToString()) },
         };
+        if (certificate is not null)
+        {
+            answer.Certificate = PemFiles.Text([certificate]);
+            answer.Authorities = PemFiles.Text(authority.Authorities);
+            answer.DataKeys.Add(
+                keys.Keys.Select(held => new V1.DataKey { Id = held.Id, Key = ByteString.CopyFrom(held.Bytes) }));
+        }
+
+        return answer;
+    }
+
+    /// <summary>All members, with a new one in place of any other of its name.</summary>
+    public IEnumerable<ClusterMember> MembersWith(ClusterMember member) =>
+        members.All.Where(other => other.Name != member.Name).Append(member);
+
+    /// <summary>A number that no node has.</summary>
+    /// <exception cref="RpcException">All are taken.</exception>
+    public uint NextNumber()
+    {
+        var used = tracker.Current.OfKind(Object.SpecOneofCase.Node).Select(node => node.Node.Id)
+            .Concat(members.All.Select(member => member.Number)).ToHashSet();
+        // Numbers of nodes that have left come last: old logs and snapshots name them, with another data directory.
+        var next = Math.Max(used.Max(), tracker.Current.HighestRemovedId) + 1;
+        if (next > IdMax)
+        {
+            next = Enumerable.Range(1, (int)IdMax).Select(id => (uint)id).FirstOrDefault(id => !used.Contains(id));
+        }
+
+        return next > 0
+            ? next
+            : throw SecurityErrors.Precondition($"the cluster has {IdMax} nodes, which is all that it can have");
     }
 
     private ClusterMember Describe(JoinRequest request)
@@ -108,20 +141,7 @@ internal sealed class JoinHandler(
                 System.Globalization.CultureInfo.InvariantCulture), $"1 to {AddressesMax}");
         }
 
-        var used = tracker.Current.OfKind(Object.SpecOneofCase.Node).Select(node => node.Node.Id)
-            .Concat(members.All.Select(member => member.Id)).ToHashSet();
-        // Numbers of nodes that have left come last: old logs and snapshots name them, with another data directory.
-        var next = Math.Max(used.Max(), tracker.Current.HighestRemovedId) + 1;
-        if (next > IdMax)
-        {
-            next = Enumerable.Range(1, (int)IdMax).Select(id => (uint)id).FirstOrDefault(id => !used.Contains(id));
-        }
-
-        if (next == 0)
-        {
-            throw SecurityErrors.Precondition($"the cluster has {IdMax} nodes, which is all that it can have");
-        }
-
+        var next = NextNumber();
         ClusterMember member;
         try
         {
@@ -143,14 +163,14 @@ internal sealed class JoinHandler(
     }
 
     /// <summary>The Node, with what manifests have said of it before it joined, and its place on the rings.</summary>
-    private IEnumerable<RequestOp> Objects(ClusterSnapshot snapshot, ClusterMember member)
+    public IEnumerable<RequestOp> Objects(ClusterSnapshot snapshot, ClusterMember member)
     {
         var node = snapshot.Find(Object.SpecOneofCase.Node, member.Name)?.Clone() ?? new Object
         {
             Metadata = new ObjectMeta { Name = member.Name, Created = time.GetUtcNow().ToTimestamp() },
             Node = new NodeSpec(),
         };
-        (node.Node.Id, node.Node.Role) = (member.Id, member.IsWitness ? NodeRole.Witness : NodeRole.Member);
+        (node.Node.Id, node.Node.Role) = (member.Number, member.IsWitness ? NodeRole.Witness : NodeRole.Member);
         node.Metadata.Generation++;
         node.Metadata.Revision = 0;
         yield return StateWriter.Put(ObjectCodec.Key(node), node);

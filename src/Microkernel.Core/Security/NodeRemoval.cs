@@ -124,7 +124,7 @@ internal sealed class NodeRemoval(
 
     private void CheckNotLast(string node)
     {
-        if (!members.All.Any(other => !other.IsWitness && other.Name != node))
+        if (!members.All.Any(other => !other.IsWitness && !other.NeverVotes && other.Name != node))
         {
             throw SecurityErrors.Precondition($"{node} is the last member that can lead");
         }
@@ -192,6 +192,15 @@ internal sealed class NodeRemoval(
         changes.Add(DeleteAll($"{StateKeys.Resources}{node}/"));
         changes.Add(DeleteAll($"{StateKeys.Cleanups}{node}/"));
         changes.Add(DeleteAll($"{StateKeys.Attributes}{node}/"));
+        changes.AddRange(Revocations(snapshot, node, $"{node} has left", time));
+        changes.Add(StateWriter.Put(StateKeys.ObjectsGuard, new Empty()));
+        return changes;
+    }
+
+    /// <summary>The writes that revoke all certificates of a node.</summary>
+    public static IEnumerable<RequestOp> Revocations(
+        ClusterSnapshot snapshot, string node, string reason, TimeProvider time)
+    {
         var certificates = snapshot.Issued
             .Where(pair => pair.Value.Name == node && pair.Value.Role == Role.Node.Text()).ToDictionary();
         // A founding node's first certificate was issued before there was a store to note it in.
@@ -203,9 +212,8 @@ internal sealed class NodeRemoval(
             });
         }
 
-        changes.AddRange(CertificateIssuer.Revocations(certificates, $"{node} has left"));
-        changes.Add(StateWriter.Put(StateKeys.ObjectsGuard, new Empty()));
-        return changes;
+        return CertificateIssuer.Revocations(
+            certificates.Where(pair => !snapshot.Revoked.ContainsKey(pair.Key)), reason);
     }
 
     /// <summary>A leader cannot take itself out.</summary>

@@ -1,7 +1,9 @@
+using System.Net;
 using Etcdserverpb;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -9,6 +11,7 @@ using Microkernel.Security.Certificates;
 using Microkernel.Security.Identities;
 using Microkernel.Security.Tokens;
 using Microkernel.V1;
+using Object = Microkernel.V1.Object;
 using Role = Microkernel.Security.Identities.Role;
 
 namespace Microkernel.Core.Security;
@@ -16,9 +19,11 @@ namespace Microkernel.Core.Security;
 /// <summary>Issues and redeems tokens. The store has only the hash of each secret.</summary>
 internal sealed class TokenIssuer(
     ClusterTracker tracker, StateWriter writer, CertificateAuthorityStore authority, MemberDirectory members,
-    NodeIdentity self,
-    TimeProvider time)
+    NodeIdentity self, CoreOptions options, TimeProvider time)
 {
+    /// <summary>No caller has this role: such a token is good only for rejoining.</summary>
+    private const string Boot = "boot";
+
     public static readonly TimeSpan LifetimeMax = TimeSpan.FromDays(30);
 
     private static readonly TimeSpan DefaultLifetime = TimeSpan.FromHours(1);
@@ -29,10 +34,11 @@ internal sealed class TokenIssuer(
     public async Task<CreateTokenResponse> CreateAsync(
         CreateTokenRequest request, string createdBy, CancellationToken ct)
     {
-        var role = RoleNames.Parse(request.Role);
-        if (role is Role.None or Role.Driver)
+        var (role, isBoot) = (RoleNames.Parse(request.Role), request.Role == Boot);
+        if (role is Role.None or Role.Driver && !isBoot)
         {
-            throw SecurityErrors.Invalid("role", request.Role, "node, viewer, resource-operator, operator or admin");
+            throw SecurityErrors.Invalid(
+                "role", request.Role, "node, boot, viewer, resource-operator, operator or admin");
         }
 
         ResourceScope.CheckSelector(role, request.Selector);
@@ -41,11 +47,11 @@ internal sealed class TokenIssuer(
             throw SecurityErrors.Invalid("name", request.Name, "letters, digits, dots, dashes, at most 63");
         }
 
-        var lifetime = request.Lifetime?.ToTimeSpan() ?? DefaultLifetime;
-        if (lifetime <= TimeSpan.Zero || lifetime > LifetimeMax)
+        var lifetime = request.Lifetime?.ToTimeSpan() ?? (isBoot ? CertificateAuthority.Lifetime : DefaultLifetime);
+        if (lifetime <= TimeSpan.Zero || lifetime > (isBoot ? CertificateAuthority.Lifetime : LifetimeMax))
         {
             throw SecurityErrors.Invalid("lifetime", DurationText.Format(lifetime),
-                "more than 0s and at most 720h (30 days)");
+                $"more than 0s and at most {(isBoot ? "87600h (10 years)" : "720h (30 days)")}");
         }
 
         // The first token is asked for as soon as the cluster is founded.
@@ -62,14 +68,14 @@ internal sealed class TokenIssuer(
             throw SecurityErrors.Precondition($"{TokensMax} tokens are valid at this time: delete some");
         }
 
-        // One address of each member, each member's first: a token is copied by hand.
+        var addresses = members.All.OrderBy(member => member.Name != self.Node).SelectMany(member => member.Addresses);
         var token = TokenText.Create(
             self.Cluster, [.. authorities.Select(CertificateAuthority.FingerprintOf)],
-            [.. members.All.OrderBy(member => member.Name != self.Node).SelectMany(member => member.Addresses)]);
+            [.. isBoot ? addresses.Union(DeclaredAddresses()) : addresses]);
         var record = new TokenRecord
         {
             Hash = ByteString.CopyFrom(TokenText.Hash(token.Secret)),
-            Role = role.Text(),
+            Role = request.Role,
             Name = request.Name.Length > 0 ? request.Name : $"token-{token.Id}",
             NotAfter = (time.GetUtcNow() + lifetime).ToTimestamp(),
             CreatedBy = createdBy,
@@ -117,11 +123,23 @@ internal sealed class TokenIssuer(
     /// <summary>Checks a token that a host joins with.</summary>
     /// <exception cref="RpcException">It is not good: never says why, which would tell who guesses.</exception>
     public TokenRecord CheckJoin(string id, string secret) =>
+        Check(id, secret, Role.Node.Text(), "it is unknown, used, expired, or not a join token");
+
+    /// <summary>Checks a token that declared hosts boot with.</summary>
+    /// <exception cref="RpcException">It is not good.</exception>
+    public void CheckBoot(string id, string secret) =>
+        Check(id, secret, Boot, "it is unknown, expired, or not a boot token");
+
+    /// <summary>A boot token is made early and used for years: it also names the hosts that have yet to join.</summary>
+    private IEnumerable<string> DeclaredAddresses() => tracker.Current.OfKind(Object.SpecOneofCase.Node)
+        .SelectMany(node => node.Node.Addresses.Take(2))
+        .Select(address => new IPEndPoint(IPAddress.Parse(address), options.Listen.Port).ToString());
+
+    private TokenRecord Check(string id, string secret, string role, string otherwise) =>
         tracker.Current.Tokens.TryGetValue(id, out var record) && TokenText.Matches(secret, record.Hash.Span) &&
-        record.Role == Role.Node.Text() && record.NotAfter.ToDateTimeOffset() > time.GetUtcNow()
+        record.Role == role && record.NotAfter.ToDateTimeOffset() > time.GetUtcNow()
             ? record
-            : throw new RpcException(new Status(StatusCode.PermissionDenied,
-                "the token is not valid: it is unknown, used, expired, or not a join token"));
+            : throw new RpcException(new Status(StatusCode.PermissionDenied, $"the token is not valid: {otherwise}"));
 
     /// <summary>Holds as long as a token was not used: for the transaction that uses it.</summary>
     public static Compare Unused(string id) => new()

@@ -16,10 +16,12 @@ internal static class ClusterFormation
         snapshot.Cluster.WaitForAll && !GoesOn(snapshot) && Missing(snapshot).Any();
 
     /// <summary>Members that are waited for; by name. A witness is not, nor who is surely off.</summary>
+    /// <remarks>Nor is a host that has come without its state: it waits for its former self to be fenced.</remarks>
     public static IEnumerable<string> Missing(ClusterSnapshot snapshot) =>
         snapshot.OfKind(Object.SpecOneofCase.Node)
             .Where(node => node.Node.EffectiveRole() != NodeRole.Witness && !IsPresent(snapshot, node.Name()) &&
-                snapshot.Members.GetValueOrDefault(node.Name())?.State != MemberState.Offline)
+                snapshot.Members.GetValueOrDefault(node.Name())?.State != MemberState.Offline &&
+                WaitingHosts.ObstacleOf(snapshot, node.Name()) is null)
             .Select(node => node.Name())
             .Order(StringComparer.Ordinal);
 

@@ -9,8 +9,6 @@ namespace Microkernel.Core.State;
 /// </summary>
 internal sealed class MemberDirectory(IMemberLog log, CoreOptions options)
 {
-    private readonly Dictionary<uint, ClusterMember> _configured = options.InitialCluster.ToDictionary(member =>
-        member.Id);
     private (IReadOnlyList<RaftPeer> Peers, IReadOnlyList<ClusterMember> Members)? _known;
 
     /// <summary>
@@ -51,10 +49,8 @@ internal sealed class MemberDirectory(IMemberLog log, CoreOptions options)
 
     private ClusterMember Describe(RaftPeer peer)
     {
-        var id = (uint)peer.Id;
-        var addresses = _configured.TryGetValue(id, out var configured) && configured.Name == peer.Name
-            ? configured.Addresses
-            : peer.Addresses;
-        return new ClusterMember(peer.Name, id, addresses, peer.IsWitness);
+        var member = new ClusterMember(peer.Name, (uint)peer.Id, peer.Addresses, peer.IsWitness);
+        var configured = options.InitialCluster.FirstOrDefault(member.IsSameNode) ?? member;
+        return member with { Addresses = configured.Addresses, NeverVotes = peer.NeverVotes };
     }
 }

@@ -8,9 +8,12 @@ namespace Microkernel.Core.State;
 /// <summary>The copy of the membership that goes into backups.</summary>
 internal static class MemberList
 {
+    /// <summary>All members of a restored cluster vote, so those that never may are left out: they rejoin.</summary>
     public static RequestOp Write(IEnumerable<ClusterMember> members) =>
-        StateWriter.Put(
-            StateKeys.MemberList, new MemberListRecord { Members = { members.Select(member => member.ToString()) } });
+        StateWriter.Put(StateKeys.MemberList, new MemberListRecord
+        {
+            Members = { members.Where(member => !member.NeverVotes).Select(member => member.ToString()) },
+        });
 
     public static IReadOnlyList<ClusterMember> Parse(ByteString value) =>
         [.. MemberListRecord.Parser.ParseFrom(value).Members.Select(ClusterMember.Parse)];

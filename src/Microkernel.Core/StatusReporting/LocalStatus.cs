@@ -8,7 +8,8 @@ namespace Microkernel.Core.StatusReporting;
 
 /// <summary>This node's local status, which reaches no store without a quorum.</summary>
 internal sealed class LocalStatus(
-    LocalResources local, DriverRegistry drivers, PendingLeave pendingLeave, ILeaseHolder lease, NodeIdentity self)
+    LocalResources local, DriverRegistry drivers, PendingLeave pendingLeave, ILeaseHolder lease, WaitingHosts waiting,
+    NodeIdentity self)
 {
     /// <summary>
     /// Whether this node, which has had no quorum for some time, is to leave and may be switched off.
@@ -43,6 +44,8 @@ internal sealed class LocalStatus(
         report.BootId = self.BootId;
         report.Drivers.Clear();
         new DriverReports(drivers).AddTo(report);
+        report.WaitingHosts.Clear();
+        waiting.AddTo(report);
         return snapshot with { Resources = resources, Reports = snapshot.Reports.SetItem(self.Node, report) };
     }
 }

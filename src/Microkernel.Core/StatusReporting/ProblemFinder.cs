@@ -52,7 +52,7 @@ internal static class ProblemFinder
             .ToDictionary(node => node.Name, node => missing.On(node.Name));
         foreach (var node in status.Nodes)
         {
-            AddNode(problems, node, missingOn.GetValueOrDefault(node.Name) ?? [], snapshot);
+            AddNode(problems, node, status, missingOn.GetValueOrDefault(node.Name) ?? [], snapshot);
         }
 
         foreach (var resource in status.Resources)
@@ -128,14 +128,18 @@ internal static class ProblemFinder
     }
 
     private static void AddNode(
-        List<Problem> problems, NodeStatus node, IReadOnlyCollection<string> missing, ClusterSnapshot snapshot)
+        List<Problem> problems, NodeStatus node, GetStatusResponse status, IReadOnlyCollection<string> missing,
+        ClusterSnapshot snapshot)
     {
-        if (snapshot.Reports.Any(report => report.Value.RefusedMembers.Contains(node.Id) &&
-            snapshot.Members.GetValueOrDefault(report.Key)?.State == Node.V1.MemberState.Online))
+        var lostState = DataDirectoryProblems.Of(node, status, snapshot);
+        if (lostState is not null)
         {
-            problems.Add(Make(ProblemKind.DataDirectory, "Node", node.Name,
-                $"{node.Name} came back with an empty or another data directory, and is refused: it has lost its log and its votes.",
-                $"Mount its own directory again; if that is gone: mkctl node replace {node.Name}"));
+            problems.Add(lostState);
+            if (node.State is NodeState.Offline or NodeState.Unknown)
+            {
+                // Its host is on, whatever is recorded of it.
+                return;
+            }
         }
 
         if (node.State == NodeState.Unclean)
@@ -163,9 +167,14 @@ internal static class ProblemFinder
         else if (node.State == NodeState.Offline && NewNode.Is(snapshot, node.Name))
         {
             problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name, $"{node.Name} is offline: {node.Reason}.",
-                snapshot.Find(Object.SpecOneofCase.Node, node.Name) is { Node.Id: 0 }
-                    ? $"On its host, run the line that this prints: mkctl node add {node.Name}{(node.Witness ? " --witness" : "")}"
-                    : $"Start microkerneld there, or take it out: mkctl node remove {node.Name}"));
+                snapshot.Find(Object.SpecOneofCase.Node, node.Name)?.Node switch
+                {
+                    { Addresses.Count: > 0 } =>
+                        "Boot its host; with a boot token it joins by itself. If it is on, the log of its core says why it does not.",
+                    { Id: 0 } =>
+                        $"On its host, run the line that this prints: mkctl node add {node.Name}{(node.Witness ? " --witness" : "")}",
+                    _ => $"Start microkerneld there, or take it out: mkctl node remove {node.Name}",
+                }));
         }
         else if (node.State == NodeState.Offline && !node.Witness)
         {

@@ -36,6 +36,7 @@ public sealed class ClusterBootstrap : IDisposable
         ArgumentNullException.ThrowIfNull(pki);
         var (certificate, key) = Issue(new CertificateSubject(_cluster, Role.Node, node), hosts, NodeLifetime);
         PemFiles.WritePrivate(pki.Node, certificate + key);
+        File.Delete(pki.Members);
         PemFiles.WritePublic(pki.Authorities, PemFiles.Text([_authority.Certificate]));
         DataKeyFile.Write(pki.DataKeys, _keys.Keys);
         if (carriesAuthority)

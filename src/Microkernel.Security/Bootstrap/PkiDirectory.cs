@@ -22,6 +22,11 @@ public sealed record PkiDirectory(string Path)
     /// </summary>
     public string FoundingAuthority => In("authority.pem");
 
+    /// <summary>
+    /// Gets the members that the holder of these keys last knew. With it, an empty data directory is one that was lost.
+    /// </summary>
+    public string Members => In("members");
+
     /// <summary>Gets the administrator's certificate.</summary>
     public string AdminCertificate => In("admin.crt");
 

@@ -3,7 +3,7 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Faults;
 
-/// <summary>A core with a data directory that is not what it left there says so and ends; the others go on.</summary>
+/// <summary>A core whose data directory is not what it left says so and takes no part; the others go on.</summary>
 public sealed class DataDirectoryTests : ClusterTest
 {
     [Fact]
@@ -26,12 +26,11 @@ public sealed class DataDirectoryTests : ClusterTest
 
         await core.StopAsync(Cancellation);
         Directory.Move(directory, away);
-        await RefusesAsync("another data directory");
-        if (Directory.Exists(directory))
-        {
-            Directory.Delete(directory, recursive: true);
-        }
-
+        await core.StartAsync(Cancellation);
+        await Eventually.TrueAsync(
+            () => File.ReadAllText(core.Log).Contains("former self is not proven off", StringComparison.Ordinal),
+            "the core waits to rejoin");
+        await core.StopAsync(Cancellation);
         Directory.Move(away, directory);
         await JoinsAsync();
 

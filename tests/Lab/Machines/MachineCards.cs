@@ -90,7 +90,10 @@ internal sealed class MachineCards(HostSpec host, string home)
             [property] = value,
         };
 
-    private string Mac(int index) => $"52:54:00:00:{host.Number:x2}:{index:x2}";
+    private string Mac(int index) => MacOf(host, index);
+
+    /// <summary>Returns the address of a machine's card in its n-th network.</summary>
+    public static string MacOf(HostSpec host, int index) => $"52:54:00:00:{host.Number:x2}:{index:x2}";
 
     private string FileOf(DiskSpec disk) => Path.Combine(home, disk.IsShared ? "../.." : "", $"{disk.Name}.disk");
 }

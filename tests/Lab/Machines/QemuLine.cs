@@ -28,7 +28,7 @@ public static class QemuLine
     private const string Processor = "max,la57=off,-erms,-smap,-smep,-pku,-pks,-mpx,-avx,-avx2,-fma,-f16c,-vaes";
 
     // At a random address each start of a program would be translated again.
-    private const string Kernel =
+    internal const string Kernel =
         "net.ifnames=0 panic=-1 quiet norandmaps mitigations=off init_on_alloc=0 cryptomgr.notests";
 
     // Without a size the translated code of each machine takes up to 1 GiB.
@@ -41,7 +41,7 @@ public static class QemuLine
     /// <param name="home">The machine's folder, as the program sees it: its sockets and its disk are there.</param>
     /// <param name="kernelArguments">More words for the kernel.</param>
     public static IReadOnlyList<string> Of(string home, string kernelArguments = "") => Of(
-        home, MemoryMiB, Processor,
+        home, MemoryMiB, Processor, RootDisk(home),
         "-kernel", MachineImage.Kernel, "-initrd", MachineImage.InitialRamDisk,
         "-append", $"console=ttyS0 {Kernel} {kernelArguments}".Trim());
 
@@ -50,14 +50,23 @@ public static class QemuLine
     /// </summary>
     /// <remarks>Its processor lacks what Xen cannot carry out there for the kernels above it.</remarks>
     public static IReadOnlyList<string> OfXen(string home) => Of(
-        home, MemoryMiB + XenMemoryMiB, $"{Processor},-rdtscp,-xsave",
+        home, MemoryMiB + XenMemoryMiB, $"{Processor},-rdtscp,-xsave", RootDisk(home),
         "-kernel", MachineImage.Xen,
         "-initrd", $"{MachineImage.Kernel} console=hvc0 {Kernel},{MachineImage.InitialRamDisk}",
         "-append",
         $"com1=115200,8n1 console=com1 dom0_mem={MemoryMiB}M,max:{MemoryMiB}M spec-ctrl=no xpti=no noreboot");
 
+    /// <summary>Returns the same for a machine that has only the iPXE of its network cards to boot by.</summary>
+    public static IReadOnlyList<string> OfDiskless(string home) => Of(home, MemoryMiB, Processor, [], "-boot", "n");
+
+    // What a killed machine had written is in the machine's page cache: no power of the real one is cut.
+    private static string[] RootDisk(string home) =>
+    [
+        "-drive", $"file={home}/disk.qcow2,if=none,id=root,cache=unsafe", "-device", "virtio-blk-pci,drive=root,addr=4",
+    ];
+
     private static IReadOnlyList<string> Of(
-        string home, int memoryMiB, string processor, params IReadOnlyList<string> system) =>
+        string home, int memoryMiB, string processor, string[] disk, params IReadOnlyList<string> system) =>
     [
         Program, "-nodefaults", "-no-user-config", "-display", "none",
         "-machine", "pc", "-accel", Accelerator, "-cpu", processor,
@@ -67,8 +76,7 @@ public static class QemuLine
         "-qmp", $"unix:{home}/monitor.sock,server=on,wait=off",
         // A machine that resumes is told so by it, and makes itself other random numbers than its twins.
         "-device", "vmgenid,guid=auto",
-        // What a killed machine had written is in the machine's page cache: no power of the real one is cut.
-        "-drive", $"file={home}/disk.qcow2,if=none,id=root,cache=unsafe", "-device", "virtio-blk-pci,drive=root,addr=4",
+        .. disk,
         "-chardev", $"socket,path={home}/agent.sock,server=on,wait=off,id=agent",
         "-device", "virtio-serial-pci,addr=5",
         "-device", "virtserialport,chardev=agent,name=org.qemu.guest_agent.0",

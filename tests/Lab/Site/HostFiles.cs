@@ -22,8 +22,9 @@ public static class HostFiles
             .Select(h => $"{topology.Network(h.Networks[^1]).AddressOf(h)} {h.Name}")
             .Prepend("127.0.0.1 localhost");
 
+    // A diskless machine has its addresses by DHCP.
     private static IEnumerable<string> Network(HostSpec host, LabTopology topology) =>
-        host.Networks.Select(topology.Network)
+        (host.Machine is { IsDiskless: true } ? [] : host.Networks).Select(topology.Network)
             .SelectMany(n => (string[])
             [
                 $"address add {n.AddressOf(host)}/24 brd + dev {n.Name}",

@@ -72,7 +72,11 @@ public sealed class MachineChassis(HostSpec host, LabTopology topology, string d
     {
         var cards = await MachineHome.PrepareAsync(host, topology, directory, cancellationToken);
         var disk = Path.Combine(_home, MachineHome.Disk);
-        if (host.Machine!.HasXen)
+        if (host.Machine!.IsDiskless)
+        {
+            Run([.. QemuLine.OfDiskless(_home), .. cards.Options]);
+        }
+        else if (host.Machine.HasXen)
         {
             await MachineHome.MakeDiskAsync(_home, cancellationToken);
             Run([.. QemuLine.OfXen(_home), .. cards.Options]);

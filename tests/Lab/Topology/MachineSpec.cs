@@ -11,4 +11,7 @@ public sealed record MachineSpec(params IReadOnlyList<DiskSpec> Disks)
     /// Gets whether it has the watchdog of Intel's 6300ESB, which resets it whatever its kernel does.
     /// </summary>
     public bool HasWatchdog { get; init; }
+
+    /// <summary>Gets whether it has no disk, and boots by iPXE from a <see cref="Machines.BootServer"/>.</summary>
+    public bool IsDiskless { get; init; }
 }

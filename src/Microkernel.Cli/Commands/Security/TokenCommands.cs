@@ -12,7 +12,7 @@ internal sealed class TokenCreateCommand : ClusterCommand
     private readonly Option<string> _role = new("--role")
     {
         Description =
-            "What it is for: node (one host joins with it), viewer, resource-operator, operator or admin. Default: node.",
+            "What it is for: node (one host joins with it), boot (declared hosts join with it at each boot), viewer, resource-operator, operator or admin. Default: node.",
         HelpName = "ROLE",
         DefaultValueFactory = _ => "node",
     };
@@ -26,7 +26,7 @@ internal sealed class TokenCreateCommand : ClusterCommand
     private readonly Option<string?> _selector = SelectorOption.Create();
 
     private readonly Option<TimeSpan?> _lifetime = OptionValues.Duration(
-        "--lifetime", "How long it is good, at most 30 days. Default: 1h.");
+        "--lifetime", "How long it is good, at most 30 days. Default: 1h; for boot, 10 years.");
 
     /// <summary>Creates the command.</summary>
     public TokenCreateCommand(CommandEnvironment environment)
@@ -42,6 +42,7 @@ internal sealed class TokenCreateCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl token create", "For 'mkctl join TOKEN' on a new node, once, within an hour."),
+        ("mkctl token create --role boot >boot-token", "For the image of diskless hosts: see boot-token-file."),
         ("mkctl token create --role viewer --name grafana --lifetime 8h", "For calls, as MKCTL_TOKEN."),
         ("mkctl token create --role resource-operator -l team=shop", "May restart, disable and enable what has that label."),
     ];
@@ -64,9 +65,12 @@ internal sealed class TokenCreateCommand : ClusterCommand
         if (session.IsForPeople)
         {
             var end = session.Terminal.ToLocal(answer.NotAfter);
-            session.Remark(request.Role == "node"
-                ? $"On the new node, until {end:yyyy-MM-dd HH:mm}: mkctl join TOKEN"
-                : $"Good until {end:yyyy-MM-dd HH:mm}, as MKCTL_TOKEN.");
+            session.Remark(request.Role switch
+            {
+                "node" => $"On the new node, until {end:yyyy-MM-dd HH:mm}: mkctl join TOKEN",
+                "boot" => $"Good until {end:yyyy-MM-dd}, in the file that the setting boot-token-file names. Keep it secret: with a declared address it makes a node.",
+                _ => $"Good until {end:yyyy-MM-dd HH:mm}, as MKCTL_TOKEN.",
+            });
         }
 
         return ExitCodes.Ok;

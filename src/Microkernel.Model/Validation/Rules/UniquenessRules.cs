@@ -28,6 +28,7 @@ internal static class UniquenessRules
             problems);
         CheckInstanceNames(set, problems);
         CheckAddresses(set, problems);
+        CheckHostAddresses(set, problems);
         if (set.Of(SpecOneofCase.Ring).Skip(Limits.Rings).FirstOrDefault() is { } ninth)
         {
             problems.Add(ninth, "metadata.name", ninth
@@ -67,6 +68,22 @@ internal static class UniquenessRules
                 problems.Add(
                     namesake, "metadata.name", namesake.Name(), $"{o.Title()} has this as its instanceName",
                     $"another name; if {o.Name()} is meant, 'mkctl rename {o.Name()} {namesake.Name()}' gives it this one back");
+            }
+        }
+    }
+
+    // A host that boots is known by its address.
+    private static void CheckHostAddresses(ObjectSet set, ProblemCollector problems)
+    {
+        var firsts = new Dictionary<System.Net.IPAddress, V1.Object>();
+        foreach (var node in set.Of(SpecOneofCase.Node).DistinctBy(o => o.Name()))
+        {
+            foreach (var (i, text) in node.Node.Addresses.Index())
+            {
+                if (Addresses.TryParse(text, out var address) && !firsts.TryAdd(address, node))
+                {
+                    problems.Add(node, $"spec.addresses[{i}]", text, $"{firsts[address].Title()} has this address");
+                }
             }
         }
     }

@@ -74,6 +74,7 @@ public sealed class AuthorizationPolicyTests
     public void Anyone_OnlyJoiningAndSigningIn_AreOpen() => Assert.Equal(
         [
             "/microkernel.v1.IdentityService/GetAuthorities", "/microkernel.v1.IdentityService/Join",
+            "/microkernel.v1.IdentityService/Rejoin",
             "/microkernel.v1.SignInService/BeginOpenIdSignIn", "/microkernel.v1.SignInService/GetSignInMethods",
             "/microkernel.v1.SignInService/SignIn",
         ],

@@ -35,6 +35,9 @@ internal static class NodeEffects
             Before = s => s.Then("Resource a"),
         },
         new(
+            "Node.addresses", "Node n4 = addresses: $", s => s.Wait(30).Apply("Resource a").Wait(10).Places,
+            ("~", "nothing"), ("[10.0.0.4]", "a@n1"), ("[n4]", Refused), ("[10.0.0.4, 10.0.0.4]", Refused)),
+        new(
             "Node.attributes",
             "Node n2 = attributes: $; Resource a; Location a = resource: a, rules: [{ score: 10, when: { terms: [{ attribute: { attribute: ssd, comparison: Defined } }] } }]",
             Places, ("~", "a@n1"), ("{ ssd: yes }", "a@n2")),

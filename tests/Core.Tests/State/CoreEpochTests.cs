@@ -1,6 +1,6 @@
-using Microkernel.Core.Hosting;
+using Microkernel.Core.State;
 
-namespace Microkernel.Core.Tests.Hosting;
+namespace Microkernel.Core.Tests.State;
 
 public sealed class CoreEpochTests : IDisposable
 {
@@ -35,6 +35,10 @@ public sealed class CoreEpochTests : IDisposable
 
         Assert.Equal(8ul, CoreEpoch.Raise(_directory, _time));
     }
+
+    [Fact]
+    public void Raise_NodeRejoinsWithAClockThatIsBehind_IsHigherThanItsLastCore() =>
+        Assert.Equal(uint.MaxValue + 1ul, CoreEpoch.Raise(_directory, _time, above: uint.MaxValue));
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 }

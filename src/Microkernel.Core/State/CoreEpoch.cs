@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Microkernel.Core.Hosting;
+namespace Microkernel.Core.State;
 
 /// <summary>
 /// Counts the starts of this node's core, in its data directory: drivers refuse a lower number. It begins at the time
@@ -9,8 +9,11 @@ namespace Microkernel.Core.Hosting;
 internal static class CoreEpoch
 {
     /// <summary>Raises the number, on disk before anyone hears it.</summary>
+    /// <param name="dataDirectory">Where it is kept.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="above">The last number that the cluster knows of a node that has lost its own.</param>
     /// <exception cref="InvalidDataException">The file holds something else.</exception>
-    public static ulong Raise(string dataDirectory, TimeProvider time)
+    public static ulong Raise(string dataDirectory, TimeProvider time, ulong above = 0)
     {
         Directory.CreateDirectory(dataDirectory);
         var path = Path.Combine(dataDirectory, "core-epoch");
@@ -21,7 +24,7 @@ internal static class CoreEpoch
             throw new InvalidDataException($"{path}: expected a number");
         }
 
-        var next = last + 1;
+        var next = Math.Max(last, above) + 1;
         var beside = path + ".new";
         using (var stream = new FileStream(beside, FileMode.Create))
         {

@@ -1,0 +1,100 @@
+using Microkernel.Consensus;
+using Microkernel.Core.Membership;
+using Microkernel.Core.State;
+using Microkernel.Core.StatusReporting;
+using Microkernel.Core.Tests.Transitions;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using NodeState = Microkernel.V1.NodeState;
+
+namespace Microkernel.Core.Tests.Rejoining;
+
+public sealed class RejoinPolicyTests
+{
+    private static readonly RaftPeer Former = new(2, "b", []) { StorageId = 7 };
+
+    [Theory]
+    [InlineData(MemberState.Online, "its former self is not proven off")]
+    [InlineData(MemberState.Unclean, "its former self is not proven off")]
+    [InlineData(MemberState.Unspecified, "its former self is not proven off")]
+    [InlineData(MemberState.Offline, null)]
+    public void Obstacle_FormerSelfIsSilent_OnlyOfflineWillDo(MemberState state, string? obstacle) =>
+        Assert.Equal(obstacle, RejoinPolicy.Obstacle(With(state), "b", Former, TimeSpan.FromHours(1), false));
+
+    [Fact]
+    public void Obstacle_FormerSelfHasLeftAndStillAnswers_KeepsItsMember() => Assert.Equal(
+        "its former self still answers",
+        RejoinPolicy.Obstacle(With(MemberState.Offline), "b", Former, TimeSpan.FromSeconds(1), false));
+
+    [Fact]
+    public void Obstacle_SlowFenceActionMayStillHit_Waits() => Assert.Equal(
+        "its former self is being fenced", RejoinPolicy.Obstacle(With(MemberState.Offline), "b", Former, null, true));
+
+    [Theory]
+    [InlineData(0ul, true)]
+    [InlineData(7ul, false)]
+    public void Obstacle_NodeNeverReported_NeedsNoProofUnlessItsMemberWasHeard(ulong storage, bool mayJoin) =>
+        Assert.Equal(mayJoin, RejoinPolicy.Obstacle(
+            ClusterSnapshot.Empty, "b", Former with { StorageId = storage }, null, false) is null);
+
+    [Fact]
+    public void Obstacle_AnotherCoreIsOfAnEarlierVersion_NamesIt() => Assert.Contains(
+        "core of c",
+        RejoinPolicy.Obstacle(With(MemberState.Offline).Member("c", MemberState.Online), "b", Former, null, false),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Formation_WaitsForAll_NotForAHostThatWaitsToRejoin()
+    {
+        var snapshot = With(MemberState.Unspecified);
+        Assert.Equal(["b"], ClusterFormation.Missing(snapshot));
+
+        snapshot.Reports["a"].WaitingHosts["b"] = "why";
+
+        Assert.Empty(ClusterFormation.Missing(snapshot));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Status_HostWaits_NamesTheCauseAndDoesNotAskForPower(bool hasQuorum)
+    {
+        var snapshot = With(MemberState.Offline);
+        snapshot.Reports["a"].WaitingHosts["b"] = "why";
+        var status = new GetStatusResponse
+        {
+            Node = "a",
+            Leader = "a",
+            Quorate = hasQuorum,
+            Nodes = { new NodeStatus { Name = "b", State = NodeState.Offline } },
+        };
+
+        var problem = Assert.Single(ProblemFinder.Find(status, snapshot, _ => null), one => one.About.Name == "b");
+
+        Assert.Equal("b came back with an empty data directory, and waits to rejoin: why.", problem.Message);
+    }
+
+    [Fact]
+    public void WaitingHost_StopsAsking_IsNoLongerReported()
+    {
+        var time = new ManualTime();
+        var waiting = new WaitingHosts(time);
+        waiting.Note("off", "why");
+        waiting.Note("on", "why");
+        time.Advance(WaitingHosts.Memory / 2);
+        waiting.Note("on", "why");
+
+        time.Advance(WaitingHosts.Memory / 2);
+
+        var report = new NodeReport();
+        waiting.AddTo(report);
+        Assert.Equal(["on"], report.WaitingHosts.Keys);
+    }
+
+    private static ClusterSnapshot With(MemberState state)
+    {
+        var snapshot = Snapshots.Online("a", "b").Member("b", state);
+        snapshot.Reports["a"].Rejoins = true;
+        return snapshot with { Leader = new LeaderRecord { Node = "a" } };
+    }
+}
