@@ -109,7 +109,8 @@ internal static class MembershipPolicy
                 : (MemberState.Online, "it leads");
         }
 
-        if (node.Node is { Id: 0, Addresses.Count: > 0 } && before.State == MemberState.Unspecified)
+        if (node.Node.Addresses.Count > 0 && report is null
+            && before is { State: MemberState.Unspecified, Incarnation: "" })
         {
             return (MemberState.Offline, "its host has yet to boot and join");
         }
