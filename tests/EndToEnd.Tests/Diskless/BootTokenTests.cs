@@ -23,7 +23,7 @@ public sealed class BootTokenTests : LabTest
         // The first node gets a new disk, which takes its keys too.
         await lab["n1"].RunAsync($"kill -STOP $(cat /run/services/microkerneld.pid); rm -r {DisklessCluster.Data}/*");
         await lab["n1"].KillAsync(Cancellation);
-        await Eventually.TrueAsync(async () => await cluster.RejoinsAsync("n1") == 1, "n1 to rejoin", 120);
+        await cluster.RejoinedAsync("n1", times: 1);
         var status = await cluster.WaitUntilWholeAsync();
         Assert.Equal(1u, status.Nodes.Single(node => node.Name == "n1").Id);
 

@@ -103,8 +103,7 @@ internal sealed class DisklessCluster(Lab lab)
         for (var boot = 1; boot <= times; boot++)
         {
             await lab[Stateless].KillAsync(Cancellation);
-            await Eventually.TrueAsync(
-                async () => await RejoinsAsync(Stateless) == boot, $"{Stateless} to rejoin", Patience);
+            await RejoinedAsync(Stateless, boot);
             await AnswersAsync(host => host == Stateless);
             Assert.Equal((uint)Voters.Length, (await WaitUntilWholeAsync()).Voters);
         }
@@ -114,11 +113,12 @@ internal sealed class DisklessCluster(Lab lab)
     public async Task BlackOutAsync()
     {
         await RunAsync("label", "http", "last=change");
-        var before = await ConfigurationAsync();
+        var (before, rejoins) = (await ConfigurationAsync(), await RejoinsAsync(Stateless));
         await Task.WhenAll(Nodes.Select(node => lab.Bmc.TurnOffAsync(node, Cancellation)));
 
         await Task.WhenAll(Nodes.Select(node => lab.Bmc.TurnOnAsync(node, Cancellation)));
 
+        await RejoinedAsync(Stateless, rejoins + 1);
         await AnswersAsync(Nodes.Contains);
         await WaitUntilWholeAsync();
         Assert.Contains("last: change", before, StringComparison.Ordinal);
@@ -139,6 +139,10 @@ internal sealed class DisklessCluster(Lab lab)
     /// <summary>Waits until all are online, and those that may vote do.</summary>
     public Task<GetStatusResponse> WaitUntilWholeAsync() => WaitForAsync(
         status => status.Voters >= Voters.Length && Nodes.All(node => IsOnline(status, node)), "all nodes online");
+
+    /// <summary>Waits until a node has rejoined so many times in all.</summary>
+    public Task RejoinedAsync(string node, int times) =>
+        Eventually.TrueAsync(async () => await RejoinsAsync(node) == times, $"{node} to rejoin", Patience);
 
     /// <summary>Returns how often a node has rejoined.</summary>
     public async Task<int> RejoinsAsync(string node)
@@ -225,13 +229,9 @@ internal sealed class DisklessCluster(Lab lab)
         }
     }
 
-    private string Timeouts() => $$"""
-        kind: Cluster
-        metadata: { name: cluster }
-        spec: { {{(HasMachines
-            ? "heartbeatInterval: 1s, heartbeatTimeout: 10s, coreTimeout: 90s, operationTimeout: 3m, monitorInterval: 60s, postJoinDelay: 60s"
-            : "heartbeatTimeout: 3s, postJoinDelay: 20s")}} }
-        """;
+    private string Timeouts() => "kind: Cluster\nmetadata: { name: cluster }\n" + (HasMachines
+        ? "spec: { heartbeatInterval: 1s, heartbeatTimeout: 10s, coreTimeout: 90s, operationTimeout: 3m, monitorInterval: 60s, postJoinDelay: 45s }"
+        : "spec: { heartbeatTimeout: 3s }");
 
     private string Fencing(string node)
     {

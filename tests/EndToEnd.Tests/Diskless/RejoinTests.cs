@@ -41,7 +41,7 @@ public sealed class RejoinTests : ClusterTest
         Assert.All(client.Seen(), answer => Assert.True(answer.IsGood, answer.ToLine()));
     }
 
-    /// <summary>Its settings name it as a founder, and nothing beside its keys says that it has been a member.</summary>
+    /// <summary>Its settings name it as a founder, and no file says that it has been a member.</summary>
     [Fact]
     public async Task OneOfTwo_InstalledAgainWithItsKeys_IsRefusedAndRejoins()
     {
