@@ -152,8 +152,7 @@ internal sealed class ObjectServiceImpl(
 
     private static IEnumerable<Object> Of(ClusterSnapshot snapshot, string kind) => kind.Length == 0
         ? snapshot.Objects.Values.OrderBy(found => found.KindName(), StringComparer.Ordinal)
-            .ThenBy(found => found.Name(), NameOrder.Instance)
-        : snapshot.OfKind(KindOf(kind).Case).OrderBy(found => found.Name(), NameOrder.Instance);
+        : snapshot.OfKind(KindOf(kind).Case);
 
     private static Kind KindOf(string name) => Kinds.TryGet(name, out var kind)
         ? kind
