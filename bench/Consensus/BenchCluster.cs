@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -53,7 +54,7 @@ internal sealed class BenchCluster(string directory, int members, bool overGrpc)
         builder.WebHost.UseKestrelCore();
         builder.Services.AddRoutingCore();
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = null);
-        builder.Services.AddSingleton(transport);
+        builder.Services.AddSingleton(transport).AddRaftLinks();
         var address = options.Peers.Single(peer => peer.Id == options.Id).Addresses[0];
         builder.WebHost.ConfigureKestrel(kestrel =>
         {

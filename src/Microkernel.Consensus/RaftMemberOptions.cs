@@ -113,6 +113,9 @@ public sealed record RaftPeer(ulong Id, string Name, IReadOnlyList<string> Addre
     /// </summary>
     public bool NeverVotes { get; init; }
 
+    /// <summary>For the transport, which stays connected to voters and connects to others when it must.</summary>
+    internal bool IsVoter { get; init; }
+
     internal Member ToMember() =>
         new() { Id = Id, Name = Name, Addresses = { Addresses }, Witness = IsWitness, NeverVotes = NeverVotes };
 }

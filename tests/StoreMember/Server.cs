@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microkernel.Store;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -45,7 +46,7 @@ internal static class Server
         builder.WebHost.UseKestrelCore();
         builder.Services.AddRoutingCore();
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = null);
-        builder.Services.AddSingleton(transport);
+        builder.Services.AddSingleton(transport).AddRaftLinks();
         builder.Services.AddMicrokernelStore(_ => raft, store => store.QuotaBytes = 8L << 30);
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(
             IPEndPoint.Parse(plan.Endpoints[(int)plan.Id - 1]), listen => listen.Protocols = HttpProtocols.Http2));

@@ -69,6 +69,7 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
             Writer = _writer,
             Applier = _applier,
             Send = Send,
+            UsesThreadPool = () => transport.UsesThreadPool,
             Fetch = fetch => _ = Task.Run(() => Fetch(fetch)),
             RoundEnded = OnRoundEnded,
             Failed = Fail,
@@ -136,6 +137,7 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
         ElectionTicks = options.ElectionTicks,
         ElectionTicksMax = options.EffectiveElectionTicksMax,
         HeartbeatTicks = options.HeartbeatTicks,
+        LearnerPauseTicks = options.ElectionTicks + options.HeartbeatTicks,
 
         // Whoever is busy may find one slow write under way and have to make another.
         WriteStallTicks = Math.Max(2 * options.ElectionTicks, options.EffectiveElectionTicksMax),
@@ -223,7 +225,10 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
         }
 
         peers.Remove(MemberId);
-        _transport.SetPeers(peers.Values);
+
+        // One that joins knows of no voter yet, and may have to tell the leader that it is there.
+        _transport.SetPeers([.. peers.Values.Select(
+            peer => peer with { IsVoter = members.Count == 0 || _node.Membership.IsVoter(peer.Id) })]);
     }
 
     private void Send(Message message)

@@ -14,6 +14,8 @@ internal sealed class RaftLoop
     private readonly RaftLoopParts _parts;
     private readonly TimeProvider _time;
     private readonly TickClock _clock;
+    private readonly ThreadPoolWatch _pool;
+    private readonly Action<Message> _send;
     private readonly Action? _threadStarted;
     private readonly WorkQueue<object> _queue = new();
     private readonly Thread _thread;
@@ -27,6 +29,8 @@ internal sealed class RaftLoop
         _threadStarted = options.ThreadStarted;
         _clock = new TickClock(
             time, options.TickInterval, options.ElectionTicks * options.TickInterval, SendToOneself);
+        _pool = new ThreadPoolWatch(options.EffectiveElectionTicksMax, PassThreadPool);
+        _send = Send;
         _thread = new Thread(Run) { Name = "raft", IsBackground = true };
     }
 
@@ -44,8 +48,15 @@ internal sealed class RaftLoop
     /// <summary>Notes that all writes up to one are durable, and has the messages sent that waited for it.</summary>
     public void Written(ulong sequence, Message[] messages) => _queue.Add(new DurableWrite(sequence, messages));
 
-    /// <summary>Notes that a batch was applied.</summary>
-    public void Applied(Ready ready) => _queue.Add(ready);
+    /// <summary>Notes that a batch was applied; that wakes the loop only where it may hold entries back.</summary>
+    public void Applied(Ready ready)
+    {
+        var size = SizeOf(ready);
+        if (Interlocked.Add(ref _applyBacklogBytes, -size) + size > ApplyBacklogBytesMax)
+        {
+            Post(() => { });
+        }
+    }
 
     /// <summary>Actions that wait.</summary>
     public int QueueLength => _queue.Count;
@@ -103,11 +114,8 @@ internal sealed class RaftLoop
                 _parts.Requests.Add(proposal);
                 break;
             case DurableWrite write:
-                Array.ForEach(write.Messages, _parts.Send);
+                Array.ForEach(write.Messages, _send);
                 _node.Written(write.Sequence);
-                break;
-            case Ready applied:
-                _applyBacklogBytes -= SizeOf(applied);
                 break;
             default:
                 ((Action)work)();
@@ -143,19 +151,41 @@ internal sealed class RaftLoop
         if (_clock.TryTake(now))
         {
             _node.Tick();
+            _pool.Tick();
         }
 
         _parts.Requests.Tick(_node);
     }
 
-    /// <summary>The thread pool carries what members say: while it is stuck, nobody can be heard.</summary>
-    private void SendToOneself(Action action) => ThreadPool.UnsafeQueueUserWorkItem(_ => Post(action), null);
+    /// <summary>Where the thread pool carries what members say, nobody can be heard while it is busy.</summary>
+    private void SendToOneself(Action action)
+    {
+        if (_parts.UsesThreadPool())
+        {
+            PassThreadPool(action);
+        }
+        else
+        {
+            action();
+        }
+    }
+
+    private void PassThreadPool(Action action) => ThreadPool.UnsafeQueueUserWorkItem(_ => Post(action), null);
+
+    private void Send(Message message)
+    {
+        // A snapshot is not asked for again before its end is reported.
+        if (!_pool.IsStuck || message.InstallSnapshot is not null)
+        {
+            _parts.Send(message);
+        }
+    }
 
     private void HandOut()
     {
         while (true)
         {
-            _node.PauseHandOut = _applyBacklogBytes > ApplyBacklogBytesMax;
+            _node.PauseHandOut = ApplyBacklogBytes > ApplyBacklogBytesMax;
             if (!_node.HasReady)
             {
                 return;
@@ -170,7 +200,7 @@ internal sealed class RaftLoop
         ready.TakenAt = _time.GetTimestamp();
         foreach (var message in ready.Messages)
         {
-            _parts.Send(message);
+            Send(message);
         }
 
         if (ready.WriteSequence != 0)
@@ -180,7 +210,7 @@ internal sealed class RaftLoop
 
         if (ready.Snapshot is not null || ready.Committed.Length > 0)
         {
-            _applyBacklogBytes += SizeOf(ready);
+            Interlocked.Add(ref _applyBacklogBytes, SizeOf(ready));
             _parts.Applier.Enqueue(ready);
         }
 
@@ -209,6 +239,9 @@ internal sealed record RaftLoopParts
 
     /// <summary>Sends a message without blocking.</summary>
     public required Action<Message> Send { get; init; }
+
+    /// <summary>Says whether messages pass the thread pool now.</summary>
+    public required Func<bool> UsesThreadPool { get; init; }
 
     /// <summary>Reads entries from disk without blocking.</summary>
     public required Action<LogFetch> Fetch { get; init; }

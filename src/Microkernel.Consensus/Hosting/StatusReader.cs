@@ -6,6 +6,7 @@ namespace Microkernel.Consensus.Hosting;
 internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
 {
     private Membership? _membership;
+    private long _learnersTick;
     private RaftStatus _current = new() { Id = id };
 
     /// <summary>The status as it was read last; from any thread.</summary>
@@ -17,7 +18,11 @@ internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
         var old = _current;
         var sameMembership = ReferenceEquals(_membership, node.Membership);
         var isQuorate = node.HasQuorum;
-        if (sameMembership && node.Membership.Configuration.Learners.Count == 0 && IsSame(old, node, isQuorate))
+
+        // Each answer of each learner is a round: they are gone through once a tick.
+        var mayLearnersDiffer = !sameMembership || old.Role != node.Role
+            || (node.Role == RaftRole.Leader && node.Now != _learnersTick && old.Learners.Count > 0);
+        if (!mayLearnersDiffer && IsSame(old, node, isQuorate))
         {
             return false;
         }
@@ -45,7 +50,8 @@ internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
             now = WithMembership(now, node.Membership);
         }
 
-        var caughtUp = node.Membership.Configuration.Learners.Count == 0 ? [] : node.CaughtUpLearners.ToArray();
+        var caughtUp = mayLearnersDiffer ? [.. node.CaughtUpLearners] : old.CaughtUpLearners;
+        _learnersTick = mayLearnersDiffer ? node.Now : _learnersTick;
         var sameLearners = caughtUp.SequenceEqual(old.CaughtUpLearners);
         now = sameLearners ? now : now with { CaughtUpLearners = caughtUp };
         Volatile.Write(ref _current, now);

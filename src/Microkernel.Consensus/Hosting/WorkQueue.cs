@@ -1,9 +1,12 @@
+using System.Diagnostics;
+
 namespace Microkernel.Consensus.Hosting;
 
 /// <summary>A queue from which one thread takes all that is there at once.</summary>
 internal sealed class WorkQueue<T>
 {
-    private readonly object _lock = new();
+    private readonly Lock _lock = new();
+    private readonly Futex _taker = new();
     private List<T> _items = [];
     private List<T> _spare = [];
     private bool _isClosed;
@@ -31,13 +34,10 @@ internal sealed class WorkQueue<T>
             }
 
             _items.Add(item);
-            if (_items.Count == 1)
-            {
-                Monitor.Pulse(_lock);
-            }
-
-            return true;
         }
+
+        _taker.Wake();
+        return true;
     }
 
     /// <summary>
@@ -46,13 +46,20 @@ internal sealed class WorkQueue<T>
     /// </summary>
     public List<T>? TakeAll(int timeoutMs = Timeout.Infinite)
     {
-        lock (_lock)
+        // An item that the last call took may wake this one.
+        for (var began = Stopwatch.GetTimestamp(); ArmIfEmpty();)
         {
-            if (_items.Count == 0 && !_isClosed)
+            var leftMs = timeoutMs - (long)Stopwatch.GetElapsedTime(began).TotalMilliseconds;
+            if (timeoutMs != Timeout.Infinite && leftMs <= 0)
             {
-                Monitor.Wait(_lock, timeoutMs);
+                break;
             }
 
+            _taker.Sleep(timeoutMs == Timeout.Infinite ? timeoutMs : (int)leftMs);
+        }
+
+        lock (_lock)
+        {
             if (_items.Count == 0 && _isClosed)
             {
                 return null;
@@ -70,7 +77,22 @@ internal sealed class WorkQueue<T>
         lock (_lock)
         {
             _isClosed = true;
-            Monitor.PulseAll(_lock);
+        }
+
+        _taker.Wake();
+    }
+
+    private bool ArmIfEmpty()
+    {
+        lock (_lock)
+        {
+            if (_items.Count > 0 || _isClosed)
+            {
+                return false;
+            }
+
+            _taker.Arm();
+            return true;
         }
     }
 }

@@ -10,6 +10,21 @@ internal sealed class Peer(ulong id, ReplicationProgress progress)
     /// <summary>When it last answered; at first, when the leader began to ask.</summary>
     public required long HeardTick { get; set; }
 
+    /// <summary>It is a learner whose heartbeats may pause.</summary>
+    public bool MayPause { get; set; }
+
+    /// <summary>It gets no heartbeat before this tick.</summary>
+    public long PauseEndsTick { get; set; }
+
+    /// <summary>From when on its silence counts.</summary>
+    public long DueTick => Math.Max(HeardTick, PauseEndsTick);
+
+    /// <summary>When it was last sent an append.</summary>
+    public long AppendedTick { get; set; } = -1;
+
+    /// <summary>The end of the log when it last proposed or read.</summary>
+    public ulong AwaitedIndex { get; set; }
+
     /// <summary>The latest read for which it confirmed that the leader still leads.</summary>
     public ulong ConfirmedRead { get; set; }
 }

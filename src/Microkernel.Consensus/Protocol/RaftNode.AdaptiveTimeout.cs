@@ -38,7 +38,7 @@ internal sealed partial class RaftNode
     private int VoteTicks => (int)Math.Min(2 * _writes.Longest, _options.ElectionTicksMax);
 
     /// <summary>A follower hears the leader that it follows.</summary>
-    private void NoteLeaderHeard() => _silences.Add(_now - _leaderHeardTick, _now);
+    private void NoteLeaderHeard() => _silences.Add(LeaderSilenceTicks, _now);
 
     private ulong HeardAt(ulong id) => id == _options.Id ? (ulong)_now : (ulong)(FindPeer(id)?.HeardTick ?? 0);
 

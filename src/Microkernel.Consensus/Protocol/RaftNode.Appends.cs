@@ -10,7 +10,9 @@ internal sealed partial class RaftNode
 {
     private long _leaderHeardTick;
 
-    private bool HearsLeader => LeaderId != 0 && _now - _leaderHeardTick < ElectionTicks;
+    private long LeaderSilenceTicks => _now - Math.Max(_leaderHeardTick, _leaderPauseEndsTick);
+
+    private bool HearsLeader => LeaderId != 0 && LeaderSilenceTicks < ElectionTicks;
 
     /// <summary>Recognises the sender as the leader of the term; false if this member is that itself.</summary>
     private bool Follow(ulong leader)
@@ -23,6 +25,10 @@ internal sealed partial class RaftNode
         if (LeaderId == leader)
         {
             NoteLeaderHeard();
+        }
+        else
+        {
+            _leaderPauseEndsTick = 0;
         }
 
         (LeaderId, _leaderHeardTick, _ballot) = (leader, _now, null);
@@ -98,7 +104,8 @@ internal sealed partial class RaftNode
         }
 
         _log.CommitTo(request.Commit);
-        var result = new HeartbeatResult { ReadSequence = request.ReadSequence };
+        _leaderPauseEndsTick = _now + request.PauseTicks;
+        var result = new HeartbeatResult { ReadSequence = request.ReadSequence, PauseTicks = request.PauseTicks };
         Send(LeaderId, new Message { HeartbeatResult = result });
     }
 

@@ -65,7 +65,8 @@ internal sealed partial class RaftNode
 
     private void WatchElectionTimer()
     {
-        if (_now - _timerStartedTick >= TimeoutTicks)
+        var started = LeaderId == 0 ? _timerStartedTick : Math.Max(_timerStartedTick, _leaderPauseEndsTick);
+        if (_now - started >= TimeoutTicks)
         {
             LeaderId = 0;
             if (IsWaitingForOthers)

@@ -21,7 +21,7 @@ internal sealed partial class RaftNode
     /// <summary>On a leader: tells whether a majority has answered within an election timeout.</summary>
     public bool HearsQuorum() => _membership.IsQuorum(_isHeard);
 
-    private bool IsHeard(ulong id) => id == Id || (FindPeer(id) is { } peer && _now - peer.HeardTick < ElectionTicks);
+    private bool IsHeard(ulong id) => id == Id || (FindPeer(id) is { } peer && _now - peer.DueTick < ElectionTicks);
 
     private Peer? FindPeer(ulong id)
     {
@@ -76,6 +76,7 @@ internal sealed partial class RaftNode
             .ToList();
         _peers.Clear();
         _peers.AddRange(peers);
+        _peers.ForEach(ReviewPause);
     }
 
     /// <summary>A leader that cannot commit makes way for one that can (Ongaro's thesis, section 6.2).</summary>

@@ -99,6 +99,7 @@ internal sealed partial class RaftNode
         }
 
         // Members that leave are told that this is committed while they are still peers.
+        _peers.ForEach(peer => peer.AppendedTick = -1);
         SendWhatIsOwed();
         UpdatePeers();
         CommitWhatMajorityHas();

@@ -63,12 +63,14 @@ internal sealed partial class RaftNode
                 break;
             case Message.BodyOneofCase.ProposalRequest:
                 HandleProposalRequest(from, message.ProposalRequest);
+                NoteAwaited(from);
                 break;
             case Message.BodyOneofCase.ProposalResult:
                 HandleProposalResult(message.ProposalResult);
                 break;
             case Message.BodyOneofCase.ReadIndexRequest:
                 HandleReadRequest(from, message.ReadIndexRequest.RequestId);
+                NoteAwaited(from);
                 break;
             case Message.BodyOneofCase.ReadIndexResult:
                 HandleReadResult(message.ReadIndexResult);

@@ -31,7 +31,7 @@ internal sealed partial class RaftNode
         {
             foreach (var peer in _peers)
             {
-                if (OwedTo(peer.Progress) != Owed.Nothing)
+                if (IsOwedSomething(peer))
                 {
                     return true;
                 }
@@ -53,6 +53,8 @@ internal sealed partial class RaftNode
     /// <summary>Notes that sending a snapshot has ended. One that arrived is given time to be acknowledged.</summary>
     public void ReportSnapshot(ulong id, bool delivered) =>
         FindPeer(id)?.Progress.NextSnapshotTick = _now + (delivered ? ElectionTicks : _options.HeartbeatTicks);
+
+    private bool IsOwedSomething(Peer peer) => !GathersFor(peer) && OwedTo(peer.Progress) != Owed.Nothing;
 
     private Owed OwedTo(ReplicationProgress progress)
     {
@@ -77,6 +79,12 @@ internal sealed partial class RaftNode
     {
         foreach (var peer in _peers)
         {
+            if (!IsOwedSomething(peer))
+            {
+                continue;
+            }
+
+            peer.AppendedTick = _now;
             while (OwedTo(peer.Progress) is not Owed.Nothing and var owed)
             {
                 SendOwed(peer, owed);
@@ -88,7 +96,10 @@ internal sealed partial class RaftNode
             _heartbeatDueTick = _now + _options.HeartbeatTicks;
             foreach (var peer in _peers)
             {
-                SendHeartbeat(peer);
+                if (_now >= peer.PauseEndsTick)
+                {
+                    SendHeartbeat(peer);
+                }
             }
         }
     }
@@ -134,6 +145,7 @@ internal sealed partial class RaftNode
         {
             Commit = commit,
             ReadSequence = _pendingReads.Count > 0 ? _lastReadSequence : 0,
+            PauseTicks = PauseFor(peer),
         };
         Send(peer.Id, new Message { HeartbeatRequest = request });
     }
@@ -141,6 +153,7 @@ internal sealed partial class RaftNode
     private void NoteHeartbeatResult(Peer peer, HeartbeatResult result)
     {
         NoteHeard(peer);
+        NotePause(peer, result);
         if (result.ReadSequence > peer.ConfirmedRead)
         {
             peer.ConfirmedRead = result.ReadSequence;

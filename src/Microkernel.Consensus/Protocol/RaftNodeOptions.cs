@@ -20,6 +20,9 @@ internal sealed record RaftNodeOptions
     /// <summary>Ticks between heartbeats; at least 1.</summary>
     public int HeartbeatTicks { get; init; } = 1;
 
+    /// <summary>Ticks from a learner's answer to its next heartbeat; 0 treats learners like voters.</summary>
+    public int LearnerPauseTicks { get; init; }
+
     /// <summary>
     /// Ticks that a write may take before a leader resigns and a follower does not stand; at least 1.
     /// </summary>

@@ -1,14 +1,15 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
-using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microkernel.Raft.V1;
 using Microsoft.Extensions.Logging;
 
 namespace Microkernel.Consensus.Transport;
 
 /// <summary>
-/// Carries messages over gRPC: one stream per direction and member, over one of its addresses at a time. The host maps
-/// <see cref="RaftTransportService"/>, with this transport as a singleton, to receive.
+/// Carries messages on one link for each pair of members, over one of their addresses at a time; gRPC carries
+/// snapshots, and the messages for members that take no links. The host has this transport as a singleton, maps
+/// <see cref="RaftTransportService"/>, and calls <see cref="LinkServiceExtensions.AddRaftLinks"/>.
 /// </summary>
 public sealed class GrpcRaftTransport : IRaftTransport
 {
@@ -17,7 +18,6 @@ public sealed class GrpcRaftTransport : IRaftTransport
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<ulong, PeerConnection> _connections = new();
     private readonly Lock _lock = new();
-    private LookClock? _looks;
     private IRaftReceiver? _receiver;
     private IReadOnlyCollection<RaftPeer> _peers = [];
     private bool _isStopped;
@@ -31,7 +31,13 @@ public sealed class GrpcRaftTransport : IRaftTransport
         _time = time;
         _logger = loggers.CreateLogger<GrpcRaftTransport>();
         Incarnations = new PeerIncarnations(time);
+        Admission = new PeerAdmission(this);
+        Links = new LinkTable(this, _logger);
+        Looks = new LookClock(options.SilenceTimeout, time);
     }
+
+    /// <inheritdoc/>
+    public bool UsesThreadPool => _connections.Any(connection => connection.Value.IsStreaming);
 
     internal GrpcRaftTransportOptions Options => _options;
 
@@ -41,6 +47,12 @@ public sealed class GrpcRaftTransport : IRaftTransport
     internal ulong Instance { get; } = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
     internal PeerIncarnations Incarnations { get; }
+
+    internal PeerAdmission Admission { get; }
+
+    internal LinkTable Links { get; }
+
+    internal LookClock Looks { get; }
 
     /// <summary>The member to receive for; null before the start and after the end.</summary>
     internal IRaftReceiver? Receiver => _isStopped ? null : Volatile.Read(ref _receiver);
@@ -94,10 +106,23 @@ public sealed class GrpcRaftTransport : IRaftTransport
 
         await Task.WhenAll(_connections.Values.Select(connection => connection.DisposeAsync().AsTask()));
         _connections.Clear();
-        _looks?.Dispose();
+        Links.Close();
     }
 
-    /// <summary>Notes the end of a stream.</summary>
+    internal Hello HelloTo(ulong member)
+    {
+        var self = Volatile.Read(ref _receiver) ?? throw PeerAdmission.NotRunning();
+        return new Hello
+        {
+            ClusterId = self.ClusterId,
+            From = self.MemberId,
+            To = member,
+            StorageId = self.StorageId,
+            Instance = Instance,
+        };
+    }
+
+    /// <summary>Notes the end of a link or a stream.</summary>
     /// <param name="hello">Who sent on it.</param>
     /// <param name="hasEnded">
     /// The member closed it in order, or closed the whole connection; not when it only gave up a stream that was
@@ -118,16 +143,15 @@ public sealed class GrpcRaftTransport : IRaftTransport
             return;
         }
 
-        _looks ??= new LookClock(_options.SilenceTimeout, _time);
         foreach (var peer in _peers.Where(peer => peer.Addresses.Count > 0))
         {
             if (_connections.TryGetValue(peer.Id, out var known))
             {
-                known.SetAddresses(peer.Addresses);
+                known.Update(peer);
             }
             else
             {
-                _connections[peer.Id] = new PeerConnection(peer, Instance, _receiver, _options, _time, _looks, _logger);
+                _connections[peer.Id] = new PeerConnection(peer, this, _receiver, _logger);
             }
         }
 

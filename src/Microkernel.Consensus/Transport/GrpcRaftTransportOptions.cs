@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Consensus.Transport.Links;
 
 namespace Microkernel.Consensus.Transport;
 
@@ -17,17 +18,23 @@ public sealed class GrpcRaftTransportOptions
     /// </summary>
     public Func<ServerCallContext, ulong, bool>? Admit { get; set; }
 
+    /// <summary>What the three settings above are to gRPC, for links. Default: none, which trusts anybody.</summary>
+    public ILinkSecurity? LinkSecurity { get; set; }
+
+    /// <summary>Called on each thread of a link, so that the host may put it before others. Default: none.</summary>
+    public Action? ThreadStarted { get; set; }
+
     /// <summary>How long a host may take to answer before the next address is tried. Default: 500 ms.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// How long messages may stay unconfirmed before the next address is tried; should be well below the election
+    /// How long messages may stay unanswered before the next address is tried; should be well below the election
     /// timeout, and above twice <see cref="ConfirmInterval"/>. Default: 250 ms.
     /// </summary>
     public TimeSpan SilenceTimeout { get; set; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
-    /// Least time between two confirmations of what arrived; best below that between two heartbeats. Default: 40 ms.
+    /// Least time between two confirmations on a stream; best below that between two heartbeats. Default: 40 ms.
     /// </summary>
     public TimeSpan ConfirmInterval { get; set; } = TimeSpan.FromMilliseconds(40);
 

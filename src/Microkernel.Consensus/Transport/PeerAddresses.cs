@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Grpc.Net.Client;
+using Microkernel.Consensus.Transport.Links;
 using Microkernel.Raft.V1;
 
 namespace Microkernel.Consensus.Transport;
@@ -43,6 +44,15 @@ internal sealed class PeerAddresses : IDisposable
             {
                 _current = _addresses[(Array.IndexOf(_addresses, failed) + 1) % _addresses.Length];
             }
+        }
+    }
+
+    /// <summary>Turns to the next address if the present one is on a host's interface that has fallen silent.</summary>
+    public void Avoid(string host)
+    {
+        if (Current is var address && LinkTable.HostOf(address) == host)
+        {
+            Next(address);
         }
     }
 

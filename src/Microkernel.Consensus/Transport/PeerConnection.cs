@@ -1,12 +1,14 @@
 using System.Threading.Channels;
 using Grpc.Core;
+using Microkernel.Consensus.Transport.Links;
 using Microkernel.Raft.V1;
 using Microsoft.Extensions.Logging;
 
 namespace Microkernel.Consensus.Transport;
 
 /// <summary>
-/// Sends to one member over one of its addresses; turns to the next as soon as the present one breaks or falls silent.
+/// Sends to one member: on a link, or on a gRPC stream where it takes none. Turns to its next address as soon as the
+/// present one breaks or falls silent.
 /// </summary>
 internal sealed partial class PeerConnection : IAsyncDisposable
 {
@@ -19,121 +21,225 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     private static readonly TimeSpan FirstRetryInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan PatienceLasts = TimeSpan.FromSeconds(10);
-    private readonly RaftPeer _peer;
-    private readonly ulong _instance;
+    private readonly ulong _id;
+    private readonly GrpcRaftTransport _transport;
     private readonly IRaftReceiver _receiver;
     private readonly GrpcRaftTransportOptions _options;
     private readonly TimeProvider _time;
-    private readonly LookClock _looks;
     private readonly ILogger _logger;
+    private readonly MemberLinks _links;
+    private readonly Lock _sending = new();
+
+    /// <summary>What waits for a link, or goes by a stream.</summary>
     private readonly Channel<Message> _queue;
+
+    private readonly Channel<bool> _changed =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+
     private readonly CancellationTokenSource _stopping = new();
     private readonly PeerAddresses _addresses;
     private readonly Task _running;
-    private bool _isDraining;
+    private volatile bool _isVoter;
+    private volatile bool _isDraining;
+    private volatile bool _isStreaming;
+    private int _failures;
+    private int _patience = 1;
 
-    public PeerConnection(
-        RaftPeer peer, ulong instance, IRaftReceiver receiver, GrpcRaftTransportOptions options, TimeProvider time,
-        LookClock looks, ILogger logger)
+    public PeerConnection(RaftPeer peer, GrpcRaftTransport transport, IRaftReceiver receiver, ILogger logger)
     {
-        _peer = peer;
-        _instance = instance;
-        _receiver = receiver;
-        _options = options;
-        _time = time;
-        _looks = looks;
-        _logger = logger;
-        _addresses = new PeerAddresses(peer.Addresses, options);
-        _queue = Channel.CreateBounded<Message>(
-            new BoundedChannelOptions(options.QueueLength)
-            {
-                SingleReader = true,
-                FullMode = BoundedChannelFullMode.Wait,
-            });
+        (_id, _isVoter, _transport, _receiver, _logger) = (peer.Id, peer.IsVoter, transport, receiver, logger);
+        (_options, _time) = (transport.Options, transport.Time);
+        _addresses = new PeerAddresses(peer.Addresses, _options);
+        _queue = Channel.CreateBounded<Message>(_options.QueueLength);
+        _links = transport.Links.Of(peer.Id);
+        _links.Changed += OnLinkChanged;
         _running = Task.Run(RunAsync);
     }
 
-    private Hello Hello => new()
+    /// <summary>Messages go by a gRPC stream.</summary>
+    public bool IsStreaming => _isStreaming;
+
+    private Hello Hello => _transport.HelloTo(_id);
+
+    private bool HasLink => _links.Current is { IsSilent: false };
+
+    /// <summary>A voter may be needed at any moment, for an election or as the next leader.</summary>
+    private bool NeedsConnection => _links.Current?.IsSilent ?? (_isVoter || _queue.Reader.Count > 0);
+
+    public void Update(RaftPeer peer)
     {
-        ClusterId = _receiver.ClusterId,
-        From = _receiver.MemberId,
-        To = _peer.Id,
-        StorageId = _receiver.StorageId,
-        Instance = _instance,
-    };
+        _addresses.Replace(peer.Addresses);
+        _isVoter = peer.IsVoter;
+        Wake();
+    }
 
-    public void SetAddresses(IReadOnlyList<string> addresses) => _addresses.Replace(addresses);
-
-    public void Send(Message message) => _queue.Writer.TryWrite(message);
+    public void Send(Message message)
+    {
+        lock (_sending)
+        {
+            if (_links.Current is { } link && !_isStreaming)
+            {
+                SendWaiting(link);
+                Send(link, message);
+            }
+            else if (_queue.Writer.TryWrite(message) && !_isStreaming)
+            {
+                Wake();
+            }
+        }
+    }
 
     public async ValueTask DisposeAsync()
     {
         // The last messages, a leader's resignation among them, still go out if the member takes them.
         _isDraining = true;
         _queue.Writer.TryComplete();
+        Wake();
         await _running.WaitAsync(FlushTimeout, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _stopping.CancelAsync();
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _links.Changed -= OnLinkChanged;
         _addresses.Dispose();
         _stopping.Dispose();
     }
 
+    [LoggerMessage(20, LogLevel.Warning, "Connection to member {Id} at {Address} lost: {Reason}",
+        EventName = "ConnectionLost")]
+    public static partial void LogLost(ILogger logger, ulong id, string address, string reason);
+
+    private void Wake() => _changed.Writer.TryWrite(true);
+
+    private void Send(Link link, Message message)
+    {
+        if (link.Send(message))
+        {
+            _addresses.Avoid(link.Host);
+            Wake();
+        }
+    }
+
+    private void SendWaiting(Link link)
+    {
+        while (_queue.Reader.TryRead(out var waiting))
+        {
+            Send(link, waiting);
+        }
+    }
+
+    private void SendWaiting()
+    {
+        lock (_sending)
+        {
+            if (_links.Current is { } link && !_isStreaming)
+            {
+                SendWaiting(link);
+            }
+        }
+    }
+
+    private void OnLinkChanged(Link? before)
+    {
+        if (before is not null)
+        {
+            _receiver.ReportUnreachable(_id);
+        }
+
+        SendWaiting();
+        Wake();
+    }
+
     private async Task RunAsync()
     {
-        var failures = 0;
-        var patience = 1;
         while (!_stopping.IsCancellationRequested && !_isDraining)
         {
+            if (!NeedsConnection)
+            {
+                // The end of a link is logged by whoever reads it.
+                _failures = HasLink ? 1 : _failures;
+                await _changed.Reader.ReadAsync(_stopping.Token);
+                continue;
+            }
+
             var address = _addresses.Current;
-            using var attempt = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
-            var stream = new PeerStream(_addresses.Client(address), Hello, _options, patience, _looks, attempt);
-            var started = _time.GetTimestamp();
-            string reason;
-            try
+            if (await TryAsync(address) is not { } reason || HasLink || _stopping.IsCancellationRequested)
             {
-                await stream.RunAsync(_queue.Reader, BatchMessagesMax, BatchBytesMax);
-                return;
-            }
-            catch (RpcException exception)
-            {
-                reason = exception.Status.Detail.Length > 0 ? exception.Status.Detail : exception.StatusCode.ToString();
-                if (exception.StatusCode == StatusCode.FailedPrecondition)
-                {
-                    _receiver.ReportRefused(_peer.Id, reason);
-                }
-            }
-            catch (Exception exception) when (exception is OperationCanceledException or IOException
-                or HttpRequestException or InvalidOperationException or ObjectDisposedException)
-            {
-                reason = exception.Message;
+                continue;
             }
 
-            if (_stopping.IsCancellationRequested)
+            if (++_failures == 1)
             {
-                return;
+                LogLost(_logger, _id, address, reason);
             }
 
-            failures = stream.WasConfirmed ? 1 : failures + 1;
-            patience = _time.GetElapsedTime(started) > PatienceLasts ? 1 : patience;
-            patience = stream.FellSilent ? Math.Min(2 * patience, PatienceMax) : patience;
-            if (failures == 1)
-            {
-                LogLost(_logger, _peer.Id, address, reason);
-            }
-
-            _receiver.ReportUnreachable(_peer.Id);
+            _receiver.ReportUnreachable(_id);
             _addresses.Next(address);
-            await PauseAsync(failures);
+            await PauseAsync();
+        }
+    }
+
+    /// <summary>Makes a link, or else sends on a stream as long as that lasts; answers what went wrong.</summary>
+    private async Task<string?> TryAsync(string address)
+    {
+        try
+        {
+            var patience = _patience * (_options.SilenceTimeout + _options.ConnectTimeout);
+            if (await _transport.Links.DialAsync(address, Hello, patience).WaitAsync(_stopping.Token))
+            {
+                _patience = 1;
+            }
+            else
+            {
+                await StreamAsync(address);
+            }
+
+            return null;
+        }
+        catch (RpcException exception)
+        {
+            return exception.Status.Detail.Length > 0 ? exception.Status.Detail : exception.StatusCode.ToString();
+        }
+        catch (Exception exception) when (LinkFrames.IsBreak(exception)
+            || exception is OperationCanceledException or HttpRequestException or FormatException or OverflowException
+                or ArgumentException)
+        {
+            _patience = exception is TimeoutException ? Math.Min(2 * _patience, PatienceMax) : _patience;
+            return exception.Message;
+        }
+    }
+
+    private async Task StreamAsync(string address)
+    {
+        using var attempt = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
+        var stream = new PeerStream(
+            _addresses.Client(address), Hello, _options, _patience, _transport.Looks, () => HasLink, attempt);
+        var started = _time.GetTimestamp();
+        _isStreaming = true;
+        try
+        {
+            await stream.RunAsync(_queue.Reader, BatchMessagesMax, BatchBytesMax);
+        }
+        catch (RpcException exception) when (exception.StatusCode == StatusCode.FailedPrecondition)
+        {
+            _receiver.ReportRefused(_id, exception.Status.Detail);
+            throw;
+        }
+        finally
+        {
+            _isStreaming = false;
+            SendWaiting();
+            _failures = stream.WasConfirmed ? 0 : _failures;
+            _patience = _time.GetElapsedTime(started) > PatienceLasts ? 1 : _patience;
+            _patience = stream.FellSilent ? Math.Min(2 * _patience, PatienceMax) : _patience;
         }
     }
 
     /// <summary>
     /// Goes through all addresses without a pause; only then waits, and drops what is outdated by now.
     /// </summary>
-    private async Task PauseAsync(int failures)
+    private async Task PauseAsync()
     {
-        var rounds = failures / _addresses.Count;
-        if (failures % _addresses.Count != 0 || rounds == 0)
+        var rounds = _failures / _addresses.Count;
+        if (_failures % _addresses.Count != 0 || rounds == 0)
         {
             return;
         }
@@ -145,8 +251,4 @@ internal sealed partial class PeerConnection : IAsyncDisposable
         {
         }
     }
-
-    [LoggerMessage(20, LogLevel.Warning, "Connection to member {Id} at {Address} lost: {Reason}",
-        EventName = "ConnectionLost")]
-    private static partial void LogLost(ILogger logger, ulong id, string address, string reason);
 }

@@ -10,6 +10,7 @@ namespace Microkernel.Consensus.Transport;
 /// <param name="options">Has the times.</param>
 /// <param name="patience">How many times as long as usual the member may stay silent.</param>
 /// <param name="looks">Says when to look at that.</param>
+/// <param name="isReplaced">Says whether there is a link by now, which ends the stream.</param>
 /// <param name="attempt">Ends the stream; cancelled when it has ended.</param>
 internal sealed class PeerStream(
     RaftService.RaftServiceClient client,
@@ -17,6 +18,7 @@ internal sealed class PeerStream(
     GrpcRaftTransportOptions options,
     int patience,
     LookClock looks,
+    Func<bool> isReplaced,
     CancellationTokenSource attempt)
 {
     private ulong _sent;
@@ -99,15 +101,16 @@ internal sealed class PeerStream(
     private async Task WatchAsync()
     {
         var (silentLooks, lastSeen) = (0, 0UL);
-        while (await looks.WaitAsync(attempt.Token))
+        while (true)
         {
+            await looks.WaitAsync(attempt.Token);
             var confirmed = Volatile.Read(ref _confirmed);
             var isSilent = Volatile.Read(ref _sent) > confirmed && confirmed == lastSeen;
             (silentLooks, lastSeen) = (isSilent ? silentLooks + 1 : 0, confirmed);
             var limit = WasConfirmed ? options.SilenceTimeout : options.SilenceTimeout + options.ConnectTimeout;
-            if (silentLooks * looks.Period > patience * limit)
+            FellSilent = silentLooks * looks.Period > patience * limit;
+            if (FellSilent || isReplaced())
             {
-                FellSilent = true;
                 await attempt.CancelAsync();
             }
         }

@@ -1,12 +1,14 @@
 using Grpc.Core;
 using Microkernel.Consensus.Storage;
-using Microkernel.Consensus.Transport;
 using Microkernel.Raft.V1;
 using Microsoft.AspNetCore.Connections.Features;
+using static Microkernel.Consensus.Transport.PeerAdmission;
 
 namespace Microkernel.Consensus.Transport;
 
-/// <summary>Receives the traffic of other members; mapped by the host with <c>MapGrpcService</c>.</summary>
+/// <summary>
+/// Receives snapshots, and the messages of members that have no link; mapped by the host with <c>MapGrpcService</c>.
+/// </summary>
 public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftService.RaftServiceBase
 {
     private static readonly TimeSpan ConnectionCloses = TimeSpan.FromMilliseconds(20);
@@ -27,23 +29,14 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
         var received = new ReceivedBatches();
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var confirming = ConfirmAsync(received, responseStream, ending.Token);
-        if (!transport.Incarnations.TryOpen(hello.From, hello.Instance))
-        {
-            throw Copied(hello);
-        }
-
+        transport.Admission.Open(hello);
         var isComplete = false;
         try
         {
             while (await requestStream.MoveNext(cancellation))
             {
-                if (!transport.Incarnations.TryHear(hello.From, hello.Instance))
-                {
-                    throw Copied(hello);
-                }
-
-                // A stream may have been opened before this member knew who belongs to the cluster.
-                CheckStorage(hello, Accept(hello));
+                transport.Admission.Hear(hello);
+                transport.Admission.Admit(hello, _ => true);
                 Take(requestStream.Current.Batch, hello, receiver);
                 received.Increment();
             }
@@ -129,21 +122,6 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
         return connection.ConnectionClosed.IsCancellationRequested;
     }
 
-    private static RpcException Error(StatusCode code, string detail) => new(new Status(code, detail));
-
-    private static RpcException Copied(Hello hello) => Error(
-        StatusCode.FailedPrecondition,
-        $"hello.instance: another process speaks for member {hello.From} now: two machines have the same identity, one is "
-        + "a copy of the other; switch the copy off, empty its data directory and its certificates, and let it join.");
-
-    private static void CheckStorage(Hello hello, IRaftReceiver receiver)
-    {
-        if (receiver.RefusalOf(hello.From, hello.StorageId) is { } refusal)
-        {
-            throw Error(StatusCode.FailedPrecondition, $"hello.storage_id: {refusal}");
-        }
-    }
-
     private static void Take(MessageBatch? batch, Hello hello, IRaftReceiver receiver)
     {
         if (batch is null)
@@ -153,15 +131,8 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
 
         for (var i = 0; i < batch.Messages.Count; i++)
         {
-            var message = batch.Messages[i];
-            if (message.From != hello.From || message.To != hello.To)
-            {
-                throw Error(
-                    StatusCode.PermissionDenied,
-                    $"A message from {message.From} to {message.To} on a stream from {hello.From} to {hello.To}.");
-            }
-
-            receiver.Receive(message);
+            PeerAdmission.CheckSender(batch.Messages[i], hello);
+            receiver.Receive(batch.Messages[i]);
         }
     }
 
@@ -208,46 +179,6 @@ public sealed class RaftTransportService(GrpcRaftTransport transport) : RaftServ
         }
     }
 
-    private IRaftReceiver Admit(Hello? hello, ServerCallContext context)
-    {
-        var receiver = Accept(hello);
-        if (transport.Options.Admit?.Invoke(context, hello!.From) == false)
-        {
-            throw Error(
-                StatusCode.PermissionDenied,
-                $"hello.from: {hello!.From} is not who the caller's certificate names.");
-        }
-
-        CheckStorage(hello!, receiver);
-        return receiver;
-    }
-
-    private IRaftReceiver Accept(Hello? hello)
-    {
-        var receiver = transport.Receiver ?? throw Error(StatusCode.Unavailable, "The member is not running.");
-        if (hello is null)
-        {
-            throw Error(StatusCode.InvalidArgument, "hello: missing.");
-        }
-
-        if (hello.ClusterId != receiver.ClusterId)
-        {
-            throw Error(
-                StatusCode.PermissionDenied,
-                $"hello.cluster_id: '{hello.ClusterId}'; this is a member of '{receiver.ClusterId}'.");
-        }
-
-        if (hello.To != receiver.MemberId)
-        {
-            throw Error(
-                StatusCode.PermissionDenied, $"hello.to: {hello.To}; this is member {receiver.MemberId}.");
-        }
-
-        if (hello.From == receiver.MemberId)
-        {
-            throw Error(StatusCode.InvalidArgument, $"hello.from: {hello.From} is this member's own id.");
-        }
-
-        return receiver;
-    }
+    private IRaftReceiver Admit(Hello? hello, ServerCallContext context) =>
+        transport.Admission.Admit(hello, from => transport.Options.Admit?.Invoke(context, from) != false);
 }

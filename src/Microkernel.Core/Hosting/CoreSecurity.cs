@@ -64,15 +64,17 @@ internal sealed partial class CoreSecurity : IDisposable
 
     /// <summary>Settings of Raft's transport: a member speaks only for itself.</summary>
     /// <param name="election">The silence that Raft bears; the transport turns to another address before that.</param>
-    public GrpcRaftTransportOptions RaftTransport(TimeSpan election)
+    /// <param name="threadStarted">Raises the threads that carry its messages.</param>
+    public GrpcRaftTransportOptions RaftTransport(TimeSpan election, Action threadStarted)
     {
+        bool IsMember(ulong id, string name) => _members?.Find(id) is not { } member || member.Name == name;
         var transport = new GrpcRaftTransportOptions
         {
             Scheme = Dialer.Scheme,
             ConfigureHandler = Dialer.Configure,
-            Admit = Tls is null
-                ? null
-                : (context, from) => _members?.Find(from) is not { } member || member.Name == Caller.Of(context).Name,
+            Admit = Tls is null ? null : (context, from) => IsMember(from, Caller.Of(context).Name),
+            LinkSecurity = Tls is null ? null : new RaftLinkSecurity(Tls, IsMember),
+            ThreadStarted = threadStarted,
         };
         if (transport.SilenceTimeout < election / 2)
         {

@@ -1,5 +1,6 @@
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Fencing;
@@ -28,12 +29,14 @@ internal sealed class EmbeddedCoreStore : CoreStore
     private RaftMember _raft = null!;
     private Task _completion = null!;
 
-    private EmbeddedCoreStore(CoreOptions options, CoreSecurity security, TimeProvider time, ILoggerFactory loggers)
+    private EmbeddedCoreStore(
+        CoreOptions options, CoreSecurity security, ProcessPriority priority, TimeProvider time, ILoggerFactory loggers)
     {
         (_options, _security) = (options, security);
         _stateMachine = new StoreStateMachine(time);
-        _transport = new GrpcRaftTransport(security.RaftTransport(options.RaftElection), time, loggers);
-        _lastContact = new LastContactTracker(time);
+        _transport = new GrpcRaftTransport(
+            security.RaftTransport(options.RaftElection, priority.RaiseThread), time, loggers);
+        _lastContact = new LastContactTracker(time, options.RaftHeartbeat);
         _contacts = new ContactTrackingTransport(_transport, _lastContact, _refused, options.Self);
     }
 
@@ -45,7 +48,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         CoreOptions options, CoreSecurity security, ProcessPriority priority, TimeProvider time, ILoggerFactory loggers,
         CancellationToken ct)
     {
-        var store = new EmbeddedCoreStore(options, security, time, loggers);
+        var store = new EmbeddedCoreStore(options, security, priority, time, loggers);
         var mark = new QuorumMark(
             options.DataDirectory, Path.GetDirectoryName(Path.GetFullPath(options.Socket))!,
             NodeIdentityFactory.ReadBootId());
@@ -72,7 +75,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
     public override void AddTo(IServiceCollection services)
     {
         services.AddSingleton<IRaftMember>(_raft).AddSingleton(_transport).AddSingleton(_lastContact)
-            .AddSingleton(_stateMachine);
+            .AddSingleton(_stateMachine).AddRaftLinks(_options.Listen);
         services.AddMicrokernelStore(_ => _raft, store =>
         {
             store.ClusterName = ClusterToken.ClusterId(_options.Cluster, _options.DataDirectory);

@@ -82,6 +82,13 @@ public sealed class TlsIdentity
     /// <summary>Tells whether a certificate that was accepted has expired since.</summary>
     public bool HasExpired(PeerIdentity peer, DateTimeOffset now) => peer?.NotAfter <= now && !IsExempt(peer);
 
+    /// <summary>Tells whether a certificate that was accepted has neither expired nor been revoked since.</summary>
+    public bool StillTrusts(PeerIdentity peer)
+    {
+        ArgumentNullException.ThrowIfNull(peer);
+        return !_state.Revoked.Contains(peer.Serial) && !HasExpired(peer, _time.GetUtcNow());
+    }
+
     /// <summary>Judges a certificate that somebody shows.</summary>
     /// <param name="shown">The certificate; null for none.</param>
     /// <param name="chain">What was sent along with it.</param>

@@ -63,18 +63,7 @@ public sealed class TlsOptionsFactory(
         var stream = new SslStream(inner, leaveInnerStreamOpen: false);
         try
         {
-            await stream.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
-            {
-                TargetHost = host,
-                ClientCertificateContext = identity.Own,
-                EnabledSslProtocols = SslProtocols.Tls13,
-                ApplicationProtocols = [SslApplicationProtocol.Http2],
-                AllowTlsResume = false,
-                AllowRenegotiation = false,
-                RemoteCertificateValidationCallback = (_, shown, chain, _) =>
-                    (peer = Accept(
-                        incoming: false, shown as X509Certificate2, chain, anyRole: false, out _)) is not null,
-            }, cancellationToken);
+            await stream.AuthenticateAsClientAsync(Outgoing(host, node => peer = node), cancellationToken);
         }
         catch
         {
@@ -85,9 +74,58 @@ public sealed class TlsOptionsFactory(
         return stream;
     }
 
+    /// <summary>Makes a connection between two nodes secure, by blocking calls.</summary>
+    /// <param name="inner">The connection.</param>
+    /// <param name="dialledHost">The other end, where this one has made the connection; else null.</param>
+    /// <exception cref="AuthenticationException">The other end is no node, or does not take this end.</exception>
+    public (SslStream Stream, PeerIdentity Peer) SecureBetweenNodes(Stream inner, string? dialledHost)
+    {
+        PeerIdentity? peer = null;
+        var stream = new SslStream(inner, leaveInnerStreamOpen: false);
+        try
+        {
+            if (dialledHost is null)
+            {
+                var options = Incoming();
+                options.RemoteCertificateValidationCallback = OnlyNodes(incoming: true, node => peer = node);
+                stream.AuthenticateAsServer(options);
+            }
+            else
+            {
+                stream.AuthenticateAsClient(Outgoing(dialledHost, node => peer = node));
+            }
+        }
+        catch
+        {
+            stream.Dispose();
+            throw;
+        }
+
+        return (stream, peer!);
+    }
+
     /// <summary>Ends connections that this program made to peers that are no longer trusted.</summary>
     public void EndDistrusted(IReadOnlySet<string> revoked, DateTimeOffset now) =>
         _dialled.End(peer => revoked.Contains(peer.Serial) || identity.HasExpired(peer, now));
+
+    private SslClientAuthenticationOptions Outgoing(string host, Action<PeerIdentity?> judged) => new()
+    {
+        TargetHost = host,
+        ClientCertificateContext = identity.Own,
+        EnabledSslProtocols = SslProtocols.Tls13,
+        ApplicationProtocols = [SslApplicationProtocol.Http2],
+        AllowTlsResume = false,
+        AllowRenegotiation = false,
+        RemoteCertificateValidationCallback = OnlyNodes(incoming: false, judged),
+    };
+
+    private RemoteCertificateValidationCallback OnlyNodes(bool incoming, Action<PeerIdentity?> judged) =>
+        (_, shown, chain, _) =>
+        {
+            var node = Accept(incoming, shown as X509Certificate2, chain, anyRole: false, out _);
+            judged(node);
+            return node is not null;
+        };
 
     private PeerIdentity? Accept(
         bool incoming, X509Certificate2? shown, X509Chain? chain, bool anyRole, out TlsRefusal refusal)

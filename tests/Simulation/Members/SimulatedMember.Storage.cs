@@ -102,6 +102,7 @@ internal sealed partial class SimulatedMember
 
         // As production has them.
         ElectionTicksMax = 4 * ElectionTicks,
+        LearnerPauseTicks = ElectionTicks + 1,
         WriteStallTicks = 4 * ElectionTicks,
     };
 }

@@ -59,7 +59,7 @@ internal sealed partial class SimulatedMember
     public int TickMs { get; }
 
     /// <summary>The world's milliseconds between two ticks.</summary>
-    private int TickPeriodMs => TickMs * _world.Options.TickFactor;
+    public int TickPeriodMs => TickMs * _world.Options.TickFactor;
 
     /// <summary>Called after each round of the state machine.</summary>
     public Action? RoundEnded { get; set; }

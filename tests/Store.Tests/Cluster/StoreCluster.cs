@@ -1,6 +1,7 @@
 using System.Net;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microkernel.Store.Backups;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -155,7 +156,7 @@ internal sealed class StoreMember(WebApplication app, RaftMember raft) : IAsyncD
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = null);
-        builder.Services.AddSingleton(transport);
+        builder.Services.AddSingleton(transport).AddRaftLinks();
         builder.Services.AddMicrokernelStore(_ => raft);
         string address = options.Peers.Single(peer => peer.Id == options.Id).Addresses[0];
         builder.WebHost.ConfigureKestrel(kestrel =>

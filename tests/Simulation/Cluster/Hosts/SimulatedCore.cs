@@ -71,7 +71,7 @@ internal sealed class SimulatedCore
             InitialCluster = [.. world.Hosts.Take((int)host.Id)
                 .Select(other => new ClusterMember(other.Name, other.Id, [$"{other.Name}:7400"], other.IsWitness))],
         };
-        var lastContact = new LastContactTracker(time);
+        var lastContact = new LastContactTracker(time, TimeSpan.FromMilliseconds(host.Member.TickPeriodMs));
         host.Member.Heard = lastContact.Note;
         var log = new RaftReplicatedLog(() => Raft, options.Cluster);
         var identity = new NodeIdentity(

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -11,7 +12,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Consensus.Tests.Cluster;
 
-/// <summary>Members in this process that reach each other over gRPC on loopback.</summary>
+/// <summary>Members in this process that reach each other on loopback.</summary>
 internal sealed class ClusterHost : IAsyncDisposable
 {
     private readonly Dictionary<ulong, Node> _nodes = [];
@@ -29,6 +30,9 @@ internal sealed class ClusterHost : IAsyncDisposable
     public string Directory { get; }
 
     public IReadOnlyList<RaftPeer> Peers { get; }
+
+    /// <summary>Members that take no links from their next start on, as those of version 0.1.0.</summary>
+    public HashSet<ulong> WithoutLinks { get; } = [];
 
     public IEnumerable<RaftMember> Members => _nodes.Values.Select(node => node.Member);
 
@@ -64,6 +68,8 @@ internal sealed class ClusterHost : IAsyncDisposable
     public RaftMember Member(ulong id) => _nodes[id].Member;
 
     public RegisterMachine Machine(ulong id) => _nodes[id].Machine;
+
+    public GrpcRaftTransport Transport(ulong id) => _nodes[id].App.Services.GetRequiredService<GrpcRaftTransport>();
 
     public string DirectoryOf(ulong id) => Path.Combine(Directory, $"node{id}");
 
@@ -167,12 +173,17 @@ internal sealed class ClusterHost : IAsyncDisposable
         System.IO.Directory.Delete(Directory, recursive: true);
     }
 
-    private static async Task<WebApplication> ServeAsync(GrpcRaftTransport transport, RaftPeer peer)
+    private async Task<WebApplication> ServeAsync(GrpcRaftTransport transport, RaftPeer peer)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = null);
         builder.Services.AddSingleton(transport);
+        if (!WithoutLinks.Contains(peer.Id))
+        {
+            builder.Services.AddRaftLinks();
+        }
+
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             foreach (var address in peer.Addresses)

@@ -1,0 +1,84 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Logging;
+
+namespace Microkernel.Consensus.Transport.Links;
+
+/// <summary>Listens in Kestrel's place: links go to the member, all other connections on to Kestrel.</summary>
+internal sealed class LinkListener : IConnectionListener
+{
+    private const int Backlog = 512;
+
+    /// <summary>TCP_DEFER_ACCEPT of tcp(7): a connection is accepted with its first bytes, or after a second.</summary>
+    private const int DeferAccept = 9;
+
+    private readonly Socket _socket;
+    private readonly LinkTable _links;
+    private readonly SocketConnectionContextFactory _connections;
+
+    public LinkListener(EndPoint endPoint, LinkTable links, ILogger logger)
+    {
+        try
+        {
+            _socket = SocketTransportOptions.CreateDefaultBoundListenSocket(endPoint);
+        }
+        catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
+        {
+            throw new AddressInUseException(exception.Message, exception);
+        }
+
+        _socket.SetRawSocketOption((int)SocketOptionLevel.Tcp, DeferAccept, BitConverter.GetBytes(1));
+        _socket.Listen(Backlog);
+        EndPoint = _socket.LocalEndPoint!;
+        _links = links;
+
+        // The thread of the pool that has the bytes also parses them, instead of waking another. No call waits for
+        // that thread: HTTP/2 runs each in a work item of its own.
+        _connections = new SocketConnectionContextFactory(
+            new SocketConnectionFactoryOptions { UnsafePreferInlineScheduling = true }, logger);
+    }
+
+    public EndPoint EndPoint { get; }
+
+    public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
+    {
+        while (true)
+        {
+            Socket? accepted = null;
+            try
+            {
+                accepted = await _socket.AcceptAsync(cancellationToken);
+                accepted.NoDelay = true;
+                if (!_links.TryAccept(accepted))
+                {
+                    return _connections.Create(accepted);
+                }
+            }
+            catch (Exception exception) when (exception is ObjectDisposedException
+                or SocketException { SocketErrorCode: SocketError.OperationAborted })
+            {
+                return null;
+            }
+            catch (SocketException)
+            {
+                // The caller has gone already.
+                accepted?.Dispose();
+            }
+        }
+    }
+
+    public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
+    {
+        _socket.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _socket.Dispose();
+        _connections.Dispose();
+        return ValueTask.CompletedTask;
+    }
+}
