@@ -35,8 +35,8 @@ public sealed class StoreOptions
     public long HistoryRevisionsMax { get; set; } = 200_000;
 
     /// <summary>
-    /// Gets or sets how often the leader looks for leases that are over and for space; 10 milliseconds to 1 second,
-    /// since it adds to a lease's time. Default 100 milliseconds.
+    /// Gets or sets how often the leader looks for leases that are over and for space, while there are leases or
+    /// writes; 10 milliseconds to 1 second, since it adds to a lease's time. Default 100 milliseconds.
     /// </summary>
     public TimeSpan UpkeepPeriod { get; set; } = TimeSpan.FromMilliseconds(100);
 

@@ -24,6 +24,7 @@ public sealed class StoreStateMachine(TimeProvider time) : IStateMachine
         {
             var result = _applier.Apply(parsed);
             _applier.Forget();
+            Replica.Changed();
             return result;
         }
     }

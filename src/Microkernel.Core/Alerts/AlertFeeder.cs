@@ -40,7 +40,10 @@ internal sealed partial class AlertFeeder(
         Channel.CreateBounded<Event>(
             new BoundedChannelOptions(OwnEventsMax) { FullMode = BoundedChannelFullMode.DropOldest });
 
+    private readonly Signal _changed = new();
     private TimeSpan _rest = Interval;
+
+    private bool IsIdle => tracker.Current is { Notifications: null } snapshot && !HasAlerts(snapshot);
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -51,11 +54,23 @@ internal sealed partial class AlertFeeder(
                 _own.Writer.TryWrite(happened);
             }
         };
+        tracker.Changed += () =>
+        {
+            if (!IsIdle)
+            {
+                _changed.Set();
+            }
+        };
         return base.StartAsync(cancellationToken);
     }
 
     protected override async Task TurnAsync(CancellationToken ct)
     {
+        if (IsIdle)
+        {
+            await _changed.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
+        }
+
         await Task.Delay(_rest, Time, ct);
         using var timeout = new CancellationTokenSource(CallTimeout, Time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);

@@ -15,7 +15,8 @@ internal sealed partial class DriverConnection : IAsyncDisposable
 
     private static readonly TimeSpan RedialMin = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RedialMax = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan BeatInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BeatInterval = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(5);
 
     private readonly IDisposable _channel;
@@ -217,7 +218,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         var isFirst = true;
         while (true)
         {
-            using var over = new CancellationTokenSource(BeatInterval * 5, _time);
+            using var over = new CancellationTokenSource(SilenceMax, _time);
             using var silence = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token, over.Token);
             bool more;
             try

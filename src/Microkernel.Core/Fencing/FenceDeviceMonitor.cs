@@ -18,15 +18,19 @@ internal sealed partial class FenceDeviceMonitor(
     FenceAgentMetadataStore agents,
     EventRecorder events, TimeProvider time, ILogger<FenceDeviceMonitor> logger) : BackgroundService
 {
+    /// <summary>Least time between two looks.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(LookInterval, time);
+        var changed = new Signal(rest: LookInterval);
+        quorum.Changed += changed.Set;
+        tracker.Changed += changed.Set;
         try
         {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
+            while (true)
             {
+                await changed.WaitAsync(quorum.IsLeader ? UntilDue() : Timeout.InfiniteTimeSpan, time, stoppingToken);
                 if (!quorum.IsLeader || !deviceClient.IsAvailable)
                 {
                     continue;
@@ -34,7 +38,7 @@ internal sealed partial class FenceDeviceMonitor(
 
                 var snapshot = tracker.Current;
                 foreach (var device in snapshot.OfKind(Object.SpecOneofCase.FenceDevice)
-                    .Where(device => IsDue(snapshot, device)))
+                    .Where(device => UntilDue(snapshot, device) <= TimeSpan.Zero))
                 {
                     await CheckAsync(snapshot, device.Name(), stoppingToken);
                 }
@@ -46,11 +50,19 @@ internal sealed partial class FenceDeviceMonitor(
         }
     }
 
-    private bool IsDue(ClusterSnapshot snapshot, Object device) =>
-        !snapshot.DeviceChecks.TryGetValue(device.Name(), out var last) ||
-        time.GetUtcNow() - last.Time.ToDateTimeOffset() >= EffectiveFenceDevice.Of(device.FenceDevice).MonitorInterval
-        ||
-        last.Time.ToDateTimeOffset() > time.GetUtcNow();
+    /// <summary>At most a minute, since the clock may be set meanwhile.</summary>
+    private TimeSpan UntilDue()
+    {
+        var snapshot = tracker.Current;
+        return snapshot.OfKind(Object.SpecOneofCase.FenceDevice).Select(device => UntilDue(snapshot, device))
+            .Append(TimeSpan.FromMinutes(1)).Min();
+    }
+
+    private TimeSpan UntilDue(ClusterSnapshot snapshot, Object device) =>
+        snapshot.DeviceChecks.TryGetValue(device.Name(), out var last)
+            && time.GetUtcNow() - last.Time.ToDateTimeOffset() is { Ticks: >= 0 } age
+            ? EffectiveFenceDevice.Of(device.FenceDevice).MonitorInterval - age
+            : TimeSpan.Zero;
 
     private async Task<string> AskAsync(ClusterSnapshot snapshot, string device, CancellationToken ct)
     {

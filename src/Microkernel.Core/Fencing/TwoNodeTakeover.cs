@@ -28,7 +28,7 @@ internal sealed partial class TwoNodeTakeover(
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Where the voters are not two, all that is looked for is that they become two.</summary>
+    /// <summary>With a quorum, all that is looked for is a core that has not worked for long.</summary>
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
@@ -134,21 +134,26 @@ internal sealed partial class TwoNodeTakeover(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(LookInterval, time);
+        var changed = new Signal();
+        quorum.Changed += changed.Set;
+        peers.Changed += () =>
+        {
+            if (!quorum.HasQuorum)
+            {
+                changed.Set();
+            }
+        };
         var apart = new PauseAwareStopwatch(time, IdleInterval);
-        var wasReady = false;
+        var (wasReady, hadQuorum) = (false, false);
         try
         {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
+            for (var wait = LookInterval; ; await changed.WaitAsync(wait, time, stoppingToken))
             {
                 var status = raft.Status;
                 var isPair = TakeoverPolicy.Other(status) is not null;
-                var period = isPair ? LookInterval : IdleInterval;
-                if (timer.Period != period)
-                {
-                    timer.Period = period;
-                }
-
+                wait = isPair && !status.HasQuorum ? LookInterval
+                    : isPair || status.Voters.Count <= 2 ? IdleInterval
+                    : Timeout.InfiniteTimeSpan;
                 var isReady = isPair && TakeoverPolicy.HasAll(status);
                 if (isReady && !wasReady)
                 {
@@ -156,11 +161,12 @@ internal sealed partial class TwoNodeTakeover(
                 }
 
                 wasReady = isReady;
-                if (status.HasQuorum)
+                if (status.HasQuorum || hadQuorum)
                 {
                     apart.Restart();
                 }
 
+                hadQuorum = status.HasQuorum;
                 Volatile.Write(ref _apartTicks, apart.Look().Ticks);
                 if (status.IsWaitingForOthers)
                 {

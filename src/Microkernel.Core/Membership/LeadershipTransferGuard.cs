@@ -15,10 +15,23 @@ internal sealed partial class LeadershipTransferGuard(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    private readonly Signal _changed = new();
     private int _unfit;
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        quorum.Changed += _changed.Set;
+        return base.StartAsync(cancellationToken);
+    }
 
     protected override async Task TurnAsync(CancellationToken ct)
     {
+        while (!quorum.IsLeader)
+        {
+            _unfit = 0;
+            await _changed.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
+        }
+
         await Task.Delay(Interval, Time, ct);
         var snapshot = tracker.Current;
         var successor = quorum is { IsLeader: true, HasQuorum: true }

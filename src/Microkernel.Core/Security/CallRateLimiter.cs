@@ -1,5 +1,5 @@
-using System.Threading.RateLimiting;
 using Microkernel.Core.Audit;
+using Microkernel.Core.Threading;
 using Microkernel.Security.Identities;
 
 namespace Microkernel.Core.Security;
@@ -8,7 +8,7 @@ namespace Microkernel.Core.Security;
 /// Limits the call rate of each caller, so that a program in a loop cannot starve the node. Nodes are not limited:
 /// their calls are the cluster's own work.
 /// </summary>
-internal sealed class CallRateLimiter : IDisposable
+internal sealed class CallRateLimiter(TimeProvider time)
 {
     /// <summary>Calls a second that one caller may make for long.</summary>
     public const int PerSecond = 2_000;
@@ -16,27 +16,56 @@ internal sealed class CallRateLimiter : IDisposable
     /// <summary>Calls that one caller may make at once after a rest.</summary>
     public const int Burst = 10_000;
 
-    private const int RefillsPerSecond = 10;
+    private static readonly TimeSpan BurstTime = TimeSpan.FromSeconds((double)Burst / PerSecond);
 
-    private readonly PartitionedRateLimiter<Caller> _limiter = PartitionedRateLimiter.Create<Caller, string>(caller =>
-        (caller.Role & Role.Node) != 0
-            ? RateLimitPartition.GetNoLimiter("")
-            : RateLimitPartition.GetTokenBucketLimiter(
-                caller.Role == Role.None ? caller.Origin : $"{caller.Role} {caller.Name}",
-                _ => new TokenBucketRateLimiterOptions
-                {
-                    TokenLimit = Burst,
-                    TokensPerPeriod = PerSecond / RefillsPerSecond,
-                    ReplenishmentPeriod = TimeSpan.FromSeconds(1) / RefillsPerSecond,
-                    QueueLimit = 0,
-                }));
+    private readonly Lock _lock = new();
+
+    /// <summary>
+    /// For each caller, when its calls so far are paid for at the allowed rate. This takes no timer; the runtime's
+    /// limiters wake ten times a second.
+    /// </summary>
+    private readonly Dictionary<(Role Role, string Name), TimeSpan> _paidAt = [];
+
+    private TimeSpan _sweptAt;
 
     /// <summary>Counts a call; answers whether it may be made now.</summary>
     public bool TryTake(Caller caller)
     {
-        using var lease = _limiter.AttemptAcquire(caller);
-        return lease.IsAcquired;
+        if ((caller.Role & Role.Node) != 0)
+        {
+            return true;
+        }
+
+        var key = (caller.Role, caller.Role == Role.None ? caller.Origin : caller.Name);
+        lock (_lock)
+        {
+            var now = time.Uptime();
+            Sweep(now);
+            var paidAt = (_paidAt.TryGetValue(key, out var before) && before > now ? before : now) + BurstTime / Burst;
+            if (paidAt - now > BurstTime)
+            {
+                return false;
+            }
+
+            _paidAt[key] = paidAt;
+            return true;
+        }
     }
 
-    public void Dispose() => _limiter.Dispose();
+    private void Sweep(TimeSpan now)
+    {
+        if (now - _sweptAt < BurstTime)
+        {
+            return;
+        }
+
+        _sweptAt = now;
+        foreach (var (key, paidAt) in _paidAt)
+        {
+            if (paidAt <= now)
+            {
+                _paidAt.Remove(key);
+            }
+        }
+    }
 }

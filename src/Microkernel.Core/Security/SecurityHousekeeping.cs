@@ -18,14 +18,20 @@ internal sealed partial class SecurityHousekeeping(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2), CallTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>What has expired is refused at once; this is only how soon it is deleted.</summary>
+    private static readonly TimeSpan ExpiryInterval = TimeSpan.FromSeconds(10);
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
+        var changed = new Signal(rest: Interval);
+        quorum.Changed += changed.Set;
+        tracker.Changed += changed.Set;
         while (!stoppingToken.IsCancellationRequested)
         {
             try
             {
-                await timer.WaitForNextTickAsync(stoppingToken);
+                await changed.WaitAsync(
+                    quorum.IsLeader ? ExpiryInterval : Timeout.InfiniteTimeSpan, time, stoppingToken);
                 await FetchKeysAsync(stoppingToken);
                 if (!quorum.IsLeader)
                 {
@@ -38,6 +44,7 @@ internal sealed partial class SecurityHousekeeping(
             catch (Exception e) when (!stoppingToken.IsCancellationRequested)
             {
                 LogFailed(logger, e.Message);
+                changed.Set();
             }
             catch (OperationCanceledException)
             {

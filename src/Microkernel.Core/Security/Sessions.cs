@@ -31,6 +31,8 @@ internal sealed partial class Sessions(
     private readonly ConcurrentDictionary<string, (IDictionary<string, TokenRecord> Sessions, long Received)> _copies =
         new();
 
+    private readonly Signal _added = new();
+
     /// <summary>Finds a token of any kind by its number; null when there is none.</summary>
     public TokenRecord? FindToken(string id)
     {
@@ -72,6 +74,7 @@ internal sealed partial class Sessions(
         }
 
         _unstored[id] = session;
+        _added.Set();
         await ShareAsync(ct);
     }
 
@@ -114,6 +117,7 @@ internal sealed partial class Sessions(
         if (!quorum.HasQuorum && sessions.Values.All(session => session is { IsSession: true, NotAfter: not null }))
         {
             _copies[node] = (sessions, Time.GetTimestamp());
+            _added.Set();
         }
     }
 
@@ -146,6 +150,11 @@ internal sealed partial class Sessions(
 
     protected override async Task TurnAsync(CancellationToken ct)
     {
+        if (_unstored.IsEmpty && _copies.IsEmpty)
+        {
+            await _added.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
+        }
+
         await Task.Delay(Interval, Time, ct);
         await SettleAsync(ct);
     }

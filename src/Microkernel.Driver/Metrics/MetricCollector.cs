@@ -11,7 +11,7 @@ internal sealed class MetricCollector : IDisposable
 
     private readonly Lock _lock = new();
     private readonly MeterListener _listener = new();
-    private readonly SortedDictionary<string, MetricSeries> _series = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, MetricSeries> _series = [];
 
     public MetricCollector()
     {
@@ -41,7 +41,7 @@ internal sealed class MetricCollector : IDisposable
         _listener.RecordObservableInstruments();
         lock (_lock)
         {
-            return [.. _series.Values.Select(series => series.ToMetric())];
+            return [.. _series.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => pair.Value.ToMetric())];
         }
     }
 
@@ -49,7 +49,7 @@ internal sealed class MetricCollector : IDisposable
 
     private void Record(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
-        var labels = new MetricLabels(tags);
+        var labels = tags.IsEmpty ? MetricLabels.None : new MetricLabels(tags);
         lock (_lock)
         {
             if (!_series.TryGetValue(instrument.Name, out var series))

@@ -5,6 +5,8 @@ namespace Microkernel.Driver;
 /// <summary>Labels of one sample; equal when all names and values are.</summary>
 internal sealed class MetricLabels : IEquatable<MetricLabels>
 {
+    public static readonly MetricLabels None = new([]);
+
     private readonly string _key;
 
     public MetricLabels(ReadOnlySpan<KeyValuePair<string, object?>> tags)

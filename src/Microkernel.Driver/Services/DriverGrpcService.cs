@@ -104,9 +104,18 @@ internal sealed class DriverGrpcService(
         using var subscription = state.Subscribe();
         try
         {
-            while (true)
+            // One wait lasts for many beats: to cancel it would cost each of them an exception.
+            for (Task? news = null; ;)
             {
-                await responseStream.WriteAsync(await NextAsync(subscription, beat, ends.Token), ends.Token);
+                news ??= subscription.Reader.WaitToReadAsync(ends.Token).AsTask();
+                await news.WaitAsync(beat, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                if (news.IsCompleted)
+                {
+                    await news;
+                    news = null;
+                }
+
+                await responseStream.WriteAsync(state.NextOrBeat(subscription), ends.Token);
             }
         }
         catch (StateQueueFullException e)
@@ -121,22 +130,6 @@ internal sealed class DriverGrpcService(
         {
             // The reader has gone.
         }
-    }
-
-    private async Task<WatchStateResponse> NextAsync(
-        StateSubscription subscription, TimeSpan beat, CancellationToken cancellationToken)
-    {
-        using var silence = new CancellationTokenSource(beat, time);
-        using var ended = cancellationToken.UnsafeRegister(_ => silence.Cancel(), null);
-        try
-        {
-            await subscription.Reader.WaitToReadAsync(silence.Token);
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // Nothing for the length of a beat.
-        }
-        return state.NextOrBeat(subscription);
     }
 
     private static TimeSpan BeatInterval(Duration? requested)

@@ -11,6 +11,9 @@ internal sealed class CompactionSchedule(StoreOptions options, TimeProvider time
     private readonly Queue<(long At, long Revision)> _notes = new();
     private long _lastNote;
 
+    /// <summary>Gets how often <see cref="Next"/> is to be asked while nothing is written.</summary>
+    public TimeSpan Period => options.HistoryKept / NotesPerPeriod ?? Timeout.InfiniteTimeSpan;
+
     /// <summary>Returns the revision to compact to now, or 0.</summary>
     /// <param name="revision">The store's revision.</param>
     /// <param name="compactRevision">What it was last compacted to.</param>

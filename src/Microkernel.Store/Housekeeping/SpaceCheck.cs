@@ -20,6 +20,10 @@ internal sealed class SpaceCheck(StoreReplica replica, StoreOptions options, Tim
 
     private long? _reclaimedAt;
 
+    /// <summary>Gets whether there is nothing to do until more is written; the caller holds the gate.</summary>
+    public bool IsAmple =>
+        !replica.Contents.Alarms.NoSpace && replica.Contents.Keys.SizeBytes <= options.QuotaBytes * ShortAbove;
+
     /// <summary>Returns the revision up to which history has to go because space is short, or 0.</summary>
     public long NextReclaim()
     {

@@ -21,18 +21,19 @@ internal sealed partial class StoreHousekeeping(
     {
         // Observed for as long as the store is looked after.
         using var observed = metrics;
-        using var timer = new PeriodicTimer(store.Options.UpkeepPeriod, store.Time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        while (true)
         {
-            Forget();
-            if (store.Log.LeaderId != store.Log.MemberId)
-            {
-                continue;
-            }
-
+            await Task.Delay(store.Options.UpkeepPeriod, store.Time, stoppingToken);
+            var idle = Forget();
             try
             {
-                await RunAsync(stoppingToken);
+                if (store.Log.LeaderId == store.Log.MemberId)
+                {
+                    await RunAsync(stoppingToken);
+                }
+
+                await idle.WaitAsync(_compaction.Period, store.Time, stoppingToken)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             catch (StoreException e)
             {
@@ -75,11 +76,15 @@ internal sealed partial class StoreHousekeeping(
         }
     }
 
-    private void Forget()
+    /// <summary>Frees some of what was compacted; returns what ends when there may be work for a next round.</summary>
+    private Task Forget()
     {
         lock (store.Replica.Gate)
         {
-            store.Replica.Contents.Keys.Forget(changesMax: 2048);
+            var contents = store.Replica.Contents;
+            return contents.Keys.Forget(changesMax: 2048) && contents.Leases.Count == 0 && _space.IsAmple
+                ? store.Replica.NextChange()
+                : Task.CompletedTask;
         }
     }
 

@@ -6,6 +6,8 @@ namespace Microkernel.Store.Replication;
 /// <summary>This member's copy of the store, and who watches it.</summary>
 internal sealed class StoreReplica
 {
+    private TaskCompletionSource? _nextChange;
+
     public StoreReplica()
     {
         Contents = new StoreContents(Gate);
@@ -29,6 +31,16 @@ internal sealed class StoreReplica
         }
     }
 
+    /// <summary>Returns what ends with the next command or snapshot; the caller holds the gate.</summary>
+    public Task NextChange() => (_nextChange ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+
+    /// <summary>Notes that a command was applied; the caller holds the gate.</summary>
+    public void Changed()
+    {
+        _nextChange?.SetResult();
+        _nextChange = null;
+    }
+
     /// <summary>Takes over a state that the leader sent.</summary>
     public void Replace(StoreContents contents)
     {
@@ -37,6 +49,7 @@ internal sealed class StoreReplica
             long before = Contents.Keys.Revision;
             Contents = contents;
             Watches.Restart(before);
+            Changed();
         }
     }
 }

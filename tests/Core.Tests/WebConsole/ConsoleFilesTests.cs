@@ -11,7 +11,7 @@ namespace Microkernel.Core.Tests.WebConsole;
 public sealed class ConsoleFilesTests : IDisposable
 {
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("console");
-    private readonly CallRateLimiter _rateLimiter = new();
+    private readonly CallRateLimiter _rateLimiter = new(TimeProvider.System);
     private readonly string _installed;
 
     public ConsoleFilesTests()
@@ -26,7 +26,6 @@ public sealed class ConsoleFilesTests : IDisposable
 
     public void Dispose()
     {
-        _rateLimiter.Dispose();
         _root.Delete(recursive: true);
     }
 

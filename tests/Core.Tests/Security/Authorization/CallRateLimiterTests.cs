@@ -4,24 +4,24 @@ using Microkernel.Security.Identities;
 
 namespace Microkernel.Security.Tests.Authorization;
 
-public sealed class CallRateLimiterTests : IDisposable
+public sealed class CallRateLimiterTests
 {
-    private readonly CallRateLimiter _rateLimiter = new();
+    private readonly ManualTime _time = new();
+    private readonly CallRateLimiter _rateLimiter;
 
-    public void Dispose() => _rateLimiter.Dispose();
+    public CallRateLimiterTests() => _rateLimiter = new CallRateLimiter(_time);
 
     [Fact]
     public void Caller_InALoop_IsStoppedAndOthersAreNot()
     {
         var loop = new Caller(Role.Viewer, "loop", "1", "10.0.0.1");
-        // Some are given back meanwhile, so that a slow machine needs more of them.
-        var taken = 0;
-        while (_rateLimiter.TryTake(loop) && taken < 100 * CallRateLimiter.Burst)
-        {
-            taken++;
-        }
+        int Taken() => Enumerable.Range(0, 2 * CallRateLimiter.Burst).Count(_ => _rateLimiter.TryTake(loop));
 
-        Assert.InRange(taken, CallRateLimiter.Burst, (100 * CallRateLimiter.Burst) - 1);
+        Assert.Equal(CallRateLimiter.Burst, Taken());
+        _time.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal(CallRateLimiter.PerSecond, Taken());
+        _time.Advance(TimeSpan.FromHours(1));
+        Assert.Equal(CallRateLimiter.Burst, Taken());
         Assert.True(_rateLimiter.TryTake(loop with { Name = "anna" }));
         Assert.True(_rateLimiter.TryTake(Caller.Stranger("10.0.0.1")));
     }
