@@ -4,7 +4,10 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Drivers.Iscsi.Sessions;
 
 /// <summary>A login that shall be, with the sessions that there are.</summary>
-internal sealed class Login(SessionSpec spec, SessionTree tree) : IDisposable
+/// <param name="spec">What is declared.</param>
+/// <param name="tree">The sessions of this host.</param>
+/// <param name="started">Has a note of each optional login that was started, by its target.</param>
+internal sealed class Login(SessionSpec spec, SessionTree tree, ResourceNotes started) : IDisposable
 {
     // Who logs in and who logs out take turns: no login may come after the resource was stopped.
     private readonly SemaphoreSlim _turn = new(1);
@@ -44,7 +47,7 @@ internal sealed class Login(SessionSpec spec, SessionTree tree) : IDisposable
     public ResourceResult Look()
     {
         var sessions = Sessions;
-        if (sessions.Count == 0)
+        if (sessions.Count == 0 && !(spec.IsOptional && started.Find(spec.Target) is not null))
         {
             return new ResourceResult(
                 Outcome.NotRunning, ResourceState.Stopped, $"there is no session with {spec.Target}");
@@ -60,7 +63,7 @@ internal sealed class Login(SessionSpec spec, SessionTree tree) : IDisposable
         var reason = $"{spec.Portals.Count - down.Count} of {spec.Portals.Count} portals of {spec.Target} work: "
             + $"no session at {string.Join(", ", down)}";
         // While a session may come back the disks wait for it; that is no reason to take the resource away.
-        return sessions.Any(session => session.IsUp || session.IsRecovering)
+        return spec.IsOptional || sessions.Any(session => session.IsUp || session.IsRecovering)
             ? new ResourceResult(Outcome.Ok, ResourceState.Started, reason)
             : new ResourceResult(
                 Outcome.Failed, ResourceState.Failed, $"{reason}, and open-iscsi has given up waiting");

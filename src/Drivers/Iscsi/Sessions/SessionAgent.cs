@@ -15,6 +15,7 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
 
     private readonly Initiator _initiator;
     private readonly SessionTree _tree = new();
+    private readonly ResourceNotes _started = new("/run/microkernel/iscsi");
     private readonly IDriverSession _rights;
     private readonly ResourceWatch<Login> _watch;
 
@@ -35,7 +36,8 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
-        var login = new Login(SessionSpecReader.Read(new ParameterReader(operation.Parameters, operation.Node)), _tree);
+        var login = new Login(
+            SessionSpecReader.Read(new ParameterReader(operation.Parameters, operation.Node)), _tree, _started);
         switch (operation.Action)
         {
             case ResourceAction.Start:
@@ -79,6 +81,12 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
     {
         var failures = await Task.WhenAll(login.Missing.Select(portal => TryLoginAsync(login.Spec, portal, deadline)));
         var failure = failures.FirstOrDefault(failure => failure is not null);
+        // What is wrong on this host, as a missing daemon or a wrong password, does not pass when the target is back.
+        if (login.Spec.IsOptional && failure?.Result.Outcome != Outcome.FailedHere)
+        {
+            _started.Write(login.Spec.Target, resource);
+        }
+
         var seen = login.Look();
         if (seen.State != ResourceState.Started)
         {
@@ -136,6 +144,7 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
         RefuseIfHeld(login.Sessions.SelectMany(session => session.Disks));
         var known = Known(login.Spec) ?? login;
         _watch.Remove(resource);
+        _started.Remove(login.Spec.Target);
         await known.ChangeAsync(() => _initiator.LogoutAsync(login.Spec.Target, deadline), isLast: true, deadline);
         return login.Sessions.Count == 0
             ? new ResourceResult(Outcome.Ok, ResourceState.Stopped)

@@ -38,6 +38,12 @@ internal static class SessionCatalogue
                 Name = "interface", PerNode = true, Type = ParameterType.String, DefaultValue = "default",
                 Summary = "Interface record of open-iscsi (iscsiadm -m iface) that the sessions go by.",
             },
+            new Parameter
+            {
+                Name = "optional", Type = ParameterType.Boolean, DefaultValue = "false",
+                Summary = "Whether it starts and runs also while the target is away, as for a leg of md:array. It logs "
+                    + "in as soon as it can.",
+            },
             Time("login-timeout", "Time for one login."),
             new Parameter
             {

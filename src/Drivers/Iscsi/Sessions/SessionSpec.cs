@@ -13,4 +13,8 @@ internal sealed record SessionSpec(
     string Interface,
     string? InitiatorName,
     ChapUser? Discovery,
-    IReadOnlyDictionary<string, string> Record);
+    IReadOnlyDictionary<string, string> Record)
+{
+    /// <summary>Whether the resource runs also while the target is away.</summary>
+    public bool IsOptional { get; init; }
+}

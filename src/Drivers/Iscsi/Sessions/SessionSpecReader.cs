@@ -44,7 +44,10 @@ internal static class SessionSpecReader
 
         return new SessionSpec(
             target, portals, network, name, ChapParameters.Read(given, "discovery-user", "discovery-password"),
-            ReadRecord(given));
+            ReadRecord(given))
+        {
+            IsOptional = given.Flag("optional") ?? false,
+        };
     }
 
     private static Dictionary<string, string> ReadRecord(ParameterReader given)
