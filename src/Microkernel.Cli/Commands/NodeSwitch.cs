@@ -72,6 +72,8 @@ internal sealed record NodeSwitch(
         {
             Undo = undo,
             AwaitsOthers = this != Down && this != Up,
+            Postponed = status => status.Nodes.Where(node => Empties && isMeant(node.Name) && node.Needed.Length > 0)
+                .Select(node => $"{node.Name} waits, because {node.Needed}").FirstOrDefault(),
             Whole = status => status.Nodes.Where(node => isMeant(node.Name))
                 .Select(node => Missing(status, node) is { } why ? $"{node.Name}: {why}" : null)
                 .DefaultIfEmpty("there is no such node").FirstOrDefault(why => why is not null),

@@ -41,9 +41,17 @@ internal sealed class RollingPatch(CommandSession session, PatchOptions options)
         try
         {
             var status = await session.ReadStatusAsync("Asking for the status", cancellation);
-            var report = ClusterHealthCheck.Problem(status) is { } problem
-                ? throw Stop($"The cluster is not well: {problem}.")
-                : await DrillAsync(mayWait: false, cancellation);
+            if (ClusterHealthCheck.Problem(status) is { } problem)
+            {
+                throw Stop($"The cluster is not well: {problem}.");
+            }
+
+            if (Needed(status) is not null)
+            {
+                await UntilStatusAsync("Waiting until each host can be spared", Needed, cancellation);
+            }
+
+            var report = await DrillAsync(mayWait: false, cancellation);
             foreach (var node in nodes)
             {
                 await LeaveAsync(node, report, cancellation);
@@ -139,7 +147,8 @@ internal sealed class RollingPatch(CommandSession session, PatchOptions options)
         }, cancellation);
         _state = $"{node} is patched and back in service. ";
         await UntilStatusAsync(
-            $"Waiting for {node}", status => ClusterHealthCheck.Problem(status) ?? Resync(status), cancellation);
+            $"Waiting for {node}", status => ClusterHealthCheck.Problem(status) ?? Resync(status) ?? Needed(status),
+            cancellation);
         var report = await DrillAsync(mayWait: true, cancellation);
         session.Remark($"{node}: done.", Tone.Good);
         return report;
@@ -185,6 +194,9 @@ internal sealed class RollingPatch(CommandSession session, PatchOptions options)
         where instance.Progress is not null
         select $"{resource.Name} on {instance.Node}: {instance.Progress.Percent} %, {instance.Progress.Activity}")
             .FirstOrDefault();
+
+    private static string? Needed(GetStatusResponse status) => status.Nodes.Where(node => node.Needed.Length > 0)
+        .Select(node => $"{node.Name}: {node.Needed}").FirstOrDefault();
 
     private static string? NewFailure(GetStatusResponse before, GetStatusResponse now) => (
         from resource in now.Resources

@@ -18,16 +18,18 @@ internal sealed class EndGoal(string doing, Func<ResourceStatus, InstanceStatus,
 
     /// <inheritdoc/>
     public override string? Missing(GetStatusResponse status) => Whole is not null
-        ? Whole(status)
+        ? Postponed(status) ?? Whole(status)
         : Instances(status).Select(one => $"{one.Name} is {one.State.ToString().ToLowerInvariant()} on {one.Node}")
             .FirstOrDefault();
 
     /// <inheritdoc/>
-    public override IEnumerable<string> Obstacles(Outlook outlook) => Instances(outlook.Status)
-        .Where(instance => !Ends(instance, outlook)).Select(instance => outlook.WhyStays(instance.Name, instance.Node));
+    public override IEnumerable<string> Obstacles(Outlook outlook) => Postponed(outlook.Status) is { } why
+        ? [why]
+        : Instances(outlook.Status).Where(instance => !Ends(instance, outlook))
+            .Select(instance => outlook.WhyStays(instance.Name, instance.Node));
 
     /// <inheritdoc/>
-    public override bool IsDecided(Outlook outlook) => outlook.KnowsWhatRuns;
+    public override bool IsDecided(Outlook outlook) => outlook.KnowsWhatRuns && Postponed(outlook.Status) is null;
 
     private bool Ends(InstanceStatus instance, Outlook outlook) =>
         outlook.ActionsOf(Outlook.ResourceOf(instance.Name)).Concat(outlook.ActionsOf(string.Empty)).Any(action =>

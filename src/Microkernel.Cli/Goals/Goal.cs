@@ -19,6 +19,11 @@ internal abstract class Goal(string doing)
     /// <summary>Gets whether a wait includes what the change sets in motion for other resources.</summary>
     public bool AwaitsOthers { get; init; } = true;
 
+    /// <summary>
+    /// Gets what tells why the cluster puts the request off until something has ended by itself; null when it does not.
+    /// </summary>
+    public Func<GetStatusResponse, string?> Postponed { get; init; } = _ => null;
+
     /// <summary>Returns what is not so yet; null when all is.</summary>
     public abstract string? Missing(GetStatusResponse status);
 

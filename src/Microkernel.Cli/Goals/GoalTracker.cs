@@ -138,6 +138,12 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
                     return outlook;
                 }
 
+                // A resync takes hours: unless the user has set a limit, the time begins when it has ended.
+                if (session.GivenTimeout is null && goal.Postponed(status) is not null)
+                {
+                    begun = looked;
+                }
+
                 (last, obstacles) = (outlook, missing is null ? [] : Outlooks.Few(goal.Obstacles(outlook)));
                 // An operator who forces it knows of an obstacle, and wants the rest done: a host that shuts down, for
                 // one.

@@ -37,7 +37,8 @@ internal sealed class LocalNode(
         var fileError = await PutFilesAsync(request, await tracker.WaitForAsync(request.Revision, ct), ct);
         var snapshot = tracker.Current;
         var activates = request.Order is Order.Start or Order.Promote or Order.MigrateFrom or Order.Expect;
-        if (activates && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true })
+        if (activates && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true }
+            && !NeededNodes.Of(snapshot).ContainsKey(self.Node))
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition, $"{self.Node} leaves and starts nothing"));
         }
@@ -45,7 +46,8 @@ internal sealed class LocalNode(
         // An action may have waited for notifications meanwhile, and 'standby --wait' ends when nothing is recorded
         // here.
         if (request.Order is Order.Start or Order.Expect
-            && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Standby: true })
+            && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Standby: true }
+            && !NeededNodes.Of(snapshot).ContainsKey(self.Node))
         {
             throw new RpcException(
                 new Status(StatusCode.FailedPrecondition, $"{self.Node} is in standby and starts nothing"));

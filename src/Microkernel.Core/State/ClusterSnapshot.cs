@@ -226,6 +226,9 @@ internal sealed record ClusterSnapshot
     /// <summary>Whether the cluster acts on a resource, on nodes that are not in maintenance.</summary>
     public bool IsManaged(Object resource) => resource.Resource.IsManaged(GroupOf(resource), Cluster);
 
+    /// <summary>Whether a resource or its group is to be stopped.</summary>
+    public bool IsDisabled(Object resource) => resource.Resource.IsDisabled(GroupOf(resource));
+
     /// <summary>Names of the resources whose instances are numbered: those of globally unique clones.</summary>
     public IReadOnlySet<string> UniqueClones => Index.UniqueClones;
 

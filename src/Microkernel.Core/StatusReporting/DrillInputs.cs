@@ -62,6 +62,10 @@ internal static class DrillInputs
             {
                 yield return $"{at.Node} {at.Name} {attribute.Value.Length}";
             }
+            else if (at.Name.StartsWith("needs:", StringComparison.Ordinal))
+            {
+                yield return $"{at.Node} {at.Name} {attribute.Value}";
+            }
             else if (at.Name.StartsWith("progress:", StringComparison.Ordinal))
             {
                 yield return $"{at.Node} {at.Name}";

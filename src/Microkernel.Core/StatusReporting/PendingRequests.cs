@@ -40,7 +40,8 @@ internal sealed class PendingRequests(
         foreach (var node in status.Nodes)
         {
             var name = node.Name;
-            string? Obstacle() => ObstacleOf(Copies((_, instance) => instance.Node == name));
+            string? Obstacle() =>
+                node.Needed.Length > 0 ? node.Needed : ObstacleOf(Copies((_, instance) => instance.Node == name));
             if (snapshot.FenceRequests.GetValueOrDefault(name) is { } fence)
             {
                 yield return Make(PendingKind.Fence, "Node", name, "is to be fenced", "",

@@ -3,6 +3,7 @@ using Microkernel.Core.Attributes;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.HostHealth;
 using Microkernel.Core.Membership;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Transitions;
 using Microkernel.Driver.V1;
@@ -49,6 +50,11 @@ internal sealed class StatusBuilder(
         };
         response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).OrderBy(node => node.Name(), NameOrder.Instance)
             .Select(node => NodeOf(snapshot, node)));
+        foreach (var (name, why) in NeededNodes.Of(snapshot))
+        {
+            response.Nodes.First(node => node.Name == name).Needed = why;
+        }
+
         response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(snapshot, ring)));
         var heldUp = plans.ReadHeldUp();
         response.Resources.Add(ResourceStatuses.Of(

@@ -41,6 +41,7 @@ internal sealed class SchedulerInputs
 
         var told = _dampening.Settle(snapshot, uptime);
         var byResource = underWay.GroupBy(key => key.Resource).ToDictionary(keys => keys.Key, keys => keys.ToHashSet());
+        var needed = NeededNodes.Of(snapshot);
         return new SchedulerInput
         {
             Time = now,
@@ -50,7 +51,8 @@ internal sealed class SchedulerInputs
             Nodes =
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
-                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now)),
+                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now))
+                    .Select(one => needed.ContainsKey(one.Name) ? one with { Standby = false, Leaving = false } : one),
             ],
             Moves =
             [

@@ -106,6 +106,7 @@ internal static partial class HostRequirements
             _ when value.Length == 0 => null,
             // What the agent makes itself.
             ("Filesystem", "directory") => null,
+            (_, "device") when resource.Agent == "md:array" => null,
             _ when resource.Agent == "drbd:resource" && name.EndsWith("device", StringComparison.Ordinal) => null,
             ("Filesystem", "device") when DiskLabel().Match(value) is { Success: true } label =>
                 Ask(

@@ -46,6 +46,13 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
 
     public IEnumerable<DrillFinding> Judge()
     {
+        if (snapshot.Status.Nodes.FirstOrDefault(node => node.Name == lost) is { Needed.Length: > 0 } needed)
+        {
+            yield return Finding.Of(
+                DrillWeight.Obstacle, DrillCheck.Replica, "Node", lost, needed.Needed,
+                "Bring back what is missing, and wait until it is in sync.");
+        }
+
         foreach (var (resource, role) in Missing.DistinctBy(one => snapshot.WholeOf(one.Resource)))
         {
             var name = snapshot.WholeOf(resource);

@@ -29,6 +29,9 @@ public sealed class PlannedCluster : IAsyncDisposable
     /// <summary>Gets the actions that fail, as "start web on b".</summary>
     public HashSet<string> Failing { get; } = [];
 
+    /// <summary>Gets or sets for how many more questions for the status an array cannot spare node a.</summary>
+    public int NeededLooks { get; set; }
+
     /// <summary>Gets the actions that were carried out, in the same words.</summary>
     public List<string> Done { get; } = [];
 
@@ -135,7 +138,7 @@ public sealed class PlannedCluster : IAsyncDisposable
                     Name = node.Name(),
                     Id = node.Node.Id,
                     Condition = NodeCondition.Online,
-                    Standby = node.Node.Standby || supposed.StandbyNodes.Contains(node.Name()),
+                    Standby = (node.Node.Standby || supposed.StandbyNodes.Contains(node.Name())) && NeededLooks == 0,
                     Leaving = node.Node.Leave,
                     Maintenance = node.Node.Maintenance,
                     Resources = [.. _seen.Where(one => one.Key.Node == node.Name()).Select(one => one.Value)],
@@ -148,6 +151,7 @@ public sealed class PlannedCluster : IAsyncDisposable
     private GetStatusResponse Advance()
     {
         var (status, plan) = (Status(), PlanOf(new GetPlanRequest()));
+        NeededLooks = Math.Max(0, NeededLooks - 1);
         _moves.RemoveAll(plan.FulfilledMoves.Contains);
         foreach (var action in plan.Actions.Where(action => action.IsReady))
         {
@@ -192,6 +196,7 @@ public sealed class PlannedCluster : IAsyncDisposable
             Name = node.Name(),
             State = NodeState.Online,
             Standby = node.Node.Standby,
+            Needed = NeededLooks > 0 && node.Name() == "a" ? "array cannot spare it" : "",
             MayPowerOff = node.Node.Leave && !status.Resources.Any(resource => resource.Nodes.Contains(node.Name())),
         }));
         status.Pending.Add(_moves.Select(move => (Kind: PendingKind.Move, move.Resource))

@@ -25,6 +25,18 @@ public sealed class ReplicaTests
     }
 
     [Fact]
+    public void Judge_LossOfANodeThatAnArrayNeeds_IsAnObstacle()
+    {
+        var snapshot = OnDrbd(10000);
+        snapshot.Status.Nodes.Single(node => node.Name == "a").Needed = "array cannot spare it";
+
+        var finding = Assert.Single(new PlacementCheck(snapshot, new(), new(), "a").Judge());
+
+        Assert.Equal((DrillWeight.Obstacle, "array cannot spare it"), (finding.Weight, finding.Message));
+        Assert.Empty(new PlacementCheck(snapshot, new(), new(), "b").Judge());
+    }
+
+    [Fact]
     public void AgentsBefore_DiskThatRunsThereUnpromoted_IsYetToProvide() =>
         Assert.Equal(["drbd:resource", "ocf:heartbeat:Filesystem"], OnDrbd(10000).AgentsBefore("db", "b")
             .Order(StringComparer.Ordinal));

@@ -45,6 +45,19 @@ public class WaitTests
         Assert.Equal(ExitCodes.Failed, run.ExitCode);
     }
 
+    [Fact]
+    public async Task Standby_OfANodeThatAnArrayNeeds_IsTakenAndWaitsUntilItCanBeSpared()
+    {
+        await using var cluster = await Office.AfterAsync();
+        cluster.NeededLooks = 10;
+
+        var taken = await cluster.RunAsync("standby a");
+        var waited = await cluster.RunAsync("standby a --wait");
+
+        Assert.Equal((ExitCodes.Ok, ExitCodes.Ok, "b"), (taken.ExitCode, waited.ExitCode, cluster.PlacesOf("web")));
+        Assert.Contains("a waits, because array cannot spare it", taken.Error, StringComparison.Ordinal);
+    }
+
     /// <summary>It is what a host does when it shuts down.</summary>
     [Fact]
     public async Task NodeDown_ForcedBesideAnUnmanagedResource_HandsTheRestOverAndThenNamesIt()

@@ -1,0 +1,71 @@
+using Microkernel.Core.Attributes;
+using Microkernel.Core.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Core.Resources;
+
+/// <summary>
+/// Decides which nodes must not be emptied now, because a resource needs a number of certain nodes, as an array needs
+/// its legs (the attribute "needs:"). Their standby, leave or removal waits. Pure.
+/// </summary>
+internal static class NeededNodes
+{
+    private const string Prefix = "needs:";
+
+    /// <summary>Returns those nodes, each with the reason.</summary>
+    public static Dictionary<string, string> Of(ClusterSnapshot snapshot)
+    {
+        var needed = new Dictionary<string, string>();
+        foreach (var (resource, count, nodes) in Needs(snapshot).Where(_ => !IsShutdown(snapshot)))
+        {
+            // Who asked first goes first. A node that is empty has gone, whatever the driver has noticed so far.
+            var present = nodes.Select(name => snapshot.Find(Object.SpecOneofCase.Node, name)).OfType<Object>()
+                .Where(node => IsOnline(snapshot, node) && !HasGone(snapshot, node))
+                .OrderBy(node => node.Metadata.Revision).ThenBy(node => node.Name(), StringComparer.Ordinal).ToList();
+            var going = present.Where(node => IsAsked(snapshot, node)).Take(present.Count - count);
+            if (present.Except(going).Select(node => node.Name()).Order(StringComparer.Ordinal).ToList() is var staying
+                && staying.Count == count)
+            {
+                foreach (var node in staying)
+                {
+                    needed.TryAdd(node, $"{resource} cannot spare it: it needs {string.Join(" and ", staying)}");
+                }
+            }
+        }
+
+        return needed;
+    }
+
+    private static IEnumerable<(string Resource, int Count, string[] Nodes)> Needs(ClusterSnapshot snapshot) =>
+        from told in snapshot.Attributes
+        where told.Key.Name.StartsWith(Prefix, StringComparison.Ordinal)
+            && NodeAttributes.IsCurrent(snapshot, told.Key.Node, told.Value)
+        let resource = snapshot.Renamed.NameOf(told.Key.Name[Prefix.Length..])
+        let words = told.Value.Value.Split(' ')
+        where words.Length > 2 && ulong.TryParse(words[0], out _) && byte.TryParse(words[1], out _)
+            && snapshot.Find(Object.SpecOneofCase.Resource, resource) is { } declared && !snapshot.IsDisabled(declared)
+        let isActive = snapshot.Resources.GetValueOrDefault(new ResourceOnNode(told.Key.Node, resource))
+            is { State: RecordedState.Started }
+        // While it moves, the node that ran it last knows best.
+        group (Rank: (isActive, words[0].Length, words[0]), Words: words) by resource into reports
+        orderby reports.Key
+        let newest = reports.MaxBy(report => report.Rank).Words
+        select (reports.Key, (int)byte.Parse(newest[1], provider: null), newest[2..]);
+
+    /// <summary>When all hosts shut down, the resource stops in order with them.</summary>
+    private static bool IsShutdown(ClusterSnapshot snapshot) => snapshot.OfKind(Object.SpecOneofCase.Node)
+        .Where(node => IsOnline(snapshot, node) && node.Node.EffectiveRole() != NodeRole.Witness)
+        .All(node => node.Node.Leave || HasGone(snapshot, node));
+
+    private static bool IsOnline(ClusterSnapshot snapshot, Object node) =>
+        snapshot.Members.GetValueOrDefault(node.Name())?.State == MemberState.Online;
+
+    private static bool IsAsked(ClusterSnapshot snapshot, Object node) =>
+        node.Node.Standby || node.Node.Leave || snapshot.Removals.ContainsKey(node.Name());
+
+    private static bool HasGone(ClusterSnapshot snapshot, Object node) =>
+        IsAsked(snapshot, node) && !ActiveState.On(snapshot, node.Name()).Any();
+}
