@@ -40,6 +40,9 @@ drivers:
   iscsi:
     securityContext: { privileged: true }
     startsProcesses: true
+  md:
+    securityContext: { privileged: true }
+    startsProcesses: true
   multipath:
     securityContext: { privileged: true }
     startsProcesses: true

@@ -239,6 +239,14 @@ groups:
           summary: 'DRBD {{ $labels.resource }}: both sides were written to'
           description: 'Somebody has to say whose changes are thrown away.'
           runbook_url: docs/operator-guide/runbooks.md#mk-drbd-split-brain
+      - alert: MicrokernelArrayDegraded
+        expr: microkernel_md_legs_missing > 0
+        for: 1m
+        labels: { severity: warning, code: MK-ARRAY-DEGRADED }
+        annotations:
+          summary: 'The array {{ $labels.resource }} lacks a leg'
+          description: 'Another loss stops it.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-array-degraded
       - alert: MicrokernelPathsMissing
         expr: microkernel_multipath_paths_expected - on (job, instance, map) sum by (job, instance, map) (microkernel_multipath_paths{state="active"}) > 0
         for: 1m

@@ -74,6 +74,20 @@ tests:
               summary: 'DRBD r0: both sides were written to'
               description: 'Somebody has to say whose changes are thrown away.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-drbd-split-brain'
+  - name: MicrokernelArrayDegraded
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_md_legs_missing{job="mk",instance="a",driver="md",resource="files-array"}', values: '1x20' }
+    alert_rule_test:
+      - { eval_time: 45s, alertname: MicrokernelArrayDegraded }
+      - eval_time: 2m
+        alertname: MicrokernelArrayDegraded
+        exp_alerts:
+          - exp_labels: { severity: warning, code: MK-ARRAY-DEGRADED, job: mk, instance: a, driver: md, resource: files-array }
+            exp_annotations:
+              summary: 'The array files-array lacks a leg'
+              description: 'Another loss stops it.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-array-degraded'
   - name: MicrokernelPathsMissing
     interval: 15s
     input_series:

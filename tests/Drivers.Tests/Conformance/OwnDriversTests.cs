@@ -49,6 +49,13 @@ public sealed class OwnDriversTests
     }
 
     [Fact]
+    public async Task Md_Verified_KeepsToTheProtocol()
+    {
+        await using var driver = await StartAsync("md");
+        AssertConforms(await driver.VerifyAsync(), sections: ["Socket", "Handshake", "State stream", "Drain"]);
+    }
+
+    [Fact]
     public async Task Multipath_Verified_KeepsToTheProtocol()
     {
         await using var driver = await StartAsync("multipath");

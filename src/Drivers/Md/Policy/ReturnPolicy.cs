@@ -1,0 +1,56 @@
+using Google.Protobuf;
+using Microkernel.Drivers.Md.Disks;
+using Microkernel.Md.V1;
+
+namespace Microkernel.Drivers.Md.Policy;
+
+/// <summary>Decides whether a disk may be put into the free slot of an array that runs. Pure.</summary>
+internal static class ReturnPolicy
+{
+    /// <summary>Returns why the disk is not used; null when it is.</summary>
+    public static string? Objection(ArrayRecord record, int slot, Disk disk, ArraySpec spec)
+    {
+        var needed = record.Legs[slot].DataOffset + record.LegSectors;
+        if (disk.Sectors < needed)
+        {
+            return $"its disk has {disk.Sectors * 512} bytes, and needs {needed * 512}";
+        }
+
+        if (disk.IsEmpty)
+        {
+            return spec.TakesEmptyDisks ? null : "its disk is empty, and is used only with initialize=if-empty";
+        }
+
+        // A new disk may have got its superblock, and then the record another UUID for it.
+        var isNew = record.Legs[slot].State == LegState.Empty && disk.Superblock is { IsClaimed: true, Slot: null } own
+            && own.ArrayUuid == record.Uuid && own.Number == slot;
+        var content = !Is(record, slot, disk) && !isNew ? disk.Content ?? "another leg"
+            : IsAhead(record, disk) ? "data that were used outside of the cluster"
+            : null;
+        return content is null ? null : $"its disk holds {content}; it is overwritten only after wipefs --all";
+    }
+
+    /// <summary>Returns the record to store before the disk is written to.</summary>
+    /// <param name="record">The record now.</param>
+    /// <param name="slot">The free slot.</param>
+    /// <param name="disk">A disk to which there is no objection.</param>
+    /// <param name="newUuid">For a disk that was not this leg before.</param>
+    public static ArrayRecord Admit(ArrayRecord record, int slot, Disk disk, ByteString newUuid)
+    {
+        var next = record.Next();
+        var (leg, isSame) = (next.Legs[slot], Is(record, slot, disk));
+        leg.State = isSame && leg.IsInBitmap() ? LegState.CatchingUp : LegState.Empty;
+        (leg.Node, leg.Uuid) = (disk.Node, isSame ? leg.Uuid : newUuid);
+        return next;
+    }
+
+    /// <summary>Whether a disk is the leg that the record has in a slot.</summary>
+    public static bool Is(ArrayRecord record, int slot, Disk disk) =>
+        disk.Superblock is { } own && own.ArrayUuid == record.Uuid && own.LegUuid == record.Legs[slot].Uuid;
+
+    /// <summary>
+    /// Whether a leg may have writes that the record does not know: mdadm has had it, or the record was restored.
+    /// </summary>
+    public static bool IsAhead(ArrayRecord record, Disk disk) =>
+        !disk.Superblock!.IsClaimed || disk.Superblock.Events > record.Generation;
+}

@@ -1,0 +1,250 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Md.Disks;
+using Microkernel.Drivers.Md.Kernel;
+using Microkernel.Drivers.Md.Policy;
+using Microkernel.Md.V1;
+
+namespace Microkernel.Drivers.Md;
+
+/// <summary>
+/// Handles the metadata of an array that runs on this node: at each event of md it carries out what
+/// <see cref="RunPolicy"/> decides.
+/// </summary>
+internal sealed class RunningArray : IDisposable
+{
+    private const int StepsMax = 16;
+
+    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>A leg that fails each time is not added more often than this.</summary>
+    private static readonly TimeSpan AddInterval = TimeSpan.FromSeconds(30);
+
+    private readonly DriverSetup _setup;
+    private readonly RecordStore _store;
+    private readonly KernelArray _kernel;
+    private readonly ResourceWatch<RunningArray> _watch;
+    private readonly CancellationTokenSource _ended = new();
+    private readonly SemaphoreSlim _turn = new(1);
+    private bool _isRecordFresh, _isStopping;
+    private long? _added;
+    private string? _obstacle;
+
+    public RunningArray(string resource, ArraySpec spec, DriverSetup setup)
+    {
+        (Resource, Spec, _setup) = (resource, spec, setup);
+        (_store, _kernel) = (new RecordStore(setup.Session, resource), new KernelArray(spec.Name));
+        _watch = new ResourceWatch<RunningArray>(setup.State, LookInterval, (_, ended) => TendAsync(ended));
+        _watch.Set(resource, this);
+        FileEvents.Follow("/proc/mdstat", _watch.Wake, _ended.Token);
+        FileEvents.Follow(_kernel.StateFile, _watch.Wake, _ended.Token);
+    }
+
+    public string Resource { get; }
+
+    public ArraySpec Spec { get; set; }
+
+    /// <summary>The record as it was last read or written; null before that.</summary>
+    public ArrayRecord? Record { get; private set; }
+
+    /// <summary>What the kernel had at the last look.</summary>
+    public ArrayState? State { get; private set; }
+
+    /// <summary>Says how it stands; waits for nothing.</summary>
+    public ResourceResult Look() =>
+        ArrayReport.Of(Resource, Spec, Record, State = _kernel.Look(), _setup.Session.Node, _obstacle);
+
+    /// <summary>Does all that can be done now.</summary>
+    public async Task<ResourceResult> TendAsync(CancellationToken cancellationToken)
+    {
+        await _turn.WaitAsync(cancellationToken);
+        try
+        {
+            for (var steps = 0; steps < StepsMax && await StepAsync(cancellationToken); steps++)
+            {
+                _obstacle = null;
+            }
+        }
+        catch (IOException e)
+        {
+            // Also a member that md has not let go of yet: the next look tries again.
+            _obstacle = e.Message;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+
+        return Look();
+    }
+
+    /// <summary>Records that the first start is complete.</summary>
+    public async Task FinishSetupAsync(CancellationToken deadline)
+    {
+        await _turn.WaitAsync(deadline);
+        try
+        {
+            var next = (await ReadAsync(deadline)).Next();
+            next.Setup = Setup.Unspecified;
+            await StoreAsync(next, deadline);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>Ends the array. It is tended meanwhile, because md finishes its writes first.</summary>
+    /// <exception cref="IOException">It is still in use.</exception>
+    public async Task StopAsync(CancellationToken deadline)
+    {
+        _isStopping = true;
+        try
+        {
+            var (state, isDirty) = (_kernel.Look(), _kernel.IsDirty);
+            await Blocking.RunAsync(_kernel.Stop, deadline);
+            _watch.Remove(Resource);
+            await _turn.WaitAsync(deadline);
+            _turn.Release();
+            if (state is not null && !isDirty && _isRecordFresh && state.Working.Count() >= Record!.Needed())
+            {
+                await WriteSuperblocksAsync(state, isClean: true, deadline);
+            }
+        }
+        finally
+        {
+            _isStopping = false;
+        }
+    }
+
+    public void Dispose()
+    {
+        _ended.Cancel();
+        _ended.Dispose();
+        _watch.Dispose();
+    }
+
+    /// <summary>Returns whether it did something.</summary>
+    private async Task<bool> StepAsync(CancellationToken ct)
+    {
+        if (_kernel.Look() is not { } state)
+        {
+            return false;
+        }
+
+        // An array that has failed is let go without the store: the node may have no quorum, and has to stop it.
+        var record = Record is not null && state.SlotsInSync.Count < Record.Needed() ? Record : await ReadAsync(ct);
+        if (!_setup.Session.IsActive)
+        {
+            // The instance that acts changes the record.
+            _isRecordFresh = false;
+            return false;
+        }
+
+        switch (RunPolicy.Next(record, state))
+        {
+            case Step.Store(var next, var blocked):
+                await StoreAsync(next, ct);
+                await WriteSuperblocksAsync(state, isClean: false, ct);
+                return await DoAsync(() => blocked.ToList().ForEach(_kernel.Unblock), ct);
+            case Step.Abandon(var blocked):
+                return await DoAsync(() => blocked.ToList().ForEach(_kernel.Unblock), ct);
+            case Step.Fail(var member):
+                return await DoAsync(() => _kernel.Fail(member), ct);
+            case Step.Remove(var member):
+                return await DoAsync(() => _kernel.Remove(member), ct);
+            case Step.Activate:
+                return await DoAsync(_kernel.Activate, ct);
+            case Step.Recover when !_isStopping:
+                await DoAsync(_kernel.Recover, ct);
+                // md says "idle" for a moment longer.
+                return false;
+            case Step.Seek(var slot) when !_isStopping:
+                return await SeekAsync(record, slot, ct);
+            default:
+                return false;
+        }
+    }
+
+    private static async Task<bool> DoAsync(Action change, CancellationToken ct)
+    {
+        await Blocking.RunAsync(change, ct);
+        return true;
+    }
+
+    private async Task<bool> SeekAsync(ArrayRecord record, int slot, CancellationToken ct)
+    {
+        var node = record.Legs[slot].Node;
+        if (_added is { } last && _setup.Time.GetElapsedTime(last) < AddInterval)
+        {
+            return false;
+        }
+
+        var disk = Spec.Legs.TryGetValue(node, out var leg) ? await DiskFinder.ReadAsync(node, leg, ct) : null;
+        _obstacle = disk is null ? "its disk does not answer" : ReturnPolicy.Objection(record, slot, disk, Spec);
+        if (disk is null || _obstacle is not null)
+        {
+            return false;
+        }
+
+        var next = ReturnPolicy.Admit(record, slot, disk, ArrayStarter.NewUuid());
+        await StoreAsync(next, ct);
+        _added = _setup.Time.GetTimestamp();
+        return await DoAsync(
+            () =>
+            {
+                var isPartial = next.Legs[slot].IsInBitmap();
+                if (isPartial)
+                {
+                    LegMetadata.WriteSuperblock(disk.Path, next, slot);
+                }
+                else
+                {
+                    LegMetadata.Format(disk.Path, next, slot);
+                }
+
+                _kernel.Add(next, slot, disk.Path, isPartial ? LegMetadata.ReadBitmap(disk.Path) : null);
+            },
+            ct);
+    }
+
+    private async Task<ArrayRecord> ReadAsync(CancellationToken ct)
+    {
+        if (!_isRecordFresh)
+        {
+            var record = await _store.ReadAsync(ct);
+            Record = record ?? new ArrayRecord();
+            _isRecordFresh = Record.Holder == _setup.Session.Node;
+        }
+
+        return _isRecordFresh ? Record! : throw new IOException("its record is not this node's");
+    }
+
+    private async Task StoreAsync(ArrayRecord next, CancellationToken ct)
+    {
+        _isRecordFresh = false;
+        await _store.WriteAsync(next, ct);
+        (Record, _isRecordFresh) = (next, true);
+        if (next.Legs.All(leg => leg.State == LegState.Current))
+        {
+            _added = null;
+        }
+    }
+
+    private async Task WriteSuperblocksAsync(ArrayState state, bool isClean, CancellationToken ct)
+    {
+        foreach (var member in state.Working)
+        {
+            try
+            {
+                await Blocking.RunAsync(
+                    () => LegMetadata.WriteSuperblock($"/dev/{member.Device}", Record!, member.Slot!.Value, isClean),
+                    ct);
+            }
+            catch (IOException)
+            {
+                // The record counts, and md finds out whether the leg has failed.
+            }
+        }
+    }
+}
