@@ -2,8 +2,8 @@
 # over them with md. On top are a file system, an NFS export and the address that clients mount it at.
 #
 # md cannot tell a side that was away from one that is current when it finds that one alone. The array's monitor adds such a
-# side again as soon as it is back; a host must not become active before the mirror is whole (cat /proc/mdstat). DRBD keeps
-# account of this by itself: take replicated-disk.yaml unless a mirror is what you have.
+# side again as soon as it is back; a host must not become active before the mirror is whole (cat /proc/mdstat). The md driver
+# keeps account of this: use `mkctl create storage` (docs/operator-guide/storage-appliance.md) unless the array has to stay with mdadm.
 #
 # Each host needs /etc/mdadm/cluster.conf with the ARRAY line of /dev/md0 and `DEVICE /dev/disk/by-path/*-lun-1`, `AUTO -all`
 # in /etc/mdadm/mdadm.conf, and a running NFS server.

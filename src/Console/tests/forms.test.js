@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { TargetRole } from "../generated/microkernel/v1/resource_pb.js";
 import { checkAccess, go, picture } from "./browser.js";
 import { visit } from "./visit.js";
-import { busy, founded, node, office, storage } from "./worlds.js";
+import { busy, founded, node, office, resource, status, storage } from "./worlds.js";
 
 const fill = async (page, values) => {
   for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);
@@ -273,6 +273,51 @@ test("wizard: a guest on a new disk moves live; a share on a new disk waits for 
     const group = world.applied.find(({ spec }) => spec.case === "group").spec.value;
     assert.deepEqual(group.members, ["files-files", "files-export", "files-ip"]);
     assert.equal(group.targetRole, TargetRole.STOPPED);
+  });
+});
+
+test("wizard: a storage appliance is a group on an array of the nodes' disks", () => {
+  const world = office();
+  return visit(world, async (page) => {
+    await go(page, "#/add/appliance");
+    await page.getByLabel("RAID", { exact: true }).selectOption("1");
+    await fill(page, {
+      Name: "files",
+      Address: "10.1.4.152/24",
+      Directory: "/srv/files",
+      Clients: "10.1.4.0/24",
+      "Disk of the first node": "/dev/vdb",
+      "Address of the first node": "10.20.1.1",
+      "Disk of the second node": "/dev/vdc",
+      "Address of the second node": "10.20.1.2",
+    });
+    await page.getByText("Install microkernel-driver-md on vapp1 and vapp2").waitFor();
+    await page.getByText("Resource/files-array is new").waitFor();
+    await picture(page, "wizard-appliance");
+    await page.getByRole("button", { name: "Create files" }).click();
+    await page.getByRole("heading", { name: "files is created" }).waitFor();
+    const made = Object.fromEntries(world.applied.map(({ metadata, spec }) => [metadata.name, spec.value]));
+    assert.deepEqual(made.files.members, ["files-array", "files-files", "files-export", "files-ip"]);
+    assert.equal(made["files-disk-vapp2"].parameters["lun.1.device"], "/dev/vdc");
+    assert.equal(made["files-array"].parameters["on.vapp2.leg"], made["files-leg-vapp2"].parameters.target);
+  });
+});
+
+test("an array shows its legs, what it lacks, and how far the resync is", () => {
+  const world = office();
+  const parameters = { device: "/dev/md_files", level: "1", "on.vapp1.leg": "/dev/a", "on.vapp2.leg": "/dev/b" };
+  const message = "files-array has no redundancy until the leg of vapp2 is rebuilt.";
+  const array = resource("files-array", ["vapp1"], { agent: "md:array" });
+  array.instances[0].progress = { percent: 43, activity: "resync of vapp2, 5m left" };
+  const problems = [{ code: "MK-ARRAY-DEGRADED", about: { kind: "Resource", name: "files-array" }, message }];
+  world.objects.push({ metadata: { name: "files-array" }, spec: { case: "resource", value: { agent: "md:array", parameters } } });
+  world.status = status([node("vapp1"), node("vapp2")], [array], { problems });
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    const row = page.getByRole("row", { name: /RAID 1 of vapp1, vapp2/ });
+    await row.getByText(message).waitFor();
+    await row.getByText("43 %, resync of vapp2, 5m left").waitFor();
+    await picture(page, "storage-array");
   });
 });
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.Commands;
+using Microkernel.Cli.Commands.Arrays;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.History;
@@ -83,6 +84,7 @@ internal static class CommandTree
             new NotifyTestCommand(environment),
         });
         root.Add(DrbdCommand.Create(environment));
+        root.Add(ArrayCommand.All(environment));
         root.Add(new BackupCommand(environment));
         root.Add(new RestoreCommand(environment));
         AddSecurity(root, environment);

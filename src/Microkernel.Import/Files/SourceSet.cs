@@ -52,6 +52,7 @@ internal static class SourceSet
         }
 
         SharedVolumes.ConvertActivators(context);
+        SoftwareRaid.PointToDriver(context);
         ArbiterImport.Finish(context);
         return context.ToResult(roots.Count switch
         {

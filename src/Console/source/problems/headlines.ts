@@ -42,6 +42,7 @@ const headlines: Record<string, string> = {
   "MK-RESOURCE-MULTIPLE": "% runs on several nodes",
   "MK-RING-FAULT": "Ring % has a fault",
   "MK-SHARED-IDENTITY": "% shares its identity with another node",
+  "MK-ARRAY-DEGRADED": "% lacks a leg",
   "MK-STARTS-AT-BOOT": "% starts by itself at boot",
   "MK-STORE": "The store has a fault",
   "MK-TWO-NODES": "The cluster waits for %",

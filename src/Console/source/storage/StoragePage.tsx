@@ -1,5 +1,6 @@
 import { to } from "../app/route";
 import { PageHeading, Panel } from "../components/Page";
+import { Arrays } from "./Arrays";
 import { ByNode } from "./ByNode";
 import { Disks } from "./Disks";
 import { Guests } from "./Guests";
@@ -11,7 +12,8 @@ export function StoragePage() {
   const [disks, maps, sessions, targets, links, guests] = (["disks", "maps", "sessions", "targets", "links", "guests"] as const).map(
     allOfKind,
   ) as ReturnType<typeof allOfKind>[];
-  const isEmpty = [disks, maps, sessions, targets, links, guests].every((all) => all!.length === 0);
+  const arrays = allOfKind("arrays");
+  const isEmpty = [arrays, disks, maps, sessions, targets, links, guests].every((all) => all!.length === 0);
   return (
     <>
       <PageHeading title="Storage" />
@@ -23,6 +25,11 @@ export function StoragePage() {
       {disks!.length > 0 && (
         <Panel title="Replicated disks">
           <Disks disks={disks!} />
+        </Panel>
+      )}
+      {arrays.length > 0 && (
+        <Panel title="Arrays">
+          <Arrays arrays={arrays} />
         </Panel>
       )}
       {guests!.length > 0 && (

@@ -5,6 +5,7 @@ import { resources } from "../api/status";
 
 const agents = {
   disks: ["drbd:resource", "ocf:linbit:drbd"],
+  arrays: ["md:array"],
   maps: ["multipath:map"],
   sessions: ["iscsi:session"],
   targets: ["iscsi:target"],

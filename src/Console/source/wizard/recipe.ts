@@ -2,7 +2,7 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { ResourceSpecSchema } from "../../generated/microkernel/v1/resource_pb.js";
 import { object } from "../api/change";
-import type { Declared } from "../api/objects";
+import { allOf, type Declared } from "../api/objects";
 import { nodes } from "../api/status";
 
 export type Values = Readonly<Record<string, string>>;
@@ -68,7 +68,13 @@ export const addressField: Field = {
   fills: ({ name }) => `Resource/${name}-ip spec.parameters.`,
 };
 
-export function addressOf({ name, address = "" }: Values): Declared {
+export function addressOf({ name, address = "" }: Values, more: MessageInitShape<typeof ResourceSpecSchema> = {}): Declared {
   const [ip = "", length] = address.trim().split(/\/(.*)/);
-  return resource(`${name}-ip`, "ocf:heartbeat:IPaddr2", { ip, ...(length && { cidr_netmask: length }) });
+  return resource(`${name}-ip`, "ocf:heartbeat:IPaddr2", { ip, ...(length && { cidr_netmask: length }) }, more);
+}
+
+/** The first number, by which NFS clients know a file system, that no export has. */
+export function freeFsid(): number {
+  const exports = allOf("resource").filter(({ spec }) => spec.agent === "ocf:heartbeat:exportfs");
+  return 1 + Math.max(0, ...exports.map(({ spec }) => Number(spec.parameters.fsid) || 0));
 }

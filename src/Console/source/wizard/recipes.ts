@@ -1,9 +1,9 @@
-// The three things that people build first.
+// The things that people build first.
 import { Operation, TargetRole } from "../../generated/microkernel/v1/resource_pb.js";
 import { object } from "../api/change";
-import { allOf } from "../api/objects";
+import { appliance } from "./appliance";
 import { deviceOf, diskFields, diskName, diskNeeds, isShared, newDisk, onDisk } from "./disk";
-import { absolute, addressField, addressOf, missingDriver, nameField, resource, type Recipe } from "./recipe";
+import { absolute, addressField, addressOf, freeFsid, missingDriver, nameField, resource, type Recipe } from "./recipe";
 
 const service: Recipe = {
   title: "An address and a service",
@@ -131,13 +131,10 @@ const share: Recipe = {
   ],
   objects: (values) => {
     const { name = "", directory = "", clients = "", disk } = values;
-    // Clients know a file system by this number.
-    const exports = allOf("resource").filter(({ spec }) => spec.agent === "ocf:heartbeat:exportfs" && spec.parameters.fsid);
-    const fsid = 1 + Math.max(0, ...exports.map(({ spec }) => Number(spec.parameters.fsid) || 0));
     return [
       ...newDisk(values),
       resource(`${name}-files`, "ocf:heartbeat:Filesystem", { device: deviceOf(values), directory, fstype: "ext4" }),
-      resource(`${name}-export`, "ocf:heartbeat:exportfs", { clientspec: clients, directory, options: "rw", fsid: `${fsid}` }),
+      resource(`${name}-export`, "ocf:heartbeat:exportfs", { clientspec: clients, directory, options: "rw", fsid: `${freeFsid()}` }),
       addressOf(values),
       object(name, {
         case: "group",
@@ -165,4 +162,4 @@ const share: Recipe = {
   result: ({ name }) => ["group", name!],
 };
 
-export const recipes: Readonly<Record<string, Recipe>> = { service, guest, share };
+export const recipes: Readonly<Record<string, Recipe>> = { service, guest, share, appliance };

@@ -17,6 +17,23 @@ public class CreateTests
         spec: { agent: "lsb:postgresql" }
         """;
 
+    private const string ThreeHosts =
+        """
+        kind: Node
+        metadata: { name: a }
+        ---
+        kind: Node
+        metadata: { name: b }
+        ---
+        kind: Node
+        metadata: { name: c }
+        ---
+        kind: Ring
+        metadata: { name: hb0 }
+        spec:
+          addresses: [{ node: a, address: 10.20.1.1 }, { node: b, address: 10.20.1.2 }, { node: c, address: 10.20.1.3 }]
+        """;
+
     [Fact]
     public async Task Resource_IntoANewGroup_DeclaresBoth()
     {
@@ -77,6 +94,42 @@ public class CreateTests
             new SecretReference { Secret = "bmc1", Key = "password" },
             cluster["FenceDevice/bmc1"].FenceDevice.SecretParameters["password"]);
         Assert.Equal("bmc1", Assert.Single(cluster["FencingLevel/vapp1-1"].FencingLevel.Devices).Device);
+    }
+
+    [Theory]
+    [InlineData("a=/dev/x b=/dev/y", "1", "files-array files-files files-export files-ip")]
+    [InlineData("a=/dev/x b=/dev/y c=/dev/z", "5", "files-array files-files files-export files-ip")]
+    [InlineData("a=/dev/x b=/dev/y --iscsi", "1", "files-array files-ip files-target")]
+    public async Task Storage_OfTheHostsDisks_IsAGroupOnAnArrayOfTheirSessions(string disks, string level, string group)
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);
+
+        var run = await cluster.RunAsync(
+            ["create", "storage", "files", .. disks.Split(' '), "--address", "10.1.4.150/24", "--clients", "*"]);
+
+        var (array, target) = (cluster["Resource/files-array"].Resource, cluster["Resource/files-disk-b"].Resource);
+        Assert.Equal((ExitCodes.Ok, level), (run.ExitCode, array.Parameters["level"]));
+        Assert.Equal(group.Split(' '), cluster["Group/files"].Group.Members);
+        Assert.Equal(("/dev/y", "10.20.1.2:3260"), (target.Parameters["lun.1.device"], target.Parameters["portals"]));
+        Assert.Equal("all", cluster["Resource/files-disk-b"].Metadata.Annotations["drill/ignore"]);
+        Assert.Equal(target.Parameters["iqn"], array.Parameters["on.b.leg"]);
+        Assert.DoesNotContain(cluster["Secret/files-legs"].Secret.Values["password"], run.Output + run.Error);
+    }
+
+    [Theory]
+    [InlineData("a=/dev/x", "2 to 16 disks")]
+    [InlineData("a=/dev/x d=/dev/y", "each node once, out of a, b, c")]
+    [InlineData("a=/dev/x b=sdb", "a node and the path of its disk")]
+    [InlineData("a=/dev/x b=/dev/y --portal b=nowhere", "a node and its address")]
+    public async Task Storage_WithWrongDisks_CreatesNothing(string disks, string expected)
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);
+
+        var run = await cluster.RunAsync(
+            ["create", "storage", "files", .. disks.Split(' '), "--address", "10.1.4.150/24", "--clients", "*"]);
+
+        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+        Assert.Empty(cluster.Applied);
     }
 
     [Fact]

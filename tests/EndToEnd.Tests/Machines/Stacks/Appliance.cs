@@ -1,0 +1,171 @@
+using System.Diagnostics;
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Hosts;
+using Microkernel.V1;
+
+namespace Microkernel.EndToEnd.MachineTests.Stacks;
+
+/// <summary>
+/// What <c>mkctl create storage</c> makes of the empty disks of machines, with a client on a hard mount that writes
+/// numbered blocks. Nothing is done on a machine after its boot, and mdadm's own rules for udev stay in force.
+/// </summary>
+internal sealed class Appliance(MachineCluster cluster, Host client, string[] nodes) : IAsyncDisposable
+{
+    public const string Array = "files-array", Degraded = "MK-ARRAY-DEGRADED", Sysfs = "/sys/block/md_files/md";
+
+    private const string File = "/mnt/share/numbers";
+
+    private const string Services = """
+        modprobe iscsi_tcp && iscsid
+        rpcbind && mount -t nfsd nfsd /proc/fs/nfsd && rpc.nfsd 2 && exec rpc.mountd --foreground
+        """;
+
+    private const string ThirdFence = """
+        kind: FenceDevice
+        metadata: { name: ipmi-n3 }
+        spec:
+          agent: fence_ipmilan
+          parameters: { ip: 10.1.4.204, username: admin, lanplus: "1", cipher: "3", power_wait: "1" }
+          secretParameters: { password: { secret: ipmi, key: password } }
+        ---
+        kind: FencingLevel
+        metadata: { name: n3-1 }
+        spec: { node: n3, level: 1, devices: [{ device: ipmi-n3 }] }
+        """;
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+
+    public MachineCluster Cluster => cluster;
+
+    public int Acknowledged => NumberedBlocks.Acknowledged(client);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>Boots a lab that is off; returns when the array is whole and the client writes.</summary>
+    public static async Task<Appliance> StartAsync(Lab lab, Host client, string[] nodes)
+    {
+        foreach (var node in nodes)
+        {
+            new HostService(lab[node], "base").Install(["sh", "-c", Services]);
+        }
+
+        var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.IscsiDriver, ClusterPrograms.MdDriver);
+        var appliance = new Appliance(cluster, client, nodes);
+        if (nodes.Length == 3)
+        {
+            await cluster.ApplyTextAsync(ThirdFence);
+        }
+
+        await cluster.MkctlAsync(
+        [
+            "create", "storage", "files", .. nodes.Select(node => $"{node}=/dev/disk/by-id/virtio-DATA"),
+            "--address", "10.1.4.150/24", "--clients", "10.1.4.0/24",
+        ]);
+        await cluster.RunAsync(await appliance.WholeAsync(), "install -m 666 /dev/null /srv/files/numbers && sync");
+        await client.RunAsync($$"""
+            mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard,timeo=50 10.1.4.150:/srv/files /mnt/share
+            (i=0; while i=$((i + 1)); do
+                printf '%-4095s\n' $i | dd of={{File}} bs=4096 seek=$i iflag=fullblock oflag=direct,dsync \
+                    conv=nocreat,notrunc status=none && echo $i >>/run/host/log/acknowledged
+                sleep 0.2
+            done) >/dev/null 2>>/run/host/log/errors </dev/null &
+            """);
+        await appliance.WritesOnAsync();
+        return appliance;
+    }
+
+    public static ResourceStatus ArrayOf(GetStatusResponse status) => status.Resources.Single(r => r.Name == Array);
+
+    /// <summary>Waits until it serves and md has every leg in sync; returns the node that runs it.</summary>
+    public async Task<string> WholeAsync()
+    {
+        var status = await cluster.WaitForAsync(
+            s => s.Resources.Any(r => r is { Name: "files-ip", State: RunState.Started })
+                && s.Nodes.All(node => node is { State: NodeState.Online, Needed: "" })
+                && s.Problems.All(problem => problem.Code != Degraded) && s.Transition is null
+                && ArrayOf(s).Instances is [{ Progress: null }],
+            "the array whole");
+        var active = ArrayOf(status).Nodes.Single();
+        Assert.Equal("0\n", await cluster.RunAsync(active, $"cat {Sysfs}/degraded"));
+        Note($"whole on {active}");
+        return active;
+    }
+
+    /// <summary>Waits until the status says that the array lacks the leg of a node.</summary>
+    public Task WithoutAsync(string node) => cluster.WaitForAsync(
+        s => s.Problems.Any(p => p.Code == Degraded && p.Message.Contains($"leg of {node}", StringComparison.Ordinal)),
+        $"the array without {node}");
+
+    public async Task WritesOnAsync()
+    {
+        const int Some = 10, PatienceSeconds = 300;
+        var before = Acknowledged;
+        await Eventually.TrueAsync(
+            () => Task.FromResult(Acknowledged >= before + Some), "the client writes on", PatienceSeconds);
+        Note($"the client writes; {Acknowledged} blocks so far");
+    }
+
+    /// <summary>Cuts the power of a node, and waits until the cluster has fenced it.</summary>
+    public async Task CutPowerAsync(string node)
+    {
+        Note($"{node} loses power");
+        await cluster.Lab[node].KillAsync(Cancellation);
+        await cluster.WaitForAsync(
+            s => s.Nodes.Single(one => one.Name == node).State == NodeState.Offline, $"{node} fenced");
+    }
+
+    public async Task PowerOnAsync(string node)
+    {
+        Note($"{node} boots");
+        await cluster.Lab[node].TurnOnAsync(Cancellation);
+    }
+
+    /// <summary>Waits until a start is refused; no host may run the array then. Returns the reason.</summary>
+    public async Task<string> RefusedAsync(IEnumerable<string> survivors)
+    {
+        static bool IsRefusal(string reason) => reason.Contains("too few current legs", StringComparison.Ordinal);
+        var status = await cluster.WaitForAsync(
+            s => ArrayOf(s).Failures.Any(failure => IsRefusal(failure.Reason)), "the start refused");
+        foreach (var node in survivors)
+        {
+            await cluster.RunAsync(node, "! grep md_files /proc/mdstat");
+        }
+
+        var why = ArrayOf(status).Failures.Select(failure => failure.Reason).First(IsRefusal);
+        Note(why);
+        return why;
+    }
+
+    /// <summary>The client saw no error, reads all that was acknowledged, and the legs agree with each other.</summary>
+    public async Task AssertNothingLostAsync()
+    {
+        var active = await WholeAsync();
+        await WritesOnAsync();
+        Assert.Equal("", await client.RunAsync("cat /run/host/log/errors"));
+        await NumberedBlocks.CheckAsync(client, File, Acknowledged);
+        Assert.Equal("0\n", await cluster.RunAsync(active, $"""
+            echo 200000 >{Sysfs}/sync_speed_min
+            echo check >{Sysfs}/sync_action
+            until grep -q check {Sysfs}/last_sync_action && grep -q idle {Sysfs}/sync_action; do sleep 1; done
+            cat {Sysfs}/mismatch_cnt
+            """));
+        Note($"nothing is lost on {nodes.Length} hosts");
+    }
+
+    /// <summary>Returns what mkctl prints, which goes into the test's output too.</summary>
+    public async Task<string> MkctlAsync(params string[] arguments)
+    {
+        var result = await cluster.Cluster[CoreConfiguration.Witness].MkctlAsync(arguments);
+        Note($"mkctl {string.Join(' ', arguments)}\n{result.Output}{result.Error}");
+        return result.Output + result.Error;
+    }
+
+    public ValueTask DisposeAsync() => cluster.DisposeAsync();
+
+    private void Note(string text)
+    {
+        var line = $"{_clock.Elapsed.TotalSeconds,4:0} s  {text}";
+        TestContext.Current.TestOutputHelper?.WriteLine(line);
+        System.IO.File.AppendAllLines(Path.Combine(client.Home, "log", "story"), [line]);
+    }
+}
