@@ -1,3 +1,4 @@
+using Google.Protobuf.Collections;
 using Microkernel.Cli.Output;
 using Microkernel.V1;
 
@@ -123,7 +124,7 @@ internal static class StatusSummary
     private static string Names(GetStatusResponse status, Func<NodeStatus, bool> which) =>
         Repetition.Names([.. status.Nodes.Where(which).Select(node => node.Name)]);
 
-    private static string Steps(IReadOnlyList<string> running) =>
+    private static string Steps(RepeatedField<string> running) =>
         string.Join("; ", running.Take(Repetition.NamedMax))
         + (running.Count > Repetition.NamedMax ? $"; {running.Count - Repetition.NamedMax} more" : "");
 
