@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Microkernel.Core.Api;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
 

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Microkernel.Driver.V1;
+using Microkernel.Rpc;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -20,9 +22,11 @@ public sealed partial class DriverHost : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly string _name;
     private readonly IdleMemory? _idle;
+    private readonly IdleLine _idleLine;
     private bool _published;
 
-    internal DriverHost(DriverHostBuilder builder, DriverHostOptions options, ParseResult arguments)
+    internal DriverHost(
+        DriverHostBuilder builder, DriverHostOptions options, ParseResult arguments, Func<bool>? hasWork)
     {
         _options = options;
         _name = builder.Name;
@@ -43,6 +47,7 @@ public sealed partial class DriverHost : IAsyncDisposable
         web.Services.AddSingleton(new ActionGuard(new ProgramRecords(options.ActionFolder(builder.Name))));
         web.Services.AddSingleton(new DriverDescription(
             builder.Name, builder.Version, Guid.NewGuid().ToString("N"), builder.Capabilities));
+        web.Services.AddSingleton(_idleLine = new IdleLine(SocketPath, hasWork));
         web.Services.AddSingleton<DriverGrpcService>();
         web.Services.AddSingleton<ResourceGrpcService>();
         web.Services.AddSingleton<FencingGrpcService>();
@@ -74,6 +79,9 @@ public sealed partial class DriverHost : IAsyncDisposable
     /// <summary>Takes what the driver sees change.</summary>
     public IStatePublisher State { get; }
 
+    /// <summary>After <see cref="RunAsync"/>: where to wait until the driver is needed; null to end.</summary>
+    internal Socket? WaitsOn { get; private set; }
+
     /// <summary>Starts to serve; when it returns, the socket is in its place and answers.</summary>
     /// <exception cref="IOException">
     /// The socket cannot be made, or a living process serves under the same name.
@@ -96,8 +104,10 @@ public sealed partial class DriverHost : IAsyncDisposable
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Ask);
         using var cancelled = cancellationToken.Register(() => end.TrySetResult("cancelled"));
         await StartAsync(cancellationToken);
-        LogEnding(_logger, _name, await end.Task);
+        await Task.WhenAny(end.Task, _idleLine.Connected);
+        LogEnding(_logger, _name, end.Task.IsCompleted ? await end.Task : "nothing needs it");
         await StopAsync();
+        WaitsOn = end.Task.IsCompleted ? null : await _idleLine.Connected;
 
         void Ask(PosixSignalContext signal)
         {
@@ -144,15 +154,15 @@ public sealed partial class DriverHost : IAsyncDisposable
 
     private void Map(DriverHostBuilder builder)
     {
-        _application.MapGrpcService<DriverGrpcService>();
+        _application.MapUntyped<DriverGrpcService>();
         if (builder.Capabilities.Contains(Capability.Resources))
         {
-            _application.MapGrpcService<ResourceGrpcService>();
+            _application.MapUntyped<ResourceGrpcService>();
         }
 
         if (builder.Capabilities.Contains(Capability.Fencing))
         {
-            _application.MapGrpcService<FencingGrpcService>();
+            _application.MapUntyped<FencingGrpcService>();
         }
 
         foreach (var map in builder.Endpoints)

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using Microkernel.Driver.V1;
-using Microsoft.AspNetCore.Builder;
+using Microkernel.Rpc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -19,13 +19,12 @@ namespace Microkernel.Driver;
 /// </example>
 public sealed class DriverHostBuilder
 {
-    /// <summary>What gRPC looks for in a service by reflection.</summary>
-    private const DynamicallyAccessedMemberTypes ServiceMembers = DynamicallyAccessedMemberTypes.PublicConstructors
-        | DynamicallyAccessedMemberTypes.PublicMethods | DynamicallyAccessedMemberTypes.NonPublicMethods;
+    private const DynamicallyAccessedMemberTypes ServiceMembers = DynamicallyAccessedMemberTypes.PublicConstructors;
 
     private readonly RootCommand _command;
     private readonly DriverArguments _arguments = new();
     private readonly List<Capability> _capabilities = [];
+    private Func<bool>? _hasWork;
 
     /// <summary>Begins a driver.</summary>
     /// <param name="name">As "ocf": lower case letters, digits and dashes; also the folder of its socket.</param>
@@ -89,7 +88,7 @@ public sealed class DriverHostBuilder
         where TService : class
     {
         Services.Add((services, setup) => services.AddSingleton(_ => create(setup)));
-        Endpoints.Add(endpoints => endpoints.MapGrpcService<TService>());
+        Endpoints.Add(endpoints => endpoints.MapUntyped<TService>());
         return AddCapability(capability);
     }
 
@@ -97,6 +96,17 @@ public sealed class DriverHostBuilder
     public DriverHostBuilder AddBackground(Func<DriverSetup, IHostedService> create)
     {
         Services.Add((services, setup) => services.AddSingleton(_ => create(setup)));
+        return this;
+    }
+
+    /// <summary>
+    /// Lets the core end the program while nothing that is declared needs it; it starts again, in the same process,
+    /// when something does. For a driver that keeps nothing in memory alone.
+    /// </summary>
+    /// <param name="unless">Tells whether something on the host depends on it, declared or not.</param>
+    public DriverHostBuilder AllowIdle(Func<bool>? unless = null)
+    {
+        _hasWork = unless ?? (() => false);
         return this;
     }
 
@@ -129,7 +139,7 @@ public sealed class DriverHostBuilder
         return Build(parsed);
     }
 
-    internal DriverHost Build(ParseResult parsed)
+    internal DriverHost Build(ParseResult parsed, Func<bool>? hasWork = null)
     {
         var options = _arguments.Read(parsed);
         if (options.Problem(Name) is { } problem)
@@ -137,7 +147,7 @@ public sealed class DriverHostBuilder
             throw new ArgumentException(problem, nameof(parsed));
         }
 
-        return new DriverHost(this, options, parsed);
+        return new DriverHost(this, options, parsed, hasWork);
     }
 
     private static string ProgramVersion =>
@@ -148,9 +158,19 @@ public sealed class DriverHostBuilder
     {
         try
         {
-            await using var host = Build(parsed);
-            await host.RunAsync(cancellationToken);
-            return 0;
+            var host = Build(parsed, IdleProcess.IsPossible ? _hasWork : null);
+            await using (host)
+            {
+                await host.RunAsync(cancellationToken);
+            }
+
+            if (host.WaitsOn is not { } line)
+            {
+                return 0;
+            }
+
+            var instance = Path.GetFileNameWithoutExtension(host.SocketPath);
+            throw new IOException($"cannot wait idle: {IdleProcess.Wait(line, _arguments.ToStay(instance, parsed))}");
         }
         catch (ArgumentException e)
         {

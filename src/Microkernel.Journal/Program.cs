@@ -4,6 +4,7 @@ using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Journal;
 using Microkernel.Journal.Storage;
+using Microsoft.Extensions.Logging;
 
 const long BytesMin = 16 << 20;
 var directory = new Option<string>("--directory")
@@ -36,9 +37,14 @@ var size = new Option<long>("--size-max")
     },
 };
 
+NodeJournal? journal = null;
 return await new DriverHostBuilder("journal", "Keeps what happened in a Microkernel cluster, for months.")
     .AddOption(directory)
     .AddOption(size)
-    .AddService(Capability.Journal, setup => new JournalGrpcService(
-        setup, new JournalOptions(setup.Value(directory)) { BytesMax = setup.Value(size) }))
+    .AddService(Capability.Journal, setup => new JournalGrpcService(setup.Session, Journal(setup)))
+    .AddBackground(setup => new JournalReplicator(
+        Journal(setup), setup.Session, setup.Time, setup.Loggers.CreateLogger<JournalReplicator>()))
     .RunAsync(args);
+
+NodeJournal Journal(DriverSetup setup) =>
+    journal ??= new NodeJournal(setup, new JournalOptions(setup.Value(directory)) { BytesMax = setup.Value(size) });

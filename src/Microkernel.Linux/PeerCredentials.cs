@@ -6,16 +6,16 @@ namespace Microkernel.Linux;
 /// <summary>Who is at the other end of a Unix socket (unix(7), SO_PEERCRED).</summary>
 /// <param name="ProcessId">Process that connected.</param>
 /// <param name="UserId">Its effective user.</param>
-public readonly partial record struct PeerCredentials(int ProcessId, uint UserId)
+public readonly record struct PeerCredentials(int ProcessId, uint UserId)
 {
     private const int SolSocket = 1;
     private const int SoPeerCredentials = 17;
 
     /// <summary>Whether the peer may give orders: root, or the user that this process runs as.</summary>
-    public bool IsTrusted => UserId == 0 || UserId == GetEffectiveUserId();
+    public bool IsTrusted => UserId == 0 || UserId == SystemCalls.EffectiveUserId();
 
     /// <summary>User that this process runs as.</summary>
-    public static uint OwnUserId => GetEffectiveUserId();
+    public static uint OwnUserId => SystemCalls.EffectiveUserId();
 
     /// <summary>Asks the kernel.</summary>
     /// <exception cref="SocketException">The socket is not connected, or is no Unix socket.</exception>
@@ -28,7 +28,4 @@ public readonly partial record struct PeerCredentials(int ProcessId, uint UserId
         return new PeerCredentials(
             MemoryMarshal.Read<int>(credentials), MemoryMarshal.Read<uint>(credentials[4..]));
     }
-
-    [LibraryImport("libc", EntryPoint = "geteuid")]
-    private static partial uint GetEffectiveUserId();
 }

@@ -15,18 +15,23 @@ public sealed class SystemdNotice : IDisposable
     /// <summary>The program serves.</summary>
     public void Ready()
     {
-        Notify("READY=1");
+        Notify("READY=1\nSTATUS=");
         if (Interval() is not { } interval)
         {
             return;
         }
 
+        // The watchdog is off after Idle.
+        Notify($"WATCHDOG_USEC={Environment.GetEnvironmentVariable("WATCHDOG_USEC")}");
         // By way of the thread pool: where that is stuck, so is all else.
         _timer = new Timer(_ => Notify("WATCHDOG=1"), null, TimeSpan.Zero, interval);
     }
 
     /// <inheritdoc/>
     public void Dispose() => _timer?.Dispose();
+
+    /// <summary>The process sends nothing until it is ready again.</summary>
+    internal static void Idle() => Notify("WATCHDOG_USEC=0\nSTATUS=Idle until the cluster needs it");
 
     private static void Notify(string state)
     {

@@ -1,6 +1,7 @@
+using Microkernel.Rpc;
 using Microkernel.Store.Etcd;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Microkernel.Store;
 
@@ -13,12 +14,14 @@ public static class StoreEndpointExtensions
     /// <returns>The same, for further calls.</returns>
     public static IEndpointRouteBuilder MapEtcdApi(this IEndpointRouteBuilder endpoints)
     {
-        endpoints.MapGrpcService<KvService>();
-        endpoints.MapGrpcService<WatchService>();
-        endpoints.MapGrpcService<LeaseService>();
-        endpoints.MapGrpcService<ClusterService>();
-        endpoints.MapGrpcService<MaintenanceService>();
-        endpoints.MapGrpcService<AuthService>();
+        ArgumentNullException.ThrowIfNull(endpoints);
+        var requireLeader = endpoints.ServiceProvider.GetRequiredService<LeaderRequirement>();
+        endpoints.MapUntyped<KvService>(requireLeader);
+        endpoints.MapUntyped<WatchService>();
+        endpoints.MapUntyped<LeaseService>(requireLeader);
+        endpoints.MapUntyped<ClusterService>(requireLeader);
+        endpoints.MapUntyped<MaintenanceService>(requireLeader);
+        endpoints.MapUntyped<AuthService>();
         return endpoints;
     }
 }

@@ -1,4 +1,3 @@
-using Grpc.AspNetCore.Server;
 using Microkernel.Consensus;
 using Microkernel.Store.Etcd;
 using Microkernel.Store.Housekeeping;
@@ -42,9 +41,7 @@ public static class StoreServiceExtensions
 
     internal static IServiceCollection AddStore(this IServiceCollection services, Action<StoreOptions>? configure)
     {
-        services.AddGrpc()
-            .AddServiceOptions<KvService>(RequireLeader).AddServiceOptions<LeaseService>(RequireLeader)
-            .AddServiceOptions<ClusterService>(RequireLeader).AddServiceOptions<MaintenanceService>(RequireLeader);
+        services.AddGrpc();
         // etcd's clients keep all their requests and watches on one connection, and etcd sets no limit either.
         services.Configure<KestrelServerOptions>(
             kestrel => kestrel.Limits.Http2.MaxStreamsPerConnection = StreamsPerConnectionMax);
@@ -72,6 +69,4 @@ public static class StoreServiceExtensions
         services.AddHostedService<StoreHousekeeping>();
         return services;
     }
-
-    private static void RequireLeader(GrpcServiceOptions service) => service.Interceptors.Add<LeaderRequirement>();
 }

@@ -8,4 +8,5 @@ var builder = new DriverHostBuilder("test", "A driver for tests.")
 };
 return await builder
     .AddResources(_ => new FixedAgentClass<IResourceAgent>("test", [new NothingAgent()]))
+    .AllowIdle(unless: () => File.Exists(Environment.GetEnvironmentVariable("TEST_DRIVER_WORK")))
     .RunAsync(args);

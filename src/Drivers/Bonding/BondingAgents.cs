@@ -57,7 +57,7 @@ internal static partial class BondingAgents
                 watch.Wake();
             }
         }
-        catch (SocketException e)
+        catch (Exception e) when (e is SocketException or IOException)
         {
             LogDeaf(logger, LookInterval.TotalSeconds, e.Message);
         }

@@ -12,4 +12,4 @@ var stateDirectory = new Option<string>("--state-dir")
 var builder = new DriverHostBuilder("bonding", "Keeps bonds, bridges and VLANs for Microkernel.");
 builder.AddOption(stateDirectory);
 builder.AddResources(setup => BondingAgents.Create(setup, setup.Value(stateDirectory)));
-return await builder.RunAsync(args);
+return await builder.AllowIdle().RunAsync(args);

@@ -13,4 +13,7 @@ var builder = new DriverHostBuilder("dlm",
     "Tells the kernel's lock manager its members, for GFS2, shared LVM and OCFS2.");
 builder.AddOption(stateDirectory);
 builder.AddResources(setup => DlmAgents.Create(setup, setup.Value(stateDirectory)));
+// The kernel's lockspaces need their members, also when nothing declares them any more.
+const string Lockspaces = "/sys/kernel/dlm";
+builder.AllowIdle(unless: () => Directory.Exists(Lockspaces) && Directory.EnumerateDirectories(Lockspaces).Any());
 return await builder.RunAsync(args);

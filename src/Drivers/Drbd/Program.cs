@@ -28,4 +28,5 @@ return await new DriverHostBuilder("drbd", "Replicates disks by DRBD for Microke
     .AddOption(stateFolder)
     .AddResources(setup => DrbdAgents.Create(
         setup, setup.Value(folder), setup.Value(client), setup.Value(stateFolder)))
+    .AllowIdle()
     .RunAsync(args);

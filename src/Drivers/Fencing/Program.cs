@@ -21,4 +21,4 @@ builder.AddOption(agentDirectories);
 builder.AddOption(externalDirectories);
 builder.AddFencing(setup => new FenceAgentClass(
     setup.Value(agentDirectories), setup.Value(externalDirectories), setup.Session, setup.Time));
-return await builder.RunAsync(args);
+return await builder.AllowIdle().RunAsync(args);

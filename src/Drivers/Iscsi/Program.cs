@@ -12,4 +12,5 @@ var controlPort = new Option<int>("--tgt-control-port")
 return await new DriverHostBuilder("iscsi", "Exports disks by iSCSI and logs in to targets for Microkernel.")
     .AddOption(controlPort)
     .AddResources(setup => IscsiAgents.Create(setup, setup.Value(controlPort)))
+    .AllowIdle()
     .RunAsync(args);

@@ -55,7 +55,7 @@ builder.AddResources(Units);
 builder.AddResources(setup => new ServiceAgentClass(Scripts(setup), Units(setup)));
 builder.AddOption(filesDirectory).AddService(
     Capability.Files, setup => new FileGrpcService(setup, new FileRecords(setup.Value(filesDirectory), setup.Time)));
-return await builder.RunAsync(args);
+return await builder.AllowIdle().RunAsync(args);
 
 LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup));
 

@@ -29,4 +29,4 @@ builder.AddOption(stateDirectory).AddOption(transport).AddOption(vcpusPerCpu);
 builder.AddResources(setup => XenAgents.Create(
     setup, setup.Value(stateDirectory), new MigrationTransport(setup.Value(transport)),
     new HostCapacity(setup.Value(vcpusPerCpu))));
-return await builder.RunAsync(args);
+return await builder.AllowIdle().RunAsync(args);

@@ -68,7 +68,7 @@ internal sealed class DriverListCommand : WatchableCommand
             {
                 table.Add(
                 [
-                    node.Name, driver.Name, isWide ? driver.Version : driver.Version.Split('+')[0], State(driver.State),
+                    node.Name, driver.Name, isWide ? driver.Version : driver.Version.Split('+')[0], State(driver),
                     AgeText.Since(driver.Since, status.Time), string.Join(' ', driver.Capabilities),
                     .. isWide ? WideValues(driver) : [],
                 ]);
@@ -94,8 +94,9 @@ internal sealed class DriverListCommand : WatchableCommand
     ];
 
     /// <summary>Shows how a driver stands.</summary>
-    public static Cell State(DriverState state) => state switch
+    public static Cell State(DriverStatus driver) => driver.State switch
     {
+        DriverState.Active when driver.Idle => new Cell("idle", Tone.Plain),
         DriverState.Active => new Cell("active", Tone.Good),
         DriverState.Observer => new Cell("observer", Tone.Warning),
         DriverState.Unreachable => new Cell("UNREACHABLE", Tone.Bad),

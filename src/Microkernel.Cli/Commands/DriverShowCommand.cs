@@ -50,7 +50,7 @@ internal sealed class DriverShowCommand : WatchableCommand
         {
             var status = instance.Status;
             table.Add(
-                instance.Instance, status.Version, DriverListCommand.State(status.State), Health(instance.Health),
+                instance.Instance, status.Version, DriverListCommand.State(status), Health(instance.Health),
                 status.Generation.ToString(CultureInfo.InvariantCulture),
                     status.Pid.ToString(CultureInfo.InvariantCulture),
                 instance.ProtocolVersion.ToString(CultureInfo.InvariantCulture));

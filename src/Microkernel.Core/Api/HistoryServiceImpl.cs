@@ -1,14 +1,19 @@
 using Grpc.Core;
 using Microkernel.Core.Audit;
 using Microkernel.Core.History;
+using Microkernel.Core.State;
 using Microkernel.V1;
 using Role = Microkernel.Security.Identities.Role;
 
 namespace Microkernel.Core.Api;
 
 /// <summary>Serves the history from the journals of all nodes.</summary>
-internal sealed class HistoryServiceImpl(HistorySources sources) : HistoryService.HistoryServiceBase
+internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory members)
+    : HistoryService.HistoryServiceBase
 {
+    public override Task<ListJournalsResponse> ListJournals(ListJournalsRequest request, ServerCallContext context) =>
+        Task.FromResult(new ListJournalsResponse { Nodes = { members.All.Select(member => member.Name) } });
+
     public override async Task ListHistory(
         ListHistoryRequest request, IServerStreamWriter<ListHistoryResponse> responseStream, ServerCallContext context)
     {
@@ -60,8 +65,14 @@ internal sealed class HistoryServiceImpl(HistorySources sources) : HistoryServic
         }
     }
 
-    private static void Check(ListHistoryRequest request)
+    private void Check(ListHistoryRequest request)
     {
+        if (request.JournalOf.Length > 0 && members.Find(request.JournalOf) is null)
+        {
+            throw new RpcException(new Status(
+                StatusCode.NotFound, $"journal_of: got '{request.JournalOf}', expected a member of this cluster"));
+        }
+
         if (!Enum.IsDefined(request.Kind))
         {
             throw new RpcException(new Status(

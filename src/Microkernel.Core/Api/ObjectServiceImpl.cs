@@ -11,7 +11,8 @@ namespace Microkernel.Core.Api;
 
 /// <summary>Applies, reads and deletes objects.</summary>
 internal sealed class ObjectServiceImpl(
-    ClusterTracker tracker, ObjectWriter writer, ResourceRenamer renamer, DrillWarnings drill, AuditTrail trail)
+    ClusterTracker tracker, ObjectWriter writer, ResourceRenamer renamer, DrillWarnings drill, AuditTrail trail,
+    ManifestParser manifests)
     : ObjectService.ObjectServiceBase
 {
     public override async Task<ApplyResponse> Apply(ApplyRequest request, ServerCallContext context)
@@ -63,7 +64,7 @@ internal sealed class ObjectServiceImpl(
 
     public override Task<ReadManifestsResponse> ReadManifests(
         ReadManifestsRequest request, ServerCallContext context) =>
-        Task.FromResult(ManifestParser.Read(request.Text));
+        manifests.ReadAsync(request.Text, context.CancellationToken);
 
     public override Task<GetResponse> Get(GetRequest request, ServerCallContext context)
     {

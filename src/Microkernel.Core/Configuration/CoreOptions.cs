@@ -35,6 +35,12 @@ public sealed class CoreOptions
     /// <summary>Whether a driver of a higher version takes over by itself.</summary>
     public bool SwapsDriversByItself { get; set; }
 
+    /// <summary>Time after which a driver that nothing needs becomes idle; null for never.</summary>
+    public TimeSpan? DriverIdle { get; set; }
+
+    /// <summary>Path of the program that reads manifests.</summary>
+    public string Mkctl { get; set; } = "";
+
     /// <summary>Where peers and clients reach the core.</summary>
     public IPEndPoint Listen { get; set; } = new(IPAddress.Any, 7400);
 

@@ -55,6 +55,12 @@ public static class CoreSettings
                 "manual" => false,
                 _ => throw new FormatException("expected automatic or manual"),
             }),
+        new("driver-idle",
+            "Time after which a driver that nothing needs ends, until it is needed; 15s to 60m, or never.", "30s",
+            (o, v) => o.DriverIdle =
+                v == "never" ? null : Duration(v, TimeSpan.FromSeconds(15), TimeSpan.FromHours(1))),
+        new("mkctl", "The program that reads manifests for the console and other clients.", "/usr/bin/mkctl",
+            (o, v) => o.Mkctl = AbsolutePath(v)),
         new("listen", "Address and port for peers and clients.", "0.0.0.0:7400", (o, v) => o.Listen = EndPoint(v)),
         new("socket", "Unix socket for this host's administrator.", "/run/microkernel/core.sock",
             (o, v) => o.Socket = AbsolutePath(v)),

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Driver.V1;
 
 namespace Microkernel.Core.Drivers;
 
@@ -6,15 +7,34 @@ namespace Microkernel.Core.Drivers;
 /// Calls a driver. A caller that still holds an instance which the core has released, such as a swap whose new instance
 /// has died, gets the same error as for any driver that is gone.
 /// </summary>
-internal sealed class DriverCallInvoker(CallInvoker channel) : CallInvoker
+/// <param name="channel">The way to the driver.</param>
+/// <param name="gate">Wakes an idle driver for a unary call: drivers that can be idle have no others.</param>
+internal sealed class DriverCallInvoker(CallInvoker channel, IdleGate? gate = null) : CallInvoker
 {
     public override TResponse BlockingUnaryCall<TRequest, TResponse>(
         Method<TRequest, TResponse> method, string? host, CallOptions options, TRequest request) =>
         Begin(() => channel.BlockingUnaryCall(method, host, options, request));
 
     public override AsyncUnaryCall<TResponse> AsyncUnaryCall<TRequest, TResponse>(
-        Method<TRequest, TResponse> method, string? host, CallOptions options, TRequest request) =>
-        Begin(() => channel.AsyncUnaryCall(method, host, options, request));
+        Method<TRequest, TResponse> method, string? host, CallOptions options, TRequest request)
+    {
+        // What is asked of every driver at intervals would keep all of them running.
+        if (request is GetMetricsRequest or PruneFilesRequest || gate?.UseAsync() is not { IsCompleted: false } awake)
+        {
+            return Begin(() => channel.AsyncUnaryCall(method, host, options, request));
+        }
+
+        // The core reads neither headers nor trailers of a call; those of a failure are in its exception.
+        return new AsyncUnaryCall<TResponse>(
+            AnswerAsync(), Task.FromResult(Metadata.Empty), () => Status.DefaultSuccess, () => Metadata.Empty,
+            () => { });
+
+        async Task<TResponse> AnswerAsync()
+        {
+            await awake;
+            return await Begin(() => channel.AsyncUnaryCall(method, host, options, request));
+        }
+    }
 
     public override AsyncServerStreamingCall<TResponse> AsyncServerStreamingCall<TRequest, TResponse>(
         Method<TRequest, TResponse> method, string? host, CallOptions options, TRequest request) =>

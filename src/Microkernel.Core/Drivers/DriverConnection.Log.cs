@@ -12,4 +12,10 @@ internal sealed partial class DriverConnection
         EventName = "DriverStateChanged")]
     private static partial void LogStateChanged(
         ILogger logger, string name, string socketPath, DriverState state, string reason);
+
+    [LoggerMessage(1008, LogLevel.Information, "Driver {Name} is idle: nothing needs it", EventName = "DriverIdle")]
+    private static partial void LogIdle(ILogger logger, string name);
+
+    [LoggerMessage(1009, LogLevel.Debug, "Driver {Name} keeps running: {Reason}", EventName = "DriverNotIdle")]
+    private static partial void LogNotIdle(ILogger logger, string name, string reason);
 }

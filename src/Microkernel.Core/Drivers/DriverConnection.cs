@@ -20,6 +20,11 @@ internal sealed partial class DriverConnection : IAsyncDisposable
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(5);
 
     private readonly IDisposable _channel;
+    private readonly IDriverSockets _sockets;
+
+    /// <summary>For the calls that keep up the connection: they neither wake the driver nor count as use.</summary>
+    private readonly DriverService.DriverServiceClient _ungated;
+
     private readonly IDriverObserver _observer;
     private readonly CoreHandshake _core;
     private readonly Random _random;
@@ -34,6 +39,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         TimeProvider time, ILogger logger)
     {
         SocketPath = socketPath;
+        _sockets = sockets;
         _core = core;
         _random = random;
         _observer = observer;
@@ -44,7 +50,9 @@ internal sealed partial class DriverConnection : IAsyncDisposable
             DriverState.Unreachable, "not greeted yet", time.GetUtcNow(), 0, time.GetTimestamp());
         Known = new DriverStateCache(time);
         (var line, _channel) = sockets.Open(socketPath, process => ServedBy = process);
-        var invoker = new DriverCallInvoker(line);
+        _gate = new IdleGate(time);
+        _ungated = new DriverService.DriverServiceClient(new DriverCallInvoker(line));
+        var invoker = new DriverCallInvoker(line, _gate);
         Control = new DriverService.DriverServiceClient(invoker);
         Resources = new ResourceService.ResourceServiceClient(invoker);
         Fencing = new FencingService.FencingServiceClient(invoker);
@@ -139,12 +147,13 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         {
             try
             {
-                await GreetAsync();
+                await HandshakeAsync();
+                await _observer.OnGreetedAsync(this, _stop.Token);
                 IsAbandoned = false;
                 delay = RedialMin;
                 while (true)
                 {
-                    await WatchAsync();
+                    await WatchOrIdleAsync();
                 }
             }
             catch (Exception) when (_stop.IsCancellationRequested)
@@ -170,7 +179,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         }
     }
 
-    private async Task GreetAsync()
+    private async Task HandshakeAsync()
     {
         var request = new HandshakeRequest
         {
@@ -184,7 +193,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         HandshakeResponse response;
         try
         {
-            response = await Control.HandshakeAsync(
+            response = await _ungated.HandshakeAsync(
                 request, deadline: _time.DeadlineAfter(CallTimeout), cancellationToken: _stop.Token);
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.FailedPrecondition or StatusCode.InvalidArgument)
@@ -205,14 +214,13 @@ internal sealed partial class DriverConnection : IAsyncDisposable
 
         Handshake = response;
         LogGreeted(_logger, Name, response.Version, response.InstanceId, response.Pid);
-        await _observer.OnGreetedAsync(this, _stop.Token);
     }
 
     /// <summary>Takes what the driver tells until the stream breaks, which throws, or has been silent, which does not
     /// when the driver answers: one that lacks processor time beats late.</summary>
     private async Task WatchAsync()
     {
-        using var stream = Control.WatchState(
+        using var stream = _ungated.WatchState(
             new WatchStateRequest { BeatInterval = Google.Protobuf.WellKnownTypes.Duration.FromTimeSpan(BeatInterval) },
             cancellationToken: _stop.Token);
         var isFirst = true;
@@ -228,7 +236,7 @@ internal sealed partial class DriverConnection : IAsyncDisposable
             catch (Exception e) when (silence.IsCancellationRequested && !_stop.IsCancellationRequested
                 && e is RpcException or OperationCanceledException)
             {
-                await Control.GetHealthAsync(
+                await _ungated.GetHealthAsync(
                     new GetHealthRequest(), deadline: _time.DeadlineAfter(CallTimeout), cancellationToken: _stop.Token);
                 return;
             }

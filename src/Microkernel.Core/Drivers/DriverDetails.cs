@@ -25,12 +25,13 @@ internal sealed class DriverDetails(DriverRegistry registry, DriverSupervisor su
         }
 
         var response = new GetDriverResponse { Node = self.Node, Driver = name };
-        response.Instances.Add(instances.Select(Describe));
         if (registry.Active(name) is { } acting)
         {
             response.Agents.Add(await AgentsAsync(acting, ct));
         }
 
+        // After the call, which starts an idle driver.
+        response.Instances.Add(instances.Select(Describe));
         if (supervisor.ManifestOf(name) is { } manifest)
         {
             response.Supervision = new DriverSupervision
@@ -73,6 +74,7 @@ internal sealed class DriverDetails(DriverRegistry registry, DriverSupervisor su
                 Since = driver.Since.ToTimestamp(),
                 Pid = driver.Handshake?.Pid ?? 0,
                 Generation = driver.Generation,
+                Idle = driver.IsIdle,
             },
             Instance = driver.InstanceName,
             Socket = driver.SocketPath,

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
 using Microkernel.Core.Threading;
+using Microkernel.Rpc;
 
 namespace Microkernel.Core.Drivers;
 
@@ -27,7 +28,7 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
             MaxReceiveMessageSize = ResponseBytesMax,
             HttpHandler = UnixSocket.HttpHandler(path, peer => served(peer.ProcessId)),
         });
-        return new DriverChannel(channel.Intercept(new MonotonicDeadlines(time)), channel);
+        return new DriverChannel(new UntypedCallInvoker(channel.Intercept(new MonotonicDeadlines(time))), channel);
     }
 
     public async IAsyncEnumerable<IReadOnlySet<string>> WatchAsync(

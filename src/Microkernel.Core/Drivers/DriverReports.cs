@@ -28,6 +28,7 @@ internal sealed class DriverReports(DriverRegistry drivers) : IReportSource
                 Since = driver.Since.ToTimestamp(),
                 Pid = handshake?.Pid ?? 0,
                 Generation = driver.Generation,
+                Idle = driver.IsIdle,
                 AgentClasses = { driver.State == Microkernel.V1.DriverState.Active ? handshake!.AgentClasses : [] },
                 Capabilities = { handshake?.Capabilities.Select(capability => (int)capability) ?? [] },
             });

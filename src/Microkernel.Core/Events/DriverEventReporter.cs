@@ -5,20 +5,12 @@ namespace Microkernel.Core.Events;
 
 /// <summary>Records what happens to drivers as events of the cluster.</summary>
 internal sealed class DriverEventReporter(
-    DriverSwapper swapper, SupervisedDriverFactory supervised, EventRecorder events, NodeIdentity self) : IHostedService
+    DriverSwapper swapper, SupervisedDriverFactory supervised, EventRecorder events, NodeIdentity self)
 {
-    public Task StartAsync(CancellationToken cancellationToken)
+    public void Listen()
     {
         swapper.Ended += OnSwapEnded;
         supervised.Ended += OnDriverEnded;
-        return Task.CompletedTask;
-    }
-
-    public Task StopAsync(CancellationToken cancellationToken)
-    {
-        swapper.Ended -= OnSwapEnded;
-        supervised.Ended -= OnDriverEnded;
-        return Task.CompletedTask;
     }
 
     private void OnSwapEnded(string driver, string from, string to, SwapResult result) => events.Record(result.Swapped

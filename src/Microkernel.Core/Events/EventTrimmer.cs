@@ -5,9 +5,8 @@ using Microkernel.Store;
 
 namespace Microkernel.Core.Events;
 
-/// <summary>On the leader, keeps events and audit records within their bounds: the oldest go first.</summary>
-internal sealed partial class EventTrimmer(
-    IQuorum quorum, IKeyValueStore store, TimeProvider time, ILogger<EventTrimmer> logger) : BackgroundService
+/// <summary>Keeps events and audit records within their bounds: the oldest go first.</summary>
+internal sealed partial class EventTrimmer(IKeyValueStore store, TimeProvider time, ILogger<EventTrimmer> logger)
 {
     /// <summary>How many are kept; a node failure makes about twenty events.</summary>
     private static readonly (string Prefix, int KeptMax)[] Bounds =
@@ -15,25 +14,20 @@ internal sealed partial class EventTrimmer(
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private long _trimmedAt = time.GetTimestamp();
+
+    /// <summary>Trims, unless that was done within the last minute; for the leader.</summary>
+    public async Task TrimIfDueAsync(CancellationToken ct)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        try
+        if (time.GetElapsedTime(_trimmedAt) < Interval)
         {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-            {
-                foreach (var (prefix, keptMax) in Bounds)
-                {
-                    if (quorum.IsLeader)
-                    {
-                        await TrimAsync(ByteString.CopyFromUtf8(prefix), keptMax, stoppingToken);
-                    }
-                }
-            }
+            return;
         }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+
+        _trimmedAt = time.GetTimestamp();
+        foreach (var (prefix, keptMax) in Bounds)
         {
-            // The core stops.
+            await TrimAsync(ByteString.CopyFromUtf8(prefix), keptMax, ct);
         }
     }
 

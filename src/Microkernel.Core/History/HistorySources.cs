@@ -15,12 +15,13 @@ internal sealed class HistorySources(
     /// <summary>How long another node may take to its first answer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    /// <summary>Returns what each node's journal answers, this node's first; each fails by itself.</summary>
+    /// <summary>Returns what each journal that is asked for answers, this node's first; each fails by itself.</summary>
     public IReadOnlyList<HistorySource> All(ListHistoryRequest request, CancellationToken ct) =>
     [
-        new HistorySource(self.Node, ReadOwnAsync(request, ct)),
-        .. members.All.Where(member => member.Name != self.Node)
-            .Select(member => new HistorySource(member.Name, ReadOtherAsync(member.Name, request, ct))),
+        .. members.All.Select(member => member.Name).Prepend(self.Node).Distinct()
+            .Where(node => request.JournalOf.Length == 0 || node == request.JournalOf)
+            .Select(node => new HistorySource(
+                node, node == self.Node ? ReadOwnAsync(request, ct) : ReadOtherAsync(node, request, ct))),
     ];
 
     /// <summary>Reads this node's journal.</summary>
@@ -39,7 +40,7 @@ internal sealed class HistorySources(
 
     /// <summary>Reads another node's journal through its core.</summary>
     /// <exception cref="RpcException">The core does not answer, or has no journal.</exception>
-    public async IAsyncEnumerable<HistoryRecord> ReadOtherAsync(
+    private async IAsyncEnumerable<HistoryRecord> ReadOtherAsync(
         string node, ListHistoryRequest request, [EnumeratorCancellation] CancellationToken ct)
     {
         using var silence = CancellationTokenSource.CreateLinkedTokenSource(ct);

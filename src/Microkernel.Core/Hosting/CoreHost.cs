@@ -9,7 +9,9 @@ using Microkernel.Core.Metrics;
 using Microkernel.Core.Rejoining;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
+using Microkernel.Core.Threading;
 using Microkernel.Core.WebConsole;
+using Microkernel.Rpc;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -108,6 +110,7 @@ internal static class CoreHost
         CoreServices.AddHosted<AlertFeeder>(builder.Services);
 
         await using var app = builder.Build();
+        CoreServices.Listen(app.Services);
         Map(app, options);
         store.Map(app);
         await app.StartAsync(ct);
@@ -125,22 +128,26 @@ internal static class CoreHost
         await Task.WhenAny(shutdown, store.Completion);
         if (!store.Completion.IsFaulted)
         {
-            return (0, await EndAsync(app));
+            return (0, await EndAsync(app, shutdown));
         }
 
         if (store.Completion.Exception.GetBaseException() is (SupersededException or StateLostException) and var cause)
         {
-            app.Lifetime.StopApplication();
-            await shutdown;
+            await EndAsync(app, shutdown);
             throw cause;
         }
         await Console.Error.WriteLineAsync($"microkerneld: {store.Completion.Exception.GetBaseException().Message}");
         return (1, null);
     }
 
-    private static async Task<string?> EndAsync(WebApplication app)
+    /// <summary>Waits for the shutdown, which stops each service once.</summary>
+    private static async Task<string?> EndAsync(WebApplication app, Task shutdown)
     {
-        await app.StopAsync();
+        app.Lifetime.StopApplication();
+        await shutdown;
+        // The server has used up the time for stopping, so the host has not waited for the loops.
+        await Task.WhenAll(app.Services.GetServices<IHostedService>().OfType<BackgroundService>()
+            .Select(loop => loop.ExecuteTask ?? Task.CompletedTask)).WaitAsync(EndTimeout).Ended();
         return app.Services.GetRequiredService<CoreUpgrade>().Successor;
     }
 
@@ -170,21 +177,23 @@ internal static class CoreHost
         var gate = app.Services.GetRequiredService<AuthorizationInterceptor>();
         app.Use(next => context => gate.PassAsync(context, next));
         app.Use(next => context => MalformedMessages.PassAsync(context, next));
-        app.MapGrpcService<NodeServiceImpl>();
-        app.MapGrpcService<ObjectServiceImpl>();
-        app.MapGrpcService<ClusterServiceImpl>();
-        app.MapGrpcService<OperationServiceImpl>();
-        app.MapGrpcService<EventServiceImpl>();
-        app.MapGrpcService<FencingServiceImpl>();
-        app.MapGrpcService<DrillServiceImpl>();
-        app.MapGrpcService<HistoryServiceImpl>();
-        app.MapGrpcService<IdentityServiceImpl>();
+        var audit = app.Services.GetRequiredService<AuditInterceptor>();
+        app.MapUntyped<NodeServiceImpl>();
+        app.MapUntyped<ObjectServiceImpl>(audit);
+        app.MapUntyped<ClusterServiceImpl>();
+        app.MapUntyped<OperationServiceImpl>(audit);
+        app.MapUntyped<EventServiceImpl>();
+        app.MapUntyped<FencingServiceImpl>();
+        app.MapUntyped<DrillServiceImpl>(audit);
+        app.MapUntyped<HistoryServiceImpl>();
+        app.MapUntyped<IdentityServiceImpl>(audit);
+        // A limit of its own needs the typed form.
         app.MapGrpcService<SignInServiceImpl>();
-        app.MapGrpcService<AuditServiceImpl>();
-        app.MapGrpcService<TrustServiceImpl>();
-        app.MapGrpcService<NodeDriverServiceImpl>();
-        app.MapGrpcService<GroupServiceImpl>();
-        app.MapGrpcService<HealthServiceImpl>();
+        app.MapUntyped<AuditServiceImpl>();
+        app.MapUntyped<TrustServiceImpl>();
+        app.MapUntyped<NodeDriverServiceImpl>();
+        app.MapUntyped<GroupServiceImpl>();
+        app.MapUntyped<HealthServiceImpl>();
         app.MapGrpcReflectionService();
         app.MapMethods("/metrics", ["GET", "HEAD"], app.Services.GetRequiredService<MetricsPage>().AnswerAsync);
         app.MapMethods(
@@ -220,12 +229,8 @@ internal static class CoreHost
         });
         services.AddGrpcReflection();
         services.AddSingleton<AuditTrail>().AddSingleton<AuditInterceptor>();
-        services.AddGrpc().AddServiceOptions<ObjectServiceImpl>(service => service.Interceptors.Add<AuditInterceptor>())
-            .AddServiceOptions<OperationServiceImpl>(service => service.Interceptors.Add<AuditInterceptor>())
-            .AddServiceOptions<SignInServiceImpl>(
-                service => service.MaxReceiveMessageSize = SignInServiceImpl.RequestBytesMax)
-            .AddServiceOptions<DrillServiceImpl>(service => service.Interceptors.Add<AuditInterceptor>())
-            .AddServiceOptions<IdentityServiceImpl>(service => service.Interceptors.Add<AuditInterceptor>());
+        services.AddGrpc().AddServiceOptions<SignInServiceImpl>(
+            service => service.MaxReceiveMessageSize = SignInServiceImpl.RequestBytesMax);
     }
 
     private static void AddSecurity(IServiceCollection services, CoreSecurity security)

@@ -70,7 +70,7 @@ internal static class CoreServices
         services.AddSingleton<ResourceLocks>().AddSingleton<ResourceRunner>().AddSingleton<MonitorRunner>();
         services.AddSingleton<AgentCommandRunner>();
         services.AddSingleton<LocalNode>();
-        services.AddSingleton<AgentChecker>();
+        services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>();
         services.AddSingleton<RemoteAgentLookup>();
         services.AddSingleton<AgentTraitsLookup>();
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
@@ -92,7 +92,7 @@ internal static class CoreServices
         AddHosted<ClusterTracker>(services);
         AddHistory(services);
         AddHosted<EventRecorder>(services);
-        AddHosted<EventTrimmer>(services);
+        services.AddSingleton<EventTrimmer>();
         AddHosted<LocalResources>(services);
         AddHosted<AttributeWriter>(services);
         services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, "self-fencing"), time));
@@ -108,9 +108,9 @@ internal static class CoreServices
         AddArbitration(services);
         AddReportSources(services);
         AddHosted<RecurringMonitors>(services);
-        AddHosted<AsyncMonitorTrigger>(services);
+        services.AddSingleton<AsyncMonitorTrigger>();
         AddHosted<FailureCleaner>(services);
-        AddHosted<ReprobeOnDriverStart>(services);
+        services.AddSingleton<ReprobeOnDriverStart>();
         AddHosted<FileReconciler>(services);
         AddHosted<QuorumGuard>(services);
         AddHosted<StorageFencedGuard>(services);
@@ -122,6 +122,14 @@ internal static class CoreServices
         // These stop first to last from here: the report must be able to say that the watchdog is gone.
         AddHosted<NodeReporter>(services);
         AddHosted<WatchdogFeeder>(services);
+    }
+
+    /// <summary>Makes what has no loop of its own, and only listens to others.</summary>
+    public static void Listen(IServiceProvider services)
+    {
+        services.GetRequiredService<AsyncMonitorTrigger>().Listen();
+        services.GetRequiredService<ReprobeOnDriverStart>().Listen();
+        services.GetRequiredService<DriverEventReporter>().Listen();
     }
 
     private static void AddArbitration(IServiceCollection services)
@@ -141,7 +149,6 @@ internal static class CoreServices
         services.AddSingleton<PlanHistory>();
         services.AddSingleton<HistorySources>();
         AddHosted<HistoryRecorder>(services);
-        AddHosted<JournalReplicator>(services);
     }
 
     private static ActionThrottle GateOf(ClusterTracker tracker, TimeProvider time)
@@ -170,8 +177,9 @@ internal static class CoreServices
         services.AddSingleton<DriverSwapper>();
         services.AddSingleton<SupervisedDriverFactory>();
         services.AddSingleton(new SupervisorOptions(options.DriverManifests, SupervisorOptions.LookIntervalDefault));
-        AddHosted<DriverEventReporter>(services);
+        services.AddSingleton<DriverEventReporter>();
         AddHosted<DriverSupervisor>(services);
+        AddHosted<IdleDrivers>(services);
     }
 
     /// <summary>What puts its part into this node's report.</summary>

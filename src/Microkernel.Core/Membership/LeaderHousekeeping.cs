@@ -8,8 +8,8 @@ using Microkernel.Node.V1;
 namespace Microkernel.Core.Membership;
 
 /// <summary>
-/// While this node leads: advances the rotation of the heartbeat key, records how the cluster formed, and clears the
-/// attributes that drivers reported of nodes that are off.
+/// While this node leads: advances the rotation of the heartbeat key, records how the cluster formed, clears the
+/// attributes that drivers reported of nodes that are off, and trims events.
 /// </summary>
 internal sealed partial class LeaderHousekeeping : RetryingService
 {
@@ -24,18 +24,18 @@ internal sealed partial class LeaderHousekeeping : RetryingService
     private readonly StateWriter _writer;
     private readonly NodeIdentity _self;
     private readonly EventRecorder _events;
+    private readonly EventTrimmer _trimmer;
     private readonly TimeProvider _time;
     private readonly ILogger<LeaderHousekeeping> _logger;
     private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(100));
 
     public LeaderHousekeeping(
         IQuorum quorum, ClusterTracker tracker, SecretVault vault, StateWriter writer, NodeIdentity self,
-        EventRecorder events,
-        TimeProvider time, ILogger<LeaderHousekeeping> logger)
+        EventRecorder events, EventTrimmer trimmer, TimeProvider time, ILogger<LeaderHousekeeping> logger)
         : base(time, RetryInterval)
     {
         (_quorum, _tracker, _writer, _self, _time, _logger) = (quorum, tracker, writer, self, time, logger);
-        (_vault, _events) = (vault, events);
+        (_vault, _events, _trimmer) = (vault, events, trimmer);
         _quorum.Changed += _signal.Set;
         _tracker.Changed += _signal.Set;
     }
@@ -43,6 +43,11 @@ internal sealed partial class LeaderHousekeeping : RetryingService
     protected override async Task TurnAsync(CancellationToken ct)
     {
         await KeepAsync(ct);
+        if (_quorum.IsLeader)
+        {
+            await _trimmer.TrimIfDueAsync(ct);
+        }
+
         await _signal.WaitAsync(TurnInterval, _time, ct);
     }
 

@@ -43,7 +43,7 @@ internal sealed class DriverMetricsReader(DriverRegistry registry)
     /// <summary>Goes on when nobody waits for it any more, to see whether the driver is in time again.</summary>
     private async Task<DriverSamples> FetchAsync(string name)
     {
-        if (registry.Active(name) is not { } driver)
+        if (registry.Active(name) is not { IsIdle: false } driver)
         {
             return new DriverSamples(name, []);
         }

@@ -13,7 +13,7 @@ namespace Microkernel.Core.Resources;
 internal sealed class AsyncMonitorTrigger(
     DriverRegistry drivers, LocalResources local, ClusterTracker tracker, ResourceLocks locks, MonitorRunner runner,
     TimeProvider time)
-    : IHostedService, IDisposable
+    : IDisposable
 {
     /// <summary>Least time between two such monitors of one resource, however much is reported.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(500);
@@ -24,21 +24,18 @@ internal sealed class AsyncMonitorTrigger(
     /// <summary>The resources that are being looked at, each with what was reported since its monitor began.</summary>
     private readonly Dictionary<string, ResourceChange?> _underWay = [];
 
-    public Task StartAsync(CancellationToken cancellationToken)
+    public void Listen()
     {
         drivers.StateReceived += OnState;
         drivers.Changed += OnDriversChanged;
-        return Task.CompletedTask;
     }
 
-    public Task StopAsync(CancellationToken cancellationToken)
+    public void Dispose()
     {
         drivers.StateReceived -= OnState;
         drivers.Changed -= OnDriversChanged;
-        return _stop.CancelAsync();
+        _stop.Cancel();
     }
-
-    public void Dispose() => _stop.Dispose();
 
     /// <summary>Whether a change says other than what is recorded, of a resource that the driver runs.</summary>
     /// <param name="change">What the driver says.</param>

@@ -101,7 +101,7 @@ internal sealed class LocalFiles(
         }
 
         // What was deleted together with its file stops first.
-        if (!snapshot.Deletions.IsEmpty || drivers.Active(Capability.Files) is not { } driver)
+        if (!snapshot.Deletions.IsEmpty || drivers.Active(Capability.Files) is not { IsIdle: false } driver)
         {
             return;
         }

@@ -10,22 +10,12 @@ namespace Microkernel.Core.Resources;
 /// been installed.
 /// </summary>
 internal sealed class ReprobeOnDriverStart(
-    DriverRegistry drivers, LocalResources local, ClusterTracker tracker, NodeIdentity self) : IHostedService
+    DriverRegistry drivers, LocalResources local, ClusterTracker tracker, NodeIdentity self)
 {
     private readonly Lock _lock = new();
     private readonly HashSet<string> _known = [];
 
-    public Task StartAsync(CancellationToken cancellationToken)
-    {
-        drivers.Changed += Look;
-        return Task.CompletedTask;
-    }
-
-    public Task StopAsync(CancellationToken cancellationToken)
-    {
-        drivers.Changed -= Look;
-        return Task.CompletedTask;
-    }
+    public void Listen() => drivers.Changed += Look;
 
     private void Look()
     {

@@ -5,6 +5,7 @@ using Grpc.Net.Client;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.State;
 using Microkernel.Core.Threading;
+using Microkernel.Rpc;
 
 namespace Microkernel.Core.Security;
 
@@ -14,7 +15,8 @@ internal sealed class NodeClients(MemberDirectory members, ClusterTracker tracke
 {
     private readonly ConcurrentDictionary<string, GrpcChannel> _channels = new();
 
-    public CallInvoker To(string node) => _channels.GetOrAdd(node, Open).Intercept(new MonotonicDeadlines(time));
+    public CallInvoker To(string node) =>
+        new UntypedCallInvoker(_channels.GetOrAdd(node, Open).Intercept(new MonotonicDeadlines(time)));
 
     public void Dispose()
     {

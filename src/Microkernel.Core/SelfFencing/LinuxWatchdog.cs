@@ -93,7 +93,7 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
     public void Disarm()
     {
         // The device has no offsets, which RandomAccess insists on.
-        if (Write(_device, "V"u8, 1) != 1)
+        if (SystemCalls.Write(_device, "V"u8, 1) != 1)
         {
             throw new IOException($"{_path}: write: {Marshal.GetPInvokeErrorMessage(Marshal.GetLastPInvokeError())}");
         }
@@ -111,9 +111,6 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
 
     [LibraryImport("libc", EntryPoint = "ioctl", SetLastError = true)]
     private static unsafe partial int Ioctl(SafeFileHandle device, nuint request, void* argument);
-
-    [LibraryImport("libc", EntryPoint = "write", SetLastError = true)]
-    private static partial nint Write(SafeFileHandle device, ReadOnlySpan<byte> bytes, nuint count);
 
     /// <summary>struct watchdog_info.</summary>
     private unsafe struct Support

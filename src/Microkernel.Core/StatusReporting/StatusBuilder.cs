@@ -197,6 +197,7 @@ internal sealed class StatusBuilder(
             Since = driver.Since,
             Pid = driver.Pid,
             Generation = driver.Generation,
+            Idle = driver.Idle,
         };
         status.Capabilities.Add(driver.Capabilities.Select(
             capability => ((Capability)capability).ToString().ToLowerInvariant()));

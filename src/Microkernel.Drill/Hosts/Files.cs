@@ -12,20 +12,11 @@ internal static partial class Files
 {
     private const int TextBytesMax = 1 << 20;
 
-    // statx(2), inode(7) and errno(3). The layout of struct statx is the same on all architectures.
-    private const int CurrentDirectory = -100;
-    private const int StatxBytes = 256;
-    private const int ModeOffset = 28;
-    private const int SizeOffset = 40;
-    private const int NoEntry = 2;
-    private const int NoDirectory = 20;
-    private const uint TypeModeAndSize = 0x203;
-    private const int TypeBits = 0xF000;
-    private const int Regular = 0x8000;
-    private const int Folder = 0x4000;
-    private const int Block = 0x6000;
-    private const int Character = 0x2000;
-    private const int ExecuteBits = 0b001_001_001;
+    // errno(3).
+    private const int NoEntry = 2, NoDirectory = 20;
+
+    private const UnixFileMode Execute =
+        UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     public static HostFact Look(string path)
     {
@@ -34,22 +25,23 @@ internal static partial class Files
         {
             var (mountPoint, isReadOnly) = MountOf(path);
             fact.MountPoint = mountPoint;
-            if (Stat(path) is not var (mode, size))
+            if (Stat(path) is not { } inode)
             {
                 return fact;
             }
 
-            fact.Type = (mode & TypeBits) switch
+            fact.Type = inode switch
             {
-                Regular => "file",
-                Folder => "directory",
-                Block or Character => "device",
+                { IsFile: true } => "file",
+                { IsDirectory: true } => "directory",
+                { IsDevice: true } => "device",
                 _ => "other",
             };
             if (fact.Type == "file")
             {
-                fact.Executable = (mode & ExecuteBits) != 0;
-                if (size <= TextBytesMax && File.ReadAllBytes(path) is var content && !content.Contains((byte)0))
+                fact.Executable = (inode.Mode & Execute) != 0;
+                if (inode.Size <= TextBytesMax && File.ReadAllBytes(path) is var content
+                    && !content.Contains((byte)0))
                 {
                     fact.Digest = Convert.ToHexStringLower(SHA256.HashData(content));
                 }
@@ -70,18 +62,10 @@ internal static partial class Files
     }
 
     /// <summary>Follows links; null where there is nothing.</summary>
-    private static (int Mode, long Size)? Stat(string path)
-    {
-        Span<byte> status = stackalloc byte[StatxBytes];
-        if (Statx(CurrentDirectory, path, 0, TypeModeAndSize, status) == 0)
-        {
-            return (MemoryMarshal.Read<ushort>(status[ModeOffset..]), MemoryMarshal.Read<long>(status[SizeOffset..]));
-        }
-
-        return Marshal.GetLastPInvokeError() is NoEntry or NoDirectory
+    private static Inode? Stat(string path) =>
+        Inode.At(path) ?? (Marshal.GetLastPInvokeError() is NoEntry or NoDirectory
             ? null
-            : throw new IOException(Marshal.GetLastPInvokeErrorMessage());
-    }
+            : throw new IOException(Marshal.GetLastPInvokeErrorMessage()));
 
     /// <summary>
     /// The mount of a path or, where it is missing, of the nearest folder above it; by proc_pid_mountinfo(5).
@@ -110,9 +94,6 @@ internal static partial class Files
 
     [GeneratedRegex(@"\\([0-7]{3})")]
     private static partial Regex Escape();
-
-    [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Statx(int directory, string path, int flags, uint mask, Span<byte> status);
 
     /// <summary>The marshaller frees what realpath(3) has allocated.</summary>
     [LibraryImport("libc", EntryPoint = "realpath", StringMarshalling = StringMarshalling.Utf8)]

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
 
 namespace Microkernel.Driver;
 
@@ -9,7 +8,7 @@ namespace Microkernel.Driver;
 public readonly record struct ProcessKey(int Id, long Start);
 
 /// <summary>A living process of this host, as proc_pid_stat(5) shows it.</summary>
-public sealed partial record HostProcess(ProcessKey Key, string Name, char State, int Parent, int Session)
+public sealed record HostProcess(ProcessKey Key, string Name, char State, int Parent, int Session)
 {
     /// <summary>USER_HZ, the same on every architecture that .NET runs on.</summary>
     public const int TicksPerSecond = 100;
@@ -22,7 +21,7 @@ public sealed partial record HostProcess(ProcessKey Key, string Name, char State
     {
         get
         {
-            _ = GetTime(ClockBootTime, out var time);
+            _ = SystemCalls.GetTime(ClockBootTime, out var time);
             return (time.Seconds * (long)TicksPerSecond) + (time.Nanoseconds / (1_000_000_000 / TicksPerSecond));
         }
     }
@@ -66,7 +65,7 @@ public sealed partial record HostProcess(ProcessKey Key, string Name, char State
     {
         if (Find(Key.Id)?.Key == Key)
         {
-            _ = Kill(Key.Id, SigKill);
+            _ = SystemCalls.Kill(Key.Id, SigKill);
         }
     }
 
@@ -84,17 +83,4 @@ public sealed partial record HostProcess(ProcessKey Key, string Name, char State
             return null;
         }
     }
-
-    [StructLayout(LayoutKind.Sequential)]
-    private struct TimeSpec
-    {
-        public nint Seconds;
-        public nint Nanoseconds;
-    }
-
-    [LibraryImport("libc", EntryPoint = "clock_gettime")]
-    private static partial int GetTime(int clock, out TimeSpec time);
-
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int Kill(int id, int signal);
 }

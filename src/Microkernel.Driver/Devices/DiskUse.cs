@@ -1,9 +1,10 @@
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace Microkernel.Driver;
 
 /// <summary>Tells whether something on this host holds a disk: a mount, a map, an array, a swap area.</summary>
-public static partial class DiskUse
+public static class DiskUse
 {
     // open(2): O_EXCL without O_CREAT on a block device fails with EBUSY when the device is in use by the system.
     private const int ExclusiveNonBlockingCloseOnExec = 0x80 | 0x800 | 0x80000;
@@ -12,10 +13,10 @@ public static partial class DiskUse
     /// <summary>Tells whether a disk, as "sdb", is held.</summary>
     public static bool IsHeld(string disk)
     {
-        var file = Open($"/dev/{disk}", ExclusiveNonBlockingCloseOnExec);
+        var file = SystemCalls.Open($"/dev/{disk}", ExclusiveNonBlockingCloseOnExec);
         if (file >= 0)
         {
-            _ = Close(file);
+            new SafeFileHandle(file, ownsHandle: true).Dispose();
         }
 
         return file < 0 && Marshal.GetLastPInvokeError() == Busy;
@@ -38,10 +39,4 @@ public static partial class DiskUse
     public static bool IsPath(string disk) =>
         Holders(disk) is [var holder] && $"/sys/class/block/{holder}/dm/uuid" is var uuid && File.Exists(uuid)
         && File.ReadAllText(uuid).StartsWith("mpath-", StringComparison.Ordinal);
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
-
-    [LibraryImport("libc", EntryPoint = "close")]
-    private static partial int Close(int file);
 }

@@ -41,6 +41,10 @@ internal sealed class DriverArguments
         command.Options.Add(_drain);
     }
 
+    /// <summary>What a command line lacks to start the same instance again.</summary>
+    public string[] ToStay(string instance, ParseResult parsed) =>
+        parsed.GetValue(_instance) is null ? [_instance.Name, instance] : [];
+
     public DriverHostOptions Read(ParseResult parsed)
     {
         var drain = parsed.GetValue(_drain);

@@ -12,6 +12,7 @@ internal sealed class DriverGrpcService(
     StateHub state,
     AgentDirectory agents,
     MetricCollector metrics,
+    IdleLine idleLine,
     TimeProvider time,
     DriverStopping stopping) : DriverService.DriverServiceBase
 {
@@ -34,6 +35,7 @@ internal sealed class DriverGrpcService(
             Pid = Environment.ProcessId,
             Generation = generation,
             Activation = activation,
+            CanIdle = idleLine.IsAllowed,
         });
     }
 
@@ -61,6 +63,23 @@ internal sealed class DriverGrpcService(
             throw new RpcException(new Status(
                 StatusCode.DeadlineExceeded, $"{gate.Count} operations are still under way"));
         }
+    }
+
+    public override Task<IdleResponse> Idle(IdleRequest request, ServerCallContext context)
+    {
+        if (!idleLine.IsAllowed)
+        {
+            return base.Idle(request, context);
+        }
+
+        session.RequireActive(request.DriverGeneration);
+        if (gate.Count > 0 || state.HasActiveResources)
+        {
+            throw DriverErrors.Precondition("an operation is under way, or a resource may be active");
+        }
+
+        idleLine.Connect();
+        return Task.FromResult(new IdleResponse());
     }
 
     public override Task<GetHealthResponse> GetHealth(GetHealthRequest request, ServerCallContext context) =>

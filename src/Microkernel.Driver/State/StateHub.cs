@@ -32,6 +32,18 @@ internal sealed class StateHub(TimeProvider time, int queueCapacity = StateHub.D
         }
     }
 
+    /// <summary>Whether a resource was last published as anything but stopped.</summary>
+    public bool HasActiveResources
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _resources.Values.Any(change => change.State != ResourceState.Stopped);
+            }
+        }
+    }
+
     public void Publish(ResourceChange change)
     {
         lock (_lock)

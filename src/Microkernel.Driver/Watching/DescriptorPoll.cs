@@ -77,7 +77,7 @@ internal sealed partial class DescriptorPoll
             PollEntry[] entries =
                 [.. waits.Select(wait => new PollEntry(wait.Descriptor, wait.Events)), new(_wake, Readable)];
             // Interrupted by a signal, or the kernel lacks memory for a moment.
-            if (Poll(entries, (nuint)entries.Length, timeoutMs: -1) < 0)
+            if (SystemCalls.Poll(entries, (nuint)entries.Length, timeoutMs: -1) < 0)
             {
                 continue;
             }
@@ -100,9 +100,6 @@ internal sealed partial class DescriptorPoll
         }
     }
 
-    [LibraryImport("libc", EntryPoint = "poll")]
-    private static partial int Poll([In, Out] PollEntry[] entries, nuint count, int timeoutMs);
-
     [LibraryImport("libc", EntryPoint = "eventfd", SetLastError = true)]
     private static partial int EventDescriptor(uint value, int flags);
 
@@ -113,7 +110,4 @@ internal sealed partial class DescriptorPoll
     private static partial int Reset(int descriptor, out ulong value);
 
     private sealed record Wait(int Descriptor, short Events, TaskCompletionSource Ended);
-
-    [StructLayout(LayoutKind.Sequential)]
-    private readonly record struct PollEntry(int Descriptor, short Events, short Happened = 0);
 }

@@ -46,7 +46,7 @@ internal sealed partial class ChildReaper : IDisposable
         {
             if (_children.ContainsKey(child.ProcessId))
             {
-                _ = Kill(-child.ProcessId, SigKill);
+                _ = SystemCalls.Kill(-child.ProcessId, SigKill);
             }
         }
     }
@@ -73,7 +73,4 @@ internal sealed partial class ChildReaper : IDisposable
 
     [LibraryImport("libc", EntryPoint = "waitpid", SetLastError = true)]
     private static partial int WaitPid(int pid, out int status, int options);
-
-    [LibraryImport("libc", EntryPoint = "kill", SetLastError = true)]
-    private static partial int Kill(int pid, int signal);
 }

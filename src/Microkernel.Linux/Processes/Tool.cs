@@ -27,7 +27,7 @@ public static class Tool
         var action = ToolScope.Current;
         var recorded = action?.Record();
         var tail = new OutputTail();
-        var data = new OutputHead(ToolRun.StandardOutputBytesMax);
+        var data = new OutputHead(run.StandardOutputLimit);
         using var input = run.Input is null ? null : ToolPipe.ToChild();
         var output = ToolPipe.FromChild();
         var errors = run.SeparateOutput ? ToolPipe.FromChild() : null;

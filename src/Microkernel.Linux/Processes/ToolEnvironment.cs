@@ -21,4 +21,16 @@ public static class ToolEnvironment
 
     /// <summary>Copies the minimal environment, to be added to.</summary>
     public static Dictionary<string, string> Create() => new(Minimal, StringComparer.Ordinal);
+
+    /// <summary>The same, with the place of .NET where this process was told it: for programs of our own.</summary>
+    public static Dictionary<string, string> CreateForDotNet()
+    {
+        var environment = Create();
+        if (Environment.GetEnvironmentVariable("DOTNET_ROOT") is { } root)
+        {
+            environment["DOTNET_ROOT"] = root;
+        }
+
+        return environment;
+    }
 }

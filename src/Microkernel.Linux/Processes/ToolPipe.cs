@@ -125,8 +125,7 @@ internal sealed partial class ToolPipe : IDisposable
         var buffer = stackalloc byte[BufferSize];
         for (var total = 0; total < RestBytesMax;)
         {
-            var poll = new PollFile { File = file, Events = PollIn };
-            if (Poll(&poll, 1, 0) <= 0)
+            if (SystemCalls.Poll([new PollEntry(file, PollIn)], 1, 0) <= 0)
             {
                 return false;
             }
@@ -152,17 +151,6 @@ internal sealed partial class ToolPipe : IDisposable
 
     private static void Erase(byte[] bytes) =>
         System.Security.Cryptography.CryptographicOperations.ZeroMemory(bytes);
-
-    [StructLayout(LayoutKind.Sequential)]
-    private struct PollFile
-    {
-        public int File;
-        public short Events;
-        public short ReturnedEvents;
-    }
-
-    [LibraryImport("libc", EntryPoint = "poll", SetLastError = true)]
-    private static unsafe partial int Poll(PollFile* files, ulong count, int timeout);
 
     [LibraryImport("libc", EntryPoint = "read", SetLastError = true)]
     private static unsafe partial nint Read(int file, byte* buffer, nint count);

@@ -3,7 +3,7 @@ namespace Microkernel.Linux;
 /// <summary>One run of a program: what to start, with what, and what of its output to keep.</summary>
 public sealed class ToolRun
 {
-    /// <summary>Most bytes of standard output that are kept when it is kept apart.</summary>
+    /// <summary>Most bytes of standard output that are kept by default when it is kept apart.</summary>
     public const int StandardOutputBytesMax = 1 << 20;
 
     /// <summary>Absolute path of the program; no shell and no search path come between.</summary>
@@ -23,6 +23,9 @@ public sealed class ToolRun
 
     /// <summary>Whether standard output is kept apart, for programs whose output is data.</summary>
     public bool SeparateOutput { get; init; }
+
+    /// <summary>Most bytes of standard output that are kept of this run; 1 MiB by default.</summary>
+    public int StandardOutputLimit { get; init; } = StandardOutputBytesMax;
 
     /// <summary>
     /// Whether it, and the daemons that it starts, ignore SIGPIPE, as under systemd. Scripts that rely on SIGPIPE to

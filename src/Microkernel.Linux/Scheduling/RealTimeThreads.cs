@@ -96,7 +96,7 @@ internal sealed class RealTimeThreads : IDisposable
     {
         // The kernel's number for one thread's clock, as pthread_getcpuclockid(3) makes it.
         var clock = (~thread << 3) | 6;
-        return GetTime(clock, out var time) == 0
+        return SystemCalls.GetTime(clock, out var time) == 0
             ? new TimeSpan((time.Seconds * TimeSpan.TicksPerSecond) + (time.Nanoseconds / 100))
             : null;
     }

@@ -25,17 +25,6 @@ internal static partial class SchedulingCalls
 
     private const string C = "libc";
 
-    /// <summary>A time of clock_gettime(2).</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    public struct TimeSpec
-    {
-        /// <summary>Whole seconds.</summary>
-        public nint Seconds;
-
-        /// <summary>The rest.</summary>
-        public nint Nanoseconds;
-    }
-
     [LibraryImport(C, EntryPoint = "gettid")]
     public static partial int ThreadId();
 
@@ -53,7 +42,4 @@ internal static partial class SchedulingCalls
 
     [LibraryImport(C, EntryPoint = "mlockall", SetLastError = true)]
     public static partial int LockMemory(int flags);
-
-    [LibraryImport(C, EntryPoint = "clock_gettime", SetLastError = true)]
-    public static partial int GetTime(int clock, out TimeSpec time);
 }

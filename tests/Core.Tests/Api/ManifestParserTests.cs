@@ -1,37 +1,30 @@
 using Grpc.Core;
 using Microkernel.Core.Api;
+using Microkernel.Core.Configuration;
 
 namespace Microkernel.Core.Tests.Api;
 
 public sealed class ManifestParserTests
 {
-    private const string Group = "kind: Group\nmetadata:\n  name: shop\nspec:\n  members: [web]\n";
-
     [Fact]
-    public void Read_TwoDocuments_GivesEachObjectWithTheLinesOfItsFields()
-    {
-        var read = ManifestParser.Read($"{Group}---\n{Group}  stickiness: INFINITY\n");
-
-        Assert.Empty(read.Mistakes);
-        Assert.Equal([1u, 7u], read.Objects.Select(written => written.Line));
-        Assert.Equal(1_000_000, read.Objects[1].Object.Group.Stickiness);
-        Assert.Equal(12u, read.Objects[1].FieldLines["spec.stickiness"]);
-    }
-
-    [Fact]
-    public void Read_WrongValue_NamesLineFieldValueAndWhatWasExpected()
-    {
-        var read = ManifestParser.Read($"{Group}  priority: high\n");
-
-        Assert.Empty(read.Objects);
-        var mistake = Assert.Single(read.Mistakes);
-        Assert.Equal((6u, "spec.priority"), (mistake.Line, mistake.Path));
-        Assert.Contains("found 'high'; expected a whole number", mistake.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Read_TextBeyondTheLimit_IsRefused() => Assert.Equal(
+    public async Task Read_TextBeyondTheLimit_IsRefused() => Assert.Equal(
         StatusCode.InvalidArgument,
-        Assert.Throws<RpcException>(() => ManifestParser.Read(
-            new string('#', ManifestParser.CharactersMax + 1))).StatusCode);
+        (await FailureAsync("/bin/false", new string('#', ManifestParser.CharactersMax + 1))).StatusCode);
+
+    [Theory]
+    [InlineData("/nonexistent/mkctl", "/nonexistent/mkctl cannot be started")]
+    [InlineData("/bin/false", "/bin/false exited with 1")]
+    public async Task Read_WithoutAWorkingMkctl_NamesCauseAndSetting(string program, string cause)
+    {
+        var failure = await FailureAsync(program, "kind: Group");
+
+        Assert.Equal(StatusCode.Unavailable, failure.StatusCode);
+        Assert.Contains($"n1 cannot read manifests: {cause}", failure.Detail, StringComparison.Ordinal);
+        Assert.Contains("setting 'mkctl'", failure.Detail, StringComparison.Ordinal);
+    }
+
+    private static async Task<Status> FailureAsync(string program, string text) =>
+        (await Assert.ThrowsAsync<RpcException>(() =>
+            new ManifestParser(new CoreOptions { Node = "n1", Mkctl = program }, TimeProvider.System)
+                .ReadAsync(text, TestContext.Current.CancellationToken))).Status;
 }

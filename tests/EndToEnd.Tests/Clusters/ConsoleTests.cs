@@ -52,7 +52,7 @@ public sealed class ConsoleTests : InstancesTest
             [
                 "env", $"PATH={Environment.GetEnvironmentVariable("PATH")}", $"MKCTL={client}", $"CORE={core}",
                 $"SCREENSHOTS={Environment.GetEnvironmentVariable("SCREENSHOTS")}", "JOIN_FILE=/run/host/join",
-                ClusterNode.ConsoleDirectory,
+                ClusterNode.ConsoleDirectory, $"MICROKERNEL_MKCTL={client}",
                 "node", "--test", $"{LabPaths.RepositoryOnHost}/src/Console/tests/setup.test.js",
             ],
             Timeout, Cancellation);

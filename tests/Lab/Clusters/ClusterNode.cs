@@ -18,7 +18,8 @@ public sealed class ClusterNode
     internal ClusterNode(Host host, string configuration, string? launcher, IReadOnlyList<string> drivers)
     {
         Host = host;
-        _launcher = ["env", ConsoleDirectory, .. launcher is null ? Array.Empty<string>() : [launcher]];
+        var mkctl = $"MICROKERNEL_MKCTL={ClusterPrograms.OnHost(ClusterPrograms.Client)}";
+        _launcher = ["env", ConsoleDirectory, mkctl, .. launcher is null ? Array.Empty<string>() : [launcher]];
         File.WriteAllText(Path.Combine(host.Home, "microkerneld.yaml"), configuration);
         Core = Install(ClusterPrograms.Core, "--config", "/run/host/microkerneld.yaml");
         Drivers = drivers.ToDictionary(driver => driver, InstallDriver);

@@ -20,7 +20,8 @@ internal sealed unsafe partial class DirectFile : IDisposable
     public DirectFile(string path)
     {
         var direct = RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? 0x10000 : 0x4000;
-        _file = new SafeFileHandle(Check(Open(path, ReadWrite | DataSync | CloseOnExec | direct)), ownsHandle: true);
+        _file = new SafeFileHandle(
+            Check(SystemCalls.Open(path, ReadWrite | DataSync | CloseOnExec | direct)), ownsHandle: true);
         _buffer = (byte*)NativeMemory.AlignedAlloc(ReadBytesMax, DiskFormat.BlockBytes);
     }
 
@@ -69,9 +70,6 @@ internal sealed unsafe partial class DirectFile : IDisposable
 
     private static nint Check(nint result) =>
         result >= 0 ? result : throw new IOException(Marshal.GetLastPInvokeErrorMessage());
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
 
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static partial int Control(SafeFileHandle file, int command, short* argument);

@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Microkernel.Drivers.Dlm.Kernel;
 
 /// <summary>/dev/dlm_plock of this host.</summary>
-internal sealed partial class LockDevice : ILockDevice, IDisposable
+internal sealed class LockDevice : ILockDevice, IDisposable
 {
     private const string Path = "/dev/dlm_plock";
     private const short Readable = 1;
@@ -23,7 +23,7 @@ internal sealed partial class LockDevice : ILockDevice, IDisposable
     public bool TryRead(Span<byte> request)
     {
         // It never blocks.
-        if (Read(_device, request, (nuint)request.Length) == request.Length)
+        if (SystemCalls.Read(_device, request, (nuint)request.Length) == request.Length)
         {
             return true;
         }
@@ -34,7 +34,7 @@ internal sealed partial class LockDevice : ILockDevice, IDisposable
 
     public void Write(ReadOnlySpan<byte> answer)
     {
-        if (Write(_device, answer, (nuint)answer.Length) < 0)
+        if (SystemCalls.Write(_device, answer, (nuint)answer.Length) < 0)
         {
             throw new IOException($"{Path}: {Marshal.GetLastPInvokeErrorMessage()}");
         }
@@ -44,10 +44,10 @@ internal sealed partial class LockDevice : ILockDevice, IDisposable
 
     private void Watch(Action arrived)
     {
-        var entry = new PollEntry { File = _device.DangerousGetHandle().ToInt32(), Events = Readable };
+        Span<PollEntry> entry = [new(_device.DangerousGetHandle().ToInt32(), Readable)];
         while (!_ended)
         {
-            if (Poll(ref entry, 1, EndCheckMs) <= 0)
+            if (SystemCalls.Poll(entry, 1, EndCheckMs) <= 0)
             {
                 continue;
             }
@@ -58,21 +58,4 @@ internal sealed partial class LockDevice : ILockDevice, IDisposable
         _device.Dispose();
         _drained.Dispose();
     }
-
-    [StructLayout(LayoutKind.Sequential)]
-    private struct PollEntry
-    {
-        public int File;
-        public short Events;
-        public short Seen;
-    }
-
-    [LibraryImport("libc", EntryPoint = "poll")]
-    private static partial int Poll(ref PollEntry entries, nuint count, int timeout);
-
-    [LibraryImport("libc", EntryPoint = "read")]
-    private static partial nint Read(SafeFileHandle file, Span<byte> buffer, nuint count);
-
-    [LibraryImport("libc", EntryPoint = "write", SetLastError = true)]
-    private static partial nint Write(SafeFileHandle file, ReadOnlySpan<byte> buffer, nuint count);
 }

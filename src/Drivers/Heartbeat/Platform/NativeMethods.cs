@@ -30,17 +30,6 @@ internal static partial class NativeMethods
         public short Happened;
     }
 
-    /// <summary>A time of ppoll(2).</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    public struct TimeSpec
-    {
-        /// <summary>Whole seconds.</summary>
-        public nint Seconds;
-
-        /// <summary>The rest.</summary>
-        public nint Nanoseconds;
-    }
-
     [LibraryImport(C, EntryPoint = "recvfrom", SetLastError = true)]
     public static unsafe partial nint ReceiveFrom(
         nint socket, byte* buffer, nuint length, int flags, byte* address, uint* addressLength);

@@ -4,30 +4,13 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Microkernel.Drivers.Ocf.Files;
 
-/// <summary>What a file is, and whose.</summary>
-internal readonly record struct Inode(uint Owner, uint Group, uint TypeAndMode, long Size)
-{
-    // inode(7).
-    private const uint TypeBits = 0xF000;
-
-    public bool IsFile => (TypeAndMode & TypeBits) == 0x8000;
-
-    public bool IsDirectory => (TypeAndMode & TypeBits) == 0x4000;
-
-    public bool IsLink => (TypeAndMode & TypeBits) == 0xA000;
-
-    public UnixFileMode Mode => (UnixFileMode)(TypeAndMode & ~TypeBits);
-}
-
 /// <summary>
 /// The calls on files and accounts that .NET does not have. Each failure is an <see cref="IOException"/>.
 /// </summary>
 internal static unsafe partial class Libc
 {
-    // open(2), statx(2) and errno(3). The layout of struct statx is the same on all architectures.
-    private const int CloseOnExec = 0x80000, PathOnly = 0x200000, EmptyPath = 0x1000, NoEntry = 2;
-    private const int StatxBytes = 256, OwnerOffset = 20, GroupOffset = 24, ModeOffset = 28, SizeOffset = 40;
-    private const uint BasicFields = 0x7FF;
+    // open(2) and errno(3).
+    private const int CloseOnExec = 0x80000, PathOnly = 0x200000, NoEntry = 2;
 
     /// <summary>Room for the entry of a group with some thousand members.</summary>
     private const int EntryBytes = 256 * 1024;
@@ -42,27 +25,20 @@ internal static unsafe partial class Libc
     /// nothing.
     /// </summary>
     public static SafeFileHandle? Hold(string path) =>
-        Open(path, PathOnly | NoFollow | CloseOnExec) is >= 0 and var descriptor
+        SystemCalls.Open(path, PathOnly | NoFollow | CloseOnExec) is >= 0 and var descriptor
             ? new SafeFileHandle(descriptor, ownsHandle: true)
             : Marshal.GetLastPInvokeError() == NoEntry ? null : throw Failure();
 
     /// <summary>Opens a file or directory to read, whatever locks its service holds on it.</summary>
     public static SafeFileHandle OpenToRead(string path) =>
-        Open(path, CloseOnExec) is >= 0 and var descriptor
+        SystemCalls.Open(path, CloseOnExec) is >= 0 and var descriptor
             ? new SafeFileHandle(descriptor, ownsHandle: true)
             : throw Failure();
 
     /// <summary>A path that leads to what is held, whatever is renamed meanwhile.</summary>
     public static string PathOf(SafeFileHandle held) => $"/proc/self/fd/{Number(held)}";
 
-    public static Inode Stat(SafeFileHandle held)
-    {
-        var status = stackalloc byte[StatxBytes];
-        return Statx(Number(held), "", EmptyPath, BasicFields, status) == 0
-            ? new Inode(*(uint*)(status + OwnerOffset), *(uint*)(status + GroupOffset), *(ushort*)(status
-                + ModeOffset), *(long*)(status + SizeOffset))
-            : throw Failure();
-    }
+    public static Inode Stat(SafeFileHandle held) => Inode.Of(held) ?? throw Failure();
 
     public static void SetOwner(SafeFileHandle file, uint owner, uint group)
     {
@@ -89,7 +65,8 @@ internal static unsafe partial class Libc
     }
 
     /// <summary>The number of a user; that of this process for no name.</summary>
-    public static uint UserId(string name) => name.Length == 0 ? Geteuid() : IdOf(name, isGroup: false);
+    public static uint UserId(string name) =>
+        name.Length == 0 ? SystemCalls.EffectiveUserId() : IdOf(name, isGroup: false);
 
     /// <summary>The number of a group; that of this process for no name.</summary>
     public static uint GroupId(string name) => name.Length == 0 ? Getegid() : IdOf(name, isGroup: true);
@@ -125,20 +102,11 @@ internal static unsafe partial class Libc
 
     private static IOException Failure() => new(Marshal.GetLastPInvokeErrorMessage());
 
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
-
-    [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Statx(int directory, string path, int flags, uint mask, byte* status);
-
     [LibraryImport("libc", EntryPoint = "fchown", SetLastError = true)]
     private static partial int Fchown(int file, uint owner, uint group);
 
     [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Rename(string from, string to);
-
-    [LibraryImport("libc", EntryPoint = "geteuid")]
-    private static partial uint Geteuid();
 
     [LibraryImport("libc", EntryPoint = "getegid")]
     private static partial uint Getegid();

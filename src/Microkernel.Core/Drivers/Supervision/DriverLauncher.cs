@@ -18,13 +18,7 @@ internal sealed partial class DriverLauncher(
     {
         Directory.CreateDirectory(Path.Combine(registry.Folder, name), FolderMode);
         var instance = $"core-{Guid.NewGuid().ToString("N")[..8]}";
-        var environment = ToolEnvironment.Create();
-        // Where a framework-dependent program finds its runtime.
-        if (Environment.GetEnvironmentVariable("DOTNET_ROOT") is { } root)
-        {
-            environment["DOTNET_ROOT"] = root;
-        }
-
+        var environment = ToolEnvironment.CreateForDotNet();
         foreach (var (variable, value) in manifest?.Environment ?? new Dictionary<string, string>())
         {
             environment[variable] = value;

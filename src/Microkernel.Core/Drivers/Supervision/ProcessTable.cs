@@ -1,10 +1,9 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
 
 namespace Microkernel.Core.Drivers.Supervision;
 
 /// <summary>Processes by id and start time, which together are never used twice (proc(5)).</summary>
-internal static partial class ProcessTable
+internal static class ProcessTable
 {
     private const int SignalTerminate = 15;
     private const int SignalKill = 9;
@@ -50,10 +49,7 @@ internal static partial class ProcessTable
     {
         if (processId > 1 && StartOf(processId) == started)
         {
-            _ = Kill(processId, signal);
+            _ = SystemCalls.Kill(processId, signal);
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "kill", SetLastError = true)]
-    private static partial int Kill(int processId, int signal);
 }

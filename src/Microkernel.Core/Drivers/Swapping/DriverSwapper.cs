@@ -96,6 +96,8 @@ internal sealed partial class DriverSwapper : IDisposable
         DriverConnection old, DriverProgram program, DriverManifest? manifest, bool onlyNewer, SwapOptions options,
         CancellationToken ct)
     {
+        // An idle process has the arguments of a shell.
+        await old.WakeAsync();
         DriverProcess process;
         Task<int> exited;
         try

@@ -19,8 +19,8 @@ public sealed class AuthorizationPolicyTests
         return assemblies.SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.Name.EndsWith("Reflection", StringComparison.Ordinal))
             .Select(type => type.GetProperty("Descriptor")?.GetValue(null)).OfType<FileDescriptor>()
-            // Drivers serve this file's service, and all of their own package but that of groups.
-            .Where(file => file != Notify.V1.NotifyReflection.Descriptor)
+            // Drivers serve the services of these packages, but that of groups.
+            .Where(file => file.Package is not ("microkernel.notify.v1" or "microkernel.driver.v1"))
             .Append(Driver.V1.GroupReflection.Descriptor);
     }
 

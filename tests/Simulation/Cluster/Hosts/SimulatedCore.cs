@@ -174,9 +174,9 @@ internal sealed class SimulatedCore
             Run<RecurringMonitors>();
         }
 
-        _ = Get<AsyncMonitorTrigger>().StartAsync(Process.Ended);
+        Get<AsyncMonitorTrigger>().Listen();
         Run<FailureCleaner>();
-        _ = Get<ReprobeOnDriverStart>().StartAsync(Process.Ended);
+        Get<ReprobeOnDriverStart>().Listen();
         Run<QuorumGuard>();
         Run<StorageFencedGuard>();
         Run<FenceDeviceMonitor>();

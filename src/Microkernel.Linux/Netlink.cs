@@ -1,10 +1,10 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Driver;
+namespace Microkernel.Linux;
 
 /// <summary>Opens sockets on which the kernel announces changes (netlink(7)).</summary>
-internal static partial class Netlink
+public static partial class Netlink
 {
     private const int FamilyNetlink = 16;
     private const int KindDatagram = 2;

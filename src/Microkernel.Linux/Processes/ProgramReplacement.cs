@@ -1,16 +1,15 @@
 using System.Runtime.InteropServices;
 
-namespace Microkernel.Core.Api;
+namespace Microkernel.Linux;
 
 /// <summary>Replaces the program of this process: same process id, arguments and environment (execve(2)).</summary>
 /// <remarks>
-/// Whoever runs the core, be it systemd or a container, sees the same process continue. All files that the platform
-/// opens are close-on-exec. When the new program then fails, whoever runs the core starts it as it always does.
+/// Whoever runs it, be that systemd or a container, sees the same process continue. All files that the platform
+/// opens are close-on-exec. When the new program then fails, it is started again as after any other end.
 /// </remarks>
-internal static unsafe partial class ProgramReplacement
+public static unsafe partial class ProgramReplacement
 {
-    /// <summary>Exit code when the program could not be replaced: start the core again (sysexits.h,
-    /// EX_TEMPFAIL).</summary>
+    /// <summary>Exit code when the program could not be replaced (sysexits.h, EX_TEMPFAIL).</summary>
     public const int FailedExitCode = 75;
 
     /// <summary>Path of the program that runs; where a package has replaced it, that of the new file.</summary>

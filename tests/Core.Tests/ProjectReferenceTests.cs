@@ -1,0 +1,57 @@
+using System.Xml.Linq;
+
+namespace Microkernel.Core.Tests;
+
+/// <summary>Holds the projects of <c>src/</c> to the table in docs/architecture.md.</summary>
+public sealed class ProjectReferenceTests
+{
+    private static readonly string Sources = Path.Combine(Repository.Root, "src");
+
+    [Fact]
+    public void Project_ReferencesWhatTheArchitectureSays()
+    {
+        var rows = File.ReadLines(Path.Combine(Repository.Root, "docs", "architecture.md"))
+            .SkipWhile(line => line != "## Projects").Skip(1).TakeWhile(line => !line.StartsWith('#'))
+            .Where(line => line.StartsWith("| `", StringComparison.Ordinal)).Select(line => line.Split('|'));
+        var table = rows.SelectMany(cells => Words(cells[1]).Select(name => (name, References: Words(cells[3]))))
+            .ToDictionary(row => row.name, row => string.Join(", ", row.References.Order()));
+
+        Assert.Empty(
+            from project in Directory.GetDirectories(Sources).Concat(Directory.GetDirectories($"{Sources}/Drivers"))
+                .SelectMany(folder => Directory.GetFiles(folder, "*.csproj"))
+            let name = NameOf(project)
+            let actual = string.Join(", ", ReferencesOf(project).Select(NameOf).Order())
+            let allowed = table.GetValueOrDefault(name)
+                ?? (name.StartsWith("Drivers/", StringComparison.Ordinal) ? table["Drivers/*"] : "(no row)")
+            where actual != allowed
+            select $"{name} references [{actual}], the table says [{allowed}]");
+    }
+
+    [Fact]
+    public void Core_AlsoThroughOthers_HasNeitherSdkNorJournalNorReaders()
+    {
+        var projects = WithReferences(Path.Combine(Sources, "Microkernel.Core", "Microkernel.Core.csproj")).ToList();
+
+        Assert.Equal(
+            ["Consensus", "Core", "Linux", "Model", "Protos", "Rpc", "Scheduler", "Security", "Store"],
+            projects.Select(NameOf).Distinct().Order());
+        Assert.DoesNotContain(
+            projects.SelectMany(project => Items(project, "PackageReference")),
+            package => package.Contains("sqlite", StringComparison.OrdinalIgnoreCase));
+        Assert.Empty(projects.SelectMany(project => Items(project, "Compile")));
+    }
+
+    private static IEnumerable<string> WithReferences(string project) =>
+        ReferencesOf(project).SelectMany(WithReferences).Append(project);
+
+    private static IEnumerable<string> ReferencesOf(string project) =>
+        Items(project, "ProjectReference").Select(path => Path.GetFullPath(path, Path.GetDirectoryName(project)!));
+
+    private static IEnumerable<string> Items(string project, string kind) =>
+        XDocument.Load(project).Descendants(kind).Select(item => item.Attribute("Include")?.Value).OfType<string>();
+
+    private static string NameOf(string project) => Path.GetRelativePath(Sources, Path.GetDirectoryName(project)!)
+        .Replace("Microkernel.", "", StringComparison.Ordinal);
+
+    private static string[] Words(string cell) => cell.Split([',', ' ', '`'], StringSplitOptions.RemoveEmptyEntries);
+}
