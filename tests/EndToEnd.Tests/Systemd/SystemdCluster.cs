@@ -22,9 +22,9 @@ public sealed class SystemdCluster : IAsyncDisposable
     private const string OfMachines =
         "heartbeatInterval=1s heartbeatTimeout=30s coreTimeout=3m operationTimeout=5m monitorInterval=1m";
 
-    // Twenty heartbeats of Raft a second would keep an emulated processor busy.
+    // Twenty heartbeats of Raft a second would keep an emulated processor busy, and so would starting drivers.
     private const string StartBesideMachines =
-        "printf 'raft-heartbeat: 500ms\\nraft-election: 5s\\n' >>/etc/microkernel/microkerneld.yaml; systemctl enable --now microkerneld";
+        "printf 'raft-heartbeat: 500ms\\nraft-election: 5s\\ndriver-idle: never\\n' >>/etc/microkernel/microkerneld.yaml; systemctl enable --now microkerneld";
 
     private const string Install =
         "apt-get update --quiet; apt-get install --yes --quiet --no-install-recommends microkernel";

@@ -73,7 +73,8 @@ function lastOfNode(node: NodeStatus): DisplayState {
   return node.state === NodeState.OFFLINE && node.mayPowerOff ? displayState("out of service", "faint", "empty") : now;
 }
 
-export const ofDriver = (driver: DriverStatus) => aged(driverStates[driver.state] ?? unknown);
+export const ofDriver = (driver: DriverStatus) =>
+  aged(driver.idle ? displayState("idle", "faint", "empty") : (driverStates[driver.state] ?? unknown));
 
 export const ofSeverity = (severity: Severity): DisplayState => severityStates[severity] ?? severityStates[Severity.WARNING]!;
 
