@@ -11,4 +11,6 @@ var builder = new DriverHostBuilder(
     "md",
     "Joins the disks of several hosts into a RAID 1 or RAID 5 for Microkernel. "
         + "'microkernel-driver-md release DISK...' hands the legs of a stopped array back to mdadm.");
+// Writes to an array wait for this driver when a leg fails, also when nothing declares the array any more.
+builder.AllowIdle(unless: () => Directory.EnumerateFileSystemEntries("/sys/block", "md*").Any());
 return await builder.AddResources(ArrayAgent.CreateClass).RunAsync(args);

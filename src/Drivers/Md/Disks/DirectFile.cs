@@ -7,7 +7,7 @@ namespace Microkernel.Drivers.Md.Disks;
 /// Reads and writes whole pages of a disk, past this host's cache: other hosts write to it too. A write is on the disk
 /// when it returns. Failures are an <see cref="IOException"/>.
 /// </summary>
-internal static partial class DirectFile
+internal static class DirectFile
 {
     private const int PageBytes = 4096;
 
@@ -35,7 +35,7 @@ internal static partial class DirectFile
     {
         // Not every file system takes O_DIRECT, and an image of a leg in a file does not need it.
         var direct = path.StartsWith("/dev/", StringComparison.Ordinal) ? Direct : 0;
-        var descriptor = Open(path, flags | direct | CloseOnExec);
+        var descriptor = SystemCalls.Open(path, flags | direct | CloseOnExec);
         return descriptor >= 0
             ? new SafeFileHandle(descriptor, ownsHandle: true)
             : throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
@@ -47,7 +47,4 @@ internal static partial class DirectFile
         var address = (long)Marshal.UnsafeAddrOfPinnedArrayElement(room, 0);
         return room.AsSpan((int)(-address & (PageBytes - 1)), length);
     }
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
 }
