@@ -138,10 +138,10 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
                     return outlook;
                 }
 
-                // A resync takes hours: unless the user has set a limit, the time begins when it has ended.
-                if (session.GivenTimeout is null && goal.Postponed(status) is not null)
+                if (goal.Postponed(status) is not null)
                 {
-                    begun = looked;
+                    // Nothing is planned yet. A resync takes hours, which count only against the user's own limit.
+                    (affected, begun) = (null, session.GivenTimeout is null ? looked : begun);
                 }
 
                 (last, obstacles) = (outlook, missing is null ? [] : Outlooks.Few(goal.Obstacles(outlook)));

@@ -77,8 +77,8 @@ internal sealed class CreateStorageCommand : CreateCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl create storage files vapp1=/dev/vdb vapp2=/dev/vdb --address 10.1.4.150/24 --clients 10.1.4.0/24",
-            "A mirror; clients mount 10.1.4.150:/srv/files."),
+        ("mkctl create storage d a=/dev/vdb b=/dev/vdb --address 10.0.0.9 --clients c",
+            "A mirror of the hosts a and b; the host c mounts 10.0.0.9:/srv/d."),
     ];
 
     /// <inheritdoc/>
