@@ -3,7 +3,7 @@ using Store.Bench.Measurements;
 
 namespace Store.Bench.Sections;
 
-/// <summary>What `compare` is told.</summary>
+/// <summary>What the benchmark is told.</summary>
 internal sealed record BenchOptions
 {
     /// <summary>Gets for how long each load runs, in seconds; 0.5 to 60. Default 2.5.</summary>

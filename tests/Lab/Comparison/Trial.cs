@@ -2,11 +2,9 @@ using System.Diagnostics;
 using System.Globalization;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Processes;
+using static Microkernel.EndToEnd.Comparison.Figure;
 
 namespace Microkernel.EndToEnd.Comparison;
-
-/// <summary>A row of the table, for one cluster manager.</summary>
-internal sealed record Figure(string Name, string Value);
 
 /// <summary>How an administrator uses a cluster manager, in the words of a shell.</summary>
 /// <param name="Status">Shows the status.</param>
@@ -138,10 +136,4 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
             return "";
         }
     }
-
-    private static Figure Spread(string name, List<double> milliseconds) => Of(
-        name,
-        $"{milliseconds.Order().ElementAt(milliseconds.Count / 2):N0} ms ({milliseconds.Min():N0} to {milliseconds.Max():N0})");
-
-    private static Figure Of(string name, FormattableString value) => new(name, FormattableString.Invariant(value));
 }

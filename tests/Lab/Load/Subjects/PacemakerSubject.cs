@@ -108,7 +108,8 @@ public sealed class PacemakerSubject : ISubject
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => Lab.DisposeAsync();
 
-    private async Task FormAsync(CancellationToken cancellationToken)
+    /// <summary>Waits until all hosts are online.</summary>
+    public async Task WaitUntilFormedAsync(CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(StartTimeout);
@@ -116,7 +117,11 @@ public sealed class PacemakerSubject : ISubject
         {
             await Task.Delay(500, deadline.Token);
         }
+    }
 
+    private async Task FormAsync(CancellationToken cancellationToken)
+    {
+        await WaitUntilFormedAsync(cancellationToken);
         await AdministerAsync(
             ["--modify", "--allow-create", "--scope", "configuration", "--xml-file", "/run/lab/pacemaker/cluster.xml"],
             cancellationToken);

@@ -1,0 +1,49 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+using Microkernel.EndToEnd.Demo;
+using Microkernel.EndToEnd.Probing;
+
+namespace Microkernel.EndToEnd.Comparison;
+
+/// <summary>Kills the host that serves, and measures by a client how long it takes until another one does.</summary>
+/// <param name="lab">Has the hosts.</param>
+/// <param name="waitUntilFormed">Waits until all hosts are online.</param>
+internal sealed class HostLoss(Lab lab, Func<Task> waitUntilFormed)
+{
+    private const int Rounds = 3;
+
+    /// <param name="setting">Follows the names of the rows.</param>
+    /// <param name="settling">Time from a whole cluster to the next kill.</param>
+    /// <param name="ct">Gives up.</param>
+    public async Task<Figure[]> RunAsync(string setting, TimeSpan settling, CancellationToken ct)
+    {
+        var (address, service) = (new List<double>(), new List<double>());
+        for (var round = 0; round < Rounds; round++)
+        {
+            await waitUntilFormed();
+            await Task.Delay(settling, ct);
+            await using var client = await Scenario.StartClientAsync(lab);
+            var host = lab[client.Seen().Last(answer => answer.IsGood).Body!];
+            var killed = await host.KillAsync(ct);
+            var served = await client.WaitForAsync(
+                answer => answer.IsGood && answer.Body != host.Name && answer.Sent > killed, Scenario.Patience);
+
+            // The killed host refuses connections for a moment, and so does the next until its server listens.
+            var gone = await client.WaitForAsync(answer => answer.Sent > killed && !Answers(answer), Scenario.Patience);
+            var answered = client.Seen().Where(answer => answer.Sent > gone.Sent && Answers(answer))
+                .Min(answer => answer.Ended);
+            address.Add(Stopwatch.GetElapsedTime(killed, answered).TotalMilliseconds);
+            service.Add(Stopwatch.GetElapsedTime(killed, served.Ended).TotalMilliseconds);
+            await host.TurnOnAsync(ct);
+        }
+
+        return
+        [
+            Figure.Spread($"host lost, until its address answers elsewhere{setting}", address),
+            Figure.Spread($"until its web server does{setting}", service),
+        ];
+    }
+
+    private static bool Answers(ProbeAnswer answer) =>
+        answer.IsGood || answer.Problem == nameof(SocketError.ConnectionRefused);
+}
