@@ -12,8 +12,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Microkernel.Consensus.Bench;
 
-/// <summary>Members of one cluster in this process, which reach each other directly or over gRPC on loopback.</summary>
-internal sealed class BenchCluster(string directory, int members, bool overGrpc) : IAsyncDisposable
+/// <summary>Members of one cluster in this process, which reach each other directly or over TCP on loopback.</summary>
+internal sealed class BenchCluster(string directory, int members, bool overTcp) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<ulong, IRaftReceiver> _network = new();
     private readonly Dictionary<ulong, (RaftMember Member, WebApplication? App)> _members = [];
@@ -33,18 +33,18 @@ internal sealed class BenchCluster(string directory, int members, bool overGrpc)
     public async Task StartAsync(ulong id)
     {
         var options = Options(Path.Combine(directory, $"node{id}"), id, _peers);
-        if (!overGrpc)
+        if (!overTcp)
         {
             _members[id] = (await StartAsync(options, new MemoryTransport(_network)), null);
             return;
         }
 
-        var (member, app) = await StartGrpcAsync(options, new BenchMachine());
+        var (member, app) = await StartOnTcpAsync(options, new BenchMachine());
         _members[id] = (member, app);
     }
 
-    /// <summary>Starts a member that others reach over gRPC.</summary>
-    public static async Task<(RaftMember Member, WebApplication App)> StartGrpcAsync(
+    /// <summary>Starts a member that others reach over TCP.</summary>
+    public static async Task<(RaftMember Member, WebApplication App)> StartOnTcpAsync(
         RaftMemberOptions options, IStateMachine machine, Func<IRaftTransport, IRaftTransport>? wrap = null)
     {
         var transport = new GrpcRaftTransport(

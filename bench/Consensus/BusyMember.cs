@@ -17,7 +17,7 @@ internal static class BusyMember
         options.ElectionTicks = 8;
         options.RequestTimeout = TimeSpan.FromSeconds(5);
         HeardTransport heard = null!;
-        var (member, _) = await BenchCluster.StartGrpcAsync(
+        var (member, _) = await BenchCluster.StartOnTcpAsync(
             options, new BenchMachine(), transport => heard = new HeardTransport(transport));
         member.StatusChanged += status =>
         {

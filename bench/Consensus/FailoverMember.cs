@@ -13,7 +13,7 @@ internal static class FailoverMember
         var peers = addresses.Select((address, i) => new RaftPeer((ulong)i + 1, $"node{i + 1}", [address]));
         var options = BenchCluster.Options(directory, id, peers);
         options.TickInterval = TimeSpan.FromMilliseconds(tickMs);
-        var (member, _) = await BenchCluster.StartGrpcAsync(options, new BenchMachine());
+        var (member, _) = await BenchCluster.StartOnTcpAsync(options, new BenchMachine());
         member.StatusChanged += status => Write(status.IsQuorateLeader ? "leads" : "follows");
         while (true)
         {

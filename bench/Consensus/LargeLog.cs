@@ -14,7 +14,7 @@ internal static class LargeLog
     public static async Task RestartAsync(string directory, int megabytes)
     {
         var at = Path.Combine(directory, "restart");
-        await using (var cluster = new BenchCluster(at, 1, overGrpc: false))
+        await using (var cluster = new BenchCluster(at, 1, overTcp: false))
         {
             await cluster.StartAsync();
             await FillAsync(await cluster.LeaderAsync(), megabytes, _ => { });
@@ -52,7 +52,7 @@ internal static class LargeLog
     public static async Task LagAsync(string directory, int megabytes)
     {
         var at = Path.Combine(directory, "lag");
-        await using (var cluster = new BenchCluster(at, 3, overGrpc: true))
+        await using (var cluster = new BenchCluster(at, 3, overTcp: true))
         {
             await cluster.StartAsync();
             var leader = await cluster.LeaderAsync();

@@ -15,10 +15,10 @@ internal static class Throughput
         Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- |");
         foreach (var members in (int[])[1, 3, 5])
         {
-            foreach (var overGrpc in members == 1 ? (bool[])[false] : [false, true])
+            foreach (var overTcp in members == 1 ? (bool[])[false] : [false, true])
             {
-                var at = Path.Combine(directory, $"throughput-{members}-{overGrpc}");
-                await using (var cluster = new BenchCluster(at, members, overGrpc))
+                var at = Path.Combine(directory, $"throughput-{members}-{overTcp}");
+                await using (var cluster = new BenchCluster(at, members, overTcp))
                 {
                     await cluster.StartAsync();
                     var leader = await cluster.LeaderAsync();
@@ -27,7 +27,7 @@ internal static class Throughput
                     foreach (var clients in (int[])[1, 64])
                     {
                         await ReportAsync(
-                            propose, members, overGrpc ? "gRPC" : "memory", clients, TimeSpan.FromSeconds(seconds));
+                            propose, members, overTcp ? "TCP" : "memory", clients, TimeSpan.FromSeconds(seconds));
                     }
                 }
 

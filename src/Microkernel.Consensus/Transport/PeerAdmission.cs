@@ -3,7 +3,8 @@ using Microkernel.Raft.V1;
 
 namespace Microkernel.Consensus.Transport;
 
-/// <summary>Decides who may speak to this member, on a link or a stream. A refusal is an <see cref="RpcException"/>.
+/// <summary>
+/// Decides who may speak to this member, on a link or a stream. A refusal is an <see cref="RpcException"/>.
 /// </summary>
 internal sealed class PeerAdmission(GrpcRaftTransport transport)
 {
@@ -84,6 +85,7 @@ internal sealed class PeerAdmission(GrpcRaftTransport transport)
 
     private static RpcException Copied(Hello hello) => Error(
         StatusCode.FailedPrecondition,
-        $"hello.instance: another process speaks for member {hello.From} now: two machines have the same identity, one is "
-        + "a copy of the other; switch the copy off, empty its data directory and its certificates, and let it join.");
+        $"hello.instance: another process speaks for member {hello.From} now: two machines have the same identity, "
+        + "one is a copy of the other; switch the copy off, empty its data directory and its certificates, and let it "
+        + "join.");
 }

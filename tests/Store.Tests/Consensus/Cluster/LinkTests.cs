@@ -107,7 +107,7 @@ public sealed class LinkTests
 
         Assert.Equal(["x"], cluster.Machine(4).Values);
         await Eventually.TrueAsync(
-            () => cluster.Peers.All(voter => LinkOf(cluster, 4, voter.Id) is not null), "it has a link with each voter");
+            () => cluster.Peers.All(voter => LinkOf(cluster, 4, voter.Id) is not null), "each voter has a link");
         Assert.Null(LinkOf(cluster, 4, 5));
     }
 
