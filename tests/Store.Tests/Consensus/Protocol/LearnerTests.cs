@@ -47,10 +47,10 @@ public sealed class LearnerTests
     [Fact]
     public void Learner_ThatDoesNotTakeThePause_GetsEveryHeartbeat()
     {
-        var heartbeats = Enumerable.Range(0, 4 * Pause).Select(_ => Tick(request => request.PauseTicks = 0)).ToList();
+        // As one of 0.1.0, which does not know the field.
+        _group.OnTheWay = message => message.HeartbeatResult?.PauseTicks = 0;
 
-        // The first is for a read of a voter, and passes unchanged.
-        Assert.All(heartbeats.Skip(Pause), count => Assert.Equal(1, count));
+        Assert.All(Enumerable.Range(0, 4 * Pause).Select(_ => Tick()).ToList(), count => Assert.Equal(1, count));
     }
 
     [Fact]
@@ -112,18 +112,13 @@ public sealed class LearnerTests
     }
 
     /// <summary>Lets a tick pass; returns how many heartbeats member 4 has got.</summary>
-    private int Tick(Action<HeartbeatRequest>? onTheWay = null)
+    private int Tick()
     {
         Array.ForEach(Members, id => _group[id].Tick());
         var heartbeats = 0;
         foreach (var message in _group.Take(1))
         {
-            if (message is { To: 4, HeartbeatRequest: { } request })
-            {
-                heartbeats++;
-                onTheWay?.Invoke(request);
-            }
-
+            heartbeats += message is { To: 4, HeartbeatRequest: not null } ? 1 : 0;
             _group[message.To].Step(message.Clone());
         }
 

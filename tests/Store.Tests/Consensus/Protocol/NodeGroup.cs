@@ -34,6 +34,9 @@ internal sealed class NodeGroup
 
     public RaftNode this[ulong id] => _nodes[id];
 
+    /// <summary>Changes each message before it is delivered.</summary>
+    public Action<Message>? OnTheWay { get; set; }
+
     /// <summary>Starts a member from what it has written.</summary>
     public void Restart(ulong id) => _nodes[id] = new RaftNode(
         _options with { Id = id }, new RestoredState(_hardStates[id], null, _disks[id]), new Random((int)id));
@@ -84,6 +87,7 @@ internal sealed class NodeGroup
             _network.RemoveAt(0);
             if (!_cutOff.Contains(message.From) && !_cutOff.Contains(message.To))
             {
+                OnTheWay?.Invoke(message);
                 _nodes[message.To].Step(message.Clone());
                 PumpAll();
             }
