@@ -25,6 +25,13 @@ public sealed class MembershipChange
         return this;
     }
 
+    /// <summary>Gives a member a vote or takes it. One that was removed meanwhile is not added again.</summary>
+    public MembershipChange SetVote(RaftPeer member, bool votes)
+    {
+        (votes ? AddVoter(member) : AddLearner(member))._transition.Changes[^1].MustExist = true;
+        return this;
+    }
+
     /// <summary>Removes a member.</summary>
     public MembershipChange Remove(ulong id)
     {

@@ -119,6 +119,11 @@ internal static class MembershipTransitions
                 throw new InvalidMembershipChangeException("changes: a member's id is at least 1.");
             }
 
+            if (change.MustExist && !_members.ContainsKey(id))
+            {
+                throw new InvalidMembershipChangeException($"changes: there is no member {id} any more.");
+            }
+
             _voters.Remove(id);
             _learners.Remove(id);
             switch (change.ChangeCase)

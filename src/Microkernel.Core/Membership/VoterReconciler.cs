@@ -61,16 +61,9 @@ internal sealed partial class VoterReconciler(
         }
 
         var transition = new MembershipChange();
-        foreach (var member in members)
+        foreach (var member in members.Where(one => one.Name == change.Promoted || change.Demoted.Contains(one.Name)))
         {
-            if (member.Name == change.Promoted)
-            {
-                transition.AddVoter(member);
-            }
-            else if (change.Demoted.Contains(member.Name))
-            {
-                transition.AddLearner(member);
-            }
+            transition.SetVote(member, votes: member.Name == change.Promoted);
         }
 
         try

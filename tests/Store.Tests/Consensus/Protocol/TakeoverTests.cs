@@ -29,6 +29,13 @@ public sealed class TakeoverTests
             () => MembershipTransitions.Apply(joint, TakeOver(survivor: 2, fenced: 1)));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Vote_OfAMemberThatWasRemovedMeanwhile_IsRefused(bool votes) =>
+        Assert.Throws<InvalidMembershipChangeException>(() => MembershipTransitions.Apply(
+            Alone(), Begin(new MembershipChange().SetVote(new RaftPeer(9, "gone", []), votes).Transition.Changes[0])));
+
     [Fact]
     public void TakeOver_WhileOneOfTwoLeaves_IsAllowedToTheOneThatStays()
     {
