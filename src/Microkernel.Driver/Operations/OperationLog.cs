@@ -24,7 +24,8 @@ internal sealed class OperationLog<TResponse>(int resultsMax = 2048)
     {
         lock (_lock)
         {
-            if (_entries.TryGetValue(id, out var known))
+            // The caller may learn of a refusal, and ask again, before the entry is removed.
+            if (_entries.TryGetValue(id, out var known) && known.Task is { IsFaulted: false, IsCanceled: false })
             {
                 if (known.Fingerprint == fingerprint)
                 {
@@ -34,7 +35,7 @@ internal sealed class OperationLog<TResponse>(int resultsMax = 2048)
                 throw DriverErrors.Invalid("operation_id", id, "an id that was not used for another request");
             }
             var task = execute();
-            _entries.Add(id, new Entry(fingerprint, task));
+            _entries[id] = new Entry(fingerprint, task);
             _ = task.ContinueWith(
                 ended => Ended(id, ended), CancellationToken.None,
                 TaskContinuationOptions.RunContinuationsAsynchronously, TaskScheduler.Default);
@@ -50,7 +51,11 @@ internal sealed class OperationLog<TResponse>(int resultsMax = 2048)
             {
                 // Reads the exception, so that it does not count as unobserved when every caller has gone.
                 _ = task.Exception;
-                _entries.Remove(id);
+                if (_entries.TryGetValue(id, out var known) && known.Task == task)
+                {
+                    _entries.Remove(id);
+                }
+
                 return;
             }
             _ended.Enqueue(id);
