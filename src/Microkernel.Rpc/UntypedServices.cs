@@ -17,8 +17,9 @@ public static class UntypedServices
     /// <param name="endpoints">Where to map it.</param>
     /// <param name="interceptor">Sees each call of this service, after the interceptors of all services.</param>
     /// <exception cref="ArgumentException">It has no generated base.</exception>
-    public static void MapUntyped<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)]
-        TService>(this IEndpointRouteBuilder endpoints, Interceptor? interceptor = null)
+    public static void MapUntyped<
+        [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService>(
+        this IEndpointRouteBuilder endpoints, Interceptor? interceptor = null)
         where TService : class
     {
         ArgumentNullException.ThrowIfNull(endpoints);

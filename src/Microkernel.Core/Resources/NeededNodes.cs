@@ -39,6 +39,7 @@ internal static class NeededNodes
         return needed;
     }
 
+    /// <summary>While a resource moves, the report of the node that ran it last counts.</summary>
     private static IEnumerable<(string Resource, int Count, string[] Nodes)> Needs(ClusterSnapshot snapshot) =>
         from told in snapshot.Attributes
         where told.Key.Name.StartsWith(Prefix, StringComparison.Ordinal)
@@ -49,8 +50,8 @@ internal static class NeededNodes
             && snapshot.Find(Object.SpecOneofCase.Resource, resource) is { } declared && !snapshot.IsDisabled(declared)
         let isActive = snapshot.Resources.GetValueOrDefault(new ResourceOnNode(told.Key.Node, resource))
             is { State: RecordedState.Started }
-        // While it moves, the node that ran it last knows best.
-        group (Rank: (isActive, words[0].Length, words[0]), Words: words) by resource into reports
+        let rank = (isActive, words[0].Length, words[0])
+        group (Rank: rank, Words: words) by resource into reports
         orderby reports.Key
         let newest = reports.MaxBy(report => report.Rank).Words
         select (reports.Key, (int)byte.Parse(newest[1], provider: null), newest[2..]);

@@ -1,10 +1,10 @@
 using System.Diagnostics;
-using Microkernel.V1;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Comparison;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Load.Watching;
 using Microkernel.EndToEnd.Topology;
+using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Size;
 
