@@ -17,7 +17,10 @@ public sealed class TwoNodeTests : ClusterTest
         await using var lab = await StartPairAsync();
         var (cluster, active) = await FormAsync(lab, "fence_lab");
         var survivor = Other(active);
+        await WaitUntilReadyToTakeOverAsync(lab, active, logged: 0);
 
+        // Fencing switches the host on again, so it may be back before the test looks next.
+        var logged = LogOf(lab, active).Length;
         await lab[active].KillAsync(Cancellation);
 
         await cluster.WaitForAsync(
@@ -29,15 +32,11 @@ public sealed class TwoNodeTests : ClusterTest
         Assert.True(fenced.Time.ToDateTimeOffset() <= tookOver.Time.ToDateTimeOffset(), $"{fenced} {tookOver}");
         Assert.Single(events, e => e.Code == "FencingStarted" && e.About?.Name == active);
 
-        var logged = LogOf(lab, active).Length;
         await lab[active].TurnOnAsync(Cancellation);
         await cluster.WaitForAsync(
             survivor, s => s.Voters == 2 && s.Nodes.All(n => n.State == NodeState.Online), "both vote again",
             Scenario.Patience);
-        await Eventually.TrueAsync(
-            () => Task.FromResult(
-                LogOf(lab, active)[logged..].Contains("Both voters have met", StringComparison.Ordinal)),
-            $"{active} to know that it votes");
+        await WaitUntilReadyToTakeOverAsync(lab, active, logged);
 
         await lab[survivor].KillAsync(Cancellation);
         await cluster.WaitForAsync(
@@ -134,6 +133,10 @@ public sealed class TwoNodeTests : ClusterTest
     }
 
     private static string Other(string node) => node == "vapp1" ? "vapp2" : "vapp1";
+
+    private static Task WaitUntilReadyToTakeOverAsync(Lab lab, string host, int logged) => Eventually.TrueAsync(
+        () => Task.FromResult(LogOf(lab, host)[logged..].Contains("Both voters have met", StringComparison.Ordinal)),
+        $"{host} to know that it votes");
 
     private static string LogOf(Lab lab, string host) => string.Concat(
         Directory.EnumerateFiles(lab.Directory, "microkerneld*.log", SearchOption.AllDirectories)
