@@ -37,7 +37,6 @@ internal sealed partial class JournalReplicator(
     /// <summary>Nodes that have given back what this node recorded before this start and had lost.</summary>
     private readonly HashSet<string> _asked = [];
 
-    private readonly long _start = Sequence.Of(time.GetUtcNow());
     private GrpcChannel? _core;
 
     public override void Dispose()
@@ -100,26 +99,16 @@ internal sealed partial class JournalReplicator(
     /// <summary>Copies what a node recorded since the last time.</summary>
     private async Task FollowAsync(HistoryClient core, string node, CancellationToken ct)
     {
-        var position = _positions.TryGetValue(node, out var known) ? known : Newest(node, long.MaxValue);
+        var position = _positions.TryGetValue(node, out var known) ? known : journal.Newest(node, long.MaxValue);
         _positions[node] = await CopyAsync(core, node, node, position, long.MaxValue, ct);
     }
 
     /// <summary>Copies what this node recorded before this start and has no more.</summary>
     private async Task TakeBackAsync(HistoryClient core, string node, CancellationToken ct)
     {
-        await CopyAsync(core, node, session.Node, Newest(session.Node, _start), _start, ct);
+        await CopyAsync(core, node, session.Node, journal.Gap.After, journal.Gap.Until, ct);
         _asked.Add(node);
     }
-
-    /// <summary>The number of the newest record of a node that is here and was made before another one.</summary>
-    private long Newest(string node, long before) => journal.Read(new ReadRequest
-    {
-        Subjects = { IndexTerms.Node(node) },
-        Node = node,
-        Until = before,
-        NewestFirst = true,
-        Limit = 1,
-    }).FirstOrDefault()?.Sequence ?? 0;
 
     /// <summary>Copies records from another node's journal, and answers the number of the last.</summary>
     private async Task<long> CopyAsync(

@@ -1,6 +1,7 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Journal.Storage;
+using Microkernel.Model.History;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;
 
@@ -20,6 +21,7 @@ internal sealed partial class NodeJournal : IDisposable
     private readonly JournalMetrics _metrics = new();
     private readonly JournalReader _reader;
     private readonly ITimer _timer;
+    private readonly Lazy<(long After, long Until)> _gap;
     private JournalWriter? _writer;
     private bool _isCheckpointDue;
 
@@ -30,9 +32,14 @@ internal sealed partial class NodeJournal : IDisposable
         _reader = new JournalReader(options.Directory, (path, reason) => Writer()?.Rescue(path, reason));
         _timer = setup.Time.CreateTimer(
             _ => Checkpoint(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        var start = Sequence.Of(setup.Time.GetUtcNow());
+        _gap = new(() => (NewestOwn(start), start), LazyThreadSafetyMode.PublicationOnly);
         _session.Deactivated += Close;
         _state.Publish(new Health { State = Health.Types.State.Healthy });
     }
+
+    /// <summary>Where records of this node may be missing: from the newest that was found to this start.</summary>
+    public (long After, long Until) Gap => _gap.Value;
 
     /// <summary>Keeps records; with <paramref name="sync"/> they outlast a loss of power at once.</summary>
     /// <exception cref="Grpc.Core.RpcException">Another instance writes, or the disk takes nothing.</exception>
@@ -41,6 +48,8 @@ internal sealed partial class NodeJournal : IDisposable
         try
         {
             var writer = Writer() ?? throw DriverErrors.Precondition("another instance writes now");
+            // The core begins with what it recorded while no journal ran, which would hide the gap.
+            _ = Gap;
             writer.Append(records);
             if (sync)
             {
@@ -61,12 +70,34 @@ internal sealed partial class NodeJournal : IDisposable
     public IEnumerable<JournalRecord> Read(ReadRequest request) =>
         Directory.Exists(_options.Directory) ? _reader.Read(request) : [];
 
+    /// <summary>The number of the newest record of a node that is here and was made before another one.</summary>
+    public long Newest(string node, long before) => Read(new ReadRequest
+    {
+        Subjects = { IndexTerms.Node(node) },
+        Node = node,
+        Until = before,
+        NewestFirst = true,
+        Limit = 1,
+    }).FirstOrDefault()?.Sequence ?? 0;
+
     public void Dispose()
     {
         _session.Deactivated -= Close;
         _timer.Dispose();
         Close();
         _metrics.Dispose();
+    }
+
+    private long NewestOwn(long before)
+    {
+        try
+        {
+            return Newest(_session.Node, before);
+        }
+        catch (Exception e) when (IsOfDisk(e))
+        {
+            return 0;
+        }
     }
 
     /// <summary>The writer, made when it is first needed; null while this instance only observes.</summary>

@@ -23,6 +23,8 @@ public sealed class JournalCopyTests : ClusterTest
 
         await journal.StopAsync(Cancellation);
         Directory.Delete(Path.Combine(running.Lab[lost].Home, "journal"), recursive: true);
+        // The core keeps the record of this change, and gives it to the new journal first.
+        (await running.Cluster[lost].MkctlAsync("standby", lost)).EnsureSuccess();
         await journal.StartAsync(Cancellation);
 
         await Eventually.TrueAsync(() => HasStartAsync(core, lost, lost), $"{lost} has its records back");
