@@ -154,7 +154,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
         {
             if (!NeedsConnection)
             {
-                // The end of a link is logged by whoever reads it.
+                // The end of a link is logged by the thread that reads it.
                 _failures = HasLink ? 1 : _failures;
                 await _changed.Reader.ReadAsync(_stopping.Token);
                 continue;

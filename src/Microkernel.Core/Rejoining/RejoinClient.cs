@@ -110,7 +110,7 @@ internal sealed class RejoinClient(CoreOptions options, TimeProvider time)
     /// <summary>Takes those authorities of a server that the token names. Nothing secret is sent for that.</summary>
     private async Task<TlsIdentity> TrustAsync(string address, TokenText token, CancellationToken ct)
     {
-#pragma warning disable CA5359 // What comes is compared with the token, whoever sends it.
+#pragma warning disable CA5359 // The answer is checked against the token, so the server need not be trusted.
         using var channel = Open(Uri.UriSchemeHttps, address, handler => handler.SslOptions =
             new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = (_, _, _, _) => true });
 #pragma warning restore CA5359

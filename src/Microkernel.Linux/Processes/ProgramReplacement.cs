@@ -4,7 +4,7 @@ namespace Microkernel.Linux;
 
 /// <summary>Replaces the program of this process: same process id, arguments and environment (execve(2)).</summary>
 /// <remarks>
-/// Whoever runs it, be that systemd or a container, sees the same process continue. All files that the platform
+/// Its supervisor, such as systemd or a container runtime, sees the same process continue. All files that the platform
 /// opens are close-on-exec. When the new program then fails, it is started again as after any other end.
 /// </remarks>
 public static unsafe partial class ProgramReplacement

@@ -23,7 +23,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
 
     public MemberLinks Of(ulong member) => _members.GetOrAdd(member, _ => new MemberLinks());
 
-    /// <summary>Makes a link; false when whoever listens at the address takes none.</summary>
+    /// <summary>Makes a link; false when the server at the address accepts no links.</summary>
     /// <param name="address">Where to: <c>host:port</c>.</param>
     /// <param name="hello">Who speaks to whom.</param>
     /// <param name="patience">How long the other process may take to show that it is there.</param>
