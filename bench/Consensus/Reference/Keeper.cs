@@ -51,7 +51,7 @@ internal static class Keeper
         string directory, int id, string[] addresses)
     {
         var peers = addresses.Select((address, i) => new RaftPeer((ulong)i + 1, $"node{i + 1}", [address]));
-        var (member, _) = await BenchCluster.StartGrpcAsync(
+        var (member, _) = await BenchCluster.StartOnTcpAsync(
             BenchCluster.Options(directory, (ulong)id, peers),
             new BenchMachine(command => Write($"applied {Encoding.UTF8.GetString(command.Span)}")));
         return (() => member.Status.IsQuorateLeader, command => member.ProposeAsync(command, default));
