@@ -13,6 +13,9 @@ public sealed class ClusterNode
     /// </summary>
     public const string ConsoleDirectory = $"MICROKERNEL_CONSOLE_DIR={LabPaths.RepositoryOnHost}/artifacts/console";
 
+    /// <summary>A host's disk outlasts its power cuts, also where the lab's folder is on a tmpfs.</summary>
+    private const string LastingDisk = "MICROKERNEL_DATA_DIR_IN_MEMORY=false";
+
     private readonly string[] _launcher;
 
     internal ClusterNode(Host host, string configuration, string? launcher, IReadOnlyList<string> drivers)
@@ -21,7 +24,8 @@ public sealed class ClusterNode
         var mkctl = $"MICROKERNEL_MKCTL={ClusterPrograms.OnHost(ClusterPrograms.Client)}";
         // An emulated processor takes longer to start a driver than a call waits.
         var idle = $"MICROKERNEL_DRIVER_IDLE={(host.Spec.Machine is null ? "30s" : "never")}";
-        _launcher = ["env", ConsoleDirectory, mkctl, idle, .. launcher is null ? Array.Empty<string>() : [launcher]];
+        _launcher =
+            ["env", ConsoleDirectory, LastingDisk, mkctl, idle, .. launcher is null ? Array.Empty<string>() : [launcher]];
         File.WriteAllText(Path.Combine(host.Home, "microkerneld.yaml"), configuration);
         Core = Install(ClusterPrograms.Core, "--config", "/run/host/microkerneld.yaml");
         Drivers = drivers.ToDictionary(driver => driver, InstallDriver);
