@@ -7,6 +7,7 @@ namespace Microkernel.Drivers.Iscsi.Sessions;
 internal sealed class Initiator
 {
     // iscsiadm(8), "EXIT STATUS"
+    private const int DatabaseFailure = 6;
     private const int PduTimeout = 11;
     private const int DriverNotFound = 12;
     private const int SessionExists = 15;
@@ -20,17 +21,21 @@ internal sealed class Initiator
     /// <summary>A login that is tried several times takes that long before iscsiadm gives up.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
 
-    private const int DiscoveryTries = 3;
+    private const int DiscoveryTries = 3, DatabaseTries = 10, DatabasePauseMaxMs = 300;
     private static readonly TimeSpan DiscoveryPause = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Longest name that open-iscsi takes for an interface.</summary>
     private const int InterfaceNameMax = 60;
 
-    private readonly HostTool _tool = new("iscsiadm", "open-iscsi", Timeout);
+    private readonly HostTool _tool;
 
     private readonly RecordFolder _folder;
 
-    public Initiator() => _folder = new RecordFolder(_tool);
+    public Initiator(string program = "iscsiadm")
+    {
+        _tool = new HostTool(program, "open-iscsi", Timeout);
+        _folder = new RecordFolder(_tool);
+    }
 
     /// <summary>What is missing for it to work, for people; null when nothing is.</summary>
     public string? Problem => _tool.Problem;
@@ -59,7 +64,7 @@ internal sealed class Initiator
         await RunAsync([.. record, "--login"], deadline, SessionExists);
     }
 
-    /// <summary>Ends the sessions with a target, and forgets how to log in: the next boot shall not.</summary>
+    /// <summary>Ends the sessions with a target, and forgets how to log in: no password stays behind.</summary>
     public Task LogoutAsync(string target, CancellationToken deadline) =>
         ForgetAsync(["-m", "node", "-T", target], deadline);
 
@@ -108,11 +113,11 @@ internal sealed class Initiator
     /// <summary>A target that has just been made, or is busy refusing somebody, hangs up on those who ask.</summary>
     private async Task<string> AskForTargetsAsync(string[] arguments, CancellationToken deadline)
     {
-        var result = await _tool.TryRunAsync(deadline, arguments);
+        var result = await TryRunAsync(arguments, deadline);
         for (var tries = 1; result.ExitCode == PduTimeout && tries < DiscoveryTries; tries++)
         {
             await Task.Delay(DiscoveryPause, deadline);
-            result = await _tool.TryRunAsync(deadline, arguments);
+            result = await TryRunAsync(arguments, deadline);
         }
         return Output(result, arguments, NoneFound);
     }
@@ -140,11 +145,28 @@ internal sealed class Initiator
     private async Task ForgetAsync(string[] records, CancellationToken deadline)
     {
         await RunAsync([.. records, "--logout"], deadline, NoneFound);
-        await RunAsync([.. records, "-o", "delete"], deadline, NoneFound);
+        // A record that stays does not log in by itself, and a stop that fails gets the node fenced.
+        await RunAsync([.. records, "-o", "delete"], deadline, NoneFound, DatabaseFailure);
     }
 
     private async Task<string> RunAsync(string[] arguments, CancellationToken deadline, params int[] alsoWell) =>
-        Output(await _tool.TryRunAsync(deadline, arguments), arguments, alsoWell);
+        Output(await TryRunAsync(arguments, deadline), arguments, alsoWell);
+
+    /// <summary>
+    /// iscsiadm reads all records without a lock, and fails when another run adds or deletes one meanwhile. Runs cannot
+    /// take turns: a login may last minutes.
+    /// </summary>
+    private async Task<ToolResult> TryRunAsync(string[] arguments, CancellationToken deadline)
+    {
+        var result = await _tool.TryRunAsync(deadline, arguments);
+        for (var tries = 1; result.ExitCode == DatabaseFailure && tries < DatabaseTries; tries++)
+        {
+            await Task.Delay(Random.Shared.Next(DatabasePauseMaxMs), deadline);
+            result = await _tool.TryRunAsync(deadline, arguments);
+        }
+
+        return result;
+    }
 
     private string Output(ToolResult result, string[] arguments, params int[] alsoWell)
     {
