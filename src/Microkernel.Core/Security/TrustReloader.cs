@@ -30,6 +30,7 @@ internal sealed partial class TrustReloader : BackgroundService
     private readonly NodeIdentity _self;
     private readonly TimeProvider _time;
     private readonly ILogger<TrustReloader> _logger;
+    private readonly MemberCertificateFile _kept;
     private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(100));
     private FrozenSet<string> _revoked = FrozenSet<string>.Empty;
     private DateTime _filesRead = DateTime.MinValue;
@@ -42,6 +43,7 @@ internal sealed partial class TrustReloader : BackgroundService
     {
         (_tls, _options, _tracker, _authority, _renewer, _keys) = (tls, options, tracker, authority, renewer, keys);
         (_incoming, _quorum, _writer, _self, _time, _logger) = (incoming, quorum, writer, self, time, logger);
+        _kept = new MemberCertificateFile(options.Pki.MemberCertificates);
         _tracker.Changed += _signal.Set;
     }
 
@@ -58,6 +60,7 @@ internal sealed partial class TrustReloader : BackgroundService
                 if (_quorum.HasQuorum && _tracker.Current.Revision > 0)
                 {
                     await WriteAsync(stoppingToken);
+                    _kept.Keep(MemberCertificates(_tracker.Current));
                 }
             }
             catch (Exception e) when (!stoppingToken.IsCancellationRequested)
@@ -99,9 +102,8 @@ internal sealed partial class TrustReloader : BackgroundService
             _revoked = snapshot.Revoked.Keys.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
             _tls.Identity.Revoke(_revoked);
         }
-        // An operator's PKI has its own rules.
-        _tls.Identity.ExemptFromExpiry(snapshot.Authority is null ? [] : snapshot.Trust.Select(trust =>
-            new MemberCertificate(trust.Key, trust.Value.Serial, trust.Value.NotBefore?.ToDateTimeOffset())));
+
+        _tls.Identity.ExemptFromExpiry(snapshot.Trust.Count == 0 ? _kept.Read() : MemberCertificates(snapshot));
         var now = _time.GetUtcNow();
         var ended = _incoming.EndDistrusted(_revoked, _tls.Identity, now);
         if (ended > 0)
@@ -111,6 +113,11 @@ internal sealed partial class TrustReloader : BackgroundService
 
         _tls.EndDistrusted(_revoked, now);
     }
+
+    /// <summary>None with an operator's PKI, which has its own rules.</summary>
+    private static IEnumerable<MemberCertificate> MemberCertificates(ClusterSnapshot snapshot) =>
+        snapshot.Authority is null ? [] : snapshot.Trust.Select(trust =>
+            new MemberCertificate(trust.Key, trust.Value.Serial, trust.Value.NotBefore?.ToDateTimeOffset()));
 
     private void FollowAuthorities()
     {

@@ -27,6 +27,9 @@ public sealed record PkiDirectory(string Path)
     /// </summary>
     public string Members => In("members");
 
+    /// <summary>Gets which certificate each of those members had.</summary>
+    public string MemberCertificates => In("member-certificates");
+
     /// <summary>Gets the administrator's certificate.</summary>
     public string AdminCertificate => In("admin.crt");
 

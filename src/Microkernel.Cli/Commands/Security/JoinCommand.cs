@@ -64,6 +64,7 @@ internal sealed class JoinCommand : ClusterCommand
             answer.DataKeys.Select(item => new Microkernel.Security.Sealing.DataKey(item.Id, item.Key.ToByteArray())));
         setup.WriteConfiguration(
             answer.Cluster, request.Node, answer.Members, joins: true, _node.Listen(session), answer.ClusterToken);
+        File.Delete(setup.Pki.MemberCertificates);
         // Last, as a core that waits to rejoin then starts by the settings.
         File.Delete(setup.Pki.Members);
         var toDo = await CoreService.StartAsync(setup.ConfigurationFile, _node.Starts(session), cancellation);

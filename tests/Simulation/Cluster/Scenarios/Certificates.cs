@@ -42,6 +42,8 @@ internal static class Certificates
             if (IsTrusted(script.Leader, old))
             {
                 script.World.Operator.RotateAuthority();
+                // Else the request may end with the core that is killed next, in each round.
+                script.Wait(1);
             }
 
             script.LetDaysPass(50);

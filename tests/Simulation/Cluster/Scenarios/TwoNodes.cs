@@ -132,6 +132,22 @@ internal static class TwoNodes
         script.Settle();
     }
 
+    /// <summary>It drops its state, which has the certificates that members may show after their expiry.</summary>
+    [Scenario(2, Hazards.Certificates)]
+    public static void SoleVoter_Returns100DaysAfterTheOtherWasRecoveredAndBroke_BothFormAgain(Script script)
+    {
+        var (a, b) = TakenOver(script);
+        Break(a);
+        RecoverAlone(script, b);
+        Break(b);
+        script.LetDaysPass(100);
+
+        script.Repair(b);
+        script.Repair(a);
+
+        script.Settle();
+    }
+
     [Scenario(2)]
     public static void SoleVoter_BreaksWhileTheOtherGetsItsVoteBack_TheOtherContinuesOrIsRecovered(Script script)
     {
