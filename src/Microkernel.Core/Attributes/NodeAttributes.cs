@@ -17,6 +17,7 @@ internal static class NodeAttributes
     private const string UniquePrefix = "unique:";
     private const string BootPrefix = "boot:";
     private const string ProblemPrefix = "problem:";
+    private const string NeedsPrefix = "needs:";
     private const string ClusterPrefix = "cluster:";
 
     /// <summary>Attributes that drivers told and that still mean something, by node.</summary>
@@ -147,6 +148,22 @@ internal static class NodeAttributes
         where same.Count() > 1
         orderby same.Key
         select (same.Key.Name, same.Key.Value, (IReadOnlyList<string>)[.. same.Order(StringComparer.Ordinal)]);
+
+    /// <summary>Each report of how many of which nodes a resource needs; a later one has a higher sequence.</summary>
+    public static IEnumerable<(ResourceOnNode At, ulong Sequence, int Count, string[] Nodes)> Needs(
+        ClusterSnapshot snapshot)
+    {
+        foreach (var (key, record) in snapshot.Attributes)
+        {
+            if (key.Name.StartsWith(NeedsPrefix, StringComparison.Ordinal) && IsCurrent(snapshot, key.Node, record)
+                && record.Value.Split(' ') is [var first, var second, .. { Length: > 0 } nodes]
+                && ulong.TryParse(first, out var sequence) && byte.TryParse(second, out var count))
+            {
+                var resource = snapshot.Renamed.NameOf(key.Name[NeedsPrefix.Length..]);
+                yield return (new ResourceOnNode(key.Node, resource), sequence, count, nodes);
+            }
+        }
+    }
 
     private static string? ReportedOf(ClusterSnapshot snapshot, ResourceOnNode at, string prefix) =>
         snapshot.Attributes.GetValueOrDefault(

@@ -13,13 +13,16 @@ namespace Microkernel.Core.Resources;
 /// </summary>
 internal static class NeededNodes
 {
-    private const string Prefix = "needs:";
-
     /// <summary>Returns those nodes, each with the reason.</summary>
     public static Dictionary<string, string> Of(ClusterSnapshot snapshot)
     {
         var needed = new Dictionary<string, string>();
-        foreach (var (resource, count, nodes) in Needs(snapshot).Where(_ => !IsShutdown(snapshot)))
+        if (IsShutdown(snapshot))
+        {
+            return needed;
+        }
+
+        foreach (var (resource, count, nodes) in Needs(snapshot))
         {
             // Who asked first goes first. A node that is empty has gone, whatever the driver has noticed so far.
             var present = nodes.Select(name => snapshot.Find(Object.SpecOneofCase.Node, name)).OfType<Object>()
@@ -41,20 +44,14 @@ internal static class NeededNodes
 
     /// <summary>While a resource moves, the report of the node that ran it last counts.</summary>
     private static IEnumerable<(string Resource, int Count, string[] Nodes)> Needs(ClusterSnapshot snapshot) =>
-        from told in snapshot.Attributes
-        where told.Key.Name.StartsWith(Prefix, StringComparison.Ordinal)
-            && NodeAttributes.IsCurrent(snapshot, told.Key.Node, told.Value)
-        let resource = snapshot.Renamed.NameOf(told.Key.Name[Prefix.Length..])
-        let words = told.Value.Value.Split(' ')
-        where words.Length > 2 && ulong.TryParse(words[0], out _) && byte.TryParse(words[1], out _)
-            && snapshot.Find(Object.SpecOneofCase.Resource, resource) is { } declared && !snapshot.IsDisabled(declared)
-        let isActive = snapshot.Resources.GetValueOrDefault(new ResourceOnNode(told.Key.Node, resource))
-            is { State: RecordedState.Started }
-        let rank = (isActive, words[0].Length, words[0])
-        group (Rank: rank, Words: words) by resource into reports
+        from need in NodeAttributes.Needs(snapshot)
+        where snapshot.Find(Object.SpecOneofCase.Resource, need.At.Resource) is { } declared
+            && !snapshot.IsDisabled(declared)
+        group need by need.At.Resource into reports
         orderby reports.Key
-        let newest = reports.MaxBy(report => report.Rank).Words
-        select (reports.Key, (int)byte.Parse(newest[1], provider: null), newest[2..]);
+        let newest = reports.MaxBy(need =>
+            (snapshot.Resources.GetValueOrDefault(need.At) is { State: RecordedState.Started }, need.Sequence))
+        select (reports.Key, newest.Count, newest.Nodes);
 
     /// <summary>When all hosts shut down, the resource stops in order with them.</summary>
     private static bool IsShutdown(ClusterSnapshot snapshot) => snapshot.OfKind(Object.SpecOneofCase.Node)
