@@ -25,7 +25,7 @@ internal static class ResourceGauges
             resource => [new Measurement<int>(resource.Instances.Any(IsUp) ? 1 : 0, Name(resource))]);
         Add(
             "microkernel_resource_wanted",
-            "1 for a resource that is declared to run, 0 for one declared to be stopped.",
+            "1 for a resource that is declared to run, 0 for one declared to be stopped, or optional and stopped.",
             resource => [new Measurement<int>(IsWanted(tracker.Current, resource) ? 1 : 0, Name(resource))]);
         Add("microkernel_resource_managed", "1 for a resource that the cluster acts on, 0 where it only watches.",
             resource => [new Measurement<int>(resource.Managed ? 1 : 0, Name(resource))]);
@@ -51,6 +51,7 @@ internal static class ResourceGauges
         instance.State is RunState.Started or RunState.Migrating or RunState.Promoting or RunState.Demoting;
 
     private static bool IsWanted(ClusterSnapshot snapshot, ResourceStatus resource) =>
+        !(resource.State == RunState.Stopped && snapshot.IsOptional(resource.Name)) &&
         snapshot.Find(Object.SpecOneofCase.Resource, resource.Name)?.Resource.TargetRole != TargetRole.Stopped &&
         snapshot.Find(Object.SpecOneofCase.Group, resource.Group)?.Group.TargetRole != TargetRole.Stopped;
 

@@ -229,6 +229,10 @@ internal sealed record ClusterSnapshot
     /// <summary>Whether a resource or its group is to be stopped.</summary>
     public bool IsDisabled(Object resource) => resource.Resource.IsDisabled(GroupOf(resource));
 
+    /// <summary>Whether it is no problem that a resource runs nowhere.</summary>
+    public bool IsOptional(string resource) => Find(Object.SpecOneofCase.Resource, resource)?.Metadata.Annotations
+        .GetValueOrDefault(StatusAnnotations.Optional) == "true";
+
     /// <summary>Names of the resources whose instances are numbered: those of globally unique clones.</summary>
     public IReadOnlySet<string> UniqueClones => Index.UniqueClones;
 

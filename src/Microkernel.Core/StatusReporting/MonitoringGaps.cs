@@ -2,7 +2,9 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
+using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
+using NodeState = Microkernel.V1.NodeState;
 
 namespace Microkernel.Core.StatusReporting;
 
@@ -24,6 +26,17 @@ internal sealed record MonitoringGaps(
         var since = node == Self ? null : QuorumLost ?? CoreGone(node);
         return (since ?? DriverGone(node, agent))?.ToTimestamp();
     }
+
+    /// <summary>Instances whose agent does not answer. A silent core or driver is its node's problem.</summary>
+    public IEnumerable<Problem> Problems(GetStatusResponse status) =>
+        from resource in status.Resources
+        from instance in resource.Instances
+        where status.Quorate && instance.NotWatchedSince is not null && CoreGone(instance.Node) is null
+        where status.Nodes.Any(node => node.Name == instance.Node && node.State is NodeState.Online or NodeState.Joining
+            && node.Drivers.All(driver => driver.State == DriverState.Active))
+        select ProblemFinder.Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
+            $"{resource.Name} is not watched on {instance.Node}: {resource.Agent} does not answer there.",
+            $"See the log of {instance.Node}; is the agent still installed?");
 
     private DateTimeOffset? DriverGone(string node, string agent)
     {

@@ -57,7 +57,7 @@ internal static class ProblemFinder
 
         foreach (var resource in status.Resources)
         {
-            AddResource(problems, resource, status, missingOn);
+            AddResource(problems, resource, status, missingOn, snapshot);
         }
 
         foreach (var ring in status.Rings)
@@ -245,22 +245,13 @@ internal static class ProblemFinder
 
     private static void AddResource(
         List<Problem> problems, ResourceStatus resource, GetStatusResponse status,
-        IReadOnlyDictionary<string, IReadOnlyCollection<string>> missingDrivers)
+        IReadOnlyDictionary<string, IReadOnlyCollection<string>> missingDrivers, ClusterSnapshot snapshot)
     {
         // A missing driver is told once for its node, not for each of its resources.
         var failures = resource.Failures.Where(failure => failure.Operation != "probe" ||
             missingDrivers.GetValueOrDefault(failure.Node)?.Contains(MissingDrivers.ClassOf(resource.Agent)) != true)
                 .ToList();
-        foreach (var instance in resource.Instances.Where(one => one.NotWatchedSince is not null && status.Quorate &&
-            status.Nodes.Any(node => node.Name == one.Node && node.State is NodeState.Online or NodeState.Joining &&
-                node.Drivers.All(driver => driver.State == DriverState.Active))))
-        {
-            problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
-                $"{resource.Name} is not watched on {instance.Node}: {resource.Agent} does not answer there.",
-                $"See the log of {instance.Node}; is the agent still installed?"));
-        }
-
-        if (IsHeldUp(resource) && IsAtRest(status))
+        if (IsHeldUp(resource) && IsAtRest(status) && !snapshot.IsOptional(resource.Name))
         {
             problems.Add(Make(ProblemKind.ResourceDown, "Resource", resource.Name,
                 $"{resource.Reason}.", $"To see why no node can run it: mkctl why {resource.Name}"));
@@ -268,8 +259,9 @@ internal static class ProblemFinder
 
         if (resource.State == RunState.Failed)
         {
+            var failed = resource.Instances.Where(one => one.State == RunState.Failed).Select(one => one.Node);
             problems.Add(Make(ProblemKind.ResourceFailed, "Resource", resource.Name,
-                $"{resource.Name} failed on {string.Join(", ", resource.Nodes)}: {resource.Reason}",
+                $"{resource.Name} failed on {string.Join(", ", failed)}: {resource.Reason}",
                 $"Fix the cause, then: mkctl cleanup {resource.Name}"));
         }
         else if (failures.Count > 0)

@@ -57,8 +57,8 @@ internal sealed class StatusBuilder(
 
         response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(snapshot, ring)));
         var heldUp = plans.ReadHeldUp();
-        response.Resources.Add(ResourceStatuses.Of(
-            new MonitoringGaps(snapshot, self.Node, lost, CoreGone), publisher, heldUp, time.GetUtcNow()));
+        var gaps = new MonitoringGaps(snapshot, self.Node, lost, CoreGone);
+        response.Resources.Add(ResourceStatuses.Of(gaps, publisher, heldUp, time.GetUtcNow()));
         response.Pending.Add(new PendingRequests(snapshot, response, heldUp).All());
         response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice)
             .OrderBy(device => device.Name(), NameOrder.Instance).Select(device => DeviceOf(snapshot, device)));
@@ -80,6 +80,7 @@ internal sealed class StatusBuilder(
         }
 
         response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore)
+            .Concat(gaps.Problems(response))
             .Concat(ArbiterProblems.Of(self.Node, snapshot, quorum.Pair))
             .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))
             .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow()))

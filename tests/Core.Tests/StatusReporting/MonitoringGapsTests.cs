@@ -47,6 +47,24 @@ public class MonitoringGapsTests
         Assert.Equal(Then, Find(snapshot, "db").Instances.Single().NotWatchedSince.ToDateTimeOffset());
     }
 
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void Problems_InstanceIsNotWatched_BlameTheAgentOnlyWhereTheCoreAnswers(bool isCoreGone, int count)
+    {
+        var instance = new InstanceStatus { Node = "b", NotWatchedSince = Then.ToTimestamp() };
+        var status = new GetStatusResponse
+        {
+            Quorate = true,
+            Nodes = { new NodeStatus { Name = "b", State = V1.NodeState.Online } },
+            Resources = { new ResourceStatus { Name = "db", Instances = { instance } } },
+        };
+
+        var problems = new MonitoringGaps(Cluster(), "a", null, _ => isCoreGone ? Then : null).Problems(status);
+
+        Assert.Equal(count, problems.Count());
+    }
+
     [Fact]
     public void Instance_OfANodeThatHasBootedSince_IsNotShown()
     {

@@ -94,4 +94,39 @@ public class ResourceProblemsTests
 
         Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
     }
+
+    [Fact]
+    public void Find_OneInstanceOfACloneFailed_NamesOnlyItsNode()
+    {
+        var clone = new ResourceStatus { Name = "leg", State = RunState.Failed, Reason = "busy", Nodes = { "a", "b" } };
+        clone.Instances.Add(new InstanceStatus { Node = "a", State = RunState.Started });
+        clone.Instances.Add(new InstanceStatus { Node = "b", State = RunState.Failed });
+
+        var problems =
+            ProblemFinder.Find(new GetStatusResponse { Resources = { clone } }, ClusterSnapshot.Empty, _ => null);
+
+        Assert.Equal("leg failed on b: busy", problems.Single(one => one.Code == "MK-RESOURCE-FAILED").Message);
+    }
+
+    [Theory]
+    [InlineData("true", false)]
+    [InlineData("false", true)]
+    public void Find_RunsNowhere_IsNoProblemOfAnOptionalResource(string optional, bool told)
+    {
+        var snapshot = Snapshots.Online("a").Declare("disk", o =>
+        {
+            o.Resource = new ResourceSpec { Agent = "iscsi:target" };
+            o.Metadata.Annotations["status/optional"] = optional;
+        });
+        var status = new GetStatusResponse
+        {
+            Quorate = true,
+            Leader = "a",
+            Resources = { new ResourceStatus { Name = "disk", State = RunState.Stopped, Reason = "b is offline" } },
+        };
+
+        var problems = ProblemFinder.Find(status, snapshot, _ => null);
+
+        Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
+    }
 }

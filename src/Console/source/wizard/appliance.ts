@@ -72,7 +72,8 @@ function leg(name: string, { node, disk, portal }: ReturnType<typeof legsOf>[num
   const more = { ...retry, secretParameters: { password: { secret: `${name}-legs`, key: "password" } } };
   const times = { "login-timeout": "10s", "login-retries": "1", "noop-interval": "2s", "noop-timeout": "5s", "replacement-timeout": "10s" };
   const target = resource(own, "iscsi:target", { ...shared, iqn: iqn(`${name}.${node}`), "lun.1.device": disk }, more);
-  // It goes down with its host, which a drill is not to count against the cluster.
+  // It goes down with its host, which neither a drill nor the status is to count against the cluster.
+  target.metadata!.annotations["status/optional"] = "true";
   target.metadata!.annotations["drill/ignore"] = "all";
   return [
     target,

@@ -62,7 +62,8 @@ internal sealed record StorageAppliance(
         var target = Resource(
             $"disk-{node}", "iscsi:target", ("iqn", Iqn($".{node}")), ("portals", Port(portal)), ("lun.1.device", disk),
             ("user", User));
-        // It goes down with its host, which a drill is not to count against the cluster.
+        // It goes down with its host, which neither a drill nor the status is to count against the cluster.
+        target.Metadata.Annotations[StatusAnnotations.Optional] = "true";
         target.Metadata.Annotations["drill/ignore"] = "all";
         var session = Resource(
             $"leg-{node}", "iscsi:session", ("target", Iqn($".{node}")), ("portals", Port(portal)), ("user", User),

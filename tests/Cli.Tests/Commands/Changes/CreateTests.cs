@@ -111,7 +111,8 @@ public class CreateTests
         Assert.Equal((ExitCodes.Ok, level), (run.ExitCode, array.Parameters["level"]));
         Assert.Equal(group.Split(' '), cluster["Group/files"].Group.Members);
         Assert.Equal(("/dev/y", "10.20.1.2:3260"), (target.Parameters["lun.1.device"], target.Parameters["portals"]));
-        Assert.Equal("all", cluster["Resource/files-disk-b"].Metadata.Annotations["drill/ignore"]);
+        var notes = cluster["Resource/files-disk-b"].Metadata.Annotations;
+        Assert.Equal(("all", "true"), (notes["drill/ignore"], notes["status/optional"]));
         Assert.Equal(target.Parameters["iqn"], array.Parameters["on.b.leg"]);
         Assert.DoesNotContain(cluster["Secret/files-legs"].Secret.Values["password"], run.Output + run.Error);
     }
