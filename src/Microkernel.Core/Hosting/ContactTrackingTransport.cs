@@ -26,7 +26,7 @@ internal sealed class ContactTrackingTransport(
     {
         lock (_lock)
         {
-            _peers = Latest(peers, self);
+            _peers = Latest(peers);
             _ids = [.. _peers.Select(peer => peer.Id)];
             refused.Retain(_ids);
             inner.SetPeers([.. _peers.Select(
@@ -58,7 +58,7 @@ internal sealed class ContactTrackingTransport(
     public ValueTask DisposeAsync() => inner.DisposeAsync();
 
     /// <summary>Settings, and a log that is behind, name earlier members at the addresses of later ones.</summary>
-    internal static List<RaftPeer> Latest(IEnumerable<RaftPeer> peers, ClusterMember self) =>
+    private List<RaftPeer> Latest(IEnumerable<RaftPeer> peers) =>
     [
         .. peers.GroupBy(peer => (peer.Name, Number: peer.Name.Length > 0 ? ClusterMember.NumberOf(peer.Id) : peer.Id))
             .Where(node => node.Key != (self.Name, self.Number))

@@ -1,6 +1,5 @@
 using Microkernel.Consensus;
 using Microkernel.Core.Configuration;
-using Microkernel.Core.Hosting;
 using Microkernel.Core.Rejoining;
 
 namespace Microkernel.Core.Tests.Rejoining;
@@ -61,17 +60,6 @@ public sealed class RejoinerTests : IDisposable
     [Fact]
     public void BootToken_WithoutCertificatesOfTheCluster_IsRefused() =>
         Assert.Throws<CoreOptionsException>(() => Load($"{Shared} insecure=true"));
-
-    [Fact]
-    public void Peers_OfALogThatIsBehind_AreOnlyTheLatestMembersOfOtherNodes()
-    {
-        RaftPeer[] peers = [new(1, "a", ["a:1"]), new(2, "b", ["ring:1"]), new(202, "b", ["b:1"]), new(102, "", [])];
-
-        var latest = ContactTrackingTransport.Latest(peers, ClusterMember.Parse("a=101@a:1"));
-
-        Assert.Equal([202ul, 102ul], latest.Select(peer => peer.Id));
-        Assert.Equal(["b:1", "ring:1"], latest[0].Addresses);
-    }
 
     public void Dispose() => _folder.Dispose();
 

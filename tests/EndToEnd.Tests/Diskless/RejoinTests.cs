@@ -43,7 +43,7 @@ public sealed class RejoinTests : ClusterTest
 
     /// <summary>Its settings name it as a founder, and no file says that it has been a member.</summary>
     [Fact]
-    public async Task OneOfTwo_InstalledAgainWithItsKeys_IsRefusedAndRejoins()
+    public async Task OneOfTwo_InstalledAgainWithItsKeys_RejoinsUnlessBothWereOff()
     {
         Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
@@ -59,6 +59,20 @@ public sealed class RejoinTests : ClusterTest
         await node.Host.KillAsync(Cancellation);
 
         await VotesAsync(cluster, node, rejoins: 1, voters: 2);
+
+        var other = cluster["vapp1"];
+        await Task.WhenAll(cluster.Nodes.Keys.Select(name => lab.Bmc.TurnOffAsync(name, Cancellation)));
+        Directory.Delete(Path.Combine(node.Host.Home, "disk", "raft"), recursive: true);
+        await lab.TurnOnAsync(Cancellation);
+        await cluster.WaitForAsync(
+            other.Name,
+            status => !status.Quorate && status.Problems.Any(problem => problem.Code == "MK-DATA-DIRECTORY"),
+            "no quorum, and the cause", Patience);
+        await lab.Bmc.TurnOffAsync(node.Name, Cancellation);
+        (await other.MkctlAsync("recover", "--i-know-the-others-are-off")).EnsureSuccess();
+        await node.Host.TurnOnAsync(Cancellation);
+
+        await VotesAsync(cluster, node, rejoins: 2, voters: 2);
     }
 
     private static NodeState StateOf(GetStatusResponse status, ClusterNode node) =>
