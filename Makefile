@@ -74,6 +74,9 @@ cuts: deps-demo publish ## Cut the network between two nodes CUTS=100 times: one
 arbiter-cuts: ## The same CUTS=50 times with each back end of the arbiter, on virtual machines with watchdogs; over an hour.
 	MICROKERNEL_CUTS=$(or $(CUTS),50) $(MAKE) lab-test ONLY=Networks_CutAgainAndAgain_OneHostSurvives
 
+appliance-rounds: ## Cut the power of each host of a RAID 1 and a RAID 5 in turn, ROUNDS=2 times around; half an hour.
+	MICROKERNEL_ROUNDS=$(or $(ROUNDS),2) $(MAKE) lab-test ONLY=Rounds_EachHostLosesPowerInTurn
+
 night: deps-demo publish ## Play a night of 20 failures, and find each cause with mkctl; three minutes.
 	dotnet build tests/EndToEnd.Tests
 	MICROKERNEL_NIGHT_ROUNDS=3 artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*PlayedNightTests" --output detailed

@@ -6,14 +6,32 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
 
 /// <summary>
-/// What <c>mkctl create storage</c> makes of the empty disks of machines, with a client on a hard mount that writes
-/// numbered blocks. Nothing is done on a machine after its boot, and mdadm's own rules for udev stay in force.
+/// What <c>mkctl create storage</c> makes of the empty disks of machines, with a client that writes numbered blocks,
+/// by NFS or iSCSI. Nothing is done on a machine after its boot, and mdadm's own rules for udev stay in force.
 /// </summary>
 internal sealed class Appliance(MachineCluster cluster, Host client, string[] nodes) : IAsyncDisposable
 {
     public const string Array = "files-array", Degraded = "MK-ARRAY-DEGRADED", Sysfs = "/sys/block/md_files/md";
 
-    private const string File = "/mnt/share/numbers";
+    /// <summary>On the client, a link to the file or disk that it writes to.</summary>
+    private const string File = "/run/numbers";
+
+    private const string Initiator = "iqn.2026-01.example:writer";
+
+    private const string Mount = $"""
+        mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard,timeo=50 10.1.4.150:/srv/files /mnt/share
+        ln -s /mnt/share/numbers {File}
+        """;
+
+    private const string LogIn = $"""
+        echo InitiatorName={Initiator} >/etc/iscsi/initiatorname.iscsi
+        modprobe iscsi_tcp && iscsid
+        iscsiadm -m discovery -t sendtargets -p 10.1.4.150
+        iscsiadm -m node -o update -n node.session.timeo.replacement_timeout -v 600
+        iscsiadm -m node --login
+        udevadm settle
+        ln -s /dev/disk/by-path/*files-lun-1 {File}
+        """;
 
     private const string Services = """
         modprobe iscsi_tcp && iscsid
@@ -42,7 +60,7 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Boots a lab that is off; returns when the array is whole and the client writes.</summary>
-    public static async Task<Appliance> StartAsync(Lab lab, Host client, string[] nodes)
+    public static async Task<Appliance> StartAsync(Lab lab, Host client, string[] nodes, bool byIscsi)
     {
         foreach (var node in nodes)
         {
@@ -59,11 +77,16 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
         await cluster.MkctlAsync(
         [
             "create", "storage", "files", .. nodes.Select(node => $"{node}=/dev/disk/by-id/virtio-DATA"),
-            "--address", "10.1.4.150/24", "--clients", "10.1.4.0/24",
+            "--address", "10.1.4.150/24", "--clients", .. byIscsi ? new[] { Initiator, "--iscsi" } : ["10.1.4.0/24"],
         ]);
-        await cluster.RunAsync(await appliance.WholeAsync(), "install -m 666 /dev/null /srv/files/numbers && sync");
+        var active = await appliance.WholeAsync();
+        if (!byIscsi)
+        {
+            await cluster.RunAsync(active, "install -m 666 /dev/null /srv/files/numbers && sync");
+        }
+
         await client.RunAsync($$"""
-            mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard,timeo=50 10.1.4.150:/srv/files /mnt/share
+            {{(byIscsi ? LogIn : Mount)}}
             (i=0; while i=$((i + 1)); do
                 printf '%-4095s\n' $i | dd of={{File}} bs=4096 seek=$i iflag=fullblock oflag=direct,dsync \
                     conv=nocreat,notrunc status=none && echo $i >>/run/host/log/acknowledged
@@ -80,7 +103,7 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
     public async Task<string> WholeAsync()
     {
         var status = await cluster.WaitForAsync(
-            s => s.Resources.Any(r => r is { Name: "files-ip", State: RunState.Started })
+            s => s.Resources.Any(r => r.Name == Array) && s.Resources.All(r => r.State == RunState.Started)
                 && s.Nodes.All(node => node is { State: NodeState.Online, Needed: "" })
                 && s.Problems.All(problem => problem.Code != Degraded) && s.Transition is null
                 && ArrayOf(s).Instances is [{ Progress: null }],
@@ -113,6 +136,9 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
         await cluster.WaitForAsync(
             s => s.Nodes.Single(one => one.Name == node).State == NodeState.Offline, $"{node} fenced");
     }
+
+    /// <summary>The host, which must be off, has an empty disk at its next boot.</summary>
+    public void ReplaceDisk(string node) => System.IO.File.Delete(Path.Combine(cluster.Lab[node].Home, "DATA.disk"));
 
     public async Task PowerOnAsync(string node)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.V1;
@@ -9,11 +10,14 @@ public sealed class ApplianceTests : StackTest
 {
     private static readonly string[] Two = ["n1", "n2"], Three = ["n1", "n2", "n3"];
 
-    [Fact(Explicit = true)]
-    public Task Raid1Rounds_EachHostLosesPowerTwice_ClientLosesNothingAndArrayBecomesWhole() => RoundsAsync(Two);
+    private static readonly int Rounds = int.Parse(
+        Environment.GetEnvironmentVariable("MICROKERNEL_ROUNDS") ?? "1", CultureInfo.InvariantCulture);
 
     [Fact(Explicit = true)]
-    public Task Raid5Rounds_EachHostLosesPowerTwice_ClientLosesNothingAndArrayBecomesWhole() => RoundsAsync(Three);
+    public Task Raid1Rounds_EachHostLosesPowerInTurn_ClientLosesNothingAndArrayBecomesWhole() => RoundsAsync(Two);
+
+    [Fact(Explicit = true)]
+    public Task Raid5Rounds_EachHostLosesPowerInTurn_ClientLosesNothingAndArrayBecomesWhole() => RoundsAsync(Three);
 
     [Fact(Explicit = true)]
     public Task Raid1Resync_SourceLosesPower_StaysDownUntilItIsBack() => SecondLossAsync(Two);
@@ -56,12 +60,30 @@ public sealed class ApplianceTests : StackTest
         await appliance.WritesOnAsync();
     }
 
-    private static async Task<Appliance> StartAsync(string[] nodes)
+    [Fact(Explicit = true)]
+    public async Task Raid1Disk_ServedByIscsi_OutlivesANewDiskAndAForgottenRecord()
+    {
+        await using var appliance = await StartAsync(Two, byIscsi: true);
+        var active = await appliance.WholeAsync();
+
+        await appliance.CutPowerAsync(active);
+        await appliance.WritesOnAsync();
+        appliance.ReplaceDisk(active);
+        await appliance.PowerOnAsync(active);
+        await appliance.AssertNothingLostAsync();
+
+        await appliance.Cluster.MkctlAsync("disable", "files", "--wait");
+        await appliance.Cluster.MkctlAsync("md", "forget", Appliance.Array, "--yes");
+        await appliance.Cluster.MkctlAsync("enable", "files");
+        await appliance.AssertNothingLostAsync();
+    }
+
+    private static async Task<Appliance> StartAsync(string[] nodes, bool byIscsi = false)
     {
         var lab = await BuildPairAsync(withWriter: true, withThird: nodes.Length == 3, diskMiB: 36);
         try
         {
-            return await Appliance.StartAsync(lab, lab[Writer], nodes);
+            return await Appliance.StartAsync(lab, lab[Writer], nodes, byIscsi);
         }
         catch
         {
@@ -75,7 +97,7 @@ public sealed class ApplianceTests : StackTest
         await using var appliance = await StartAsync(nodes);
         var first = await appliance.WholeAsync();
         string[] turn = [first, .. nodes.Except([first])];
-        foreach (var node in turn.Concat(turn))
+        foreach (var node in Enumerable.Repeat(turn, Rounds).SelectMany(round => round))
         {
             await appliance.CutPowerAsync(node);
             await appliance.WithoutAsync(node);
@@ -113,6 +135,7 @@ public sealed class ApplianceTests : StackTest
         var held = await cluster.WaitForAsync(s => s.Pending.Any(p => p.Kind == PendingKind.Standby), "it pending");
         Assert.Equal([active], Appliance.ArrayOf(held).Nodes);
         await cluster.MkctlAsync("unstandby", active);
+        await RebootAndPatchWaitAsync(appliance, active);
 
         await appliance.CutPowerAsync(active);
         var why = await appliance.RefusedAsync(nodes.Except([active]));
@@ -121,6 +144,19 @@ public sealed class ApplianceTests : StackTest
         await appliance.PowerOnAsync(active);
         await appliance.AssertNothingLostAsync();
         await ThroughMdadmAsync(appliance, nodes.Length == 2 ? "raid1" : "raid5");
+    }
+
+    /// <summary>A reboot runs <c>node down</c> as here, but without a time limit.</summary>
+    private static async Task RebootAndPatchWaitAsync(Appliance appliance, string needed)
+    {
+        Assert.Contains(
+            "cannot spare it",
+            await appliance.MkctlAsync("node", "down", needed, "--wait", "--force", "--timeout", "10s"));
+        await appliance.Cluster.MkctlAsync("node", "up", needed, "--wait");
+        Assert.Contains(
+            "cannot spare it",
+            await appliance.MkctlAsync("node", "patch", "--yes", "--wait", "3s", "--", "touch", "/run/patched"));
+        await appliance.Cluster.RunAsync(needed, "grep md_files /proc/mdstat && test ! -e /run/patched");
     }
 
     /// <summary>mdadm takes the array only when it is released, and the cluster takes it over from mdadm.</summary>
