@@ -28,7 +28,7 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
         modprobe iscsi_tcp && iscsid
         iscsiadm -m discovery -t sendtargets -p 10.1.4.150
         iscsiadm -m node -o update -n node.session.timeo.replacement_timeout -v 600
-        iscsiadm -m node --login
+        iscsiadm -m node -T iqn.2026-01.invalid.microkernel:files --login
         udevadm settle
         ln -s /dev/disk/by-path/*files-lun-1 {File}
         """;

@@ -73,7 +73,7 @@ public sealed class ApplianceTests : StackTest
         await appliance.AssertNothingLostAsync();
 
         await appliance.Cluster.MkctlAsync("disable", "files", "--wait");
-        await appliance.Cluster.MkctlAsync("md", "forget", Appliance.Array, "--yes");
+        await appliance.Cluster.MkctlAsync("md", "forget", Appliance.Array);
         await appliance.Cluster.MkctlAsync("enable", "files");
         await appliance.AssertNothingLostAsync();
     }
@@ -153,9 +153,14 @@ public sealed class ApplianceTests : StackTest
             "cannot spare it",
             await appliance.MkctlAsync("node", "down", needed, "--wait", "--force", "--timeout", "10s"));
         await appliance.Cluster.MkctlAsync("node", "up", needed, "--wait");
-        Assert.Contains(
-            "cannot spare it",
-            await appliance.MkctlAsync("node", "patch", "--yes", "--wait", "3s", "--", "touch", "/run/patched"));
+
+        var drill = appliance.Cluster.Cluster[needed].InstallDrill();
+        await drill.StartAsync(Cancellation);
+        await appliance.Cluster.WaitForAsync(
+            s => s.Nodes.Any(node => node.Drivers.Any(one => one is { Name: "drill", State: DriverState.Active })),
+            "the drill, which runs the command");
+        Assert.Contains("cannot spare it", await appliance.MkctlAsync(
+            "node", "patch", "--node", needed, "--yes", "--wait", "3s", "--", "touch", "/run/patched"));
         await appliance.Cluster.RunAsync(needed, "grep md_files /proc/mdstat && test ! -e /run/patched");
     }
 
