@@ -10,7 +10,7 @@ namespace Microkernel.EndToEnd.Comparison;
 /// <param name="waitUntilFormed">Waits until all hosts are online.</param>
 internal sealed class HostLoss(Lab lab, Func<Task> waitUntilFormed)
 {
-    private const int Rounds = 3;
+    private const int Rounds = 3, OffPollMs = 20;
 
     /// <param name="setting">Follows the names of the rows.</param>
     /// <param name="settling">Time from a whole cluster to the next kill.</param>
@@ -25,11 +25,17 @@ internal sealed class HostLoss(Lab lab, Func<Task> waitUntilFormed)
             await using var client = await Scenario.StartClientAsync(lab);
             var host = lab[client.Seen().Last(answer => answer.IsGood).Body!];
             var killed = await host.KillAsync(ct);
+            while (await host.IsOnAsync(ct))
+            {
+                await Task.Delay(OffPollMs, ct);
+            }
+
+            var off = Stopwatch.GetTimestamp();
             var served = await client.WaitForAsync(
                 answer => answer.IsGood && answer.Body != host.Name && answer.Sent > killed, Scenario.Patience);
 
-            // The killed host refuses connections for a moment, and so does the next until its server listens.
-            var gone = await client.WaitForAsync(answer => answer.Sent > killed && !Answers(answer), Scenario.Patience);
+            // The killed host resets and refuses connections for a moment, and so does the next until its server listens.
+            var gone = await client.WaitForAsync(answer => answer.Sent > off && !Answers(answer), Scenario.Patience);
             var answered = client.Seen().Where(answer => answer.Sent > gone.Sent && Answers(answer))
                 .Min(answer => answer.Ended);
             address.Add(Stopwatch.GetElapsedTime(killed, answered).TotalMilliseconds);
