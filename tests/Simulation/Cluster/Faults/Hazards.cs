@@ -1,6 +1,6 @@
 namespace Simulation.Cluster.Faults;
 
-/// <summary>What only some worlds have, each in one of two: faults that are everywhere hide each other.</summary>
+/// <summary>What only some worlds have: faults that are everywhere hide each other.</summary>
 [Flags]
 internal enum Hazards
 {
