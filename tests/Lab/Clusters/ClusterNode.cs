@@ -24,8 +24,8 @@ public sealed class ClusterNode
         var mkctl = $"MICROKERNEL_MKCTL={ClusterPrograms.OnHost(ClusterPrograms.Client)}";
         // An emulated processor takes longer to start a driver than a call waits.
         var idle = $"MICROKERNEL_DRIVER_IDLE={(host.Spec.Machine is null ? "30s" : "never")}";
-        _launcher =
-            ["env", ConsoleDirectory, LastingDisk, mkctl, idle, .. launcher is null ? Array.Empty<string>() : [launcher]];
+        string[] variables = [ConsoleDirectory, LastingDisk, mkctl, idle];
+        _launcher = ["env", .. variables, .. launcher is null ? Array.Empty<string>() : [launcher]];
         File.WriteAllText(Path.Combine(host.Home, "microkerneld.yaml"), configuration);
         Core = Install(ClusterPrograms.Core, "--config", "/run/host/microkerneld.yaml");
         Drivers = drivers.ToDictionary(driver => driver, InstallDriver);

@@ -34,7 +34,7 @@ internal sealed class HostLoss(Lab lab, Func<Task> waitUntilFormed)
             var served = await client.WaitForAsync(
                 answer => answer.IsGood && answer.Body != host.Name && answer.Sent > killed, Scenario.Patience);
 
-            // The killed host resets and refuses connections for a moment, and so does the next until its server listens.
+            // The killed host refuses connections for a moment, and so does the next until its server listens.
             var gone = await client.WaitForAsync(answer => answer.Sent > off && !Answers(answer), Scenario.Patience);
             var answered = client.Seen().Where(answer => answer.Sent > gone.Sent && Answers(answer))
                 .Min(answer => answer.Ended);
