@@ -43,7 +43,8 @@ public sealed class RestartTests
         await cluster.ChangeAsync(_ => new MembershipChange().AddVoter(moved));
 
         await Eventually.TrueAsync(
-            () => cluster.Member(id).Status.Members.Any(member => member.Addresses.SequenceEqual(moved.Addresses)),
+            () => cluster.Member(id).Status.Members
+                .Any(member => member.Id == id && member.Addresses.SequenceEqual(moved.Addresses)),
             () => $"{cluster.Member(id).Status}");
         await Eventually.TrueAsync(
             () => cluster.Machine(id).Values.Contains("while it moved"), () => $"{cluster.Member(id).Status}");
