@@ -26,10 +26,19 @@ internal sealed class MemberCertificateFile(string path)
     {
         var text = string.Concat(certificates.OrderBy(one => one.Node, StringComparer.Ordinal)
             .Select(one => $"{one.Node} {one.Serial} {one.NotBefore:O}\n"));
-        if (text != _text)
+        if (text == _text)
+        {
+            return;
+        }
+
+        try
         {
             PemFiles.WritePublic(path, text);
             _text = text;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Keys may be mounted read-only. Without its state, such a node accepts only certificates that are valid.
         }
     }
 }
