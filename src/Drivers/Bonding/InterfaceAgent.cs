@@ -62,7 +62,11 @@ internal sealed class InterfaceAgent(
         started.Remove(resource);
         return new ResourceResult(Outcome.Ok, ResourceState.Stopped)
         {
-            Attributes = [new AttributeChange { Name = InterfaceStatus.AttributeOf(settings.Device) }],
+            Attributes =
+            [
+                new AttributeChange { Name = InterfaceStatus.AttributeOf(settings.Device) },
+                ResourceProblem.Attribute(resource, null),
+            ],
         };
     }
 

@@ -146,7 +146,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
         [
             new() { Name = $"promotion:{resource.Name}", Value = $"{resource.Last?.PromotionScore}" },
             new() { Name = $"progress:{resource.Name}", Value = rate.Follow(resource.Last) },
-            new() { Name = $"problem:{resource.Name}", Value = resource.StatusProblem },
+            ResourceProblem.Attribute(resource.Name, resource.StatusProblem),
         ];
     }
 }

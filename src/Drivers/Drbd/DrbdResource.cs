@@ -1,3 +1,4 @@
+using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
@@ -10,6 +11,9 @@ namespace Microkernel.Drivers.Drbd;
 /// <param name="spec">What is declared.</param>
 internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 {
+    private const string SplitBrain = "MK-DRBD-SPLIT-BRAIN", Disconnected = "MK-DRBD-DISCONNECTED";
+    private const string Misconfigured = "MK-DRBD-CONFIGURATION";
+
     public string Name => name;
 
     public string Node => node;
@@ -26,14 +30,43 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     public string? Refusal { get; set; }
 
     /// <summary>Says what an operator has to see to; null when there is nothing.</summary>
-    public string? Problem => Last is not { } state || WordsOn(state) is not { } words ? null : $"{name}: {words}";
+    public string? Problem => Last is { } state && FaultOf(state) is { } fault ? $"{name}: {fault.Words}" : null;
 
-    /// <summary>The value of the attribute "problem:", which the status shows; empty without a split brain.</summary>
-    public string StatusProblem => SplitFrom.Count == 0
-        ? ""
-        : $"critical MK-DRBD-SPLIT-BRAIN {name} has a split brain: {node} and {NamesOf(SplitFrom)} were both written"
-            + " while apart, and no longer replicate. | Compare the data, then say whose is kept:"
-            + $" mkctl drbd resolve {name.Split(':')[0]} --keep NODE";
+    /// <summary>The same for the status, which also lists a connection that DRBD is trying to restore.</summary>
+    public ResourceProblem? StatusProblem
+    {
+        get
+        {
+            if (Last is not { } state)
+            {
+                return null;
+            }
+
+            if (SplitFrom.Count > 0)
+            {
+                // In the same words on each side, so that the status says it once.
+                var sides = SplitFrom.Select(one => PeerName(one.Peer)).Append(node).Order(StringComparer.Ordinal);
+                return new(
+                    SplitBrain,
+                    $"{name} has a split brain: {string.Join(" and ", sides)} were written while apart, and no longer"
+                        + " replicate.",
+                    $"Compare the data, then say whose is kept: mkctl drbd resolve {name.Split(':')[0]} --keep NODE")
+                { IsCritical = true };
+            }
+
+            var look = $"DRBD's view, on the host: drbdsetup status {spec.Name}";
+            if (FaultOf(state) is { } fault)
+            {
+                return new(fault.Code, $"{name}: {fault.Words}.", look) { IsCritical = fault.Code != Disconnected };
+            }
+
+            return state.Connections.Where(connection => !connection.IsConnected).ToList() is { Count: > 0 } missing
+                ? new(
+                    Disconnected, $"{name} does not replicate: it has no connection with {NamesOf(missing)}.",
+                    $"Bring the peer back, or the network to it. {look}")
+                : null;
+        }
+    }
 
     /// <summary>Returns the name of the peer behind one of DRBD's numbers.</summary>
     public string PeerName(long id) => HostOf(id)?.Node ?? $"{id}";
@@ -56,44 +89,54 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         // DRBD 8.4 has one peer, and calls it 0.
         spec.Hosts.Count == 2 ? spec.PeersOf(node).First() : spec.Hosts.FirstOrDefault(host => host.Id == id);
 
-    private string? WordsOn(DrbdState state)
+    private (string Code, string Words)? FaultOf(DrbdState state)
     {
         if (Refusal is not null)
         {
-            return $"it does not run as declared: {Refusal}";
+            return (Misconfigured, $"it does not run as declared: {Refusal}");
         }
 
         if (SplitFrom.Count > 0)
         {
-            return $"split brain: {node} and {NamesOf(SplitFrom)} were both written while apart, and no longer talk. Compare"
-                + $" the data, then say whose is kept: mkctl drbd resolve {name.Split(':')[0]} --keep NODE";
+            return (SplitBrain,
+                $"split brain: {node} and {NamesOf(SplitFrom)} were both written while apart, and no longer talk. Compare"
+                + $" the data, then say whose is kept: mkctl drbd resolve {name.Split(':')[0]} --keep NODE");
         }
 
         if (state.StandingAlone.ToList() is { Count: > 0 } alone)
         {
-            return $"{node} does not replicate with {NamesOf(alone)}: the connection was ended by an operator, or refused as"
-                + $" the kernel's log says. To restore it: drbdadm connect {ConnectionName(alone[0])}";
+            return ("MK-DRBD-STANDALONE",
+                $"{node} does not replicate with {NamesOf(alone)}: the connection was ended by an operator, or refused as"
+                + $" the kernel's log says. To restore it: drbdadm connect {ConnectionName(alone[0])}");
         }
 
         if (state.IsNewEverywhere && spec.InitialSource is null)
         {
-            return "all disks are new and none counts yet: name the node whose disk does as initial-source";
+            return (Misconfigured,
+                "all disks are new and none counts yet: name the node whose disk does as initial-source");
         }
 
         var missing = state.Connections.Where(connection => !connection.IsConnected).ToList();
         if (state.MayBeOld && missing.Count > 0)
         {
-            return $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer. Only if that is lost"
-                + $" for good: mkctl drbd resolve {name.Split(':')[0]} --keep {node}";
+            return (Disconnected,
+                $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer. Only if that is lost"
+                + $" for good: mkctl drbd resolve {name.Split(':')[0]} --keep {node}");
         }
 
-        return IoSuspendReason.Describe(
-                state.SuspendedFor, spec.Name, [.. missing.Select(peer => PeerName(peer.Peer))],
-                [.. missing.Select(peer => HostOf(peer.Peer)).Where(host => host is { HasDisk: true })
-                    .Select(host => host!.Node)])
-            ?? (state.Disks.Any(disk => disk.IsLost)
-                ? $"{node} has lost its disk and works with that of its peer: replace it, then drbdadm adjust {spec.Name}"
-                : null);
+        var suspended = IoSuspendReason.Describe(
+            state.SuspendedFor, spec.Name, [.. missing.Select(peer => PeerName(peer.Peer))],
+            [.. missing.Select(peer => HostOf(peer.Peer)).Where(host => host is { HasDisk: true })
+                .Select(host => host!.Node)]);
+        if (suspended is not null)
+        {
+            return ("MK-DRBD-SUSPENDED", suspended);
+        }
+
+        return state.Disks.Any(disk => disk.IsLost)
+            ? ("MK-DRBD-DISKLESS",
+                $"{node} has lost its disk and works with that of its peer: replace it, then drbdadm adjust {spec.Name}")
+            : null;
     }
 
     private string NamesOf(IEnumerable<DrbdConnection> connections) =>

@@ -39,15 +39,6 @@ internal static class ArrayReport
             return Failed($"{spec.Device} has too few legs left: those of {missing} are lost or not current");
         }
 
-        var problem = state.Members.Any(one => one.IsBlocked) && obstacle is not null
-            ? $"critical MK-ARRAY-DEGRADED Writes to {resource} wait until the loss of a leg is recorded: {obstacle}."
-                + " | Restore the quorum; they continue then."
-            : missing.Length == 0 ? ""
-            : state.Rebuilding is not null
-                ? $"warning MK-ARRAY-DEGRADED {resource} has no redundancy until the leg of {missing} is rebuilt."
-                    + " | Wait; 'mkctl status' shows the progress."
-            : $"warning MK-ARRAY-DEGRADED {resource} runs without the leg of {missing}{(obstacle is null ? "" : $": {obstacle}")}."
-                + $" | Bring {missing} and its disk back; the leg is then rebuilt. See 'mkctl md show {resource}'.";
         // A leg counts once it is recorded: only then could another node start from it.
         var current = string.Join(' ', working.Intersect(record.CurrentNodes()));
         return new ResourceResult(Outcome.Ok, ResourceState.Started, missing.Length > 0 ? $"without {missing}" : "")
@@ -56,7 +47,7 @@ internal static class ArrayReport
             [
                 new() { Name = $"needs:{resource}", Value = $"{record.Generation} {record.Needed()} {current}" },
                 new() { Name = $"progress:{resource}", Value = Progress(record, state) },
-                new() { Name = $"problem:{resource}", Value = problem },
+                ResourceProblem.Attribute(resource, ProblemOf(resource, state, missing, obstacle)),
             ],
         };
     }
@@ -67,9 +58,34 @@ internal static class ArrayReport
     public static IReadOnlyList<AttributeChange> Withdrawn(string resource, bool mayMove) =>
     [
         new() { Name = $"progress:{resource}" },
-        new() { Name = $"problem:{resource}" },
+        ResourceProblem.Attribute(resource, null),
         .. mayMove ? Array.Empty<AttributeChange>() : [new AttributeChange { Name = $"needs:{resource}" }],
     ];
+
+    private static ResourceProblem? ProblemOf(string resource, ArrayState state, string missing, string? obstacle)
+    {
+        const string Code = "MK-ARRAY-DEGRADED";
+        if (state.Members.Any(one => one.IsBlocked) && obstacle is not null)
+        {
+            return new(
+                Code, $"Writes to {resource} wait until the loss of a leg is recorded: {obstacle}.",
+                "Restore the quorum; they continue then.")
+            { IsCritical = true };
+        }
+
+        if (missing.Length == 0)
+        {
+            return null;
+        }
+
+        return state.Rebuilding is not null
+            ? new(
+                Code, $"{resource} has no redundancy until the leg of {missing} is rebuilt.",
+                "Wait; 'mkctl status' shows the progress.")
+            : new(
+                Code, $"{resource} runs without the leg of {missing}{(obstacle is null ? "" : $": {obstacle}")}.",
+                $"Bring {missing} and its disk back; the leg is then rebuilt. See 'mkctl md show {resource}'.");
+    }
 
     private static ResourceResult Failed(string reason) => new(Outcome.Failed, ResourceState.Failed, reason);
 

@@ -10,9 +10,12 @@ namespace Microkernel.Core.StatusReporting;
 /// <summary>The problems of hosts: disks, clocks, what they start at boot, and what their drivers report.</summary>
 internal static class HostProblems
 {
+    private const int MessagesMax = 3;
+
     /// <summary>Adds what online nodes report.</summary>
     public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
     {
+        List<(string Node, Problem Problem)> reported = [];
         foreach (var (node, report) in snapshot.Reports.OrderBy(pair => pair.Key, StringComparer.Ordinal))
         {
             if (snapshot.Members.GetValueOrDefault(node) is not { State: MemberState.Online })
@@ -36,11 +39,9 @@ internal static class HostProblems
                         $"On {node}: {command}"));
                 }
 
-                // Each node of a replicated disk reports the same split brain.
-                if (NodeAttributes.ProblemAt(snapshot, new ResourceOnNode(node, resource)) is { } reported
-                    && !problems.Exists(known => known.Code == reported.Code && reported.About.Equals(known.About)))
+                if (NodeAttributes.ProblemAt(snapshot, new ResourceOnNode(node, resource)) is { } problem)
                 {
-                    problems.Add(reported);
+                    reported.Add((node, problem));
                 }
             }
 
@@ -58,5 +59,22 @@ internal static class HostProblems
                     "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend on it."));
             }
         }
+
+        problems.AddRange(reported.GroupBy(one => (one.Problem.Code, one.Problem.About.Name)).Select(Merge));
+    }
+
+    /// <summary>Makes one problem of what several nodes report of a resource with one code, the worst first.</summary>
+    private static Problem Merge(IEnumerable<(string Node, Problem Problem)> reports)
+    {
+        var alike = reports.OrderByDescending(one => one.Problem.Severity).ThenBy(one => one.Node, NameOrder.Instance)
+            .GroupBy(one => one.Problem.Message).ToList();
+        var merged = alike[0].First().Problem.Clone();
+        var further = alike.Skip(MessagesMax).SelectMany(same => same).ToList();
+        merged.Message = string.Join(' ', alike.Take(MessagesMax).Select(same => $"On {Nodes(same)}: {same.Key}"))
+            + (further.Count > 0 ? $" Also on {Nodes(further)}." : "");
+        return merged;
+
+        static string Nodes(IEnumerable<(string Node, Problem Problem)> some) =>
+            string.Join(", ", some.Select(one => one.Node));
     }
 }

@@ -19,8 +19,20 @@ public class DriverReportedProblemsTests
         var problem = Assert.Single(ProblemsOf(Reporting(Reporting(Running, "a", SplitBrain), "b", SplitBrain)));
 
         Assert.Equal(
-            ("MK-DRBD-SPLIT-BRAIN", Severity.Critical, "db", "db has a split brain.", "mkctl drbd resolve db"),
+            ("MK-DRBD-SPLIT-BRAIN", Severity.Critical, "db", "On a, b: db has a split brain.", "mkctl drbd resolve db"),
             (problem.Code, problem.Severity, problem.About.Name, problem.Message, problem.Remedy));
+    }
+
+    [Fact]
+    public void Problem_ThatDiffersBetweenNodes_HasEachMessageAndTheWorstSeverity()
+    {
+        var degraded = Reporting(Running, "a", "warning MK-PATHS-MISSING db has one path. | Look.");
+
+        var problem = Assert.Single(
+            ProblemsOf(Reporting(degraded, "b", "critical MK-PATHS-MISSING db has no path. | Look.")));
+
+        Assert.Equal(
+            (Severity.Critical, "On b: db has no path. On a: db has one path."), (problem.Severity, problem.Message));
     }
 
     [Fact]

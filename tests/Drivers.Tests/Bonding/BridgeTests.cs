@@ -10,6 +10,13 @@ public sealed partial class BridgeTests : IDisposable
     private readonly TestFolder _folder = new();
     private readonly TwoHosts _hosts = new();
 
+    /// <summary>Two cables between two bridges are a loop, whose broadcasts would take all processors.</summary>
+    public BridgeTests()
+    {
+        _hosts.There("link set far0 type bridge_slave isolated on");
+        _hosts.There("link set far1 type bridge_slave isolated on");
+    }
+
     public void Dispose()
     {
         _hosts.Dispose();
@@ -112,6 +119,24 @@ public sealed partial class BridgeTests : IDisposable
 
         var metrics = await driver.MetricsAsync();
         Assert.Contains("microkernel_bonding_bridge_link_up", metrics, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Cables_ThatArePulled_AreAWarningThenCritical_UntilTheyAreBack()
+    {
+        await using var driver = await BondingDriver.StartAsync(_hosts, _folder);
+        await driver.ActAsync(ResourceAction.Start, ("ports", "eth0,eth1"));
+
+        _hosts.Plug(0, isIn: false);
+        await ProblemAsync("^warning MK-BOND-DEGRADED br0 has 1 of 2 links: eth0 has no link");
+        _hosts.Plug(1, isIn: false);
+        await ProblemAsync("^critical MK-BOND-DEGRADED br0 has 0 of 2 links");
+        _hosts.Plug(0, isIn: true);
+        _hosts.Plug(1, isIn: true);
+        await ProblemAsync("^$");
+
+        Task ProblemAsync(string pattern) => Eventually.TrueAsync(
+            () => Regex.IsMatch(driver.Attributes.GetValueOrDefault("problem:br0") ?? "", pattern), pattern);
     }
 
     [Fact]

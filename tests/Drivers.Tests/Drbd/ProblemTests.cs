@@ -32,6 +32,22 @@ public sealed class ProblemTests : IDisposable
         Assert.DoesNotContain("resume-io", problem, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Connecting", "", "MK-DRBD-DISCONNECTED", false)]
+    [InlineData("Connecting", "fencing", "MK-DRBD-SUSPENDED", true)]
+    [InlineData("StandAlone", "", "MK-DRBD-STANDALONE", true)]
+    public void Disk_ThatDoesNotReplicate_IsAProblemOfTheStatusThatNamesThePeer(
+        string connection, string suspended, string code, bool isCritical)
+    {
+        var problem = Resource(connection, suspended.Split(',', StringSplitOptions.RemoveEmptyEntries)).StatusProblem;
+
+        Assert.Equal((code, isCritical), (problem?.Code, problem?.IsCritical));
+        Assert.Contains("n2", problem!.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Disk_ThatReplicates_IsNoProblem() => Assert.Null(Resource("Connected").StatusProblem);
+
     [Fact]
     public void Side_ThatReturnsAlone_SaysWhomItWaitsFor()
     {
@@ -63,8 +79,9 @@ public sealed class ProblemTests : IDisposable
         resource.SplitFrom = splits.Find("r0", resource.Last!);
         Assert.Contains("split brain: n1 and n2", resource.Problem, StringComparison.Ordinal);
         Assert.Contains("mkctl drbd resolve r0 --keep NODE", resource.Problem, StringComparison.Ordinal);
-        Assert.Matches(@"^critical MK-DRBD-SPLIT-BRAIN r0 .* n1 and n2 .* \| .*resolve r0", resource.StatusProblem);
-        Assert.Empty(Resource("StandAlone").StatusProblem);
+        Assert.Matches(
+            @"^critical MK-DRBD-SPLIT-BRAIN r0 .* n1 and n2 .* \| .*resolve r0",
+            ResourceProblem.Attribute("r0", resource.StatusProblem).Value);
 
         Assert.Empty(splits.Find("r0", Resource("Connected").Last!));
         Assert.Empty(splits.Find("r0", resource.Last!));

@@ -1,4 +1,4 @@
-// What the drivers of disks, paths, bonds and guests find wrong, as a lost path: the status does not have it.
+// What the drivers of disks, paths, bonds and guests find wrong, as a missing tool: the status does not have all of it.
 import { signal } from "@preact/signals";
 import { DriverState, NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { nodeDrivers } from "./clients";

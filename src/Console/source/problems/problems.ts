@@ -3,14 +3,19 @@ import { create } from "@bufbuild/protobuf";
 import { computed } from "@preact/signals";
 import { Severity } from "../../generated/microkernel/v1/event_pb.js";
 import { ProblemSchema, RunState, type Problem } from "../../generated/microkernel/v1/status_pb.js";
-import { driverProblems, isSplitBrain } from "../api/driverProblems";
+import { driverProblems, isSplitBrain, type DriverProblem } from "../api/driverProblems";
 import { head, lostSince, resources } from "../api/status";
 import type { DisplayState } from "../components/displayState";
 import { count } from "../components/words";
 
 /** Those of the status and those of drivers, the worst first. */
 export const problems = computed<readonly Problem[]>(() => {
-  const found = driverProblems.value.map((one) =>
+  const listed = head.value?.problems ?? [];
+  // The status has what the driver of DRBD finds, unless the core or the driver is of an earlier version.
+  const isListed = ({ text }: DriverProblem) =>
+    listed.some(({ code, about }) => code.startsWith("MK-DRBD-") && text.startsWith(`${about?.name}:`));
+  const unlisted = driverProblems.value.filter((one) => !isListed(one));
+  const further = unlisted.map((one) =>
     create(
       ProblemSchema,
       isSplitBrain(one)
@@ -23,9 +28,6 @@ export const problems = computed<readonly Problem[]>(() => {
         : { code: "MK-DRIVER-UNWELL", severity: Severity.WARNING, about: { kind: "Node", name: one.node }, message: one.text },
     ),
   );
-  const listed = head.value?.problems ?? [];
-  // The status has a split brain too, unless the core or the driver is of an earlier version.
-  const further = found.filter((one) => !listed.some((other) => keyOf(other) === keyOf(one)));
   return [...listed, ...new Map(further.map((one) => [keyOf(one), one])).values()].sort((one, other) => other.severity - one.severity);
 });
 

@@ -5,6 +5,9 @@ namespace Microkernel.Drivers.Bonding.Settings;
 /// <summary>How a bond, a bridge or a VLAN is declared on this node.</summary>
 internal sealed record InterfaceSettings
 {
+    /// <summary>Gets the name of the resource.</summary>
+    public required string Resource { get; init; }
+
     /// <summary>Gets what it is.</summary>
     public required InterfaceKind Kind { get; init; }
 

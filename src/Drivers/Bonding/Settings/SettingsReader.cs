@@ -13,6 +13,7 @@ internal static partial class SettingsReader
     {
         var settings = new InterfaceSettings
         {
+            Resource = resource,
             Kind = kind,
             Device = Device(parameters, resource),
             Ports = [.. parameters.List("ports").Select(port => PciPorts.NameOf(port)).Distinct()],

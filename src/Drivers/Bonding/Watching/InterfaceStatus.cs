@@ -7,12 +7,13 @@ using Microkernel.Drivers.Bonding.Settings;
 namespace Microkernel.Drivers.Bonding.Watching;
 
 /// <summary>What an interface does now.</summary>
+/// <param name="Resource">Name of the resource.</param>
 /// <param name="Device">Name of the interface.</param>
 /// <param name="State">As the cluster sees it.</param>
 /// <param name="Problem">What is wrong with it as a whole; empty when nothing is.</param>
 /// <param name="Links">Its declared ports.</param>
 internal sealed record InterfaceStatus(
-    string Device, ResourceState State, string Problem, IReadOnlyList<LinkStatus> Links)
+    string Resource, string Device, ResourceState State, string Problem, IReadOnlyList<LinkStatus> Links)
 {
     /// <summary>Name of the attribute of the node that says how many links of an interface can carry traffic.</summary>
     public static string AttributeOf(string device) => $"links-{device}";
@@ -26,7 +27,7 @@ internal sealed record InterfaceStatus(
             : !device.IsUp ? (ResourceState.Failed, $"{device.Name} is switched off")
             : (ResourceState.Started, "");
         return new(
-            device.Name, state, problem,
+            settings.Resource, device.Name, state, problem,
             [.. settings.Ports.Select(port => LinkStatus.Of(device, new KernelInterface(port)))]);
     }
 
@@ -39,9 +40,7 @@ internal sealed record InterfaceStatus(
             _ => Outcome.Failed,
         },
         State,
-        Problem.Length > 0
-            ? Problem
-            : string.Join("; ", Links.Select(link => link.Problem).Where(text => text.Length > 0)))
+        Problem.Length > 0 ? Problem : LinkProblems)
     {
         Attributes = Links.Count == 0 ? [] :
         [
@@ -50,6 +49,17 @@ internal sealed record InterfaceStatus(
                 Name = AttributeOf(Device),
                 Value = Links.Count(link => link.IsUp).ToString(CultureInfo.InvariantCulture),
             },
+            ResourceProblem.Attribute(Resource, Degradation),
         ],
     };
+
+    private string LinkProblems => string.Join("; ", Links.Select(link => link.Problem).Where(text => text.Length > 0));
+
+    private ResourceProblem? Degradation => State != ResourceState.Started || LinkProblems.Length == 0
+        ? null
+        : new(
+            "MK-BOND-DEGRADED",
+            $"{Device} has {Links.Count(link => link.IsUp)} of {Links.Count} links: {LinkProblems}.",
+            "Check the cable and the port of the switch.")
+        { IsCritical = !Links.Any(link => link.IsUp) };
 }

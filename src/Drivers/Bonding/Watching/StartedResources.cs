@@ -20,6 +20,7 @@ internal sealed class StartedResources(string folder)
         _notes.Find(resource)?.Split(' ') is [var kind, var device, var ports, var addresses]
             ? new InterfaceSettings
             {
+                Resource = resource,
                 Kind = Enum.Parse<InterfaceKind>(kind),
                 Device = device,
                 Ports = ports.Split(',', StringSplitOptions.RemoveEmptyEntries),

@@ -4,10 +4,11 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Drivers.Iscsi.Sessions;
 
 /// <summary>A login that shall be, with the sessions that there are.</summary>
+/// <param name="resource">Name of the resource.</param>
 /// <param name="spec">What is declared.</param>
 /// <param name="tree">The sessions of this host.</param>
 /// <param name="started">Has a note of each optional login that was started, by its target.</param>
-internal sealed class Login(SessionSpec spec, SessionTree tree, ResourceNotes started) : IDisposable
+internal sealed class Login(string resource, SessionSpec spec, SessionTree tree, ResourceNotes started) : IDisposable
 {
     // Who logs in and who logs out take turns: no login may come after the resource was stopped.
     private readonly SemaphoreSlim _turn = new(1);
@@ -47,6 +48,21 @@ internal sealed class Login(SessionSpec spec, SessionTree tree, ResourceNotes st
     public ResourceResult Look()
     {
         var sessions = Sessions;
+        var result = Judge(sessions);
+        // What uses an optional target reports its loss, as an array does of a leg.
+        var problem = spec.IsOptional || result.State == ResourceState.Stopped || result.Reason.Length == 0
+            ? null
+            : new ResourceProblem(
+                "MK-ISCSI-SESSION-LOST", $"{resource}: {result.Reason}.",
+                "Check the network to the portal, and the target. On the host: iscsiadm -m session -P 1")
+            { IsCritical = !sessions.Any(session => session.IsUp) };
+        return result with { Attributes = [ResourceProblem.Attribute(resource, problem)] };
+    }
+
+    public void Dispose() => _turn.Dispose();
+
+    private ResourceResult Judge(IReadOnlyList<Session> sessions)
+    {
         if (sessions.Count == 0 && !(spec.IsOptional && started.Find(spec.Target) is not null))
         {
             return new ResourceResult(
@@ -68,6 +84,4 @@ internal sealed class Login(SessionSpec spec, SessionTree tree, ResourceNotes st
             : new ResourceResult(
                 Outcome.Failed, ResourceState.Failed, $"{reason}, and open-iscsi has given up waiting");
     }
-
-    public void Dispose() => _turn.Dispose();
 }

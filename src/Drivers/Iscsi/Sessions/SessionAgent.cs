@@ -37,7 +37,8 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         var login = new Login(
-            SessionSpecReader.Read(new ParameterReader(operation.Parameters, operation.Node)), _tree, _started);
+            operation.Resource, SessionSpecReader.Read(new ParameterReader(operation.Parameters, operation.Node)),
+            _tree, _started);
         switch (operation.Action)
         {
             case ResourceAction.Start:
@@ -102,8 +103,8 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
             // A target ends a session when another begins under the same name (RFC 7143, 6.3.5, "Session
             // Reinstatement").
             Attributes = login.Spec.InitiatorName is null && Initiator.HostName() is { } name
-                ? [new AttributeChange { Name = "unique:initiator-name", Value = name }]
-                : [],
+                ? [.. seen.Attributes, new AttributeChange { Name = "unique:initiator-name", Value = name }]
+                : seen.Attributes,
         };
     }
 
@@ -148,6 +149,9 @@ internal sealed class SessionAgent : IResourceAgent, IDisposable
         await known.ChangeAsync(() => _initiator.LogoutAsync(login.Spec.Target, deadline), isLast: true, deadline);
         return login.Sessions.Count == 0
             ? new ResourceResult(Outcome.Ok, ResourceState.Stopped)
+            {
+                Attributes = [ResourceProblem.Attribute(resource, null)],
+            }
             : new ResourceResult(Outcome.Failed, ResourceState.Started, "a session is there still");
     }
 

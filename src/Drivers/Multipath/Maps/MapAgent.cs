@@ -33,7 +33,7 @@ internal sealed class MapAgent : IResourceAgent, IDisposable
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         var map = new WatchedMap(
-            MapSpecReader.Read(new ParameterReader(operation.Parameters, operation.Node)), _time);
+            operation.Resource, MapSpecReader.Read(new ParameterReader(operation.Parameters, operation.Node)), _time);
         var before = Maps.FirstOrDefault(known => known.Spec.Wwid == map.Spec.Wwid);
         map.Continue(before);
         switch (operation.Action)
@@ -44,7 +44,10 @@ internal sealed class MapAgent : IResourceAgent, IDisposable
             case ResourceAction.Stop:
                 _watch.Remove(operation.Resource);
                 await _keeper.RemoveAsync(map.Spec, cancellationToken);
-                return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
+                return new ResourceResult(Outcome.Ok, ResourceState.Stopped)
+                {
+                    Attributes = [ResourceProblem.Attribute(operation.Resource, null)],
+                };
             case ResourceAction.Monitor:
                 break;
             default:

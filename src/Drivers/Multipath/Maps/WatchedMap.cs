@@ -5,7 +5,7 @@ using Microkernel.Drivers.Multipath.Daemon;
 namespace Microkernel.Drivers.Multipath.Maps;
 
 /// <summary>A map that shall be there, and since when it has had no path.</summary>
-internal sealed class WatchedMap(MapSpec spec, TimeProvider time)
+internal sealed class WatchedMap(string resource, MapSpec spec, TimeProvider time)
 {
     /// <summary>How long a map is given that does not wait for a path, or no longer.</summary>
     private static readonly TimeSpan LostAfterMin = TimeSpan.FromSeconds(30);
@@ -44,6 +44,19 @@ internal sealed class WatchedMap(MapSpec spec, TimeProvider time)
     public ResourceResult Judge(IReadOnlyList<MapListing> maps)
     {
         Seen = maps.FirstOrDefault(map => map.Wwid == spec.Wwid);
+        var result = JudgePaths();
+        var problem = Seen is null || result.Reason.Length == 0
+            ? null
+            : new ResourceProblem(
+                "MK-PATHS-MISSING",
+                _lostSince is null ? $"{resource} is {result.Reason}." : $"{resource}: {result.Reason}.",
+                "Check the cables and the target's ports. On the host: multipathd show paths")
+            { IsCritical = _lostSince is not null };
+        return result with { Attributes = [ResourceProblem.Attribute(resource, problem)] };
+    }
+
+    private ResourceResult JudgePaths()
+    {
         if (Seen is null)
         {
             return new ResourceResult(Outcome.NotRunning, ResourceState.Stopped, $"there is no map of {spec.Wwid}");

@@ -52,9 +52,9 @@ public sealed class SessionTests : KernelTarget
         var started = await Driver.ActAsync(Session, "login", ResourceAction.Start, Login());
         Assert.Equal(Outcome.Ok, started.Outcome);
         Assert.Contains("1 of 2 portals", started.Reason, StringComparison.Ordinal);
-        var name = Assert.Single(started.Attributes);
-        Assert.Equal("unique:initiator-name", name.Name);
-        Assert.StartsWith("iqn.", name.Value, StringComparison.Ordinal);
+        var attributes = started.Attributes.ToDictionary(one => one.Name, one => one.Value);
+        Assert.StartsWith("iqn.", attributes["unique:initiator-name"], StringComparison.Ordinal);
+        Assert.StartsWith("warning MK-ISCSI-SESSION-LOST", attributes["problem:login"], StringComparison.Ordinal);
 
         await OkAsync(Target, "disk", ResourceAction.Reload, Export());
 

@@ -27,6 +27,18 @@ public sealed class WatchedMapTests
             (seen.Outcome, seen.Reason));
     }
 
+    [Theory]
+    [InlineData(true, true, "^$")]
+    [InlineData(false, true, "^warning MK-PATHS-MISSING disk is degraded: 1 of at least 2 paths")]
+    [InlineData(false, false, "^critical MK-PATHS-MISSING disk: no path of images works")]
+    public void Paths_ThatAreLost_AreAProblemOfTheStatus(bool first, bool second, string problem)
+    {
+        var attribute = Assert.Single(Map().Judge(Paths(("sda", first), ("sdb", second))).Attributes);
+
+        Assert.Equal("problem:disk", attribute.Name);
+        Assert.Matches(problem, attribute.Value);
+    }
+
     [Fact]
     public void Map_WithoutPaths_FailsAfterTheSetTimeHoweverTheClockIsSet()
     {
@@ -109,5 +121,5 @@ public sealed class WatchedMapTests
     private WatchedMap Map() => Map(TimeSpan.FromSeconds(20));
 
     private WatchedMap Map(TimeSpan? lostAfter) =>
-        new(new MapSpec("3600", new Dictionary<string, string>(), PathsMin: 2, lostAfter, []), _time);
+        new("disk", new MapSpec("3600", new Dictionary<string, string>(), PathsMin: 2, lostAfter, []), _time);
 }

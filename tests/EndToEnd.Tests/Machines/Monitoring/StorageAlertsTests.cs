@@ -5,7 +5,7 @@ using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Monitoring;
 
-/// <summary>The project's alerts on disks and links, each made to fire by what it warns of.</summary>
+/// <summary>The alerts and problems of disks and links, each caused by what it warns of.</summary>
 public sealed class StorageAlertsTests : MachineTest
 {
     private const string First = "link0", Second = "link1";
@@ -111,17 +111,19 @@ public sealed class StorageAlertsTests : MachineTest
 
         await lab.Links.UnplugAsync("n1", First);
         await prometheus.FiresAsync("BondDegraded");
+        await ProblemsAreAsync(cluster, "MK-BOND-DEGRADED");
+        await lab.Links.PlugAsync("n1", First);
 
         await lab.Links.CutAsync("n1", "n2", LabTopology.Service);
         await prometheus.FiresAsync("PathsMissing", "IscsiSessionLost");
+        await ProblemsAreAsync(cluster, "MK-ISCSI-SESSION-LOST", "MK-PATHS-MISSING");
         await lab.Links.HealAsync();
-
-        await cluster.RunAsync("n1", "echo 0 | tee /sys/kernel/config/target/iscsi/iqn*/tpgt_1/enable");
-        await prometheus.FiresAsync("IscsiTargetDown");
+        await ProblemsAreAsync(cluster);
 
         // An operator's mistakes: a side is disconnected, and written to by force.
         await cluster.RunAsync("n2", "drbdadm disconnect r0");
         await prometheus.FiresAsync("DrbdStandAlone", "DrbdDisconnected");
+        await ProblemsAreAsync(cluster, "MK-DRBD-DISCONNECTED", "MK-DRBD-STANDALONE");
         var written = 0;
         await prometheus.FiresAsync(
             () => cluster.RunAsync(
@@ -137,5 +139,18 @@ public sealed class StorageAlertsTests : MachineTest
         await prometheus.FiresAsync("DrbdSplitBrain");
         await cluster.RunAsync("n2", "drbdadm detach --force r0");
         await prometheus.FiresAsync("DrbdDiskless");
+
+        await cluster.RunAsync("n1", "echo 0 | tee /sys/kernel/config/target/iscsi/iqn*/tpgt_1/enable");
+        await prometheus.FiresAsync("IscsiTargetDown");
+    }
+
+    /// <summary>Waits until the status lists these problems of resources, and no others.</summary>
+    private static async Task ProblemsAreAsync(MachineCluster cluster, params string[] codes)
+    {
+        await cluster.WaitForAsync(
+            s => s.Problems.Where(p => p.About?.Kind == "Resource").Select(p => p.Code).Order().SequenceEqual(codes),
+            $"the problems [{string.Join(", ", codes)}]");
+        var shown = await cluster.Cluster[CoreConfiguration.Witness].MkctlAsync("status");
+        TestContext.Current.TestOutputHelper?.WriteLine(shown.Output);
     }
 }
