@@ -55,6 +55,10 @@ internal static class Failures
             : instance.Declared.OnFail(
                 Operation.Stop, false) is var policy and not (OnFail.Ignore or OnFail.Demote)
                 ? policy : OnFail.Block,
+        // Age ends the count of a failure, not the wish to have it ignored: the monitor may find the same for days.
+        { LastFailure: { Operation: Operation.Monitor } last }
+            when PolicyOf(instance, seen, last) == OnFail.Ignore && !InstanceReader.IsChanged(instance, seen)
+            => OnFail.Ignore,
         _ => Counted(state, instance, seen) is { } failure ? PolicyOf(instance, seen, failure) : OnFail.Restart,
     };
 
