@@ -19,8 +19,13 @@ internal static class ProblemFinder
     private const int ChecksPerFencing = 4;
 
     /// <summary>Problems in a status, the worst first.</summary>
+    /// <param name="status">Without its problems.</param>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="missingCore">For how long the core of a node has been gone.</param>
+    /// <param name="wereDown">The resources that the last status listed as down.</param>
     public static IEnumerable<Problem> Find(
-        GetStatusResponse status, ClusterSnapshot snapshot, Func<string, TimeSpan?> missingCore)
+        GetStatusResponse status, ClusterSnapshot snapshot, Func<string, TimeSpan?> missingCore,
+        IReadOnlySet<string>? wereDown = null)
     {
         var problems = new List<Problem>();
         if (!status.Quorate)
@@ -57,6 +62,14 @@ internal static class ProblemFinder
 
         foreach (var resource in status.Resources)
         {
+            // An outage is known once the cluster is at rest, and does not end because something else is acted on.
+            if (IsHeldUp(resource) && !snapshot.IsOptional(resource.Name)
+                && (IsAtRest(status) || (status.Quorate && wereDown?.Contains(resource.Name) == true)))
+            {
+                problems.Add(Make(ProblemKind.ResourceDown, "Resource", resource.Name,
+                    $"{resource.Reason}.", $"To see why no node can run it: mkctl why {resource.Name}"));
+            }
+
             AddResource(problems, resource, status, missingOn, snapshot);
         }
 
@@ -251,12 +264,6 @@ internal static class ProblemFinder
         var failures = resource.Failures.Where(failure => failure.Operation != "probe" ||
             missingDrivers.GetValueOrDefault(failure.Node)?.Contains(MissingDrivers.ClassOf(resource.Agent)) != true)
                 .ToList();
-        if (IsHeldUp(resource) && IsAtRest(status) && !snapshot.IsOptional(resource.Name))
-        {
-            problems.Add(Make(ProblemKind.ResourceDown, "Resource", resource.Name,
-                $"{resource.Reason}.", $"To see why no node can run it: mkctl why {resource.Name}"));
-        }
-
         if (resource.State == RunState.Failed)
         {
             var failed = resource.Instances.Where(one => one.State == RunState.Failed).Select(one => one.Node);

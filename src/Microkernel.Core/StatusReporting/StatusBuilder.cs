@@ -24,6 +24,7 @@ internal sealed class StatusBuilder(
     TwoNodeTakeover? takeover = null, TlsOptionsFactory? tls = null)
 {
     private readonly QuorumLoss _loss = new(quorum, time);
+    private volatile IReadOnlySet<string>? _wereDown;
 
     /// <summary>How long this node has had no quorum; null while it has one.</summary>
     public TimeSpan? WithoutQuorum => _loss.Duration;
@@ -79,12 +80,14 @@ internal sealed class StatusBuilder(
                     + ": mkctl recover --i-know-the-others-are-off"));
         }
 
-        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore)
+        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore, _wereDown)
             .Concat(gaps.Problems(response))
             .Concat(ArbiterProblems.Of(self.Node, snapshot, quorum.Pair))
             .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))
             .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow()))
             .OrderByDescending(found => found.Severity));
+        _wereDown = response.Problems.Where(found => found.Code == ProblemKind.ResourceDown.Code)
+            .Select(found => found.About.Name).ToHashSet();
         DrillSummary.AddTo(response, snapshot, quorum);
         return response;
     }

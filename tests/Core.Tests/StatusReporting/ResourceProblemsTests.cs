@@ -95,6 +95,25 @@ public class ResourceProblemsTests
         Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
     }
 
+    [Theory]
+    [InlineData("vm", true, true)]
+    [InlineData("vm", false, false)]
+    [InlineData("other", true, false)]
+    public void Find_WhileOtherResourcesAreActedOn_KeepsAnOutageThatWasKnown(string wasDown, bool quorate, bool told)
+    {
+        var status = new GetStatusResponse
+        {
+            Quorate = quorate,
+            Leader = "a",
+            Transition = new TransitionStatus { Total = 1 },
+            Resources = { new ResourceStatus { Name = "vm", State = RunState.Stopped, Reason = "b is offline" } },
+        };
+
+        var problems = ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null, new HashSet<string> { wasDown });
+
+        Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
+    }
+
     [Fact]
     public void Find_OneInstanceOfACloneFailed_NamesOnlyItsNode()
     {
