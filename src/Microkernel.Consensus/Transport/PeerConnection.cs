@@ -203,7 +203,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
                 or ArgumentException)
         {
             _patience = exception is TimeoutException ? Math.Min(2 * _patience, PatienceMax) : _patience;
-            return exception.Message;
+            return exception.GetBaseException().Message;
         }
     }
 

@@ -202,7 +202,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
                 var reason = exception is RpcException refusal ? refusal.Status.Detail
                     : link.IsSilent ? "it does not respond"
                     : exception is EndOfStreamException ? "it was closed"
-                    : exception.Message;
+                    : exception.GetBaseException().Message;
                 PeerConnection.LogLost(logger, link.Peer.From, link.Host, reason);
             }
         }
