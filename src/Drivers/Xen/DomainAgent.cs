@@ -1,6 +1,7 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Xen.Domains;
+using Microkernel.Drivers.Xen.Events;
 using Microkernel.Drivers.Xen.Migration;
 using Microkernel.Drivers.Xen.Toolstack;
 
@@ -8,8 +9,8 @@ namespace Microkernel.Drivers.Xen;
 
 /// <summary>Runs domains of Xen.</summary>
 internal sealed class DomainAgent(
-    ResourceWatch<string> watch, DomainNames names, MigrationTransport transport, IDriverSession session)
-    : IResourceAgent
+    ResourceWatch<string> watch, DomainNames names, HostFacts facts, MigrationTransport transport,
+    IDriverSession session) : IResourceAgent
 {
     public string Name => DomainCatalogue.Agent.Name;
 
@@ -34,7 +35,11 @@ internal sealed class DomainAgent(
                 var monitored = await names.FindAsync(resource, settings, cancellationToken);
                 var domain = await DomainView.SettledAsync(monitored, cancellationToken);
                 return domain.IsGone
-                    ? domain.ToResult() with { Utilization = await GuestNeeds.OfFileAsync(settings, cancellationToken) }
+                    ? domain.ToResult() with
+                    {
+                        Utilization = await GuestNeeds.OfFileAsync(settings, cancellationToken),
+                        Attributes = await facts.CapacitiesAsync(cancellationToken),
+                    }
                     : Watched(resource, monitored, domain.ToResult());
             case ResourceAction.Reload:
                 return await DomainChange.RunAsync(

@@ -44,7 +44,8 @@ internal static partial class XenAgents
         _ = new HealthWatch(setup.State, TimeSpan.FromMinutes(1), () => Xl.Tool.Problem ?? Dom0Problem());
         var facts = new HostFacts(setup.State, watch, crashes, capacity);
         _ = FollowAsync(watch, facts, setup.Loggers.CreateLogger("Microkernel.Drivers.Xen"));
-        return new FixedAgentClass<IResourceAgent>("xen", new DomainAgent(watch, names, transport, setup.Session));
+        return new FixedAgentClass<IResourceAgent>(
+            "xen", new DomainAgent(watch, names, facts, transport, setup.Session));
     }
 
     private static string? Dom0Problem() => Directory.Exists("/proc/xen") && File.Exists("/proc/xen/privcmd")
@@ -71,7 +72,8 @@ internal static partial class XenAgents
             }
             catch (Exception e) when (e is SocketException or IOException or ResourceActionException)
             {
-                LogDeaf(logger, LookInterval.TotalSeconds, e.Message);
+                LogDeaf(
+                    logger, LookInterval.TotalSeconds, e is SocketException ? "xenstored does not run" : e.Message);
             }
             await Task.Delay(LookInterval);
         }

@@ -20,6 +20,7 @@ internal sealed class HostFacts : IDisposable
     private readonly HostCapacity _capacity;
     private IReadOnlyList<DomainEntry> _domains = [];
     private HypervisorInfo? _host;
+    private IReadOnlyList<AttributeChange> _capacities = [];
 
     public HostFacts(IStatePublisher state, ResourceWatch<string> watch, Crashes crashes, HostCapacity capacity)
     {
@@ -62,16 +63,44 @@ internal sealed class HostFacts : IDisposable
         Tell("xen-cpus", _host.Processors);
         // What guests were promised, dom0 left out: processors may be promised more than once.
         Tell("xen-vcpus-used", _domains.Where(domain => !domain.IsDom0).Sum(domain => domain.Vcpus));
-        foreach (var (name, amount) in _capacity.Of(_host, _domains, Dom0Memory.IsGiven(_host)))
+        _capacities =
+        [
+            .. _capacity.Of(_host, _domains, Dom0Memory.IsGiven(_host))
+                .Select(one => Attribute($"capacity:{one.Name}", one.Amount)),
+        ];
+        foreach (var capacity in _capacities)
         {
-            Tell($"capacity:{name}", amount);
+            _state.Publish(capacity);
         }
+    }
+
+    /// <summary>
+    /// Returns what the host has for guests, to go with a probe's result: Xen may have come up since the last look, and
+    /// a guest must not be placed before this is known.
+    /// </summary>
+    public async Task<IReadOnlyList<AttributeChange>> CapacitiesAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (_capacities.Count == 0)
+            {
+                await RefreshAsync(cancellationToken);
+            }
+        }
+        catch (ResourceActionException)
+        {
+            // The probe has its answer, and a start checks the memory itself.
+        }
+
+        return _capacities;
     }
 
     public void Dispose() => _meter.Dispose();
 
-    private void Tell(string name, long value) =>
-        _state.Publish(new AttributeChange { Name = name, Value = value.ToString(CultureInfo.InvariantCulture) });
+    private static AttributeChange Attribute(string name, long value) =>
+        new() { Name = name, Value = value.ToString(CultureInfo.InvariantCulture) };
+
+    private void Tell(string name, long value) => _state.Publish(Attribute(name, value));
 
     // By name: a domain that is declared and missing is there with 0.
     private IEnumerable<Measurement<double>> Measure(
