@@ -128,7 +128,9 @@ public sealed class DriverHostBuilder
 
     /// <summary>Builds the host without running it.</summary>
     /// <exception cref="ArgumentException">The command line is wrong.</exception>
-    public DriverHost Build(params string[] args)
+    public DriverHost Build(params string[] args) => Build(args, hasWork: null);
+
+    internal DriverHost Build(string[] args, Func<bool>? hasWork)
     {
         var parsed = _command.Parse(args);
         if (parsed.Errors.Count > 0)
@@ -136,7 +138,7 @@ public sealed class DriverHostBuilder
             throw new ArgumentException(string.Join("; ", parsed.Errors.Select(error => error.Message)), nameof(args));
         }
 
-        return Build(parsed);
+        return Build(parsed, hasWork);
     }
 
     internal DriverHost Build(ParseResult parsed, Func<bool>? hasWork = null)

@@ -12,11 +12,11 @@ public sealed class TestDriver : IAsyncDisposable
     private readonly TestFolder _folder = new();
     private readonly GrpcChannel _channel;
 
-    private TestDriver(Action<DriverHostBuilder> configure)
+    private TestDriver(Action<DriverHostBuilder> configure, Func<bool>? hasWork)
     {
         var builder = new DriverHostBuilder("test", "A driver of the tests.");
         configure(builder);
-        Host = builder.Build("--driver-dir", _folder.Path, "--instance", "a", "--drain-timeout", "5");
+        Host = builder.Build(["--driver-dir", _folder.Path, "--instance", "a", "--drain-timeout", "5"], hasWork);
         _channel = DriverChannel.Dial(Host.SocketPath);
         Driver = new DriverService.DriverServiceClient(_channel);
         Resources = new ResourceService.ResourceServiceClient(_channel);
@@ -33,10 +33,10 @@ public sealed class TestDriver : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Starts a driver; nobody has greeted it.</summary>
-    public static async Task<TestDriver> StartAsync(Action<DriverHostBuilder> configure)
+    /// <summary>Starts a driver; nobody has greeted it. With <paramref name="hasWork"/> it offers to be idle.</summary>
+    public static async Task<TestDriver> StartAsync(Action<DriverHostBuilder> configure, Func<bool>? hasWork = null)
     {
-        var driver = new TestDriver(configure);
+        var driver = new TestDriver(configure, hasWork);
         await driver.Host.StartAsync(Cancel);
         return driver;
     }

@@ -8,16 +8,16 @@ internal static partial class ErrorTable
     private static readonly string[] Codes =
     [
         "OK", "INVALID_ARGUMENT", "NOT_FOUND", "FAILED_PRECONDITION", "ABORTED", "UNAVAILABLE", "RESOURCE_EXHAUSTED",
-        "DEADLINE_EXCEEDED",
+        "DEADLINE_EXCEEDED", "UNIMPLEMENTED",
     ];
 
     /// <summary>Each RPC of the protocol with its rows: condition and code.</summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<(string Condition, string Code)>> Read()
     {
         var tables = new Dictionary<string, IReadOnlyList<(string, string)>>();
-        // Groups are served by the core: GroupTests has them.
+        // Groups are served by the core: GroupTests has them. Sign-ins need PAM and a provider: SignInTests has those.
         foreach (var file in Directory.EnumerateFiles(Folder(), "*.proto")
-            .Where(file => Path.GetFileName(file) != "group.proto"))
+            .Where(file => Path.GetFileName(file) is not ("group.proto" or "authentication.proto")))
         {
             var comment = new List<string>();
             foreach (var line in File.ReadLines(file).Select(line => line.Trim()))

@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Ocf.Files;
 
@@ -145,6 +146,30 @@ public sealed class HostFilesTests : IDisposable
         Files.Release(history == "of another cluster" ? "other" : "c", Target);
 
         Assert.Equal(stays, File.Exists(Target));
+    }
+
+    [Fact]
+    public async Task Service_CallsThatAreWrongLateOrOfAnotherGeneration_AreRefusedAndWriteNothing()
+    {
+        await using var driver = await TestDriver.StartAsync(builder => builder.AddService(
+            Capability.Files, setup => new FileGrpcService(setup, new FileRecords(_folder.File("state"), setup.Time))));
+        await driver.GreetAsync();
+        await driver.ActivateAsync(1);
+        using var channel = DriverChannel.Dial(driver.Host.SocketPath);
+        var client = new FileService.FileServiceClient(channel);
+
+        await RefusedAsync(StatusCode.InvalidArgument, request => request.Path = "web.conf");
+        await RefusedAsync(StatusCode.InvalidArgument, request => request.Mode = 0b1_000_000_000);
+        await RefusedAsync(StatusCode.FailedPrecondition, request => request.DriverGeneration = 2);
+        await RefusedAsync(StatusCode.DeadlineExceeded, _ => { }, DateTime.UnixEpoch);
+        await TestDriver.RefusedAsync(StatusCode.FailedPrecondition, client.PruneFilesAsync(
+            new PruneFilesRequest { DriverGeneration = 2 }, cancellationToken: Cancel).ResponseAsync);
+
+        Assert.False(File.Exists(Target));
+
+        Task RefusedAsync(StatusCode code, Action<PutFileRequest> change, DateTime? deadline = null) =>
+            TestDriver.RefusedAsync(code, client.PutFileAsync(
+                Request("one", change), deadline: deadline, cancellationToken: Cancel).ResponseAsync);
     }
 
     [Fact]
