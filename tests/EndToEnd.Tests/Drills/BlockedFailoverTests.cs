@@ -127,8 +127,14 @@ public sealed class BlockedFailoverTests : LabTest
         await Eventually.TrueAsync(
             async () => !await cluster.ServesAsync("n3", "web"), "the service to stop without a quorum");
 
+        // n2 first: a quorum that n1 brought back would fence it while it boots.
+        await lab["n2"].TurnOnAsync(Cancellation);
+        await cluster.WaitForAsync(
+            "n3", status => status.Quorate && status.Nodes.Single(node => node.Name == "n2").State == NodeState.Online,
+            "n2 back");
+        await lab["n1"].TurnOnAsync(Cancellation);
+
         // The two followers cannot talk, which shows only when the leader is lost.
-        await lab.TurnOnAsync(Cancellation);
         await cluster.ShellAsync("n2", "echo current >/etc/microkernel/web.conf");
         await cluster.WaitUntilWholeAsync();
         var leader = (await cluster.Cluster.StatusAsync("n1")).Leader;
