@@ -18,7 +18,7 @@ public sealed class KernelSuiteTests : MachineTest
 
     [Fact(Explicit = true)]
     public Task Bonding_OnItsKernel_PassesWithoutSkipping() =>
-        RunAsync("Drivers.Tests", "modprobe -a bonding 8021q", "--filter-class *.Bonding.Tests.*");
+        RunAsync("Drivers.Tests", "modprobe -a bonding 8021q", "--filter-class *.BondTests *.Bonding.Tests.VlanTests");
 
     [Fact(Explicit = true)]
     public Task FenceScsi_OnPersistentReservations_PassesWithoutSkipping() =>
