@@ -46,6 +46,15 @@ public sealed class ProblemTests : IDisposable
     }
 
     [Fact]
+    public void Disk_ThatIsLost_IsACriticalProblem()
+    {
+        var resource = Resource("Connected");
+        resource.Last = resource.Last! with { Disks = [new DrbdDisk(0, "Diskless", 1000)] };
+
+        Assert.True(resource.StatusProblem is { Code: "MK-DRBD-DISKLESS", IsCritical: true });
+    }
+
+    [Fact]
     public void Disk_ThatReplicates_IsNoProblem() => Assert.Null(Resource("Connected").StatusProblem);
 
     [Fact]

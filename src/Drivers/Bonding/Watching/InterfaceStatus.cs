@@ -42,7 +42,7 @@ internal sealed record InterfaceStatus(
         State,
         Problem.Length > 0 ? Problem : LinkProblems)
     {
-        Attributes = Links.Count == 0 ? [] :
+        Attributes = Links.Count == 0 ? [ResourceProblem.Attribute(Resource, null)] :
         [
             new AttributeChange
             {
