@@ -18,10 +18,10 @@ internal sealed partial class LeadershipTransferGuard(
     private readonly Signal _changed = new();
     private int _unfit;
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         quorum.Changed += _changed.Set;
-        return base.StartAsync(cancellationToken);
+        return base.ExecuteAsync(stoppingToken);
     }
 
     protected override async Task TurnAsync(CancellationToken ct)

@@ -17,8 +17,11 @@ internal sealed record ClusterOptions
     /// <summary>How long faults continue, in simulated milliseconds.</summary>
     public int FaultsMs { get; init; } = 120_000;
 
-    /// <summary>How long the cluster may take to come to rest once the faults end, in simulated milliseconds.</summary>
-    public int SettleMs { get; init; } = 600_000;
+    /// <summary>
+    /// How long the cluster may take to come to rest once the faults end, in simulated milliseconds. An action that is
+    /// stuck by then costs the timeouts of a probe and a stop, 300 s each, before its node is fenced.
+    /// </summary>
+    public int SettleMs { get; init; } = 720_000;
 
     /// <summary>A mistake that each core makes.</summary>
     public PlantedMistake Mistake { get; init; }

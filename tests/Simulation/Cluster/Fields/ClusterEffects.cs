@@ -97,8 +97,9 @@ internal static class ClusterEffects
             "Cluster.batchLimit", $"Cluster cluster = batchLimit: $; {Two}", Actions, ("~", "start a@n1 + start b@n1"),
             ("1", "start a@n1, start b@n1")),
         new(
-            "Cluster.nodeActionLimit", $"Cluster cluster = nodeActionLimit: $; {Two}", Actions,
-            ("~", "start a@n1 + start b@n1"), ("1", "start a@n1, start b@n1")),
+            "Cluster.nodeActionLimit", $"Cluster cluster = nodeActionLimit: $; {Two}",
+            s => s.Actions is "start a@n1, start b@n1" or "start b@n1, start a@n1" ? "in turn" : s.Actions,
+            ("~", "start a@n1 + start b@n1"), ("1", "in turn")),
         new(
             "Cluster.migrationLimit",
             $"Cluster cluster = migrationLimit: $; Resource a = allowMigrate: true; Resource b = allowMigrate: true; {OnN1}",
