@@ -93,7 +93,7 @@ internal sealed class Script(ClusterWorld world)
     public void Rest()
     {
         Within(400, () => IsWhole && world.NowMs - world.Truth.LastOrderMs > 12_000
-            && world.Hosts.All(host => host.Programs.IsIdle));
+            && world.Hosts.All(host => host.Programs.IsIdle && host.Core!.Snapshot.FenceRequests.IsEmpty));
         world.Harm.AtRest();
     }
 
