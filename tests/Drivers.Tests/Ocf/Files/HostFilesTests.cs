@@ -151,10 +151,7 @@ public sealed class HostFilesTests : IDisposable
     [Fact]
     public async Task Service_CallsThatAreWrongLateOrOfAnotherGeneration_AreRefusedAndWriteNothing()
     {
-        await using var driver = await TestDriver.StartAsync(builder => builder.AddService(
-            Capability.Files, setup => new FileGrpcService(setup, new FileRecords(_folder.File("state"), setup.Time))));
-        await driver.GreetAsync();
-        await driver.ActivateAsync(1);
+        await using var driver = await StartServiceAsync();
         using var channel = DriverChannel.Dial(driver.Host.SocketPath);
         var client = new FileService.FileServiceClient(channel);
 
@@ -175,10 +172,7 @@ public sealed class HostFilesTests : IDisposable
     [Fact]
     public async Task Service_CallsThatWereOvertaken_ChangeNothing()
     {
-        await using var driver = await TestDriver.StartAsync(builder => builder.AddService(
-            Capability.Files, setup => new FileGrpcService(setup, new FileRecords(_folder.File("state"), setup.Time))));
-        await driver.GreetAsync();
-        await driver.ActivateAsync(1);
+        await using var driver = await StartServiceAsync();
         using var channel = DriverChannel.Dial(driver.Host.SocketPath);
         var client = new FileService.FileServiceClient(channel);
 
@@ -194,6 +188,15 @@ public sealed class HostFilesTests : IDisposable
     }
 
     public void Dispose() => _folder.Dispose();
+
+    private async Task<TestDriver> StartServiceAsync()
+    {
+        var driver = await TestDriver.StartAsync(builder => builder.AddService(
+            Capability.Files, setup => new FileGrpcService(setup, new FileRecords(_folder.File("state"), setup.Time))));
+        await driver.GreetAsync();
+        await driver.ActivateAsync(1);
+        return driver;
+    }
 
     private PutFileResponse Put(string text, Action<PutFileRequest>? change = null) =>
         Files.Put("c", Request(text, change));
