@@ -242,7 +242,7 @@ internal sealed partial class LeaderController : RetryingService
             await WriteAsync(leader, answers, ct);
         }
 
-        await JudgeMembersAsync(leader, since, ct);
+        await RecordMembersAsync(leader, since, ct);
         if (Deletions.Forget(_tracker.Current) is { Count: > 0 } forgotten)
         {
             await WriteAsync(leader, forgotten, ct);
@@ -318,9 +318,8 @@ internal sealed partial class LeaderController : RetryingService
         }
     }
 
-    private async Task JudgeMembersAsync(LeaderToken leader, long since, CancellationToken ct)
+    private IReadOnlyList<MemberChange> JudgeMembers(ClusterSnapshot snapshot, long since, CancellationToken ct)
     {
-        var snapshot = _tracker.Current;
         _staleHeartbeats.Observe(snapshot);
         _silences.Follow(snapshot, ct);
         var input = new MembershipInput(
@@ -334,7 +333,22 @@ internal sealed partial class LeaderController : RetryingService
             Silence = node => _silences.Of(snapshot, node),
             CanVote = _quorum.CanLead,
         };
-        var changes = MembershipPolicy.Evaluate(input);
+        return MembershipPolicy.Evaluate(input);
+    }
+
+    private async Task RecordMembersAsync(LeaderToken leader, long since, CancellationToken ct)
+    {
+        var snapshot = _tracker.Current;
+        var changes = JudgeMembers(snapshot, since, ct);
+        if (changes.Any(change => change.After.State == MemberState.Unclean))
+        {
+            // A leader that is cut off hears nobody. Its verdict would wait in the log, and be committed when the
+            // network returns and it is no longer true. A read waits for a majority, and leaves nothing behind.
+            await _writer.TryAsync([], [], ct);
+            snapshot = _tracker.Current;
+            changes = _quorum.IsLeader && _quorum.Term == leader.Term ? JudgeMembers(snapshot, since, ct) : [];
+        }
+
         if (changes.Count == 0)
         {
             return;

@@ -86,21 +86,13 @@ internal static class Arbiters
     }
 
     [Scenario(2, Hazards.Watchdog)]
-    public static void Network_IsCutForFiveSeconds_NobodyIsResetUnlessDeclaredLost(Script script)
+    public static void Network_IsCutForFiveSeconds_NobodyIsReset(Script script)
     {
         var (a, b) = Pair(script);
 
         script.Isolate(b);
         script.Throughout(5, () => script.AllRuns);
         script.Heal();
-        script.Throughout(2, () => script.AllRuns);
-
-        // A known fault (seed 3): a verdict that the leader proposed during the cut is committed when that ends.
-        if (a.Core!.Snapshot.Members.Values.Any(member => member.State == Microkernel.Node.V1.MemberState.Unclean))
-        {
-            script.Within(90, () => script.AllRuns && a.Boots + b.Boots == 3);
-            return;
-        }
 
         script.Throughout(90, () => script.AllRuns && a.Boots + b.Boots == 2);
     }

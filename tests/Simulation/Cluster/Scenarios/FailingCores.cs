@@ -25,6 +25,23 @@ internal static class FailingCores
     }
 
     [Scenario(3)]
+    public static void Switch_FailsForSeconds_NobodyIsFenced(Script script)
+    {
+        script.ChangeCluster(
+            script.Leader, cluster => cluster.HeartbeatTimeout = Duration.FromTimeSpan(TimeSpan.FromSeconds(0.3)));
+        script.Settle();
+        foreach (var host in script.World.Hosts)
+        {
+            script.Isolate(host);
+        }
+
+        script.Throughout(5, () => script.AllRuns);
+        script.Heal();
+
+        script.Throughout(30, () => script.AllRuns && script.World.Hosts.All(host => host.Boots == 1));
+    }
+
+    [Scenario(3)]
     public static void Core_IsCutOffForLessThanItsTimeout_NothingHappens(Script script)
     {
         var cut = Follower(script);
