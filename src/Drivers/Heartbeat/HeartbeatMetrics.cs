@@ -18,25 +18,26 @@ internal sealed class HeartbeatMetrics : IDisposable
     ];
 
     private readonly Meter _meter = new(MeterName);
-    private readonly Counter<long> _sent;
-    private readonly Counter<long> _sentBytes;
     private readonly Counter<long> _sendFailures;
-    private readonly Counter<long> _received;
-    private readonly Counter<long> _receivedBytes;
     private readonly Counter<long> _dropped;
     private readonly Histogram<double> _lateness;
+
+    // Written by the engine's thread alone, and read at a scrape.
+    private long _sent, _sentBytes, _received, _receivedBytes;
 
     /// <summary>Creates the instruments.</summary>
     public HeartbeatMetrics()
     {
-        _sent = _meter.CreateCounter<long>("microkernel_heartbeat_datagrams_sent_total", null, "Datagrams sent.");
-        _sentBytes = _meter.CreateCounter<long>("microkernel_heartbeat_sent_bytes_total", "By", "UDP payload sent.");
+        _meter.CreateObservableCounter(
+            "microkernel_heartbeat_datagrams_sent_total", () => _sent, null, "Datagrams sent.");
+        _meter.CreateObservableCounter(
+            "microkernel_heartbeat_sent_bytes_total", () => _sentBytes, "By", "UDP payload sent.");
         _sendFailures = _meter.CreateCounter<long>(
             "microkernel_heartbeat_send_failures_total", null, "Datagrams that the system refused to send.");
-        _received = _meter.CreateCounter<long>(
-            "microkernel_heartbeat_datagrams_received_total", null, "Datagrams received.");
-        _receivedBytes = _meter.CreateCounter<long>(
-            "microkernel_heartbeat_received_bytes_total", "By", "UDP payload received.");
+        _meter.CreateObservableCounter(
+            "microkernel_heartbeat_datagrams_received_total", () => _received, null, "Datagrams received.");
+        _meter.CreateObservableCounter(
+            "microkernel_heartbeat_received_bytes_total", () => _receivedBytes, "By", "UDP payload received.");
         _dropped = _meter.CreateCounter<long>(
             "microkernel_heartbeat_datagrams_dropped_total", null, "Datagrams received and dropped, by reason.");
         _lateness = _meter.CreateHistogram<double>(
@@ -52,8 +53,8 @@ internal sealed class HeartbeatMetrics : IDisposable
     /// <summary>Counts a datagram sent.</summary>
     public void Sent(int bytes)
     {
-        _sent.Add(1);
-        _sentBytes.Add(bytes);
+        _sent++;
+        _sentBytes += bytes;
     }
 
     /// <summary>Counts a datagram that could not be sent.</summary>
@@ -62,8 +63,8 @@ internal sealed class HeartbeatMetrics : IDisposable
     /// <summary>Counts a datagram received.</summary>
     public void Received(int bytes)
     {
-        _received.Add(1);
-        _receivedBytes.Add(bytes);
+        _received++;
+        _receivedBytes += bytes;
     }
 
     /// <summary>Counts a datagram dropped.</summary>

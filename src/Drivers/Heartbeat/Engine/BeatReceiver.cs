@@ -17,19 +17,23 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
 
     private readonly byte[] _buffer = new byte[LongestDatagram];
 
+    /// <summary>Monotonic time at which a datagram was last dropped.</summary>
+    public TimeSpan LastDrop { get; private set; }
+
     /// <summary>Takes what waits; false when more may wait.</summary>
-    public bool Drain()
+    /// <param name="sleep">The sleep that has just ended, if any.</param>
+    public bool Drain(Sleep? sleep)
     {
         var drained = true;
         foreach (var ring in state.Rings.Rings)
         {
-            drained &= Drain(ring);
+            drained &= Drain(ring, sleep);
         }
 
         return drained;
     }
 
-    private bool Drain(Ring ring)
+    private bool Drain(Ring ring, Sleep? sleep)
     {
         if (ring.Port is not { } port)
         {
@@ -43,14 +47,17 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
                 return true;
             }
 
-            Take(ring, source, _buffer.AsSpan(0, length));
+            var now = state.Time.Now;
+            var arrival = sleep?.Date(now - port.AgeOfLast()) is { } dated && dated.Running <= state.Running.Now
+                ? dated
+                : new Arrival(now, state.Running.Now);
+            Take(ring, source, _buffer.AsSpan(0, length), arrival);
         }
         return false;
     }
 
-    private void Take(Ring ring, RingAddress source, Span<byte> datagram)
+    private void Take(Ring ring, RingAddress source, Span<byte> datagram, Arrival arrived)
     {
-        var arrived = state.Time.Now;
         metrics.Received(datagram.Length);
         DropReason? dropped;
         if (ring.Links.TryGetValue(source, out var link))
@@ -58,7 +65,7 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
             dropped = Take(link, datagram, arrived);
             if (dropped is { } reason)
             {
-                link.Drops.Add(reason, arrived);
+                link.Drops.Add(reason, arrived.Time);
             }
         }
         else if (ring.Others.Contains(source))
@@ -68,15 +75,16 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
         else
         {
             dropped = DropReason.UnknownSource;
-            ring.Drops.Add(DropReason.UnknownSource, arrived);
+            ring.Drops.Add(DropReason.UnknownSource, arrived.Time);
         }
         if (dropped is { } counted)
         {
+            LastDrop = arrived.Time;
             metrics.Dropped(counted);
         }
     }
 
-    private DropReason? Take(Link link, Span<byte> datagram, TimeSpan arrived)
+    private DropReason? Take(Link link, Span<byte> datagram, Arrival arrived)
     {
         if (!BeatHeader.TryRead(datagram, out var header, out var version))
         {
@@ -133,17 +141,17 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
         return Hear(link, header, beat, arrived);
     }
 
-    private DropReason? Hear(Link link, in BeatHeader header, in Beat beat, TimeSpan arrived)
+    private DropReason? Hear(Link link, in BeatHeader header, in Beat beat, Arrival arrived)
     {
         var echoesUs = beat.Echo.Instance == state.Instance;
         var established = header.Instance == link.Peer.Instance;
         var greeting = !established || !link.Proven;
         if (greeting)
         {
-            var age = arrived - beat.Echo.Sent;
+            var age = state.Time.Now - beat.Echo.Sent;
             if (!echoesUs || age < TimeSpan.Zero || age > FreshFor(state.Configuration!))
             {
-                link.HearCandidate(header.Instance, beat, arrived);
+                link.HearCandidate(header.Instance, beat, arrived.Time);
                 return DropReason.Unproven;
             }
         }
@@ -152,7 +160,7 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
             LogPeerStarted(link.Peer.Node, link.Ring);
             link.Peer.Establish(header.Instance);
         }
-        if (!link.Hear(header, beat, arrived, state.Running))
+        if (!link.Hear(header, beat, arrived))
         {
             return DropReason.Replayed;
         }
@@ -161,11 +169,11 @@ internal sealed partial class BeatReceiver(EngineState state, HeartbeatMetrics m
         link.ReplyDue |= greeting;
         if (echoesUs)
         {
-            link.HearEcho(beat.Echo, arrived, state.Running);
+            link.HearEcho(beat.Echo, arrived);
         }
 
         var before = link.Peer.Liveness;
-        link.Peer.Hear(beat, arrived, state.Running);
+        link.Peer.Hear(beat, arrived, state.Running.WorstLateness);
         LogStanding(link, before);
         return null;
     }

@@ -122,7 +122,7 @@ internal sealed partial class EngineThread : IDisposable
                 _leaving.ForEach(said => said.SetResult());
                 _leaving.Clear();
             }
-            _waiter.Wait(due - _engine.Now);
+            _waiter.Wait(due - _engine.Now, forDatagrams: !_engine.IsCalm);
         }
     }
 

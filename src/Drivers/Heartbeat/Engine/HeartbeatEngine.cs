@@ -11,6 +11,12 @@ internal sealed partial class HeartbeatEngine : IDisposable
     // When ports never run dry, a flood is going on: after this many passes the verdict is due all the same.
     private const int MostPassesWithoutVerdict = 32;
 
+    // Beats of so many senders fit into a socket's default buffer, whatever the network card allocates for each.
+    private const int MostSendersWhenCalm = 16;
+
+    // A greeting or a flood is over when nothing was dropped for so long.
+    private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(2);
+
     private readonly EngineState _state;
     private readonly BeatReceiver _receiver;
     private readonly BeatSender _sender;
@@ -19,6 +25,7 @@ internal sealed partial class HeartbeatEngine : IDisposable
     private readonly IPeerObserver _observer;
     private readonly HeartbeatMetrics _metrics;
     private readonly ILogger _logger;
+    private Sleep? _sleep;
     private TimeSpan _due;
     private TimeSpan _nextStatistics;
     private int _passesWithoutVerdict;
@@ -46,6 +53,12 @@ internal sealed partial class HeartbeatEngine : IDisposable
 
     /// <summary>Rises whenever <see cref="Ports"/> changed.</summary>
     public int PortsVersion { get; private set; }
+
+    /// <summary>
+    /// Whether datagrams can wait for the next <see cref="Run"/> that is due: all peers are heard, and the kernel notes
+    /// when each beat arrives. A wake-up costs more than all that is done for a beat.
+    /// </summary>
+    public bool IsCalm => _sleep is not null;
 
     /// <summary>Whether the goodbye is being said.</summary>
     public bool IsLeaving => _sender.IsLeaving;
@@ -107,7 +120,13 @@ internal sealed partial class HeartbeatEngine : IDisposable
 
         _detector.TakeLateness(late, configuration);
         BindAgain(now);
-        var drained = _receiver.Drain();
+        var drained = _receiver.Drain(_sleep);
+        if (IsCalm)
+        {
+            // Or it would wake for deadlines that these beats have moved.
+            _detector.Reconsider();
+        }
+
         if (drained || ++_passesWithoutVerdict >= MostPassesWithoutVerdict)
         {
             _passesWithoutVerdict = 0;
@@ -115,11 +134,35 @@ internal sealed partial class HeartbeatEngine : IDisposable
         }
         _sender.Send(now);
         Publish(now);
-        return _due = drained ? NextDue(now) : now;
+        _due = drained ? NextDue(now) : now;
+        _sleep = MaySleep(now, configuration) ? new Sleep(now, _state.Running.Now, _due) : null;
+        return _due;
     }
 
     /// <inheritdoc/>
     public void Dispose() => _state.Dispose();
+
+    private bool MaySleep(TimeSpan now, HeartbeatConfiguration configuration)
+    {
+        foreach (var ring in _state.Rings.Rings)
+        {
+            if (ring.Links.Count + (ring.Group is null ? 0 : ring.Others.Count) > MostSendersWhenCalm)
+            {
+                return false;
+            }
+
+            foreach (var link in ring.Members)
+            {
+                if (!link.Heard || link.Peer.Liveness != PeerLiveness.Heard
+                    || link.Peer.Interval != configuration.Interval)
+                {
+                    return false;
+                }
+            }
+        }
+
+        return !_sender.HasLeft && now - _receiver.LastDrop >= CalmAfter;
+    }
 
     private void BindAgain(TimeSpan now)
     {

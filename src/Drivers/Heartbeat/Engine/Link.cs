@@ -68,7 +68,7 @@ internal sealed class Link(
         header.Link > _peerLink || (header.Link == _peerLink && _window.CouldBeNew(header.Sequence));
 
     /// <summary>Takes a beat of the peer's current instance; false when it was heard before.</summary>
-    public bool Hear(in BeatHeader header, in Beat beat, TimeSpan arrived, RunningClock running)
+    public bool Hear(in BeatHeader header, in Beat beat, Arrival arrived)
     {
         if (!CouldBeNew(header))
         {
@@ -86,25 +86,25 @@ internal sealed class Link(
             return false;
         }
 
-        _timing.AddArrival(beat.Sent, arrived);
+        _timing.AddArrival(beat.Sent, arrived.Time);
         if (beat.Sent >= _current.Sent)
         {
-            _current = new LastBeat(header.Instance, beat.Sent, arrived);
+            _current = new LastBeat(header.Instance, beat.Sent, arrived.Time);
         }
 
-        LastHeard = arrived;
-        LastHeardRunning = running.Now;
+        LastHeard = arrived.Time;
+        LastHeardRunning = arrived.Running;
         if (!Heard)
         {
             peer.Changed = true;
-            _answered = running.Now;
+            _answered = arrived.Running;
         }
         Heard = true;
         return true;
     }
 
     /// <summary>Takes an echo of a beat of ours.</summary>
-    public void HearEcho(in BeatEcho echo, TimeSpan arrived, RunningClock running)
+    public void HearEcho(in BeatEcho echo, Arrival arrived)
     {
         if (echo.Sent <= _echoProof)
         {
@@ -112,8 +112,8 @@ internal sealed class Link(
         }
 
         _echoProof = echo.Sent;
-        _answered = running.Now;
-        _timing.AddRoundTrip(arrived - echo.Sent - echo.Held);
+        _answered = arrived.Running;
+        _timing.AddRoundTrip(arrived.Time - echo.Sent - echo.Held);
     }
 
     /// <summary>Remembers a beat of an instance that has yet to prove that it lives, to challenge it.</summary>

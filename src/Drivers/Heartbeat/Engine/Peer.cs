@@ -86,10 +86,14 @@ internal sealed class Peer(string node)
     }
 
     /// <summary>Takes a beat of the current instance.</summary>
-    public void Hear(in Wire.Beat beat, TimeSpan now, RunningClock running)
+    public void Hear(in Wire.Beat beat, Arrival arrived, TimeSpan ownLateness)
     {
-        LastHeard = now;
-        LastHeardRunning = running.Now;
+        // Rings are read one after the other, so an earlier beat may follow a later one.
+        if (!(arrived.Time < LastHeard))
+        {
+            (LastHeard, LastHeardRunning) = (arrived.Time, arrived.Running);
+        }
+
         if (beat.Flags.HasFlag(Wire.BeatFlags.Leaving))
         {
             _left = beat.Sent < _left ? beat.Sent : _left;
@@ -105,7 +109,7 @@ internal sealed class Peer(string node)
 
             _left = TimeSpan.MaxValue;
             MoveTo(PeerLiveness.Heard);
-            Bound.AddBeat(running.Now, beat.Interval, beat.Lateness, running.WorstLateness);
+            Bound.AddBeat(LastHeardRunning, beat.Interval, beat.Lateness, ownLateness);
         }
         if (beat.Sent < _lastSent)
         {

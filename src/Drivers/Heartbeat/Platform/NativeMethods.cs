@@ -14,6 +14,9 @@ internal static partial class NativeMethods
     /// <summary>eventfd(2): reads do not wait; closed on exec.</summary>
     public const int EventFdFlags = 0x80800;
 
+    /// <summary>socket(7): SIOCGSTAMPNS, the time of day at which the last datagram arrived.</summary>
+    public const nuint GetArrival = 0x8907;
+
     private const string C = "libc";
 
     /// <summary>One descriptor to wait on.</summary>
@@ -33,6 +36,9 @@ internal static partial class NativeMethods
     [LibraryImport(C, EntryPoint = "recvfrom", SetLastError = true)]
     public static unsafe partial nint ReceiveFrom(
         nint socket, byte* buffer, nuint length, int flags, byte* address, uint* addressLength);
+
+    [LibraryImport(C, EntryPoint = "ioctl")]
+    public static unsafe partial int Control(nint socket, nuint request, TimeSpec* time);
 
     [LibraryImport(C, EntryPoint = "sendto", SetLastError = true)]
     public static unsafe partial nint SendTo(

@@ -30,7 +30,7 @@ internal sealed class RingWaiter : IDisposable
         _descriptors = [_descriptors[0], .. sockets.Select(Readable)];
 
     /// <summary>Waits until something is there, or for this long.</summary>
-    public unsafe void Wait(TimeSpan time)
+    public unsafe void Wait(TimeSpan time, bool forDatagrams)
     {
         var ticks = Math.Max(0, time.Ticks);
         var limit = new TimeSpec
@@ -41,7 +41,7 @@ internal sealed class RingWaiter : IDisposable
         fixed (PollDescriptor* descriptors = _descriptors)
         {
             // An interrupted call is as good as a wake-up: the caller looks what is due.
-            Poll(descriptors, (nuint)_descriptors.Length, &limit, 0);
+            Poll(descriptors, forDatagrams ? (nuint)_descriptors.Length : 1, &limit, 0);
         }
         if (_descriptors[0].Happened != 0)
         {

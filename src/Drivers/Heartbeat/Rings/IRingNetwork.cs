@@ -22,4 +22,7 @@ internal interface IRingPort : IDisposable
 
     /// <summary>Takes the next datagram that waits; false when none does.</summary>
     bool TryReceive(Span<byte> buffer, out int length, out RingAddress source);
+
+    /// <summary>How long ago the datagram arrived that was taken last; wrong if the clock was set since.</summary>
+    TimeSpan AgeOfLast();
 }

@@ -18,6 +18,7 @@ internal sealed class UdpRingPort : IRingPort
     private readonly IPEndPoint _local;
     private readonly UdpSocket _own;
     private readonly UdpSocket? _group;
+    private UdpSocket? _last;
 
     /// <summary>Binds the address and joins the group.</summary>
     /// <exception cref="SocketException">The address cannot be bound, or the group not joined.</exception>
@@ -64,8 +65,11 @@ internal sealed class UdpRingPort : IRingPort
 
     /// <inheritdoc/>
     public bool TryReceive(Span<byte> buffer, out int length, out RingAddress source) =>
-        _own.TryReceive(buffer, out length, out source)
-        || (_group is not null && _group.TryReceive(buffer, out length, out source));
+        (_last = _own).TryReceive(buffer, out length, out source)
+        || (_group is not null && (_last = _group).TryReceive(buffer, out length, out source));
+
+    /// <inheritdoc/>
+    public TimeSpan AgeOfLast() => _last?.AgeOfLast() ?? TimeSpan.Zero;
 
     /// <inheritdoc/>
     public void Dispose()

@@ -56,6 +56,8 @@ internal sealed class UdpSocket : IDisposable
             throw;
         }
         _descriptor = Socket.Handle;
+        // The first question has the kernel note arrivals.
+        _ = AgeOfLast();
     }
 
     /// <summary>The socket, to set options.</summary>
@@ -99,6 +101,15 @@ internal sealed class UdpSocket : IDisposable
             ? RingAddress.FromIPv4(BinaryPrimitives.ReadUInt32BigEndian(from[4..]))
             : RingAddress.FromIPv6(from.Slice(8, 16));
         return true;
+    }
+
+    /// <summary>How long ago the kernel received the datagram that was taken last; zero where it cannot say.</summary>
+    public unsafe TimeSpan AgeOfLast()
+    {
+        TimeSpec arrival;
+        return NativeMethods.Control(_descriptor, NativeMethods.GetArrival, &arrival) == 0
+            ? DateTime.UtcNow - DateTime.UnixEpoch.AddSeconds(arrival.Seconds).AddTicks(arrival.Nanoseconds / 100)
+            : TimeSpan.Zero;
     }
 
     /// <inheritdoc/>

@@ -81,6 +81,7 @@ internal sealed class Fabric(ManualTime time)
     {
         private readonly Fabric _fabric;
         private readonly IPEndPoint _local;
+        private TimeSpan _lastArrival;
 
         public Port(Fabric fabric, IPEndPoint local, IPAddress? group)
         {
@@ -115,11 +116,14 @@ internal sealed class Fabric(ManualTime time)
             }
 
             Waiting.Dequeue();
+            _lastArrival = key.When;
             length = Math.Min(buffer.Length, datagram.Bytes.Length);
             datagram.Bytes.AsSpan(0, length).CopyTo(buffer);
             source = RingAddress.From(datagram.From.Address);
             return true;
         }
+
+        public TimeSpan AgeOfLast() => _fabric.Now - _lastArrival;
 
         public void Dispose()
         {

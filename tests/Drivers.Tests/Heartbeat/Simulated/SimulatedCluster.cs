@@ -104,7 +104,7 @@ internal sealed class SimulatedCluster : IDisposable
     private TimeSpan NextEvent(SimulatedNode node)
     {
         var arrival = Fabric.NextArrival(node.Locals);
-        return arrival < node.Due ? arrival : node.Due;
+        return arrival < node.Due && !node.IsCalm ? arrival : node.Due;
     }
 
     private void RunDue()

@@ -58,6 +58,8 @@ internal sealed class SimulatedNode : IPeerObserver, IDisposable
 
     public void AttachCore(bool attached) => _engine.CoreAttached = attached;
 
+    public bool IsCalm => _engine.IsCalm;
+
     public void Run() => Due = _time.Now + (_engine.Run() - _engine.Now);
 
     public PeerLiveness Standing(string node) => Peers[node].Liveness;
