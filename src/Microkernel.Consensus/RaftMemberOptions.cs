@@ -113,8 +113,8 @@ public sealed record RaftPeer(ulong Id, string Name, IReadOnlyList<string> Addre
     /// </summary>
     public bool NeverVotes { get; init; }
 
-    /// <summary>For the transport, which stays connected to voters and connects to others when it must.</summary>
-    internal bool IsVoter { get; init; }
+    /// <summary>For the transport.</summary>
+    internal LinkNeed LinkNeed { get; init; }
 
     internal Member ToMember() =>
         new() { Id = Id, Name = Name, Addresses = { Addresses }, Witness = IsWitness, NeverVotes = NeverVotes };

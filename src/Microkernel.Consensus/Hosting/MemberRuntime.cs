@@ -181,7 +181,11 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
         if (Status.Publish(_node))
         {
             var now = Status.Current;
-            LogStatus(_logger, now.Role, now.Term, now.LeaderId, now.HasQuorum, old.Role, old.Term);
+            if ((now.Role, now.Term, now.LeaderId, now.HasQuorum) != (old.Role, old.Term, old.LeaderId, old.HasQuorum))
+            {
+                LogStatus(_logger, now.Role, now.Term, now.LeaderId, now.HasQuorum, old.Role, old.Term);
+            }
+
             if (now.LeaderId != 0 && now.LeaderId != _lastLeaderId)
             {
                 _lastLeaderId = now.LeaderId;
@@ -225,10 +229,10 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
         }
 
         peers.Remove(MemberId);
-
-        // One that joins knows of no voter yet, and may have to tell the leader that it is there.
-        _transport.SetPeers([.. peers.Values.Select(
-            peer => peer with { IsVoter = members.Count == 0 || _node.Membership.IsVoter(peer.Id) })]);
+        _transport.SetPeers([.. peers.Values.Select((peer, place) => peer with
+        {
+            LinkNeed = LinkPolicy.Of(_node.Membership, MemberId, peer.Id, place, peers.Count),
+        })]);
     }
 
     private void Send(Message message)

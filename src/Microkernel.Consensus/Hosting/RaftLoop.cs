@@ -78,10 +78,16 @@ internal sealed class RaftLoop
         try
         {
             _threadStarted?.Invoke();
-            while (_queue.TakeAll(_clock.MillisecondsToNext(_time.GetTimestamp())) is { } waiting)
+            var quietTicks = 0;
+            while (_queue.TakeAll(_clock.MillisecondsToNext(_time.GetTimestamp(), quietTicks)) is { } waiting)
             {
                 // What had arrived by now is processed before this moment is judged.
                 var now = _time.GetTimestamp();
+                for (var slept = _clock.TakeQuiet(now, quietTicks); slept > 0; slept--)
+                {
+                    Tick();
+                }
+
                 foreach (var work in waiting)
                 {
                     Do(work);
@@ -91,6 +97,7 @@ internal sealed class RaftLoop
                 _parts.Requests.Flush(_node);
                 HandOut();
                 _parts.RoundEnded();
+                quietTicks = _parts.Requests.IsIdle ? _node.QuietTicks : 0;
             }
         }
 #pragma warning disable CA1031 // Whatever breaks the state machine, the member must stop rather than continue wrong.
@@ -150,11 +157,16 @@ internal sealed class RaftLoop
 
         if (_clock.TryTake(now))
         {
-            _node.Tick();
-            _pool.Tick();
+            Tick();
         }
 
         _parts.Requests.Tick(_node);
+    }
+
+    private void Tick()
+    {
+        _node.Tick();
+        _pool.Tick();
     }
 
     /// <summary>Where the thread pool carries what members say, nobody can be heard while it is busy.</summary>

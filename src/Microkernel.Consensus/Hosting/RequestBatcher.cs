@@ -20,6 +20,9 @@ internal sealed class RequestBatcher(
 
     private int _readsCount;
 
+    /// <summary>Nobody waits for a proposal or a read.</summary>
+    public bool IsIdle => table.Count + _waiting.Count + _newReads.Count + _reads.Count + _applyingReads.Count == 0;
+
     /// <summary>Proposals that wait; read from any thread.</summary>
     public int ProposalsCount => Volatile.Read(ref _waitingCount) + table.Count;
 
@@ -83,7 +86,7 @@ internal sealed class RequestBatcher(
     /// <summary>Gives up and repeats what has waited too long.</summary>
     public void Tick(RaftNode node)
     {
-        if (table.Count + _waiting.Count + _newReads.Count + _reads.Count + _applyingReads.Count == 0)
+        if (IsIdle)
         {
             return;
         }

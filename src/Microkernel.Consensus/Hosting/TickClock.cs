@@ -43,11 +43,21 @@ internal sealed class TickClock
     public TimeSpan Paused { get; private set; }
 
     /// <summary>How long the caller may sleep until it asks again.</summary>
-    public int MillisecondsToNext(long now)
+    /// <param name="now">The time.</param>
+    /// <param name="quietTicks">Ticks to sleep through, for <see cref="TakeQuiet"/>.</param>
+    public int MillisecondsToNext(long now, int quietTicks = 0)
     {
-        var left = _interval - _time.GetElapsedTime(_tickedAt, now);
+        var left = ((1 + quietTicks) * _interval) - _time.GetElapsedTime(_tickedAt, now);
         var wait = left > TimeSpan.Zero ? left : IsHeld(-left) ? _interval : TimeSpan.Zero;
         return (int)Math.Ceiling(wait.TotalMilliseconds);
+    }
+
+    /// <summary>Takes those ticks that have passed of some that were slept through; they are no pause.</summary>
+    public int TakeQuiet(long now, int quietTicks)
+    {
+        var ticks = (int)Math.Min(quietTicks, _time.GetElapsedTime(_tickedAt, now) / _interval);
+        _tickedAt += ticks * (long)(_interval.TotalSeconds * _time.TimestampFrequency);
+        return ticks;
     }
 
     /// <summary>Tells whether an interval is over, though it may not count.</summary>

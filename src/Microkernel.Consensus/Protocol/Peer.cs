@@ -19,6 +19,9 @@ internal sealed class Peer(ulong id, ReplicationProgress progress)
     /// <summary>From when on its silence counts.</summary>
     public long DueTick => Math.Max(HeardTick, PauseEndsTick);
 
+    /// <summary>As a learner: in which of the ticks that go around it gets entries.</summary>
+    public int Turn { get; set; }
+
     /// <summary>When it was last sent an append.</summary>
     public long AppendedTick { get; set; } = -1;
 

@@ -77,6 +77,7 @@ internal sealed partial class RaftNode
         _peers.Clear();
         _peers.AddRange(peers);
         _peers.ForEach(ReviewPause);
+        AssignTurns();
     }
 
     /// <summary>A leader that cannot commit makes way for one that can (Ongaro's thesis, section 6.2).</summary>

@@ -21,6 +21,7 @@ public sealed class GrpcRaftTransport : IRaftTransport
     private IRaftReceiver? _receiver;
     private IReadOnlyCollection<RaftPeer> _peers = [];
     private bool _isStopped;
+    private int _streams;
 
     /// <summary>Creates the transport; nothing is sent before <see cref="Start"/>.</summary>
     public GrpcRaftTransport(GrpcRaftTransportOptions options, TimeProvider time, ILoggerFactory loggers)
@@ -37,7 +38,7 @@ public sealed class GrpcRaftTransport : IRaftTransport
     }
 
     /// <inheritdoc/>
-    public bool UsesThreadPool => _connections.Any(connection => connection.Value.IsStreaming);
+    public bool UsesThreadPool => Volatile.Read(ref _streams) > 0;
 
     internal GrpcRaftTransportOptions Options => _options;
 
@@ -108,6 +109,9 @@ public sealed class GrpcRaftTransport : IRaftTransport
         _connections.Clear();
         Links.Close();
     }
+
+    /// <summary>Counts the members whose messages go by a gRPC stream.</summary>
+    internal void CountStreams(int change) => Interlocked.Add(ref _streams, change);
 
     internal Hello HelloTo(ulong member)
     {

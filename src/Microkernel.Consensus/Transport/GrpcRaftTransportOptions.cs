@@ -43,6 +43,12 @@ public sealed class GrpcRaftTransportOptions
     /// </summary>
     public TimeSpan RetryIntervalMax { get; set; } = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>
+    /// One of many learners dials a new voter, and hangs up on a former one, after one to three times this. Default:
+    /// 5 s.
+    /// </summary>
+    public TimeSpan StandbyDelay { get; set; } = TimeSpan.FromSeconds(5);
+
     /// <summary>Messages that wait for one member; more are dropped. Default: 4096.</summary>
     public int QueueLength { get; set; } = 4096;
 

@@ -39,42 +39,48 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly PeerAddresses _addresses;
     private readonly Task _running;
-    private volatile bool _isVoter;
+    private readonly ITimer _needTimer;
+    private volatile LinkNeed _need;
+    private volatile bool _isNeedDue;
     private volatile bool _isDraining;
     private volatile bool _isStreaming;
+    private long _sentAt;
     private int _failures;
     private int _patience = 1;
 
     public PeerConnection(RaftPeer peer, GrpcRaftTransport transport, IRaftReceiver receiver, ILogger logger)
     {
-        (_id, _isVoter, _transport, _receiver, _logger) = (peer.Id, peer.IsVoter, transport, receiver, logger);
+        (_id, _transport, _receiver, _logger) = (peer.Id, transport, receiver, logger);
         (_options, _time) = (transport.Options, transport.Time);
         _addresses = new PeerAddresses(peer.Addresses, _options);
         _queue = Channel.CreateBounded<Message>(_options.QueueLength);
         _links = transport.Links.Of(peer.Id);
         _links.Changed += OnLinkChanged;
+        _needTimer = _time.CreateTimer(_ => OnNeedDue(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        Take(peer.LinkNeed);
         _running = Task.Run(RunAsync);
     }
-
-    /// <summary>Messages go by a gRPC stream.</summary>
-    public bool IsStreaming => _isStreaming;
 
     private Hello Hello => _transport.HelloTo(_id);
 
     private bool HasLink => _links.Current is { IsSilent: false };
 
-    /// <summary>A voter may be needed at any moment, for an election or as the next leader.</summary>
-    private bool NeedsConnection => _links.Current?.IsSilent ?? (_isVoter || _queue.Reader.Count > 0);
+    private bool NeedsConnection => _links.Current?.IsSilent
+        ?? (_need == LinkNeed.Always || (_need == LinkNeed.Standby && _isNeedDue) || _queue.Reader.Count > 0);
 
     public void Update(RaftPeer peer)
     {
         _addresses.Replace(peer.Addresses);
-        _isVoter = peer.IsVoter;
-        Wake();
+        if (peer.LinkNeed != _need)
+        {
+            Take(peer.LinkNeed);
+            Wake();
+        }
     }
 
     public void Send(Message message)
     {
+        Volatile.Write(ref _sentAt, _time.GetTimestamp());
         lock (_sending)
         {
             if (_links.Current is { } link && !_isStreaming)
@@ -93,6 +99,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     {
         // The last messages, a leader's resignation among them, still go out if the member takes them.
         _isDraining = true;
+        await _needTimer.DisposeAsync();
         _queue.Writer.TryComplete();
         Wake();
         await _running.WaitAsync(FlushTimeout, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -106,6 +113,27 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     [LoggerMessage(20, LogLevel.Warning, "Connection to member {Id} at {Address} lost: {Reason}",
         EventName = "ConnectionLost")]
     public static partial void LogLost(ILogger logger, ulong id, string address, string reason);
+
+    private void Take(LinkNeed need)
+    {
+        (_isNeedDue, _need, _links.IsUnneeded) = (false, need, need == LinkNeed.None);
+        if (need is LinkNeed.Standby or LinkNeed.None)
+        {
+            _needTimer.Change(_options.StandbyDelay * (1 + (2 * Random.Shared.NextDouble())), Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    private void OnNeedDue()
+    {
+        _isNeedDue = true;
+        // A member whose log is behind may take its leader for a learner.
+        if (_need == LinkNeed.None && _time.GetElapsedTime(Volatile.Read(ref _sentAt)) >= _options.StandbyDelay)
+        {
+            _links.CloseAll();
+        }
+
+        Wake();
+    }
 
     private void Wake() => _changed.Writer.TryWrite(true);
 
@@ -214,6 +242,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
             _addresses.Client(address), Hello, _options, _patience, _transport.Looks, () => HasLink, attempt);
         var started = _time.GetTimestamp();
         _isStreaming = true;
+        _transport.CountStreams(+1);
         try
         {
             await stream.RunAsync(_queue.Reader, BatchMessagesMax, BatchBytesMax);
@@ -226,6 +255,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
         finally
         {
             _isStreaming = false;
+            _transport.CountStreams(-1);
             SendWaiting();
             _failures = stream.WasConfirmed ? 0 : _failures;
             _patience = _time.GetElapsedTime(started) > PatienceLasts ? 1 : _patience;

@@ -1,13 +1,15 @@
+using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
 
 namespace Microkernel.Consensus.Transport.Links;
 
 /// <summary>Listens in Kestrel's place: links go to the member, all other connections on to Kestrel.</summary>
-internal sealed class LinkListener : IConnectionListener
+internal sealed class LinkListener : IConnectionListener, IMemoryPoolFeature
 {
     private const int Backlog = 512;
 
@@ -18,7 +20,7 @@ internal sealed class LinkListener : IConnectionListener
     private readonly LinkTable _links;
     private readonly SocketConnectionContextFactory _connections;
 
-    public LinkListener(EndPoint endPoint, LinkTable links, ILogger logger)
+    public LinkListener(EndPoint endPoint, LinkTable links, IMemoryPoolFactory<byte> pools, ILogger logger)
     {
         try
         {
@@ -33,6 +35,7 @@ internal sealed class LinkListener : IConnectionListener
         _socket.Listen(Backlog);
         EndPoint = _socket.LocalEndPoint!;
         _links = links;
+        MemoryPool = pools.Create();
 
         // The thread of the pool that has the bytes also parses them, instead of waking another. No call waits for
         // that thread: HTTP/2 runs each in a work item of its own.
@@ -41,6 +44,12 @@ internal sealed class LinkListener : IConnectionListener
     }
 
     public EndPoint EndPoint { get; }
+
+    /// <summary>
+    /// Kestrel's own. With the default, an answer whose caller has gone gets empty buffers, and protobuf asks for the
+    /// next one for ever.
+    /// </summary>
+    public MemoryPool<byte> MemoryPool { get; }
 
     public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
     {
@@ -53,7 +62,9 @@ internal sealed class LinkListener : IConnectionListener
                 accepted.NoDelay = true;
                 if (!_links.TryAccept(accepted))
                 {
-                    return _connections.Create(accepted);
+                    var connection = _connections.Create(accepted);
+                    connection.Features.Set<IMemoryPoolFeature>(this);
+                    return connection;
                 }
             }
             catch (Exception exception) when (exception is ObjectDisposedException
@@ -79,6 +90,7 @@ internal sealed class LinkListener : IConnectionListener
     {
         _socket.Dispose();
         _connections.Dispose();
+        MemoryPool.Dispose();
         return ValueTask.CompletedTask;
     }
 }

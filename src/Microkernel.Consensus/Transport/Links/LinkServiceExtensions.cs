@@ -17,16 +17,18 @@ public static class LinkServiceExtensions
     public static IServiceCollection AddRaftLinks(this IServiceCollection services, IPEndPoint? at = null) =>
         services.AddSingleton<IConnectionListenerFactory>(provider => new ListenerFactory(
             at, provider.GetRequiredService<GrpcRaftTransport>().Links,
+            provider.GetRequiredService<IMemoryPoolFactory<byte>>(),
             provider.GetRequiredService<ILoggerFactory>()
                 .CreateLogger("Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets")));
 
-    private sealed class ListenerFactory(IPEndPoint? at, LinkTable links, ILogger logger)
+    private sealed class ListenerFactory(
+        IPEndPoint? at, LinkTable links, IMemoryPoolFactory<byte> pools, ILogger logger)
         : IConnectionListenerFactory, IConnectionListenerFactorySelector
     {
         public bool CanBind(EndPoint endpoint) => endpoint is IPEndPoint && (at is null || at.Equals(endpoint));
 
         public ValueTask<IConnectionListener> BindAsync(
             EndPoint endpoint, CancellationToken cancellationToken = default) =>
-            new(new LinkListener(endpoint, links, logger));
+            new(new LinkListener(endpoint, links, pools, logger));
     }
 }

@@ -197,7 +197,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
         }
         catch (Exception exception) when (LinkFrames.IsBreak(exception))
         {
-            if (links.Current == link && !_isClosed)
+            if (links.Current == link && !_isClosed && !links.IsUnneeded)
             {
                 var reason = exception is RpcException refusal ? refusal.Status.Detail
                     : link.IsSilent ? "it does not respond"

@@ -19,6 +19,9 @@ internal sealed class MemberLinks
     /// <summary>The highest link of the process that was heard last.</summary>
     public Link? Current => _current;
 
+    /// <summary>Either end may close the link, which is then no loss.</summary>
+    public bool IsUnneeded { get; set; }
+
     /// <summary>Returns a number that is above those of all links so far.</summary>
     public ulong NextNumber()
     {

@@ -24,6 +24,20 @@ public sealed class TickClockTests
         Assert.Equal(TimeSpan.Zero, _clock.Paused);
     }
 
+    [Theory]
+    [InlineData(120, 2, 0)]
+    [InlineData(250, 4, 0)]
+    [InlineData(1000, 4, 750)]
+    public void QuietTicks_SleptThrough_CountAndOnlyWhatExceedsThemIsAPause(int wokenAtMs, int ticks, int pausedMs)
+    {
+        Assert.Equal(250, _clock.MillisecondsToNext(_time.GetTimestamp(), quietTicks: 4));
+        _time.MoveTo(TimeSpan.FromMilliseconds(wokenAtMs));
+
+        Assert.Equal(ticks, _clock.TakeQuiet(_time.GetTimestamp(), quietTicks: 4));
+        Assert.Equal(wokenAtMs >= 250, Take());
+        Assert.Equal(TimeSpan.FromMilliseconds(pausedMs), _clock.Paused);
+    }
+
     [Fact]
     public void Take_AfterAPauseOfTheProcess_IsOneTickAndTheNextOneAnIntervalLater()
     {
