@@ -54,13 +54,7 @@ internal sealed partial class AlertFeeder(
                 _own.Writer.TryWrite(happened);
             }
         };
-        tracker.Changed += () =>
-        {
-            if (!IsIdle)
-            {
-                _changed.Set();
-            }
-        };
+        tracker.FollowWhile(_ => !IsIdle, _changed.Set);
         return base.StartAsync(cancellationToken);
     }
 

@@ -31,7 +31,7 @@ internal sealed partial class NodeRemovalController(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        tracker.Changed += _signal.Set;
+        tracker.FollowWhile(now => !now.Removals.IsEmpty, _signal.Set);
         quorum.Changed += _signal.Set;
         return base.ExecuteAsync(stoppingToken);
     }

@@ -111,7 +111,8 @@ internal sealed partial class DriverConnection
                 throw new IOException($"it did not start within {WakeTimeout.TotalSeconds} s after it was idle");
             }
 
-            await Task.Delay(WakeLookInterval, _time, _stop.Token);
+            // On a busy host the looks must leave the processor to the driver.
+            await Task.Delay(WakeLookInterval + (_time.GetElapsedTime(began) / 10), _time, _stop.Token);
         }
         await _ungated.ActivateAsync(
             new ActivateRequest { Generation = Generation, Activation = Activation.Active },

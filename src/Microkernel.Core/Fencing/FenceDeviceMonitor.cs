@@ -25,7 +25,7 @@ internal sealed partial class FenceDeviceMonitor(
     {
         var changed = new Signal(rest: LookInterval);
         quorum.Changed += changed.Set;
-        tracker.Changed += changed.Set;
+        tracker.FollowWhile(_ => quorum.IsLeader, changed.Set);
         try
         {
             while (true)

@@ -15,8 +15,7 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, Random random,
     /// <summary>Levels declared for a node, the lowest first.</summary>
     public static IReadOnlyList<Object> Of(ClusterSnapshot snapshot, string node) =>
     [
-        .. snapshot.OfKind(Object.SpecOneofCase.FencingLevel)
-            .Where(level => level.FencingLevel.Node == node).OrderBy(level => level.FencingLevel.Level),
+        .. snapshot.FencingLevelsOf(node).OrderBy(level => level.FencingLevel.Level),
     ];
 
     /// <summary>Answers the level that has verified the node off; null when none has.</summary>

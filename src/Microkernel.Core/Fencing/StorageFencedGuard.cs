@@ -31,7 +31,7 @@ internal sealed partial class StorageFencedGuard : BackgroundService
     {
         (_tracker, _local, _runner, _self, _events, _time, _logger) =
             (tracker, local, runner, self, events, time, logger);
-        _tracker.Changed += _signal.Set;
+        _tracker.FollowWhile(now => UnfencingPolicy.MustReboot(now, self.Node), _signal.Set);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -46,9 +46,9 @@ internal sealed partial class HeartbeatConfigurator : BackgroundService, IReport
         // The driver may outlive this core and refuses lower versions: start above those of earlier cores.
         _version = core.CoreEpoch << 32;
         _drivers.Changed += _signal.Set;
-        _tracker.Changed += _signal.Set;
+        _tracker.Follow(now => (now.Objects, now.Members, now.Reports, now.Leader, now.HeartbeatKey), _signal.Set);
         // Without a heartbeat driver, the keys that the node would use are those of the store.
-        _tracker.Changed += () => Changed?.Invoke();
+        _tracker.Follow(now => (now.Objects, now.Reports, now.Leader, now.HeartbeatKey), () => Changed?.Invoke());
         _quorum.Changed += _signal.Set;
         _peers.Changed += () => Changed?.Invoke();
         _drivers.StateReceived += OnState;

@@ -18,7 +18,9 @@ internal sealed partial class HistoryRecorder(
     ILogger<HistoryRecorder> logger)
     : BackgroundService
 {
-    private const int QueueBytesMax = 2 << 20;
+    /// <summary>Only with a journal are plans recorded, and one of 64 nodes has megabytes.</summary>
+    private const int QueueBytesMax = 2 << 20, QueueBytesMaxWithPlans = 12 << 20;
+
     private const int BatchBytesMax = 512 << 10;
 
     /// <summary>A burst becomes one transaction, and a journal at rest is not woken for each record.</summary>
@@ -30,7 +32,7 @@ internal sealed partial class HistoryRecorder(
     private readonly Lock _lock = new();
     private readonly Queue<JournalRecord> _queue = new();
     private readonly Signal _signal = new();
-    private int _bytes;
+    private int _bytes, _bytesMax = QueueBytesMax;
     private long _lastSequence;
     private long _dropped;
     private bool _isUrgent;
@@ -45,13 +47,14 @@ internal sealed partial class HistoryRecorder(
     {
         lock (_lock)
         {
+            _bytesMax = record.Plan is null ? _bytesMax : QueueBytesMaxWithPlans;
             record.Node = self.Node;
             record.Sequence = _lastSequence = Math.Max(_lastSequence + 1, Sequence.Of(time.GetUtcNow()));
             var packed = HistoryRecords.Pack(record);
             _queue.Enqueue(packed);
             _bytes += packed.CalculateSize();
             _isUrgent |= record.Event is { Severity: Severity.Critical };
-            while (_bytes > QueueBytesMax)
+            while (_bytes > _bytesMax)
             {
                 _bytes -= _queue.Dequeue().CalculateSize();
                 _dropped++;

@@ -30,7 +30,7 @@ internal sealed partial class GracefulLeave : BackgroundService, IReportSource
     {
         (_quorum, _tracker, _local, _self, _time, _logger) = (quorum, tracker, local, self, time, logger);
         _quorum.Changed += _signal.Set;
-        _tracker.Changed += _signal.Set;
+        _tracker.FollowWhile(now => IsWantedOf(now, self.Node), _signal.Set);
         _local.Changed += _signal.Set;
     }
 

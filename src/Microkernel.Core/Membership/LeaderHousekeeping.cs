@@ -37,7 +37,7 @@ internal sealed partial class LeaderHousekeeping : RetryingService
         (_quorum, _tracker, _writer, _self, _time, _logger) = (quorum, tracker, writer, self, time, logger);
         (_vault, _events, _trimmer) = (vault, events, trimmer);
         _quorum.Changed += _signal.Set;
-        _tracker.Changed += _signal.Set;
+        _tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
     }
 
     protected override async Task TurnAsync(CancellationToken ct)

@@ -38,13 +38,7 @@ internal sealed partial class NodeReporter : RetryingService
             source.Changed += _signal.Set;
         }
 
-        _tracker.Changed += () =>
-        {
-            if (IsForgotten)
-            {
-                _signal.Set();
-            }
-        };
+        _tracker.FollowWhile(_ => IsForgotten, _signal.Set);
     }
 
     /// <summary>

@@ -66,10 +66,15 @@ internal sealed class SilenceChecker(
     private async Task CheckAsync(string node, SilenceCheck check, CancellationToken ct)
     {
         var timeout = tracker.Current.Cluster.HeartbeatTimeout;
-        // A new leader has heard few nodes yet, and nearly all are about to be heard.
+        // A new leader has heard few nodes yet, and nearly all are about to be heard. It does not connect to
+        // those that answer it in Raft.
         if (peers.Find(node)?.HeardAt is null)
         {
-            await Task.Delay(timeout, time, ct).Ended();
+            do
+            {
+                await Task.Delay(timeout, time, ct).Ended();
+            }
+            while (quorum.SinceAnswer(node) < timeout && Continues(node, check, ct));
         }
 
         var asked = new Dictionary<string, Task>();

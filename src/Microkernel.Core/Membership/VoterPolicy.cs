@@ -60,7 +60,8 @@ internal static class VoterPolicy
         foreach (var voter in voters.Where(voter => !voter.Leads))
         {
             var others = voters.FindAll(other => other.Name != voter.Name);
-            foreach (var spare in spares.Where(spare => spare.Stays))
+            // Of equals the newest: it stays the longest in its range of numbers while the cluster grows.
+            foreach (var spare in spares.Where(spare => spare.Stays).Reverse())
             {
                 if (ranking.Of([.. others, spare]) is var rank && ranking.Compare(rank, best) < 0)
                 {
@@ -69,7 +70,7 @@ internal static class VoterPolicy
             }
         }
 
-        return change;
+        return ranking.IsWorthAChange(ranking.Of(voters), best) ? change : null;
     }
 
     private static string ReasonOf(VoterCandidate voter, VoterCandidate spare) =>

@@ -8,7 +8,7 @@ namespace Microkernel.Core.Membership;
 /// </remarks>
 internal sealed class VoterRanking : IComparer<int[]>
 {
-    private readonly int _witnessesMax;
+    private readonly int _wanted, _witnessesMax;
 
     /// <summary>For each level, the domain of each node.</summary>
     private readonly List<Dictionary<string, string>> _levels;
@@ -17,7 +17,7 @@ internal sealed class VoterRanking : IComparer<int[]>
     /// <param name="wanted">How many are to vote.</param>
     public VoterRanking(IReadOnlyList<VoterCandidate> nodes, int wanted)
     {
-        _witnessesMax = wanted / 2;
+        (_wanted, _witnessesMax) = (wanted, wanted / 2);
         var depth = nodes.Select(node => node.Domain.Split('/').Length).DefaultIfEmpty().Max();
         _levels =
         [
@@ -34,6 +34,12 @@ internal sealed class VoterRanking : IComparer<int[]>
         -Math.Min(voters.Count(voter => voter.IsWitness), _witnessesMax),
         .. _levels.Select(level => voters.CountBy(voter => level[voter.Name]).Sum(one => one.Value * one.Value)),
     ];
+
+    /// <summary>
+    /// Whether a better rank is worth a change. The ranges of numbers shift with each node that joins, so one of them
+    /// may have two voters.
+    /// </summary>
+    public bool IsWorthAChange(int[] from, int[] to) => Compare(to[..^1], from[..^1]) < 0 || from[^1] > _wanted + 2;
 
     public int Compare(int[]? x, int[]? y) => x.AsSpan().SequenceCompareTo(y);
 }

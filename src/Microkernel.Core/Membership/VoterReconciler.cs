@@ -22,13 +22,7 @@ internal sealed partial class VoterReconciler(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         raft.StatusChanged += _ => _signal.Set();
-        tracker.Changed += () =>
-        {
-            if (quorum.IsLeader)
-            {
-                _signal.Set();
-            }
-        };
+        tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
         try
         {
             while (true)

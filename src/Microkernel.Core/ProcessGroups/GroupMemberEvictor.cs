@@ -24,7 +24,7 @@ internal sealed partial class GroupMemberEvictor : RetryingService
     {
         (_groups, _quorum, _tracker, _events, _logger) = (groups, quorum, tracker, events, logger);
         _quorum.Changed += _signal.Set;
-        _tracker.Changed += _signal.Set;
+        _tracker.FollowWhile(now => quorum.IsLeader && !now.Groups.IsEmpty, _signal.Set);
     }
 
     protected override async Task TurnAsync(CancellationToken ct)

@@ -23,7 +23,7 @@ internal sealed partial class FailureCleaner : RetryingService
         : base(time, RetryInterval)
     {
         (_tracker, _local, _writer, _self, _time, _logger) = (tracker, local, writer, self, time, logger);
-        _tracker.Changed += _signal.Set;
+        _tracker.FollowWhile(now => !now.Cleanups.IsEmpty, _signal.Set);
     }
 
     /// <summary>Whether a cleanup changes what is recorded of a resource on a node.</summary>

@@ -55,13 +55,7 @@ internal sealed partial class GrantRenewer(
         var due = new Signal();
         using var timer = time.CreateTimer(_ => due.Set(), null, Interval, Interval);
         // What a node is to start after a takeover does not wait for the next turn.
-        tracker.Changed += () =>
-        {
-            if (!MayStart)
-            {
-                due.Set();
-            }
-        };
+        tracker.FollowWhile(_ => !MayStart, due.Set);
         try
         {
             for (var sequence = 1UL; ; sequence++)

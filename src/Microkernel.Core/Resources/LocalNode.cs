@@ -18,6 +18,7 @@ internal sealed class LocalNode(
 
     private readonly Lock _lock = new();
     private readonly Signal _ended = new();
+    private readonly ProbeBatch _probes = new(time);
     private int _underWay;
     private bool _closed;
 
@@ -34,7 +35,10 @@ internal sealed class LocalNode(
                     + $"'{self.Incarnation}'"));
         }
 
-        var fileError = await PutFilesAsync(request, await tracker.WaitForAsync(request.Revision, ct), ct);
+        var planned = await (IsBatched(request)
+            ? tracker.WaitForAsync(request.Revision, ct)
+            : tracker.CatchUpAsync(request.Revision, ct));
+        var fileError = await PutFilesAsync(request, planned, ct);
         var snapshot = tracker.Current;
         var activates = request.Order is Order.Start or Order.Promote or Order.MigrateFrom or Order.Expect;
         if (activates && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true }
@@ -129,6 +133,11 @@ internal sealed class LocalNode(
             : null;
     }
 
+    /// <summary>Whether it is a probe in a large cluster, of a resource that was not active here.</summary>
+    private bool IsBatched(ExecuteRequest request) =>
+        request.Order == Order.Probe && ClusterSize.IsLarge(tracker.Current)
+        && local.Find(request.Resource) is null or { State: RecordedState.Stopped };
+
     private void Enter()
     {
         lock (_lock)
@@ -159,6 +168,11 @@ internal sealed class LocalNode(
         {
             return await RunAndRecordAsync(request, fileError);
         }
+        catch
+        {
+            local.FlushSoon();
+            throw;
+        }
         finally
         {
             Leave();
@@ -167,7 +181,9 @@ internal sealed class LocalNode(
 
     private async Task<ExecuteResponse> RunAndRecordAsync(ExecuteRequest request, string? fileError)
     {
-        var response = await runner.ExecuteAsync(request, fileError);
+        var response = await (IsBatched(request)
+            ? _probes.RunAsync(() => runner.ExecuteAsync(request, fileError))
+            : runner.ExecuteAsync(request, fileError));
         // What the agent told of the node, as a promotion score, is seen no later than what the action led to.
         await attributes.FlushAsync(CancellationToken.None);
         response.Revision = await local.FlushAsync(request.Resource, CancellationToken.None);

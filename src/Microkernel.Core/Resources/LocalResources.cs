@@ -101,6 +101,17 @@ internal sealed partial class LocalResources : RetryingService
         return all;
     }
 
+    /// <summary>Some of the records that this core has made.</summary>
+    public List<(string Resource, ResourceRecord Record)> Own(Func<ResourceRecord, bool> isWanted)
+    {
+        var renamed = _tracker.Current.Renamed;
+        lock (_lock)
+        {
+            return [.. _records.Where(pair => isWanted(pair.Value) && !renamed.IsLeftOver(pair.Key))
+                .Select(pair => (renamed.NameOf(pair.Key), pair.Value))];
+        }
+    }
+
     /// <summary>
     /// All resources that may be active here, the last started first. Those of an earlier boot ended with it.
     /// </summary>
@@ -137,8 +148,18 @@ internal sealed partial class LocalResources : RetryingService
         }
     }
 
-    /// <summary>Takes in what was seen; <see cref="FlushAsync"/> makes it known.</summary>
+    /// <summary>Takes in what was seen, and has it written.</summary>
     public void Set(string resource, ResourceRecord record)
+    {
+        SetUnflushed(resource, record);
+        FlushSoon();
+    }
+
+    /// <summary>Has all records written that wait, as soon as the store takes them.</summary>
+    public void FlushSoon() => _signal.Set();
+
+    /// <summary>Takes in what was seen; the caller flushes it.</summary>
+    public void SetUnflushed(string resource, ResourceRecord record)
     {
         Sign(record);
         resource = InstanceNameOf(resource);
@@ -147,7 +168,6 @@ internal sealed partial class LocalResources : RetryingService
             _records[resource] = record;
             _unwritten.Add(resource);
         }
-        _signal.Set();
         Changed?.Invoke();
     }
 
@@ -177,6 +197,8 @@ internal sealed partial class LocalResources : RetryingService
                 _unwritten.Remove(resource);
                 _written[resource] = revision.Value;
             }
+
+            Changed?.Invoke();
             return true;
         }
         finally

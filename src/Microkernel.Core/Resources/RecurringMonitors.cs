@@ -1,5 +1,6 @@
 using Microkernel.Core.State;
 using Microkernel.Model;
+using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Resources;
 
@@ -11,16 +12,14 @@ internal sealed class RecurringMonitors : BackgroundService
     private readonly ClusterTracker _tracker;
     private readonly LocalResources _local;
     private readonly MonitorRunner _runner;
-    private readonly NodeIdentity _self;
     private readonly TimeProvider _time;
     private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(500));
     private readonly Dictionary<Watch, CancellationTokenSource> _running = [];
 
-    public RecurringMonitors(
-        ClusterTracker tracker, LocalResources local, MonitorRunner runner, NodeIdentity self, TimeProvider time)
+    public RecurringMonitors(ClusterTracker tracker, LocalResources local, MonitorRunner runner, TimeProvider time)
     {
-        (_tracker, _local, _runner, _self, _time) = (tracker, local, runner, self, time);
-        _tracker.Changed += _signal.Set;
+        (_tracker, _local, _runner, _time) = (tracker, local, runner, time);
+        _tracker.Follow(now => (now.Objects, now.Deletions), _signal.Set);
         _local.Changed += _signal.Set;
     }
 
@@ -46,9 +45,10 @@ internal sealed class RecurringMonitors : BackgroundService
     private void Reconcile(CancellationToken ct)
     {
         var snapshot = _tracker.Current;
-        var wanted = _local.All().Where(pair => pair.Value.Incarnation == _self.Incarnation)
-            .SelectMany(pair => MonitorRunner.DueFor(snapshot, pair.Key, pair.Value)
-                .Select(monitor => new Watch(pair.Key, monitor, pair.Value.StartSequence, pair.Value.Promoted)))
+        var wanted = _local.Own(record =>
+                snapshot.MonitorsStopped || record is not { State: RecordedState.Stopped, UnmanagedFinding: "" })
+            .SelectMany(own => MonitorRunner.DueFor(snapshot, own.Resource, own.Record)
+                .Select(monitor => new Watch(own.Resource, monitor, own.Record.StartSequence, own.Record.Promoted)))
             .ToHashSet();
 
         foreach (var (key, stop) in _running.Where(running => !wanted.Contains(running.Key)).ToList())

@@ -233,7 +233,14 @@ internal sealed partial class ResourceRunner(
             next.Reloadable.Clear();
             next.Reloadable.Add(agentMetadata.ReloadableOf(step.Definition.Agent));
         }
-        local.Set(resource, next);
+
+        local.SetUnflushed(resource, next);
+        // That a probe found nothing is written before the leader gets its answer, with other such results.
+        if (!(step.IsOfLeader && kind == Order.Probe && next.State == RecordedState.Stopped))
+        {
+            local.FlushSoon();
+        }
+
         if (kind != Order.Probe || failure is not null)
         {
             events.Record(OperationEvents.Ended(kind, resource, response, failure));

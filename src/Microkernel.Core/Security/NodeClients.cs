@@ -15,6 +15,12 @@ internal sealed class NodeClients(MemberDirectory members, ClusterTracker tracke
 {
     private readonly ConcurrentDictionary<string, GrpcChannel> _channels = new();
 
+    /// <summary>Nodes by the host name of their channel, which stands for all their addresses.</summary>
+    private readonly ConcurrentDictionary<string, string> _nodes = new();
+
+    private SocketsHttpHandler? _handler;
+    private int _opened;
+
     public CallInvoker To(string node) =>
         new UntypedCallInvoker(_channels.GetOrAdd(node, Open).Intercept(new MonotonicDeadlines(time)));
 
@@ -24,6 +30,8 @@ internal sealed class NodeClients(MemberDirectory members, ClusterTracker tracke
         {
             channel.Dispose();
         }
+
+        _handler?.Dispose();
     }
 
     private ClusterMember Find(string node)
@@ -35,17 +43,24 @@ internal sealed class NodeClients(MemberDirectory members, ClusterTracker tracke
     private GrpcChannel Open(string node)
     {
         members.Get(node);
-        // The name stands for all addresses of the node; underscores and the like would not do in a host name.
-        return GrpcChannel.ForAddress($"{dialer.Scheme}://node", new GrpcChannelOptions
+        // Underscores and the like would not do in a host name.
+        var host = $"node{Interlocked.Increment(ref _opened)}";
+        _nodes[host] = node;
+        return GrpcChannel.ForAddress($"{dialer.Scheme}://{host}", new GrpcChannelOptions
         {
-            DisposeHttpClient = true,
-            HttpHandler = new SocketsHttpHandler
-            {
-                KeepAlivePingDelay = TimeSpan.FromSeconds(1),
-                KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-                KeepAlivePingTimeout = TimeSpan.FromSeconds(1),
-                ConnectCallback = async (_, ct) => await dialer.ConnectAsync(Find(node), ct),
-            },
+            MaxReceiveMessageSize = Limits.MessageBytes,
+            HttpHandler = LazyInitializer.EnsureInitialized(ref _handler, CreateHandler),
         });
     }
+
+    /// <summary>One serves all nodes: each has a timer that fires every second.</summary>
+    private SocketsHttpHandler CreateHandler() => new()
+    {
+        UseProxy = false,
+        // A ping gives the other host something to acknowledge; its timeout is only for a core that stands still.
+        KeepAlivePingDelay = TimeSpan.FromSeconds(1),
+        KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
+        KeepAlivePingTimeout = TimeSpan.FromSeconds(10),
+        ConnectCallback = async (context, ct) => await dialer.ConnectAsync(Find(_nodes[context.DnsEndPoint.Host]), ct),
+    };
 }

@@ -11,11 +11,20 @@ namespace Microkernel.Core.Security;
 /// <param name="time">The clock.</param>
 internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
 {
+    /// <summary>TCP_USER_TIMEOUT of tcp(7).</summary>
+    private const int TcpUserTimeout = 18;
+
     /// <summary>How long the other host's kernel may take to accept, before the next address is tried.</summary>
     private static readonly TimeSpan AddressTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The handshake is work of the other core, which on a busy host waits for a processor.</summary>
     private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// How long the other host's kernel may take to acknowledge, before the connection ends and the next address is
+    /// tried. Unlike the answer to a ping, that does not wait for a busy core.
+    /// </summary>
+    private static readonly TimeSpan AcknowledgeTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Gets the scheme of addresses.</summary>
     public string Scheme => tls is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
@@ -38,6 +47,9 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
                 using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
                 var (host, port) = Split(address);
                 var stream = await OpenAsync(host, port, deadline.Token);
+                stream.Socket.SetRawSocketOption(
+                    (int)ProtocolType.Tcp, TcpUserTimeout,
+                    BitConverter.GetBytes((int)AcknowledgeTimeout.TotalMilliseconds));
                 timeout.CancelAfter(HandshakeTimeout);
                 return await SecureAsync(stream, host, deadline.Token);
             }
@@ -60,7 +72,7 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
     private async Task<Stream> SecureAsync(Stream stream, string host, CancellationToken ct) =>
         tls is null ? stream : await tls.DialAsync(stream, host, ct);
 
-    private static async Task<Stream> OpenAsync(string host, int port, CancellationToken ct)
+    private static async Task<NetworkStream> OpenAsync(string host, int port, CancellationToken ct)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try

@@ -25,7 +25,7 @@ internal sealed partial class SecurityHousekeeping(
     {
         var changed = new Signal(rest: Interval);
         quorum.Changed += changed.Set;
-        tracker.Changed += changed.Set;
+        tracker.Follow(now => (now.AuthorityRevision, now.Trust, now.HeartbeatKey), changed.Set);
         while (!stoppingToken.IsCancellationRequested)
         {
             try

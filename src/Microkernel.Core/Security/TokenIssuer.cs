@@ -21,6 +21,9 @@ internal sealed class TokenIssuer(
     ClusterTracker tracker, StateWriter writer, CertificateAuthorityStore authority, MemberDirectory members,
     NodeIdentity self, CoreOptions options, TimeProvider time)
 {
+    /// <summary>A join token is pasted by hand, and used soon.</summary>
+    private const int JoinAddressesMax = 10;
+
     /// <summary>No caller has this role: such a token is good only for rejoining.</summary>
     private const string Boot = "boot";
 
@@ -71,7 +74,7 @@ internal sealed class TokenIssuer(
         var addresses = members.All.OrderBy(member => member.Name != self.Node).SelectMany(member => member.Addresses);
         var token = TokenText.Create(
             self.Cluster, [.. authorities.Select(CertificateAuthority.FingerprintOf)],
-            [.. isBoot ? addresses.Union(DeclaredAddresses()) : addresses]);
+            [.. isBoot ? addresses.Union(DeclaredAddresses()) : addresses.Take(JoinAddressesMax)]);
         var record = new TokenRecord
         {
             Hash = ByteString.CopyFrom(TokenText.Hash(token.Secret)),

@@ -44,7 +44,9 @@ internal sealed partial class TrustReloader : BackgroundService
         (_tls, _options, _tracker, _authority, _renewer, _keys) = (tls, options, tracker, authority, renewer, keys);
         (_incoming, _quorum, _writer, _self, _time, _logger) = (incoming, quorum, writer, self, time, logger);
         _kept = new MemberCertificateFile(options.Pki.MemberCertificates);
-        _tracker.Changed += _signal.Set;
+        _tracker.Follow(
+            now => (now.AuthorityRevision, now.Revoked, now.Trust, now.HeartbeatKey, now.Objects), _signal.Set);
+        _quorum.Changed += _signal.Set;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -121,19 +123,18 @@ internal sealed partial class TrustReloader : BackgroundService
 
     private void FollowAuthorities()
     {
-        if (_tracker.Current.Authority is null || _options.TlsAuthorities.Length > 0)
+        if (_tracker.Current.Authority is not { } wanted || _options.TlsAuthorities.Length > 0)
         {
             return;
         }
 
-        var wanted = _authority.Authorities;
         var known = _tls.Identity.Authorities.Select(CertificateAuthority.FingerprintOf).ToHashSet();
-        if (known.SetEquals(wanted.Select(CertificateAuthority.FingerprintOf)))
+        if (known.SetEquals(wanted.Authorities.Select(CertificateAuthorityStore.FingerprintOf)))
         {
             return;
         }
 
-        PemFiles.WritePublic(_options.Pki.Authorities, PemFiles.Text(wanted));
+        PemFiles.WritePublic(_options.Pki.Authorities, PemFiles.Text(_authority.Authorities));
         _tls.Identity.Reload();
         LogReloaded(_logger, _tls.Identity.Certificate?.SerialNumber ?? "", _tls.Identity.Authorities.Count);
     }

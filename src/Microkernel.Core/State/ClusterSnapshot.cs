@@ -201,6 +201,12 @@ internal sealed record ClusterSnapshot
     public IEnumerable<string> DependenciesOf(string instance) =>
         Index.Dependencies[InstanceNames.ResourceOf(instance)];
 
+    /// <summary>Whether any resource is monitored where it is stopped.</summary>
+    public bool MonitorsStopped => Index.MonitorsStopped;
+
+    /// <summary>The FencingLevels of a node, by name.</summary>
+    public IEnumerable<Object> FencingLevelsOf(string node) => Index.FencingLevels[node];
+
     /// <summary>The Files that an instance needs.</summary>
     public IEnumerable<Object> FilesOf(string instance) => Index.Files[InstanceNames.ResourceOf(instance)];
 

@@ -1,5 +1,6 @@
 using Etcdserverpb;
 using Google.Protobuf;
+using Grpc.Core;
 using Microkernel.Core.Threading;
 using Microkernel.Store;
 
@@ -13,8 +14,10 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
     private static readonly ByteString RootEnd = KeyPrefix.EndOf(RootKey);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A revision that has not come by then may be of a key that is not followed: all is read again.</summary>
-    private static readonly TimeSpan OverdueAfter = TimeSpan.FromSeconds(1);
+    /// <summary>
+    /// A revision that the store has had for so long, while the watch was silent, is of a key that is not followed.
+    /// </summary>
+    private static readonly TimeSpan OverdueAfter = TimeSpan.FromMilliseconds(500);
 
     private readonly Lock _lock = new();
     private readonly List<(long Revision, Signal Reached)> _waiters = [];
@@ -25,6 +28,8 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
     /// <summary>The snapshot changed.</summary>
     public event Action? Changed;
 
+    private event Action<ClusterSnapshot, ClusterSnapshot>? Replaced;
+
     /// <summary>What this node has of the store.</summary>
     public ClusterSnapshot Current => _current;
 
@@ -32,6 +37,40 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
     /// Revision of the last change that was followed: every node gets that far, unlike to the store's newest.
     /// </summary>
     public long LastChange => Volatile.Read(ref _lastChange);
+
+    /// <summary>
+    /// Calls back when a part of the snapshot changes. Most writes of a large cluster concern neither this node nor
+    /// that part.
+    /// </summary>
+    /// <param name="part">Selects it; a collection that has not changed is the same object.</param>
+    /// <param name="changed">Must not wait.</param>
+    public void Follow<T>(Func<ClusterSnapshot, T> part, Action changed) => Replaced += (before, after) =>
+    {
+        if (!EqualityComparer<T>.Default.Equals(part(before), part(after)))
+        {
+            changed();
+        }
+    };
+
+    /// <summary>Calls back for each change of the snapshot before or after which a condition holds.</summary>
+    public void FollowWhile(Func<ClusterSnapshot, bool> holds, Action changed) => Replaced += (before, after) =>
+    {
+        if (holds(after) || holds(before))
+        {
+            changed();
+        }
+    };
+
+    /// <summary>As <see cref="WaitForAsync"/>, but a node without a vote does not wait for its turn.</summary>
+    public async Task<ClusterSnapshot> CatchUpAsync(long revision, CancellationToken ct)
+    {
+        if (_current.Revision < revision && ClusterSize.IsLarge(_current))
+        {
+            await TryReadRevisionAsync(linearizable: true, ct);
+        }
+
+        return await WaitForAsync(revision, ct);
+    }
 
     /// <summary>Waits until this node has a revision.</summary>
     public async Task<ClusterSnapshot> WaitForAsync(long revision, CancellationToken ct)
@@ -46,15 +85,20 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
 
             _waiters.Add((revision, reached = new Signal()));
         }
-        while (true)
+        for (var isStored = false; ; isStored = !(await TryReadRevisionAsync(linearizable: false, ct) < revision))
         {
+            var before = _current.Revision;
             await reached.WaitAsync(OverdueAfter, Time, ct);
             if (_current.Revision >= revision)
             {
                 return _current;
             }
 
-            ReadAnew();
+            // To read all again would put a node that is only behind further behind.
+            if (isStored && _current.Revision == before)
+            {
+                _overdue.Cancel();
+            }
         }
     }
 
@@ -118,10 +162,25 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
         throw new InvalidOperationException("the watch ended");
     }
 
-    private void ReadAnew() => _overdue.Cancel();
+    /// <summary>The store's revision; null where it does not answer soon.</summary>
+    private async Task<long?> TryReadRevisionAsync(bool linearizable, CancellationToken ct)
+    {
+        using var overdue = new CancellationTokenSource(OverdueAfter, Time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, overdue.Token);
+        try
+        {
+            var request = new RangeRequest { Key = RootKey, CountOnly = true, Serializable = !linearizable };
+            return (await store.RangeAsync(request, limit.Token)).Header.Revision;
+        }
+        catch (Exception e) when (e is RpcException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
 
     private void Publish(ClusterSnapshot snapshot)
     {
+        var before = _current;
         lock (_lock)
         {
             _current = snapshot;
@@ -136,5 +195,6 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
             _waiters.RemoveAll(waiter => waiter.Revision <= snapshot.Revision);
         }
         Changed?.Invoke();
+        Replaced?.Invoke(before, snapshot);
     }
 }

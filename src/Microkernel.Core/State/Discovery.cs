@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -7,12 +8,27 @@ namespace Microkernel.Core.State;
 /// <summary>Which resources are probed on a node, as locations say (<see cref="ResourceDiscovery"/>).</summary>
 internal static class Discovery
 {
+    /// <summary>By a node's records: each status asks for all nodes, and few have changed since the last.</summary>
+    private static readonly ConditionalWeakTable<object, Finding> Found = [];
+
     /// <summary>Declared resources that the core that acts on a node now has yet to look at there.</summary>
     public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node) =>
         Unprobed(snapshot, node, snapshot.Members.GetValueOrDefault(node)?.Incarnation);
 
     /// <summary>The same of a certain core, which the leader may not have met yet.</summary>
     public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node, string? incarnation)
+    {
+        var records = snapshot.Resources.On(node);
+        object basis = (snapshot.Objects, node, incarnation);
+        if (!Found.TryGetValue(records, out var found) || !found.Basis.Equals(basis))
+        {
+            Found.AddOrUpdate(records, found = new(basis, [.. FindUnprobed(snapshot, node, incarnation)]));
+        }
+
+        return found.Unprobed;
+    }
+
+    private static IEnumerable<string> FindUnprobed(ClusterSnapshot snapshot, string node, string? incarnation)
     {
         if (snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.Role == NodeRole.Witness)
         {
@@ -48,4 +64,6 @@ internal static class Discovery
 
         return names;
     }
+
+    private sealed record Finding(object Basis, string[] Unprobed);
 }

@@ -50,6 +50,8 @@ internal sealed class ObjectIndex
         }
 
         Renamed = new RenamedResources(ByKind[Object.SpecOneofCase.Resource].Concat(Deleted.Values));
+        MonitorsStopped = ByKind[Object.SpecOneofCase.Resource].Concat(Deleted.Values)
+            .Any(found => found.Resource is { } spec && spec.Operations.Any(said => said.Role == Role.Stopped));
 
         bool IsDeleted(string resource) => Deleted.ContainsKey((Object.SpecOneofCase.Resource, resource));
     }
@@ -74,6 +76,13 @@ internal sealed class ObjectIndex
         .Where(found => (found.Resource.Clone_ ?? GroupsOfMembers.GetValueOrDefault(found.Name())?.Clone_)
             is { GloballyUnique: true })
         .Select(found => found.Name()).ToHashSet();
+
+    /// <summary>For each node its FencingLevels.</summary>
+    public ILookup<string, Object> FencingLevels =>
+        field ??= ByKind[Object.SpecOneofCase.FencingLevel].ToLookup(level => level.FencingLevel.Node);
+
+    /// <summary>Whether any resource is monitored where it is stopped.</summary>
+    public bool MonitorsStopped { get; }
 
     /// <summary>Objects by kind, sorted by name.</summary>
     public ILookup<Object.SpecOneofCase, Object> ByKind { get; }

@@ -37,6 +37,9 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     /// <summary>Those of <see cref="Notable"/> that are of one node.</summary>
     public IReadOnlyList<Entry> NotableOn(string node) => _nodes.GetValueOrDefault(node)?.Notable ?? [];
 
+    /// <summary>The other records of a node; the same list for as long as none of the node's changes.</summary>
+    public IReadOnlyList<Entry> PlainOn(string node) => _nodes.GetValueOrDefault(node)?.Plain ?? [];
+
     public bool ContainsKey(ResourceOnNode key) => TryGetValue(key, out _);
 
     public bool TryGetValue(ResourceOnNode key, [MaybeNullWhen(false)] out ResourceRecord value)
@@ -74,5 +77,7 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
             field ??= [.. records.Select(pair => new Entry(new ResourceOnNode(node, pair.Key), pair.Value))];
 
         public Entry[] Notable => field ??= Array.FindAll(All, entry => IsNotable(entry.Value));
+
+        public Entry[] Plain => field ??= Array.FindAll(All, entry => !IsNotable(entry.Value));
     }
 }

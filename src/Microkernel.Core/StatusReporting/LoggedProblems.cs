@@ -6,7 +6,7 @@ namespace Microkernel.Core.StatusReporting;
 internal sealed class LoggedProblems
 {
     /// <summary>Every node is without a quorum during an election, which is over in less.</summary>
-    private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(3);
+    public static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(3);
 
     private Dictionary<(string Code, string Kind, string Name), Problem> _known = [];
 

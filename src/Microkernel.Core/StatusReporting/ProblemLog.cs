@@ -36,6 +36,12 @@ internal sealed partial class ProblemLog(
     /// <summary>Compares the status with what was logged last.</summary>
     internal void Look()
     {
+        // An election is not slowed by all nodes building a status that none of them would log.
+        if (status.WithoutQuorum < LoggedProblems.ElectionTime)
+        {
+            return;
+        }
+
         // The leader's log has them; to find them takes a while in a large cluster.
         var (appeared, gone) = _logged.Take(
             quorum.HasQuorum && !quorum.IsLeader ? null : status.Build(), status.WithoutQuorum);

@@ -32,7 +32,11 @@ internal static class ActionSelector
     {
         var taken = underWay.Where(key => key.Kind != ActionKind.Fence)
             .GroupBy(key => key.Node).ToDictionary(group => group.Key, group => group.Count());
-        var byRank = ready.ToLookup(action => RankOf(action, snapshot));
+        // Probes are tens of thousands; those of a full node are not ranked.
+        var byRank = ready
+            .Where(action => action.Kind != ActionKind.Probe
+                || taken.GetValueOrDefault(action.Node) < allowance(action.Node))
+            .ToLookup(action => RankOf(action, snapshot));
         foreach (var rank in Enum.GetValues<Rank>())
         {
             foreach (var action in byRank[rank].OrderByDescending(action => action.Priority))

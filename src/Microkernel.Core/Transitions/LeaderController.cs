@@ -78,7 +78,7 @@ internal sealed partial class LeaderController : RetryingService
         (_cores, _silences, _time, _logger) = (cores, silences, time, logger);
         _staleHeartbeats = new StaleHeartbeatFilter(peers, time);
         _quorum.Changed += _signal.Set;
-        _tracker.Changed += _signal.Set;
+        _tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
         _peers.Changed += _signal.Set;
         _silences.Changed += _signal.Set;
         _executor.Progressed += _signal.Set;
@@ -248,6 +248,7 @@ internal sealed partial class LeaderController : RetryingService
             await WriteAsync(leader, forgotten, ct);
         }
 
+        var dispatched = _publisher.UnderWayKeys;
         var snapshot = _tracker.Current;
         _unfencer.Dispatch(snapshot, leader, ct);
         if (snapshot.FenceRequests.ContainsKey(_self.Node) && await TryHandOverAsync(snapshot, ct))
@@ -258,14 +259,17 @@ internal sealed partial class LeaderController : RetryingService
         var now = _time.GetUtcNow();
         var began = _time.GetTimestamp();
         var plan = PlanOf(snapshot, now);
-        _planned = _time.GetElapsedTime(began);
+        // No rest before the plan that follows a fencing: services are down until then.
+        _planned = plan.Actions is [{ Kind: ActionKind.Fence, HeldBy: null }, ..]
+            ? TimeSpan.Zero
+            : _time.GetElapsedTime(began);
         await ForgetMovesAsync(plan, leader, ct);
         if (Restarts.Forget(snapshot, plan) is { Count: > 0 } restarted)
         {
             await WriteAsync(leader, restarted, ct);
         }
 
-        _executor.Dispatch(plan, snapshot, leader, ct);
+        _executor.Dispatch(plan, snapshot, dispatched, leader, ct);
         var wait = IsAnyoneDoubtful(snapshot) ? DoubtInterval : TurnInterval;
         var recheck = _last is { } last ? last.Lasts - _time.GetElapsedTime(last.At) : null;
         return recheck < wait ? TimeSpan.FromTicks(Math.Max(recheck.Value.Ticks, TimeSpan.TicksPerMillisecond)) : wait;

@@ -12,6 +12,8 @@ namespace Microkernel.Core.Transitions;
 internal sealed class PlanQuery(
     ClusterTracker tracker, IQuorum quorum, TransitionPublisher publisher, TimeProvider time)
 {
+    private volatile HeldUp? _heldUp;
+
     /// <exception cref="RpcException">The request names what is not there, or objects that would not be
     /// accepted.</exception>
     public GetPlanResponse Read(GetPlanRequest request)
@@ -35,8 +37,24 @@ internal sealed class PlanQuery(
     /// <summary>
     /// Why resources are held up, by name: as this node has planned, or would, where another one leads.
     /// </summary>
-    public IReadOnlyDictionary<string, string> ReadHeldUp() =>
-        quorum.IsLeader ? publisher.HeldUpResources : BlockedResources.By(Scheduler.Plan(InputOf(tracker.Current, [])));
+    public IReadOnlyDictionary<string, string> ReadHeldUp()
+    {
+        if (quorum.IsLeader)
+        {
+            return publisher.HeldUpResources;
+        }
+
+        var (snapshot, now) = (tracker.Current, time.GetUtcNow());
+        var basis = (snapshot.ContentRevision, quorum.HasQuorum);
+        if (_heldUp is not { } last || last.Basis != basis || now < last.From || now >= last.Until)
+        {
+            var input = InputOf(snapshot, []) with { Quorate = basis.HasQuorum, Holds = [] };
+            var plan = Scheduler.Plan(input);
+            _heldUp = last = new HeldUp(basis, now, plan.RecheckAt, BlockedResources.By(plan));
+        }
+
+        return last.Reasons;
+    }
 
     private SchedulerInput InputOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay) =>
         new SchedulerInputs()
@@ -55,4 +73,8 @@ internal sealed class PlanQuery(
             ? [.. instances.Select(each => PlanMessages.Of(Scheduler.Explain(input, each)))]
             : throw new RpcException(new Status(StatusCode.NotFound, $"there is no resource or group {name}"));
     }
+
+    private sealed record HeldUp(
+        (long Revision, bool Quorate) Basis, DateTimeOffset From, DateTimeOffset? Until,
+        IReadOnlyDictionary<string, string> Reasons);
 }

@@ -46,7 +46,7 @@ internal static class ResourceObservations
                 : null,
             Unfit = unfit
                 ?? (ActiveState.IsPossible(record) ? null : LocalFiles.WhyUnfit(snapshot, at.Node, at.Resource)),
-            DependsOn = snapshot.Renamed.NamesOf(record.DependsOn),
+            DependsOn = record.DependsOn.Count == 0 ? [] : snapshot.Renamed.NamesOf(record.DependsOn),
             MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
             Doubtful = record.State == RecordedState.Failed &&
                 record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe),

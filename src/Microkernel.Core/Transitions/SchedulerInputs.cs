@@ -19,6 +19,7 @@ internal sealed class SchedulerInputs
     private static readonly HashSet<ActionKey> NoActions = [];
 
     private readonly AttributeDampening _dampening = new();
+    private ObservationCache _observations = new();
     private (long Revision, ClusterConfiguration Configuration)? _cached;
 
     /// <summary>Whether a change of an attribute is to count later, which no change of the store tells of.</summary>
@@ -37,6 +38,7 @@ internal sealed class SchedulerInputs
         if (_cached is not { } cached || cached.Revision != snapshot.ObjectsRevision)
         {
             _cached = cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
+            _observations = new();
         }
 
         var told = _dampening.Settle(snapshot, uptime);
@@ -72,7 +74,7 @@ internal sealed class SchedulerInputs
             (pair.Value.Incarnation != member.Incarnation || Refreshes.IsDue(snapshot, pair.Key, pair.Value)) &&
             snapshot.DeclarationOf(pair.Key.Resource) is not null);
 
-    private static NodeObservation NodeOf(
+    private NodeObservation NodeOf(
         ClusterSnapshot snapshot, Object node, Dictionary<string, string> told,
         Dictionary<string, HashSet<ActionKey>> underWay, DateTimeOffset now)
     {
@@ -80,6 +82,9 @@ internal sealed class SchedulerInputs
         var attributes = NodeAttributes.Merge(node, told.Select(one => (one.Key, one.Value)));
         var member = snapshot.Members.GetValueOrDefault(name) ?? new MemberRecord();
         var report = snapshot.Reports.GetValueOrDefault(name);
+        var busy = underWay.Values.SelectMany(keys => keys).Where(key => key.Node == name)
+            .Select(key => key.Resource).ToHashSet();
+        var plain = _observations.PlainOn(snapshot, name, member, attributes);
         return new NodeObservation
         {
             Name = name,
@@ -108,9 +113,10 @@ internal sealed class SchedulerInputs
                 .Contains(new ActionKey(ActionKind.Fence, name, "")),
             Resources =
             [
-                .. snapshot.Resources.On(name).Select(pair => ResourceObservations.Of(
-                    snapshot, pair.Key, pair.Value, member, attributes,
-                    underWay.GetValueOrDefault(pair.Key.Resource, NoActions), now)),
+                .. busy.Count == 0
+                    ? plain
+                    : plain.Select(seen => busy.Contains(seen.Resource) ? Observe(new(name, seen.Resource)) : seen),
+                .. snapshot.Resources.NotableOn(name).Select(pair => Observe(pair.Key)),
                 // What is not probed on a node has no record there.
                 .. from resource in snapshot.NotProbedOn(name).Order(StringComparer.Ordinal)
                    let unfit = LocalFiles.WhyUnfit(snapshot, name, resource)
@@ -118,5 +124,9 @@ internal sealed class SchedulerInputs
                    select new ResourceObservation { Resource = resource, State = ObservedState.Stopped, Unfit = unfit },
             ],
         };
+
+        ResourceObservation Observe(ResourceOnNode at) => ResourceObservations.Of(
+            snapshot, at, snapshot.Resources[at], member, attributes,
+            underWay.GetValueOrDefault(at.Resource, NoActions), now);
     }
 }

@@ -50,11 +50,20 @@ internal sealed partial class TransitionExecutor(
     }
 
     /// <summary>Dispatches what can be dispatched now and what its node has room for.</summary>
-    public void Dispatch(Plan plan, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
+    /// <param name="plan">What is to be done.</param>
+    /// <param name="snapshot">The store that it was planned from.</param>
+    /// <param name="dispatched">
+    /// What was under way just before that. The plan may still have an action that has ended since.
+    /// </param>
+    /// <param name="leader">This leader's authority.</param>
+    /// <param name="ct">Ends with the leadership.</param>
+    public void Dispatch(
+        Plan plan, ClusterSnapshot snapshot, IReadOnlySet<ActionKey> dispatched, LeaderToken leader,
+        CancellationToken ct)
     {
         _planned = plan.Actions;
         var underWay = publisher.UnderWayKeys;
-        var ready = plan.Actions.Where(action => action.IsReady && !underWay.Contains(ActionKey.Of(action)));
+        var ready = plan.Actions.Where(action => action.IsReady && !dispatched.Contains(ActionKey.Of(action)));
         // What is told to all instances of a clone happens to all of them at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
         foreach (var action in Bounded(

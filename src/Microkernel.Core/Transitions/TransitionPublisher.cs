@@ -21,7 +21,9 @@ internal sealed class TransitionPublisher(TimeProvider time)
         {
             lock (_lock)
             {
-                return _transition?.Clone();
+                return _transition is null
+                    ? null
+                    : new(_transition) { Running = { _underWay.Keys.Select(key => key.ToString()) } };
             }
         }
     }
@@ -79,7 +81,6 @@ internal sealed class TransitionPublisher(TimeProvider time)
             _transition ??=
                 new TransitionStatus { Since = time.GetUtcNow().ToTimestamp(), Id = (ulong)time.GetTimestamp() };
             _transition.Total = _transition.Done + (uint)plan.Actions.Count;
-            ShowRunning();
         }
     }
 
@@ -88,7 +89,6 @@ internal sealed class TransitionPublisher(TimeProvider time)
         lock (_lock)
         {
             _underWay[key] = reason;
-            ShowRunning();
         }
     }
 
@@ -102,8 +102,6 @@ internal sealed class TransitionPublisher(TimeProvider time)
             {
                 _transition.Done++;
             }
-
-            ShowRunning();
         }
     }
 
@@ -116,16 +114,5 @@ internal sealed class TransitionPublisher(TimeProvider time)
             (_heldUp, Holds) = (BlockedResources.None, []);
             _transition = null;
         }
-    }
-
-    private void ShowRunning()
-    {
-        if (_transition is null)
-        {
-            return;
-        }
-
-        _transition.Running.Clear();
-        _transition.Running.Add(_underWay.Keys.Select(key => key.ToString()));
     }
 }

@@ -30,7 +30,9 @@ internal sealed class RealTimeThreads : IDisposable
         _priority = priority;
         _time = time;
         _onChanged = onChanged;
-        _timer = time.CreateTimer(_ => Look(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        // The runtime starts its timer thread with the first timer that is set. Started by a real-time thread it would
+        // be real time too, and so would the pool's threads that it starts, with nobody watching them.
+        _timer = time.CreateTimer(_ => Look(), null, Period, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Makes the calling thread real time and watches it until it ends; -1 and errno when refused.</summary>

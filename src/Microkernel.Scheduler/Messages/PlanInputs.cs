@@ -14,6 +14,8 @@ public static class PlanInputs
     public static PlanInput Write(SchedulerInput input, IEnumerable<V1.Object> objects)
     {
         ArgumentNullException.ThrowIfNull(input);
+        // A resource is stopped on nearly all nodes, which share one message for that.
+        var last = new Dictionary<string, (ResourceObservation Seen, PlanInputResource Written)>();
         return new PlanInput
         {
             Time = input.Time.ToTimestamp(),
@@ -22,7 +24,7 @@ public static class PlanInputs
             Objects = { objects.Where(
                 item => item.SpecCase is not (V1.Object.SpecOneofCase.Secret or V1.Object.SpecOneofCase.Alert
                     or V1.Object.SpecOneofCase.File)) },
-            Nodes = { input.Nodes.Select(Write) },
+            Nodes = { input.Nodes.Select(node => Write(node, Share)) },
             Moves = { input.Moves.Select(Write) },
             Holds =
             {
@@ -33,9 +35,14 @@ public static class PlanInputs
                 }),
             },
         };
+
+        PlanInputResource Share(ResourceObservation seen) =>
+            (last.TryGetValue(seen.Resource, out var known) && known.Seen == seen
+                ? known
+                : last[seen.Resource] = (seen, Write(seen))).Written;
     }
 
-    private static PlanInputNode Write(NodeObservation node) => new()
+    private static PlanInputNode Write(NodeObservation node, Func<ResourceObservation, PlanInputResource> of) => new()
     {
         Name = node.Name,
         Id = node.Id,
@@ -49,7 +56,7 @@ public static class PlanInputs
         FenceUnderWay = node.FenceUnderWay,
         Attributes = { node.Attributes.ToDictionary() },
         Capacity = { node.Capacity.ToDictionary() },
-        Resources = { node.Resources.Select(Write) },
+        Resources = { node.Resources.Select(of) },
     };
 
     private static PlanInputResource Write(ResourceObservation seen)

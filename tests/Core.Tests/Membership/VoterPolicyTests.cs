@@ -13,6 +13,21 @@ public sealed class VoterPolicyTests
     }
 
     [Fact]
+    public void Cluster_GrowsTo64_FewVotesMoveAndNoQuarterHasAMajority()
+    {
+        var (voters, moved) = (Nodes(7, voting: 7).ConvertAll(NumberOf), 0);
+        for (var count = 8; count <= 64; count++)
+        {
+            var nodes = Nodes(count, 0).ConvertAll(node => node with { Votes = voters.Contains(NumberOf(node)) });
+            var next = Settle(nodes, wanted: 7).ConvertAll(NumberOf);
+            (moved, voters) = (moved + next.Except(voters).Count(), next);
+        }
+
+        Assert.InRange(moved, 1, 30);
+        Assert.All(voters.CountBy(number => (number - 1) / 16), quarter => Assert.InRange(quarter.Value, 1, 3));
+    }
+
+    [Fact]
     public void MoreVoteThanShould_AndTooFewOfThemAnswer_AllKeepTheirVotes() => Assert.Null(VoterPolicy.Next(
         Nodes(10, voting: 10).ConvertAll(node => node with { Answers = NumberOf(node) <= 6 }), wanted: 7));
 

@@ -19,6 +19,21 @@ public sealed class ClusterTrackerTests
     }
 
     [Fact]
+    public async Task Follow_OtherPartsChange_CallsBackOnlyForItsOwn()
+    {
+        await using var state = await TestState.StartAsync();
+        var calls = 0;
+        state.Tracker.Follow(now => now.Members, () => calls++);
+
+        await state.LeaderAsync(term: 1);
+        await state.SetMemberAsync(MemberState.Online);
+        await state.LeaderAsync(term: 2);
+        await state.LeaderAsync(term: 3);
+
+        Assert.Equal(1, calls);
+    }
+
+    [Fact]
     public async Task WaitFor_LastChangeIsOfAnotherProgramsKey_DoesNotWaitForEver()
     {
         await using var state = await TestState.StartAsync();
