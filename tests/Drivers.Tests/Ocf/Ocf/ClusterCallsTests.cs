@@ -68,7 +68,8 @@ public sealed class ClusterCallsTests : IDisposable
             }
         }
         Assert.Empty(unanswered.Except(Unanswered));
-        Assert.Empty(Unanswered.Except(unanswered));
+        // Some of the agents come with packages that a machine may lack, as controld with Pacemaker's daemons.
+        Assert.Empty(Unanswered.Intersect(calls).Except(unanswered));
     }
 
     [Fact]
