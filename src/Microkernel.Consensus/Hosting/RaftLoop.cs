@@ -40,7 +40,9 @@ internal sealed class RaftLoop
     public bool Post(Action action) => _queue.Add(action);
 
     /// <summary>Hands the state machine a message. What comes with each entry needs no action made for it.</summary>
-    public void Receive(Message message) => _queue.Add(message);
+    /// <remarks>A mere sign of life matters only to the next tick, and is processed before it.</remarks>
+    public void Receive(Message message) =>
+        _queue.Add(message, wakes: message.HeartbeatResult is not { ReadSequence: 0 });
 
     /// <summary>Hands the desk a proposal; false when the loop has ended.</summary>
     public bool Propose(PendingProposal proposal) => _queue.Add(proposal);

@@ -24,7 +24,9 @@ internal sealed class WorkQueue<T>
     }
 
     /// <summary>Adds an item; false when the queue is closed.</summary>
-    public bool Add(T item)
+    /// <param name="item">The item.</param>
+    /// <param name="wakes">False lets it wait for the next item, or for the taker's timeout.</param>
+    public bool Add(T item, bool wakes = true)
     {
         lock (_lock)
         {
@@ -36,7 +38,11 @@ internal sealed class WorkQueue<T>
             _items.Add(item);
         }
 
-        _taker.Wake();
+        if (wakes)
+        {
+            _taker.Wake();
+        }
+
         return true;
     }
 

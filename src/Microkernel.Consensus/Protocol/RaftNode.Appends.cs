@@ -10,6 +10,13 @@ internal sealed partial class RaftNode
 {
     private long _leaderHeardTick;
 
+    /// <summary>
+    /// How many of the next ticks can cause nothing: those of the leader's pause, or one after the leader was heard.
+    /// </summary>
+    public int QuietTicks => LeaderId == 0 || IsLeader
+        ? 0
+        : (int)Math.Max(0, Math.Max(_leaderPauseEndsTick, _leaderHeardTick + 1) - _now);
+
     private long LeaderSilenceTicks => _now - Math.Max(_leaderHeardTick, _leaderPauseEndsTick);
 
     private bool HearsLeader => LeaderId != 0 && LeaderSilenceTicks < ElectionTicks;

@@ -20,9 +20,6 @@ internal sealed partial class RaftNode
     /// <summary>On a learner: until when the leader has said that it sends no heartbeat.</summary>
     private long _leaderPauseEndsTick;
 
-    /// <summary>On a learner: how many of the next ticks can cause nothing, since its leader pauses.</summary>
-    public int QuietTicks => LeaderId == 0 || IsLeader ? 0 : (int)Math.Max(0, _leaderPauseEndsTick - _now);
-
     /// <summary>The pause that a heartbeat offers; a learner takes it by repeating it in its answer.</summary>
     private uint PauseFor(Peer peer) => peer.MayPause ? (uint)_options.LearnerPauseTicks : 0;
 

@@ -41,6 +41,17 @@ public sealed class ManyLearnersTests
         Assert.Equal(_group[1].Log.Committed, _group[id].Log.Committed);
     });
 
+    [Fact]
+    public void Voter_MaySleepThroughOneTick_OnlyAfterItHeardTheLeader()
+    {
+        Tick();
+        Assert.Equal((0, 1), (_group[1].QuietTicks, _group[2].QuietTicks));
+
+        _group[2].Tick();
+
+        Assert.Equal((0, false, true), (_group[2].QuietTicks, _group[2].HasReady, _group[2].HasQuorum));
+    }
+
     [Theory]
     [InlineData(1, 2, nameof(LinkNeed.Always))]
     [InlineData(1, 9, nameof(LinkNeed.OnDemand))]
