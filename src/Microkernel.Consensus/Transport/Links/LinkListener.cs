@@ -37,10 +37,8 @@ internal sealed class LinkListener : IConnectionListener, IMemoryPoolFeature
         _links = links;
         MemoryPool = pools.Create();
 
-        // The thread of the pool that has the bytes also parses them, instead of waking another. No call waits for
-        // that thread: HTTP/2 runs each in a work item of its own.
-        _connections = new SocketConnectionContextFactory(
-            new SocketConnectionFactoryOptions { UnsafePreferInlineScheduling = true }, logger);
+        // No inline scheduling: it would send each frame by itself, a hundred packets for a hundred watches.
+        _connections = new SocketConnectionContextFactory(new SocketConnectionFactoryOptions(), logger);
     }
 
     public EndPoint EndPoint { get; }
