@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microkernel.Cli.Failures;
+using Microkernel.Rpc;
 using Microkernel.Security.Tls;
 using Microkernel.V1;
 
@@ -35,6 +36,15 @@ internal sealed class ClusterConnection(
 
     /// <summary>Gets the servers, as they were named.</summary>
     public IReadOnlyList<ServerAddress> Servers => servers;
+
+    /// <summary>Connects to this host's core while the command has other work. A failure shows in its call.</summary>
+    public void ConnectAhead(CancellationToken cancellation)
+    {
+        if (servers is [{ EndPoint: UnixDomainSocketEndPoint } local])
+        {
+            _ = LookAsync(local, cancellation);
+        }
+    }
 
     /// <summary>Makes a call that ends with one answer.</summary>
     /// <param name="call">Starts the call.</param>
@@ -213,8 +223,9 @@ internal sealed class ClusterConnection(
         var began = time.GetTimestamp();
         try
         {
-            return await run(ChannelTo(server)
-                .CreateCallInvoker(), new CallOptions(Headers(server), cancellationToken: cancellation));
+            return await run(
+                new UntypedCallInvoker(ChannelTo(server).CreateCallInvoker()),
+                new CallOptions(Headers(server), cancellationToken: cancellation));
         }
         catch (RpcException e)
         {
