@@ -2,7 +2,6 @@ using Microkernel.Import.Cib;
 using Microkernel.Import.CorosyncConf;
 using Microkernel.Import.Shell;
 using Microkernel.Import.Sources;
-using Microkernel.Model;
 using static Microkernel.Import.ImportSeverity;
 
 namespace Microkernel.Import.PcsScript;
@@ -135,8 +134,8 @@ internal static class PcsScriptImporter
             {
                 context.Say(
                     ChangedMeaning, primitive, primitive.Title,
-                    "pcs added the timeouts that the agent advises, which the script lacks; here operationTimeout of the Cluster counts"
-                        + $" ({DurationText.Format(Defaults.OperationTimeout)} by default): set those that `mkctl agent show` lists,"
+                    "pcs added the timeouts that the agent advises, which the script lacks; they count here too,"
+                        + " unless the Cluster has an operationTimeout: then set those that `mkctl agent show` lists,"
                         + " or import the file of `pcs cluster cib`");
             }
         }
