@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Google.Protobuf;
 
 namespace Microkernel.Model;
@@ -17,27 +16,6 @@ public static class ObjectCodec
 
     /// <summary>Returns the key of an object of this kind and name.</summary>
     public static string Key(Kind kind, string name) => $"{Prefix}{kind.Name}/{name}";
-
-    /// <summary>Takes a key apart; false when it is not the key of an object.</summary>
-    public static bool TryParseKey(string key, [NotNullWhen(true)] out Kind? kind, out string name)
-    {
-        kind = null;
-        name = string.Empty;
-        if (!key.StartsWith(Prefix, StringComparison.Ordinal))
-        {
-            return false;
-        }
-
-        var rest = key.AsSpan(Prefix.Length);
-        var slash = rest.IndexOf('/');
-        if (slash <= 0 || slash == rest.Length - 1 || !Kinds.TryGet(rest[..slash].ToString(), out kind))
-        {
-            return false;
-        }
-
-        name = rest[(slash + 1)..].ToString();
-        return true;
-    }
 
     /// <summary>Returns the binary form that the store keeps.</summary>
     public static byte[] Encode(V1.Object @object) => @object.ToByteArray();

@@ -29,8 +29,4 @@ public static class SpecExtensions
 
     /// <summary>Returns whether instances depend only on what runs on their own node.</summary>
     public static bool EffectiveInterleave(this CloneSpec clone) => !clone.HasInterleave || clone.Interleave;
-
-    /// <summary>Returns what a device calls a node: its entry in the host map, else the node's name.</summary>
-    public static string PlugOf(this FenceDeviceSpec device, string node) =>
-        device.HostMap.TryGetValue(node, out var plug) ? plug : node;
 }

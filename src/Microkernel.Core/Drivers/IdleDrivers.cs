@@ -18,25 +18,17 @@ internal sealed partial class IdleDrivers(
 
     private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(100));
     private HashSet<DriverConnection> _needed = [];
-    private long _seenRevision = -1;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         drivers.Changed += _signal.Set;
-        tracker.Changed += () =>
-        {
-            if (tracker.Current.ObjectsRevision != Volatile.Read(ref _seenRevision))
-            {
-                _signal.Set();
-            }
-        };
+        tracker.Follow(now => now.ObjectsRevision, _signal.Set);
         return options.DriverIdle is null ? Task.CompletedTask : base.StartAsync(cancellationToken);
     }
 
     protected override async Task TurnAsync(CancellationToken ct)
     {
         var snapshot = tracker.Current;
-        Volatile.Write(ref _seenRevision, snapshot.ObjectsRevision);
         var able = drivers.Drivers.Where(driver => driver is { State: DriverState.Active, Handshake.CanIdle: true })
             .ToList();
         var needed = able.Where(driver => DriverDemand.IsNeeded(driver.Handshake!, snapshot, self.Node)).ToHashSet();

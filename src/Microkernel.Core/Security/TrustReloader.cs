@@ -70,8 +70,6 @@ internal sealed partial class TrustReloader : BackgroundService
                 LogFailed(_logger, e.Message);
             }
             await _signal.WaitAsync(TurnInterval, _time, stoppingToken).Ended();
-            // Many changes of the store come together; none of these is in a hurry.
-            await Task.Delay(TimeSpan.FromMilliseconds(100), _time, stoppingToken).Ended();
         }
     }
 

@@ -35,8 +35,6 @@ internal struct KeyCursor
 
     public readonly KeyVersion Current => _leaf.Heads[_at];
 
-    public readonly byte[] CurrentKey => _leaf.Keys[_at];
-
     public bool MoveNext()
     {
         _at++;

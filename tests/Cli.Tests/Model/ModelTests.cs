@@ -34,16 +34,11 @@ public class ModelTests
     }
 
     [Fact]
-    public void ObjectCodec_Key_ComesApartAgain()
+    public void ObjectCodec_Key_NamesKindAndObject()
     {
         var o = new V1.Object { Metadata = new() { Name = "web" }, Resource = new() };
 
         Assert.Equal("/microkernel/objects/Resource/web", ObjectCodec.Key(o));
-        Assert.True(ObjectCodec.TryParseKey(ObjectCodec.Key(o), out var kind, out var name));
-        Assert.Equal(("Resource", "web"), (kind.Name, name));
-        Assert.All(
-            ["/microkernel/objects/Resource/", "/microkernel/objects/Pod/a", "/other", "/microkernel/objects/Resource"],
-            key => Assert.False(ObjectCodec.TryParseKey(key, out _, out _)));
     }
 
     [Fact]

@@ -45,9 +45,4 @@ internal sealed record DriverManifest
 
     /// <summary>Whether any limit is set.</summary>
     public bool HasLimits => MemoryBytesMax is not null || ProcessorsMax is not null || ProcessesMax is not null;
-
-    /// <summary>Whether both start the same process in the same way.</summary>
-    public bool StartsLike(DriverManifest other) =>
-        Program == other.Program && Arguments.SequenceEqual(other.Arguments) &&
-        Environment.OrderBy(pair => pair.Key).SequenceEqual(other.Environment.OrderBy(pair => pair.Key));
 }
