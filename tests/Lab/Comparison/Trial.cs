@@ -19,7 +19,9 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
     private const int CommandsPerHost = 10;
     private const string PidFile = "/run/httpd.pid", Noticed = "/run/noticed";
 
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5), Rest = TimeSpan.FromSeconds(20);
+    /// <summary>What follows a start is over by then, and the rest holds each duty of a minute once.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(30), Rest = TimeSpan.FromSeconds(60);
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     /// <summary>Seconds from a start to the next kill: spread evenly over the 10 s between two monitors.</summary>

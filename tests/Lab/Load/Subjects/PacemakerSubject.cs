@@ -11,6 +11,8 @@ public sealed class PacemakerSubject : ISubject
     private const string Service = "corosync", Membership = "A new membership (";
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
 
+    private static readonly string[] Programs = ["/usr/sbin/corosync", "/usr/sbin/pacemakerd", "/usr/sbin/crm_mon"];
+
     private PacemakerSubject(Lab lab)
     {
         Lab = lab;
@@ -29,8 +31,8 @@ public sealed class PacemakerSubject : ISubject
     /// <summary>Returns what is missing to run them, in words for the user; null when nothing is.</summary>
     public static string? Missing() =>
         !Environment.IsPrivilegedProcess ? "Pacemaker runs as a user of its own: run this as root."
-        : !File.Exists("/usr/sbin/corosync") || !File.Exists("/usr/sbin/pacemakerd")
-            ? "Debian's packages corosync and pacemaker are not installed."
+        : !Programs.All(File.Exists)
+            ? "It needs Debian's packages corosync, pacemaker and pacemaker-cli-utils."
             : null;
 
     /// <summary>Builds the lab and forms the cluster; its web service is declared.</summary>
