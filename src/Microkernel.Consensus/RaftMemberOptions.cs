@@ -70,7 +70,8 @@ public sealed class RaftMemberOptions
     public int MaxPendingRequests { get; set; } = 10_000;
 
     /// <summary>
-    /// A snapshot is taken after so many entries, at least 1, once the log is as large as the state. Default: 20 000.
+    /// A snapshot is taken after so many entries, at least 1, once the log is a quarter as large as the state. Default:
+    /// 20 000.
     /// </summary>
     public int SnapshotThresholdEntries { get; set; } = 20_000;
 

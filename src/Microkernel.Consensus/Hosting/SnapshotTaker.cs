@@ -14,6 +14,11 @@ internal sealed class SnapshotTaker(
     /// <summary>What an entry costs besides its bytes: the work of applying it again after a start.</summary>
     private const int EntryOverheadBytes = 256;
 
+    /// <summary>
+    /// A snapshot writes the whole state: the log may grow to this part of it first, so that a write stays cheap.
+    /// </summary>
+    private const int StatePart = 4;
+
     private long _stateBytes;
     private ulong _lastIndex;
     private long _entries;
@@ -39,8 +44,7 @@ internal sealed class SnapshotTaker(
     public void TakeIfDue(IStateMachine stateMachine, Position position, Configuration configuration)
     {
         var isLong = _entries >= options.SnapshotThresholdEntries || _bytes >= options.SnapshotThresholdBytes;
-        // A snapshot writes the whole state: the log grows as large first, so that a write stays cheap.
-        var isWorthIt = _bytes + (_entries * EntryOverheadBytes) >= Interlocked.Read(ref _stateBytes);
+        var isWorthIt = _bytes + (_entries * EntryOverheadBytes) >= Interlocked.Read(ref _stateBytes) / StatePart;
         if (!isLong || !isWorthIt || !_writing.IsCompleted || position.Index <= _lastIndex)
         {
             return;
