@@ -41,6 +41,9 @@ internal sealed class FenceAgentClass : IAgentClass<IFenceAgent>, IDisposable
 
     public string Name => "fence";
 
+    /// <summary>What the programs fence_NAME are run with.</summary>
+    public AgentEnvironment Environment { get; init; } = new();
+
     public IEnumerable<string> List() =>
         _folders.SelectMany(AgentFiles.List).Where(IsAgent)
             .Concat(_externalFolders.SelectMany(AgentFiles.List).Select(plugin => ExternalPrefix + plugin))
@@ -63,7 +66,8 @@ internal sealed class FenceAgentClass : IAgentClass<IFenceAgent>, IDisposable
         }
 
         return IsAgent(program) && FileOf(program, _folders) is { } path
-            ? new FenceAgent(agent, new FenceProgram(agent, path, _metadata, _provenScripts), _session, _time)
+            ? new FenceAgent(
+                agent, new FenceProgram(agent, path, _metadata, _provenScripts, Environment), _session, _time)
             : null;
     }
 

@@ -16,9 +16,20 @@ var externalDirectories = new Option<string[]>("--external-dir")
     DefaultValueFactory = _ => ["/usr/lib/stonith/plugins/external", "/usr/lib64/stonith/plugins/external"],
 };
 
+var passedVariables = new Option<string[]>("--pass-env")
+{
+    Description = "Variable of this program that fence agents get too, as https_proxy. May be given several times.",
+    HelpName = "NAME",
+    DefaultValueFactory = _ => [],
+};
+
 var builder = new DriverHostBuilder("fencing", "Runs fence agents for Microkernel.");
 builder.AddOption(agentDirectories);
 builder.AddOption(externalDirectories);
+builder.AddOption(passedVariables);
 builder.AddFencing(setup => new FenceAgentClass(
-    setup.Value(agentDirectories), setup.Value(externalDirectories), setup.Session, setup.Time));
+    setup.Value(agentDirectories), setup.Value(externalDirectories), setup.Session, setup.Time)
+{
+    Environment = new(setup.Value(passedVariables)),
+});
 return await builder.AllowIdle().RunAsync(args);

@@ -65,6 +65,14 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
     {
         var parameters = new Dictionary<string, string>(operation.Parameters.Values, StringComparer.Ordinal);
         AgentTimeouts.Lift(parameters, traits, operation.Timeout);
+
+        // fence_pve takes nodename for the hypervisor, unless it is to search for the guest.
+        if (traits.Parameters.Contains("pve_node_auto")
+            && !parameters.Keys.Any(key => key.Replace('-', '_') is "nodename" or "node_name" or "pve_node"))
+        {
+            parameters.TryAdd("pve_node_auto", "1");
+        }
+
         if (operation.Node.Length == 0)
         {
             return parameters;
@@ -160,7 +168,8 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
             }
 
             var failed = !off.Succeeded;
-            if (failed || deadline.IsCancellationRequested)
+            var mayBeStopping = traits.FailsWhileStopping && status.FoundNoStatus;
+            if ((failed && !mayBeStopping) || deadline.IsCancellationRequested)
             {
                 return Unverified(off, status, failed);
             }
@@ -171,7 +180,7 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
             }
             catch (OperationCanceledException)
             {
-                return Unverified(off, status, failed: false);
+                return Unverified(off, status, failed);
             }
         }
     }

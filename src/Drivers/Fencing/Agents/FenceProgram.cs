@@ -12,7 +12,8 @@ namespace Microkernel.Drivers.Fencing.Agents;
 /// <param name="provenScripts">Agents without a description that were seen to tell actions apart, with the date of
 /// their file then.</param>
 internal sealed class FenceProgram(
-    string name, string path, AgentMetadataCache metadata, ConcurrentDictionary<string, DateTime> provenScripts)
+    string name, string path, AgentMetadataCache metadata, ConcurrentDictionary<string, DateTime> provenScripts,
+    AgentEnvironment environment)
 {
     private static readonly TimeSpan MetadataTimeout = TimeSpan.FromSeconds(20);
 
@@ -57,14 +58,19 @@ internal sealed class FenceProgram(
         string action, IReadOnlyDictionary<string, string> parameters, IEnumerable<string> secrets,
         CancellationToken deadline)
     {
-        secrets = [.. secrets];
-        var result = await Tool.RunAsync(
-            new ToolRun { Path = path, Input = Input(action, parameters), SeparateOutput = true, Secrets = secrets },
-            deadline);
-        return new FenceReply(result, new SecretMask(secrets));
+        secrets = [.. secrets, .. environment.Passed];
+        var run = new ToolRun
+        {
+            Path = path,
+            Input = Input(action, parameters),
+            Environment = environment.Variables,
+            SeparateOutput = true,
+            Secrets = secrets,
+        };
+        return new FenceReply(await Tool.RunAsync(run, deadline), new SecretMask(secrets));
     }
 
-    private static string Input(string action, IReadOnlyDictionary<string, string> parameters)
+    private string Input(string action, IReadOnlyDictionary<string, string> parameters)
     {
         var input = new StringBuilder().Append("action=").Append(action).Append('\n');
         foreach (var (name, value) in parameters.OrderBy(pair => pair.Key, StringComparer.Ordinal))
@@ -75,7 +81,8 @@ internal sealed class FenceProgram(
                     $"parameters[\"{name}\"]", "expected one line: fence agents read a line a parameter");
             }
 
-            if (!ActionNames.Contains(name))
+            if (!ActionNames.Contains(name)
+                && !(action == "status" && KnownAgents.FalsifiesStatus(Path.GetFileName(path), name)))
             {
                 input.Append(name).Append('=').Append(value).Append('\n');
             }

@@ -7,6 +7,7 @@ namespace Microkernel.Drivers.Fencing.Agents;
 internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
 {
     private const int BadArguments = 2;
+    private const int StatusUnknown = 8;
     private const int PasswordMissing = 10;
     private const int PrivilegesMissing = 11;
     private const int StatusOff = 2;
@@ -21,6 +22,9 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
     /// <summary>Whether the agent refuses for good: wrong arguments, no password, no privilege.</summary>
     public bool IsRefusal =>
         !result.TimedOut && result.ExitCode is BadArguments or PasswordMissing or PrivilegesMissing;
+
+    /// <summary>Whether the agent found the node neither on nor off.</summary>
+    public bool FoundNoStatus => !result.TimedOut && result.ExitCode == StatusUnknown;
 
     /// <summary>Whether the agent found the node on, and saw it go off.</summary>
     public bool SawItGoOff =>

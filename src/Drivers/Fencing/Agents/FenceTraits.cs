@@ -38,10 +38,13 @@ internal sealed class FenceTraits(string program, Agent description)
     /// <summary>
     /// Whether a device with this agent can never free a lost node's resources, whatever is declared.
     /// </summary>
-    public bool IsUseless => NoProof is not null && !KnownAgents.IsForTests(program);
+    public bool IsUseless => NoProof is not null && !KnownAgents.MayBeTrusted(program);
 
     /// <inheritdoc cref="KnownAgents.ReadsUnknownAsOff"/>
     public bool ReadsUnknownAsOff => KnownAgents.ReadsUnknownAsOff(program);
+
+    /// <inheritdoc cref="KnownAgents.FailsWhileStopping"/>
+    public bool FailsWhileStopping => KnownAgents.FailsWhileStopping(program);
 
     /// <inheritdoc cref="KnownAgents.NeedsItsTimeouts"/>
     public bool NeedsItsTimeouts => KnownAgents.NeedsItsTimeouts(program);

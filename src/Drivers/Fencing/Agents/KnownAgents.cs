@@ -1,6 +1,6 @@
 namespace Microkernel.Drivers.Fencing.Agents;
 
-/// <summary>What agents do that their metadata do not say, as read in fence-agents 4.12.</summary>
+/// <summary>What agents do that their metadata do not say, as read in fence-agents 4.12 and later.</summary>
 internal static class KnownAgents
 {
     /// <summary>
@@ -11,11 +11,19 @@ internal static class KnownAgents
         "fence_sbd" => "reads back the message that it wrote to the disk, whether or not the node obeys it",
         "fence_crosslink" => "takes a node that does not answer a ping for off",
         "fence_dummy" => "reads back a file that it wrote",
+        "fence_aws_vpc_net" => "says off of an instance whose network is cut, which can still write to its volumes",
         _ => null,
     };
 
-    /// <summary>Whether it is meant for tests, where an operator may declare it trusted.</summary>
-    public static bool IsForTests(string program) => program == "fence_dummy";
+    /// <summary>Whether an operator may trust it all the same: in tests, or where no disk is shared.</summary>
+    public static bool MayBeTrusted(string program) => program is "fence_dummy" or "fence_aws_vpc_net";
+
+    /// <summary>Whether a parameter makes its status say "off" of a machine that has only lost its network.</summary>
+    public static bool FalsifiesStatus(string program, string parameter) =>
+        program == "fence_azure_arm" && parameter is "network-fencing" or "network_fencing";
+
+    /// <summary>Whether each of its actions fails while the machine is between on and off.</summary>
+    public static bool FailsWhileStopping(string program) => program is "fence_aws" or "fence_gce";
 
     /// <summary>
     /// Whether it takes nothing away from the node. Those for OpenStack only tell Nova that the host is down.
