@@ -15,7 +15,8 @@ internal sealed partial class AuthenticationGrpcService(
     PasswordProcess? passwords, OpenIdClient? provider, TimeSpan sessionLifetime, TimeProvider time, ILogger logger)
     : AuthenticationService.AuthenticationServiceBase, IDisposable
 {
-    private readonly AttemptLimit _attempts = new(time);
+    // Counted apart: passwords are the way in while the provider fails.
+    private readonly AttemptLimit _passwordAttempts = new(time), _providerAttempts = new(time);
 
     private OpenIdClient Provider => provider ?? throw DriverErrors.Precondition("this node knows no OpenID provider");
 
@@ -41,7 +42,7 @@ internal sealed partial class AuthenticationGrpcService(
         return new CheckPasswordResponse
         {
             Account = await AttemptAsync(
-                request.Name, request.Origin,
+                _passwordAttempts, request.Name, request.Origin,
                 () => passwords.CheckAsync(request.Name, request.Password, request.Origin)),
         };
     }
@@ -71,7 +72,8 @@ internal sealed partial class AuthenticationGrpcService(
         return new FinishOpenIdResponse
         {
             Account = await AttemptAsync(
-                "", request.Origin, () => client.FinishAsync(request.Code, request.Verifier, request.RedirectUri)),
+                _providerAttempts, "", request.Origin,
+                () => client.FinishAsync(request.Code, request.Verifier, request.RedirectUri)),
         };
     }
 
@@ -81,9 +83,10 @@ internal sealed partial class AuthenticationGrpcService(
         provider?.Dispose();
     }
 
-    private async Task<Account> AttemptAsync(string name, string origin, Func<Task<Person>> check)
+    private async Task<Account> AttemptAsync(
+        AttemptLimit attempts, string name, string origin, Func<Task<Person>> check)
     {
-        if (_attempts.TryBegin(name, origin) is { } wait)
+        if (attempts.TryBegin(name, origin) is { } wait)
         {
             throw DriverErrors.Exhausted(
                 $"too many failed attempts: try again in {Math.Ceiling(wait.TotalMinutes)} min");
@@ -92,7 +95,7 @@ internal sealed partial class AuthenticationGrpcService(
         try
         {
             var person = await check();
-            _attempts.Succeeded(name, origin);
+            attempts.Succeeded(name, origin);
             LogAccepted(logger, origin, person.Name, person.Role);
             return new Account
             {
@@ -104,6 +107,12 @@ internal sealed partial class AuthenticationGrpcService(
         }
         catch (RefusalException refusal)
         {
+            // A password always counts: one module of PAM may have judged it before another one failed.
+            if (refusal.Code == StatusCode.Unavailable && attempts == _providerAttempts)
+            {
+                attempts.Succeeded(name, origin);
+            }
+
             LogRefused(logger, origin, refusal.Reason);
             throw new RpcException(new Status(refusal.Code, refusal.Message));
         }

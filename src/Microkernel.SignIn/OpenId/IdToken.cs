@@ -21,22 +21,7 @@ internal static class IdToken
     public static async Task<JsonElement> ReadAsync(
         string token, JsonWebKeySet keys, string issuer, string clientId, string nonce, DateTimeOffset now)
     {
-        var result = await new JsonWebTokenHandler().ValidateTokenAsync(token, new TokenValidationParameters
-        {
-            ValidIssuer = issuer,
-            ValidAudience = clientId,
-            IgnoreTrailingSlashWhenValidatingAudience = false,
-            ValidAlgorithms = Algorithms,
-            IssuerSigningKeys = keys.GetSigningKeys(),
-            LifetimeValidator = (from, until, _, _) =>
-                until > now.UtcDateTime - ClockTolerance && !(from > now.UtcDateTime + ClockTolerance),
-        });
-        if (!result.IsValid)
-        {
-            throw Invalid(result.Exception.Message);
-        }
-
-        var claims = JsonElement.Parse(Base64Url.DecodeFromChars(((JsonWebToken)result.SecurityToken).EncodedPayload));
+        var claims = await VerifyAsync(token, keys, issuer, clientId, now, mustExpire: true);
         if (claims.Text("nonce") != nonce)
         {
             throw Invalid("it is of another sign-in (nonce)");
@@ -50,7 +35,31 @@ internal static class IdToken
         return string.IsNullOrEmpty(claims.Text("sub")) ? throw Invalid("it names nobody (sub)") : claims;
     }
 
+    /// <summary>Returns the claims of what the provider has signed for this client, as its user info may be.</summary>
+    /// <exception cref="RefusalException">It has not, or it has expired.</exception>
+    public static async Task<JsonElement> VerifyAsync(
+        string token, JsonWebKeySet keys, string issuer, string clientId, DateTimeOffset now, bool mustExpire)
+    {
+        var result = await new JsonWebTokenHandler().ValidateTokenAsync(token, new TokenValidationParameters
+        {
+            ValidIssuer = issuer,
+            ValidAudience = clientId,
+            IgnoreTrailingSlashWhenValidatingAudience = false,
+            ValidAlgorithms = Algorithms,
+            IssuerSigningKeys = keys.GetSigningKeys(),
+            LifetimeValidator = (from, until, _, _) =>
+                (until is null ? !mustExpire : until > now.UtcDateTime - ClockTolerance)
+                && !(from > now.UtcDateTime + ClockTolerance),
+        });
+        if (!result.IsValid)
+        {
+            throw Invalid(result.Exception.Message);
+        }
+
+        return JsonElement.Parse(Base64Url.DecodeFromChars(((JsonWebToken)result.SecurityToken).EncodedPayload));
+    }
+
     private static RefusalException Invalid(string reason) => new(
         StatusCode.Unauthenticated, "the provider's answer is not valid: the log of microkernel-signin says why",
-        $"the ID token is not valid: {reason}");
+        $"the ID token or the signed user info is not valid: {reason}");
 }

@@ -18,6 +18,14 @@ internal static class JsonFields
         _ => [],
     };
 
+    /// <summary>Tells whether a field says no; some providers write that as a text.</summary>
+    public static bool IsFalse(this JsonElement json, string name) =>
+        Find(json, name).ValueKind == JsonValueKind.False || json.Text(name) == "false";
+
+    /// <summary>Dots lead into objects, unless a field has the whole name, as one that is a URL.</summary>
     private static JsonElement Find(JsonElement json, string name) =>
-        json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var value) ? value : default;
+        json.ValueKind != JsonValueKind.Object ? default
+        : json.TryGetProperty(name, out var value) ? value
+        : name.Split('.', 2) is [var outer, var inner] ? Find(Find(json, outer), inner)
+        : default;
 }

@@ -17,7 +17,7 @@ namespace Microkernel.SignIn.OpenId;
 /// </summary>
 internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler handler, TimeProvider time) : IDisposable
 {
-    private const int AnswerBytesMax = 1 << 20, RandomBytes = 32;
+    private const int AnswerBytesMax = 1 << 20, RandomBytes = 32, DescriptionLengthMax = 500;
 
     /// <summary>Strangers can begin sign-ins, and shall not make this node ask the provider each time.</summary>
     private static readonly TimeSpan DiscoveryLifetime = TimeSpan.FromSeconds(10);
@@ -56,7 +56,7 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
         {
             var tokens = await RedeemAsync(provider, code, verifier, redirectUri);
             // Sign-ins are rare: with fresh keys for each, the provider may change them at any time.
-            var keys = new JsonWebKeySet((await GetAsync(provider.KeysUrl)).GetRawText());
+            var keys = new JsonWebKeySet(await GetAsync(provider.KeysUrl));
             var claims = await IdToken.ReadAsync(
                 tokens.Text("id_token") ?? throw new FormatException("it gave no ID token"), keys, provider.Issuer,
                 options.ClientId,
@@ -66,7 +66,9 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
             if (claims.Texts(options.GroupsClaim).Count == 0 && provider.UserInfoUrl is { } url
                 && tokens.Text("access_token") is { } access)
             {
-                more = await GetAsync(url, access);
+                var info = (await GetAsync(url, access)).Trim();
+                more = info.StartsWith('{') ? JsonElement.Parse(info) : await IdToken.VerifyAsync(
+                    info, keys, provider.Issuer, options.ClientId, time.GetUtcNow(), mustExpire: false);
                 if (more.Text("sub") != subject)
                 {
                     throw new FormatException("its user info is of another user than its ID token");
@@ -76,14 +78,7 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
                 .Select(claim => claims.Text(claim) ?? more.Text(claim))
                 .FirstOrDefault(Person.IsName)
                     ?? throw new FormatException($"neither {options.NameClaim}, email nor sub can be a name");
-            List<string> groups = [.. claims.Texts(options.GroupsClaim), .. more.Texts(options.GroupsClaim)];
-            return options.Groups.RoleOf(groups.Contains) is { } role
-                ? new Person(name, role, Person.IsName(subject) ? subject : "")
-                : throw new RefusalException(
-                    StatusCode.PermissionDenied, $"{name} is in no group that has a role in this cluster",
-                    $"{name} has [{string.Join(", ", groups.Where(Person.IsName))}] in the claim {options.GroupsClaim}: "
-                        +
-                    $"expected one of {string.Join(", ", options.Groups.Rules)}");
+            return new Person(name, RoleOf(name, claims, more), Person.IsName(subject) ? subject : "");
         });
 
     public void Dispose() => _http.Dispose();
@@ -94,6 +89,34 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
 
     /// <summary>Ties the ID token to the browser that began, also where the provider ignores PKCE.</summary>
     private static string NonceOf(string verifier) => Hash($"nonce {verifier}");
+
+    private string RoleOf(string name, JsonElement claims, JsonElement userInfo)
+    {
+        var claim = options.GroupsClaim;
+        if (claim == "email" && (claims.IsFalse("email_verified") || userInfo.IsFalse("email_verified")))
+        {
+            var unverified = $"{Label} has not verified the mail address of {name}";
+            throw new RefusalException(StatusCode.PermissionDenied, unverified, unverified);
+        }
+
+        // Keycloak writes a group as its path. Elsewhere a name with a slash is another group.
+        var hasPaths = options.Issuer.Contains("/realms/", StringComparison.Ordinal);
+        List<string> groups = [.. claims.Texts(claim), .. userInfo.Texts(claim)];
+        if (options.Groups.RoleOf(one => groups.Contains(one) || (hasPaths && groups.Contains($"/{one}"))) is { } role)
+        {
+            return role;
+        }
+
+        throw claims.Text($"_claim_names.{claim}") is not null
+            ? new RefusalException(
+                StatusCode.PermissionDenied, $"{Label} has not sent the groups of {name}, who may be in too many",
+                $"the claim {claim} of {name} only refers to another service: have the provider send just the groups"
+                    + " that are assigned to this client, or use its roles with --oidc-groups-claim roles")
+            : new RefusalException(
+                StatusCode.PermissionDenied, $"{name} is in no group that has a role in this cluster",
+                $"{name} has [{string.Join(", ", groups.Where(Person.IsName))}] in the claim {claim}: "
+                    + $"expected one of {string.Join(", ", options.Groups.Rules)}");
+    }
 
     private async Task<T> WithProviderAsync<T>(Func<OpenIdProvider, Task<T>> work)
     {
@@ -124,7 +147,8 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
 
     private async Task<OpenIdProvider> DiscoverAsync() =>
         OpenIdProvider.Read(
-            await GetAsync($"{options.Issuer.TrimEnd('/')}/.well-known/openid-configuration"), options.Issuer);
+            JsonElement.Parse(await GetAsync($"{options.Issuer.TrimEnd('/')}/.well-known/openid-configuration")),
+            options.Issuer);
 
     private async Task<JsonElement> RedeemAsync(
         OpenIdProvider provider, string code, string verifier, string redirectUri)
@@ -157,15 +181,31 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
         using var response = await _http.SendAsync(request);
         if (response.StatusCode is not (HttpStatusCode.BadRequest or HttpStatusCode.Unauthorized))
         {
-            return await ReadAsync(request, response);
+            return JsonElement.Parse(await ReadAsync(request, response));
         }
 
-        var error = JsonElement.Parse(await response.Content.ReadAsStringAsync()).Text("error");
+        var answer = JsonElement.Parse(await response.Content.ReadAsStringAsync());
+        var error = answer.Text("error");
         var refusal = $"{Label} refuses the sign-in ({(Person.IsName(error) ? error : "without a reason")})";
-        throw new RefusalException(StatusCode.Unauthenticated, refusal, refusal);
+        throw new RefusalException(
+            StatusCode.Unauthenticated, refusal,
+            answer.Text("error_description") is { } why
+                ? $"{refusal}: {ForLog(why, secret, code, verifier)}"
+                : refusal);
     }
 
-    private async Task<JsonElement> GetAsync(string url, string? accessToken = null)
+    /// <summary>Makes one line of a provider's text, which may repeat what it was sent.</summary>
+    private static string ForLog(string text, params string?[] secrets)
+    {
+        foreach (var secret in secrets.Where(secret => !string.IsNullOrEmpty(secret)))
+        {
+            text = text.Replace(secret!, "***", StringComparison.Ordinal);
+        }
+
+        return string.Concat(text.Take(DescriptionLengthMax).Select(sign => char.IsControl(sign) ? ' ' : sign));
+    }
+
+    private async Task<string> GetAsync(string url, string? accessToken = null)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         if (accessToken is not null)
@@ -177,8 +217,8 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
         return await ReadAsync(request, response);
     }
 
-    private static async Task<JsonElement> ReadAsync(HttpRequestMessage request, HttpResponseMessage response) =>
+    private static async Task<string> ReadAsync(HttpRequestMessage request, HttpResponseMessage response) =>
         response.IsSuccessStatusCode
-            ? JsonElement.Parse(await response.Content.ReadAsStringAsync())
+            ? await response.Content.ReadAsStringAsync()
             : throw new HttpRequestException($"{request.RequestUri} answers {(int)response.StatusCode}");
 }

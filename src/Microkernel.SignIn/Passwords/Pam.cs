@@ -11,7 +11,7 @@ internal static unsafe partial class Pam
     private const string Library = "libpam.so.0";
 
     // <security/_pam_types.h>.
-    private const int Success = 0, NewPasswordRequired = 12, ConversationError = 19;
+    private const int Success = 0, DirectoryUnavailable = 9, NewPasswordRequired = 12, ConversationError = 19;
     private const int ItemUser = 2, ItemRemoteHost = 4, ItemFailDelay = 10;
     private const int PromptHidden = 1, PromptVisible = 2;
     private const int DisallowEmptyPassword = 1;
@@ -43,13 +43,13 @@ internal static unsafe partial class Pam
 
             if (status != Success)
             {
-                return new Failure(TextOf(handle, status));
+                return new Failure(TextOf(handle, status), status);
             }
 
             status = CheckAccount(handle, DisallowEmptyPassword);
             if (status != Success)
             {
-                return new Failure(TextOf(handle, status), status == NewPasswordRequired);
+                return new Failure(TextOf(handle, status), status);
             }
 
             // The role is that of the account that was asked for.
@@ -128,8 +128,15 @@ internal static unsafe partial class Pam
 
     /// <summary>Why PAM refuses.</summary>
     /// <param name="Text">In its own words.</param>
-    /// <param name="IsExpired">The password is right, and has to be changed.</param>
-    public sealed record Failure(string Text, bool IsExpired = false);
+    /// <param name="Status">Its code.</param>
+    public sealed record Failure(string Text, int Status = Success)
+    {
+        /// <summary>Whether the password is right, and has to be changed.</summary>
+        public bool IsExpired => Status == NewPasswordRequired;
+
+        /// <summary>Whether a module could not reach its directory.</summary>
+        public bool IsUnavailable => Status == DirectoryUnavailable;
+    }
 
     [StructLayout(LayoutKind.Sequential)]
     private readonly record struct Conversation(nint Function, nint Data);

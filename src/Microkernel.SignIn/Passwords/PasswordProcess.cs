@@ -17,7 +17,7 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
     private const int PasswordBytesMax = 512;
 
     private const int AtOnceMax = 4;
-    private const int Accepted = 0, Refused = 10, Expired = 11;
+    private const int Accepted = 0, Refused = 10, Expired = 11, Unavailable = 12;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
@@ -95,6 +95,7 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
         return Pam.Authenticate(account.Name, password, origin) switch
         {
             null => (Accepted, $"{role} {account.Name}"),
+            { IsUnavailable: true } failure => (Unavailable, $"PAM cannot check {account.Name}: {failure.Text}"),
             var failure => (failure.IsExpired ? Expired : Refused, $"PAM refuses {account.Name}: {failure.Text}"),
         };
     }
@@ -120,7 +121,7 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
                     .ToDictionary(variable => (string)variable.Key, variable => (string?)variable.Value ?? ""),
             };
             var result = await Tool.RunAsync(run, deadline.Token);
-            return result.ExitCode is Accepted or Refused or Expired
+            return result.ExitCode is Accepted or Refused or Expired or Unavailable
                 ? (result.ExitCode, result.StandardOutput.Split('\n')[^1])
                 : (-1, $"the check {result.Ending}: {result.Output}");
         }

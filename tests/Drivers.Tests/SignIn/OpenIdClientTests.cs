@@ -6,7 +6,9 @@ using System.Text.Json.Nodes;
 using Grpc.Core;
 using Microkernel.SignIn;
 using Microkernel.SignIn.OpenId;
+using Microkernel.SignIn.Passwords;
 using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Microkernel.Drivers.Tests.SignIn;
 
@@ -17,20 +19,18 @@ public sealed class OpenIdClientTests : IDisposable
 
     private readonly ManualTime _time = new() { Wall = DateTimeOffset.FromUnixTimeSeconds(1_800_000_000) };
     private readonly Provider _provider = new();
-    private readonly OpenIdClient _client;
+    private OpenIdOptions _options = new(Issuer, "ha")
+    {
+        NameClaim = "preferred_username",
+        GroupsClaim = "groups",
+        Groups = new RoleGroups(RoleGroups.Defaults),
+    };
 
-    public OpenIdClientTests() => _client = new OpenIdClient(
-        new OpenIdOptions(Issuer, "ha")
-        {
-            NameClaim = "preferred_username",
-            GroupsClaim = "groups",
-            Groups = new RoleGroups(RoleGroups.Defaults),
-        },
-        _provider, _time);
+    private OpenIdClient Client => field ??= new OpenIdClient(_options, _provider, _time);
 
     public void Dispose()
     {
-        _client.Dispose();
+        Client.Dispose();
         _provider.Dispose();
     }
 
@@ -135,13 +135,109 @@ public sealed class OpenIdClientTests : IDisposable
         Assert.Equal("admin", (await SignInAsync()).Role);
     }
 
+    [Theory]
+    [InlineData("/realms/office", "operator")]
+    [InlineData("", "viewer")]
+    public async Task Group_AsAPath_CountsAtTheTopOfKeycloakOnly(string realm, string role)
+    {
+        _options = _options with { Issuer = Issuer + realm };
+        _provider.Discovery["issuer"] = Issuer + realm;
+        _provider.Claims["iss"] = Issuer + realm;
+        _provider.Claims["groups"] =
+            new JsonArray("/guests/microkernel-admin", "/microkernel-operator", "microkernel-viewer");
+
+        Assert.Equal(role, (await SignInAsync()).Role);
+    }
+
+    [Theory]
+    [InlineData("realm_access.roles", "realm_access", """{"roles":["microkernel-viewer"]}""")]
+    [InlineData("https://ha.invalid/roles", "https://ha.invalid/roles", """["microkernel-viewer"]""")]
+    public async Task GroupsClaim_WithDots_IsNestedOrOneName(string option, string claim, string value)
+    {
+        _options = _options with { GroupsClaim = option };
+        _provider.Claims[claim] = JsonNode.Parse(value);
+
+        Assert.Equal("viewer", (await SignInAsync()).Role);
+    }
+
+    [Fact]
+    public async Task Groups_TooManyToBeSent_AreNamedAsTheCause()
+    {
+        _provider.Claims.Remove("groups");
+        _provider.Claims["_claim_names"] = new JsonObject { ["groups"] = "src1" };
+
+        Assert.Contains("has not sent the groups", (await RefusalAsync()).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("false")]
+    [InlineData("\"false\"")]
+    public async Task MailAddress_GivesARole_UnlessItIsNotVerified(string no)
+    {
+        _options = _options with { GroupsClaim = "email", Groups = new RoleGroups(["admin=anna@example.org"]) };
+        _provider.Claims["email"] = "anna@example.org";
+        _provider.Claims["email_verified"] = true;
+        Assert.Equal("admin", (await SignInAsync()).Role);
+
+        _provider.Claims["email_verified"] = JsonNode.Parse(no);
+        Assert.Equal(StatusCode.PermissionDenied, (await RefusalAsync()).Code);
+    }
+
+    [Fact]
+    public async Task UserInfo_Signed_IsReadIfItIsForThisClient()
+    {
+        _provider.Claims.Remove("groups");
+        var info =
+            new JsonObject { ["iss"] = Issuer, ["aud"] = "ha", ["sub"] = "17", ["groups"] = "microkernel-admin" };
+        _provider.Answers["/user"] = (HttpStatusCode.OK, _provider.Signed(info));
+        Assert.Equal("admin", (await SignInAsync()).Role);
+
+        info["aud"] = "wiki";
+        _provider.Answers["/user"] = (HttpStatusCode.OK, _provider.Signed(info));
+        Assert.Equal(StatusCode.Unauthenticated, (await RefusalAsync()).Code);
+    }
+
+    [Fact]
+    public async Task Refusal_WithADescription_IsLoggedInOneLineWithoutWhatWasSent()
+    {
+        _provider.Answers["/token"] =
+            (HttpStatusCode.Unauthorized, """{"error":"invalid_client","error_description":"expired\nfor code"}""");
+
+        var refusal = await RefusalAsync();
+
+        Assert.EndsWith("(invalid_client): expired for ***", refusal.Reason, StringComparison.Ordinal);
+        Assert.EndsWith("(invalid_client)", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.ServiceUnavailable, StatusCode.Unavailable)]
+    [InlineData(HttpStatusCode.Unauthorized, StatusCode.ResourceExhausted)]
+    public async Task Provider_FailsAgainAndAgain_PasswordsAreStillChecked(HttpStatusCode answer, StatusCode last)
+    {
+        _provider.Answers["/token"] = (answer, "{}");
+        using var service = new AuthenticationGrpcService(
+            new PasswordProcess(_options.Groups, _time), Client, TimeSpan.FromHours(1), _time, NullLogger.Instance);
+        var codes = new List<StatusCode>();
+        while (codes.Count <= AttemptLimit.PerAddress)
+        {
+            codes.Add((await Assert.ThrowsAsync<RpcException>(() => service.FinishOpenId(new(), null!))).StatusCode);
+        }
+
+        var withoutPassword = service.CheckPassword(new() { Name = "anna" }, null!);
+        _time.Advance(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(last, codes[^1]);
+        Assert.Equal(
+            StatusCode.Unauthenticated, (await Assert.ThrowsAsync<RpcException>(() => withoutPassword)).StatusCode);
+    }
+
     private Task<RefusalException> RefusalAsync() => Assert.ThrowsAsync<RefusalException>(SignInAsync);
 
     private async Task<Person> SignInAsync()
     {
-        var begun = await _client.BeginAsync(Back);
+        var begun = await Client.BeginAsync(Back);
         _provider.Nonce = QueryHelpers.ParseQuery(new Uri(begun.Url).Query)["nonce"].ToString();
-        return await _client.FinishAsync("code", begun.Verifier, Back);
+        return await Client.FinishAsync("code", begun.Verifier, Back);
     }
 
     private sealed class Provider : HttpMessageHandler
@@ -177,6 +273,8 @@ public sealed class OpenIdClientTests : IDisposable
 
         public bool IsDown { get; set; }
 
+        public Dictionary<string, (HttpStatusCode Code, string Text)> Answers { get; } = [];
+
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
@@ -185,7 +283,13 @@ public sealed class OpenIdClientTests : IDisposable
                 throw new HttpRequestException("Connection refused");
             }
 
-            var answer = request.RequestUri!.AbsolutePath switch
+            var path = request.RequestUri!.AbsolutePath.Replace("/realms/office", "", StringComparison.Ordinal);
+            if (Answers.TryGetValue(path, out var given))
+            {
+                return Task.FromResult(new HttpResponseMessage(given.Code) { Content = new StringContent(given.Text) });
+            }
+
+            var answer = path switch
             {
                 "/.well-known/openid-configuration" => Discovery,
                 "/token" => new JsonObject { ["id_token"] = Token(), ["access_token"] = "access" },
@@ -228,6 +332,11 @@ public sealed class OpenIdClientTests : IDisposable
                 claims.Remove("exp");
             }
 
+            return Signed(claims);
+        }
+
+        public string Signed(JsonObject claims)
+        {
             var text = $"{Encode(new JsonObject { ["alg"] = Algorithm })}.{Encode(claims)}";
             var bytes = Encoding.ASCII.GetBytes(text);
             return $"{text}.{Base64Url.EncodeToString(Sign?.Invoke(bytes) ?? _key.SignData(bytes, HashAlgorithmName.SHA256))}";
