@@ -81,6 +81,10 @@ cluster:
   # A core's pod must be back within this time, the pull of its image included; else its node is fenced.
   coreTimeout: 5m
 
+# Name servers of the core and of notifications. ClusterFirstWithHostNet knows Services, but runs in pods, which may
+# be on the node that was lost. Default takes the node's own: choose it unless a notification goes to a Service.
+dnsPolicy: ClusterFirstWithHostNet
+
 # More settings of the core, as in microkerneld.yaml.
 settings: {}
 

@@ -15,11 +15,25 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{ .root.Values.image.repository }}/{{ .name }}:{{ .root.Values.image.tag | default .root.Chart.AppVersion }}
 {{- end }}
 
+{{- /* An address as it stands before a port. */ -}}
+{{- define "microkernel.host" -}}
+{{ if contains ":" . }}[{{ . }}]{{ else }}{{ . }}{{ end }}
+{{- end }}
+
+{{- /* Where the core listens: on IPv6 too if a member has such an address. */ -}}
+{{- define "microkernel.listen" -}}
+{{- $format := "0.0.0.0:%v" }}
+{{- range .members }}{{ if contains ":" (join "," .addresses) }}{{ $format = "'[::]:%v'" }}{{ end }}{{ end }}
+{{- printf $format .port }}
+{{- end }}
+
 {{- /* name=ID@host:port,host:port!witness */ -}}
 {{- define "microkernel.member" -}}
 {{- $port := .port -}}
 {{- $addresses := list -}}
-{{- range .member.addresses }}{{ $addresses = append $addresses (printf "%s:%v" . $port) }}{{ end -}}
+{{- range .member.addresses }}
+{{- $addresses = append $addresses (printf "%s:%v" (include "microkernel.host" .) $port) }}
+{{- end -}}
 {{ .member.name }}={{ .member.id }}@{{ join "," $addresses }}{{ if .member.witness }}!witness{{ end }}
 {{- end }}
 

@@ -6,8 +6,8 @@ metadata:
 data:
   microkerneld.yaml: |
     cluster: {{ .Values.clusterName }}
-    listen: 0.0.0.0:{{ .Values.api.port }}
-    metrics-listen: 0.0.0.0:{{ .Values.monitoring.port }}
+    listen: {{ include "microkernel.listen" (dict "members" .Values.members "port" .Values.api.port) }}
+    metrics-listen: {{ include "microkernel.listen" (dict "members" .Values.members "port" .Values.monitoring.port) }}
     driver-dir: /run/microkernel/drivers
     insecure: {{ .Values.tls.insecure }}
     initial-cluster:

@@ -28,8 +28,7 @@ spec:
         checksum/config: {{ include (print $.Template.BasePath "/configmap.yaml") . | sha256sum }}
     spec:
       {{- include "microkernel.pod" . | nindent 6 }}
-      # Notifications may go to Services.
-      dnsPolicy: ClusterFirstWithHostNet
+      dnsPolicy: {{ .Values.dnsPolicy | default "ClusterFirstWithHostNet" }}
       # For files/node/pre-stop.
       terminationGracePeriodSeconds: 600
       {{- if not $everywhere }}

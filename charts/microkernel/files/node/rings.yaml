@@ -1,10 +1,11 @@
-# A ring for each place at which all members have an IPv4 address, as `mkctl join` declares them.
+# A ring for each place at which all members have an address of one family, as `mkctl join` declares them.
 {{- $members := .Values.members }}
-{{- range $place, $_ := (first $members).addresses }}
+{{- range $place, $first := (first $members).addresses }}
+{{- $family := ternary ":" "^[0-9.]+$" (contains ":" $first) }}
 {{- $addresses := list }}
 {{- range $members }}
 {{- if lt $place (len .addresses) }}
-{{- if regexMatch "^[0-9.]+$" (index .addresses $place) }}
+{{- if regexMatch $family (index .addresses $place) }}
 {{- $addresses = append $addresses (dict "node" .name "address" (index .addresses $place)) }}
 {{- end }}
 {{- end }}

@@ -54,6 +54,19 @@ public sealed class ChartTests
             Assert.Single(rings.Split("---").Skip(1)).Trim());
     }
 
+    [Fact]
+    public async Task Template_MembersWithIPv6_ListenThereAndHaveARing()
+    {
+        var objects = await Chart.RenderAsync(
+            "--set-json", """members=[{"name":"a","id":1,"addresses":["fd00::1"]}]""");
+
+        var files = string.Concat(
+            objects.Where(item => item["kind"].ToString() == "ConfigMap").Select(item => item["data"].ToString()));
+        Assert.Contains("listen: '[::]:7400'", files, StringComparison.Ordinal);
+        Assert.Contains("a=1@[fd00::1]:7400", files, StringComparison.Ordinal);
+        Assert.Contains("""{"address":"fd00::1","node":"a"}""", files, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("members=[]", "members")]
     [InlineData("""members=[{"name":"a","id":0,"addresses":["10.0.0.1"]}]""", "minimum: got 0, want 1")]
