@@ -84,6 +84,20 @@ internal static class Differences
         .Where(entry => entry.Severity == ImportSeverity.LeftOut)
         .Select(entry => new MigrationFinding(FindingWeight.Difference, entry.ToString()));
 
+    /// <summary>Returns what the hosts do only as long as they have Pacemaker.</summary>
+    public static IEnumerable<MigrationFinding> OfHosts(IReadOnlyList<PacemakerHost> hosts, string cib) =>
+    [
+        .. hosts.Where(host => host.Facts.Contains("kdump")
+            && cib.Contains("type=\"fence_kdump\"", StringComparison.Ordinal)).Select(host => new MigrationFinding(
+            FindingWeight.Warning,
+            $"kdump on {host.Node} asks Pacemaker whom to notify of a crash, so fence_kdump would hear nothing",
+            "Name the other nodes as fence_kdump_nodes in /etc/kdump.conf, and restart kdump.")),
+        .. hosts.Where(host => host.Variables.Any()).Select(host => new MigrationFinding(
+            FindingWeight.Warning,
+            $"agents on {host.Node} get {string.Join(", ", host.Variables)} from Pacemaker's settings, and not here",
+            "For fence agents, see --pass-env in docs/operator-guide/cloud-fencing.md.")),
+    ];
+
     /// <summary>Returns what a drill has found.</summary>
     public static IEnumerable<MigrationFinding> OfDrill(IEnumerable<DrillFinding> findings) =>
         findings.Select(finding => new MigrationFinding(

@@ -8,7 +8,7 @@ namespace Microkernel.Cli.Migration;
 /// <param name="Facts">The lines that the verb <c>look</c> of pacemaker.sh has printed.</param>
 internal sealed record PacemakerHost(string Node, IReadOnlyList<string> Facts)
 {
-    private const string Port = "port ";
+    private const string Port = "port ", Variable = "variable ";
 
     /// <summary>knet adds the number of each of its links to the port; corosync 2 sent from the port below.</summary>
     private const int LinksMax = 8;
@@ -21,6 +21,10 @@ internal sealed record PacemakerHost(string Node, IReadOnlyList<string> Facts)
 
     /// <summary>Gets whether a take-over keeps Pacemaker from starting.</summary>
     public bool IsSwitchedOff => Facts.Contains("off");
+
+    /// <summary>Gets the names of the variables that Pacemaker's unit passes on to agents.</summary>
+    public IEnumerable<string> Variables => Facts.Where(fact => fact.StartsWith(Variable, StringComparison.Ordinal))
+        .Select(fact => fact[Variable.Length..]);
 
     /// <summary>Tells whether corosync may bind a UDP port.</summary>
     public bool CorosyncMayUse(uint port) => Facts.Where(fact => fact.StartsWith(Port, StringComparison.Ordinal))

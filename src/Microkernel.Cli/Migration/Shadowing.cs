@@ -107,7 +107,7 @@ internal sealed class Shadowing(
 
     private IEnumerable<MigrationFinding> OfPacemaker(PacemakerState theirs) =>
     [
-        .. Obstacles.ToStop(hosts), .. Obstacles.OfState(theirs),
+        .. Obstacles.ToStop(hosts), .. Obstacles.OfState(theirs), .. Differences.OfHosts(hosts, theirs.Cib),
         .. theirs.IsInMaintenance
             ? [MigrationFinding.Obstacle(
                 "Pacemaker is in maintenance", "End that first: a take-over would manage what somebody is working on.")]

@@ -8,6 +8,8 @@ shift 2
 
 # While this exists neither unit starts. It lists the units that were enabled.
 off=/etc/microkernel/pacemaker-off
+# The helpers of corosync that ran: they stop with it, and pcs starts them also where they are not enabled.
+helpers=/etc/microkernel/corosync-helpers
 units='pacemaker corosync-qdevice corosync-notifyd corosync'
 conf=/etc/corosync/corosync.conf
 stand_in=/usr/lib/microkernel/ClusterTools/crm_attribute
@@ -51,6 +53,10 @@ look() {
     ! grep -Ehs '^[^#]*(crm|stonith_admin)-fence-peer' /etc/drbd.conf /etc/drbd.d/*.conf /etc/drbd.d/*.res | grep -qv $off || echo drbd
     ! grep -qs '^watchdog:.*/' /etc/microkernel/microkerneld.yaml || echo watchdog
     [ -x $stand_in ] && [ -d /run/microkernel/ocf/told ] || echo no-agents
+    [ ! -e /etc/kdump.conf ] || grep -q '^[[:space:]]*fence_kdump_nodes' /etc/kdump.conf || echo kdump
+    # Only the names: values may be passwords.
+    cat /etc/sysconfig/pacemaker /etc/default/pacemaker 2>/dev/null |
+        sed -En '/^\s*(PCMK_|VALGRIND_|MALLOC_|G_SLICE|SBD_)/d; s/^\s*(\w+)=.*/variable \1/p'
     sed -n 's/^[[:space:]]*mcastport:[[:space:]]*\([0-9]*\).*/port \1/p' $conf
 }
 
@@ -82,7 +88,8 @@ stop_pacemaker() {
         fail "Pacemaker is not in maintenance, so its stop would stop the resources"
     if [ ! -e $off ]; then
         for unit in $units; do ! systemctl --quiet is-enabled $unit 2>/dev/null || echo $unit; done >$off.new
-        sync $off.new
+        for unit in corosync-qdevice corosync-notifyd; do ! runs $unit || echo $unit; done >$helpers
+        sync $off.new $helpers
         mv $off.new $off
     fi
     # Not `systemctl mask`: a masked unit loses KillMode=process, and what agents have started is in its control group.
@@ -114,7 +121,8 @@ start_pacemaker() {
     systemctl daemon-reload
     [ ! -e $off ] || xargs -r systemctl --quiet enable --now <$off
     systemctl start corosync pacemaker
-    rm -f $off
+    [ ! -e $helpers ] || xargs -r systemctl start <$helpers
+    rm -f $off $helpers
 }
 
 # TOOL NODE [SECTION NAME VALUE]...
