@@ -55,6 +55,9 @@ internal sealed class ImportContext
     /// <summary>Gets what decided between the sides of a cut, from whichever file.</summary>
     public List<TieBreaker> TieBreakers { get; } = [];
 
+    /// <summary>Gets the elements that the Cluster was made of.</summary>
+    public List<SourceElement> ClusterSources { get; } = [];
+
     /// <summary>Gets everything made so far.</summary>
     public IReadOnlyList<ObjectDraft> Drafts => _drafts;
 
@@ -85,6 +88,7 @@ internal sealed class ImportContext
     /// them.</summary>
     public ObjectDraft Cluster(SourceElement from)
     {
+        ClusterSources.Add(from);
         if (_drafts.Find(d => d.Object.SpecCase == SpecOneofCase.Cluster) is { } known)
         {
             if (known.Source != from)

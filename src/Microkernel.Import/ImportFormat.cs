@@ -69,6 +69,12 @@ public enum ImportFormat
     /// <summary>hosts(5): the addresses of names that other files have.</summary>
     Hosts = 31,
 
+    /// <summary>The variables of Ansible's role ha_cluster.</summary>
+    AnsibleRole = 32,
+
+    /// <summary>keepalived.conf(5).</summary>
+    Keepalived = 33,
+
     /// <summary>Several files, of one format or many.</summary>
     Several = 99,
 }

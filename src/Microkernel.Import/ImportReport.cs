@@ -30,7 +30,7 @@ internal static class ImportReport
             null, $"{result.Manifests.Count} objects; {Count(ImportSeverity.Mapped)} mapped, "
                 + $"{Count(ImportSeverity.ChangedMeaning)} changed meaning, {Count(ImportSeverity.NoCounterpart)} without counterpart, "
                 + $"{Count(ImportSeverity.LeftOut)} left out, {Count(ImportSeverity.Error)} errors\n");
-        return text.ToString();
+        return result.LostFencing is { } lost ? $"{text}{lost}\n" : text.ToString();
     }
 
     private static void Append(StringBuilder text, List<ImportEntry> same)

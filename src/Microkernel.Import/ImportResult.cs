@@ -17,6 +17,14 @@ public sealed record ImportResult(
     /// <summary>Gets the objects.</summary>
     public IReadOnlyList<Microkernel.V1.Object> Objects => [.. Manifests.Select(m => m.Object)];
 
+    /// <summary>
+    /// Gets whether the files have neither members nor settings; a Cluster then has only the old manager's defaults.
+    /// </summary>
+    public bool IsPartOfACluster { get; init; }
+
+    /// <summary>Gets the report's last line where fencing was lost; null where none was.</summary>
+    public string? LostFencing { get; init; }
+
     /// <summary>Gets whether the manifests can be applied: the report has no error.</summary>
     public bool Succeeded => Report.All(e => e.Severity != ImportSeverity.Error);
 

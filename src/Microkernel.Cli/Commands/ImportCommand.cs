@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Manifests;
 using Microkernel.Cli.Output;
@@ -54,6 +55,7 @@ internal sealed class ImportCommand : ClusterCommand
             "import",
             "Turn the configuration of another cluster into manifests, on standard output: cluster.conf, corosync.conf, "
             + "openais.conf, CIB XML, crm shell, pcs config, ha.cf, haresources, drbd.conf, multipath.conf, targets.conf, "
+            + "keepalived.conf, variables of Ansible's role ha_cluster, "
             + "saveconfig.json, iscsid.conf, ifcfg-*, netplan, interfaces, virtual machines of Xen and libvirt, pe-input-N.bz2 "
             + "and archives of crm_report. What changed and what was lost is reported on standard error.",
             environment)
@@ -87,7 +89,15 @@ internal sealed class ImportCommand : ClusterCommand
         }
 
         var result = Import(session);
-        session.Terminal.Error.Write(SafeText.Lines(result.ToText(session.Value(_verbose))));
+        if (result.IsPartOfACluster && result.Objects.Any(o => o.Cluster is not null))
+        {
+            result = result with { Manifests = [.. result.Manifests.Where(m => m.Object.Cluster is null)] };
+            session.Remark(
+                "note: the files have no settings of a cluster, so your cluster keeps its own, such as stickiness.");
+        }
+
+        var report = (result with { LostFencing = null }).ToText(session.Value(_verbose));
+        session.Terminal.Error.Write(SafeText.Lines(report));
         if (!result.Succeeded)
         {
             throw new CommandFailure(
@@ -95,18 +105,47 @@ internal sealed class ImportCommand : ClusterCommand
                 "Fix what the report calls an error, and import again.");
         }
 
-        if (!apply)
+        if (apply)
+        {
+            await ApplyAsync(session, result, dryRun, cancellation);
+        }
+        else
         {
             Print(session, result);
-            return ExitCodes.Ok;
         }
 
-        var manifests = result.Objects
+        if (result.LostFencing is { } lost)
+        {
+            session.Terminal.Error.WriteLine(SafeText.Lines(lost));
+        }
+
+        return ExitCodes.Ok;
+    }
+
+    private static async Task ApplyAsync(
+        CommandSession session, ImportResult result, bool dryRun, CancellationToken cancellation)
+    {
+        // An object is replaced whole: a Node would lose its standby, and the Cluster its maintenance.
+        var declared = await DeclaredObjects.ListAsync(session, null, cancellation);
+        var imported = result.Objects.Select(o => o.Title()).ToHashSet();
+        var runsOthers = declared.Any(o => o.Resource is not null && !imported.Contains(o.Title()));
+        var kept = result.Objects.Where(o => o.Node is { } node
+            ? declared.Any(d => d.Title() == o.Title())
+                && (result.IsPartOfACluster ? node.Equals(new V1.NodeSpec()) : runsOthers)
+            : o.Cluster is not null && runsOthers).ToList();
+        if (kept.Count > 0)
+        {
+            session.Remark(
+                $"note: this adds to a cluster, so it does not change {string.Join(", ", kept.Select(o => o.Title()))}."
+                    + " To replace these too, import into a file and apply that.",
+                Tone.Warning);
+        }
+
+        var manifests = result.Objects.Except(kept)
             .Select(o => new Manifest(o, null, 0, new Dictionary<string, (int Line, int Column)>())).ToList();
         var answer = await ManifestApplier.ApplyAsync(session, manifests, dryRun, cancellation);
         session.Print(
             answer, ManifestApplier.Names(answer), () => ManifestApplier.Show(session, session.Out, answer, dryRun));
-        return ExitCodes.Ok;
     }
 
     private static CommentedObject WithoutValues(CommentedObject manifest) =>

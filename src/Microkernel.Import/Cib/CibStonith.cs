@@ -247,8 +247,9 @@ internal sealed class CibStonith
                 break;
             case "pcmk_reboot_timeout" or "pcmk_off_timeout" or "stonith-timeout"
                 when CibValues.Time(pair.Value) is { Ticks: > 0 } timeout:
-                Spec.Timeout = Duration.FromTimeSpan(timeout);
-                context.Say(Mapped, pair.Element, $"{_draft.Object.Title()} timeout");
+                // One timeout bounds switching off and on here, so the longest counts.
+                Spec.Timeout = Spec.Timeout?.ToTimeSpan() > timeout ? Spec.Timeout : Duration.FromTimeSpan(timeout);
+                context.Say(Mapped, pair.Element, $"{_draft.Object.Title()} timeout, unless another one is longer");
                 break;
             case "pcmk_host_check" or "pcmk_host_argument":
                 context.Say(

@@ -14,5 +14,6 @@ internal static class ClusterConfImporter
         QuorumDevices.ReadDisk(root, context);
         ServiceSection.Import(root, nodes, context);
         new SharedStorage(root, context).Import();
+        RepeatedResources.KeepApart(context);
     }
 }

@@ -15,7 +15,7 @@ internal static partial class CrmScript
         "collocation",
             "order",
         "property", "rsc_defaults", "op_defaults", "node", "fencing_topology", "tag", "xml", "rsc_ticket", "configure",
-        "commit",
+        "commit", "modgroup",
     ];
 
     /// <summary>Tells whether a text is a script for sh, rather than a file of the crm shell.</summary>
@@ -29,7 +29,8 @@ internal static partial class CrmScript
         foreach (var call in ShellScript.Read(text, OwnLines, "id", "role"))
         {
             var isCrm = call.Program == "crm"
-                && call.Words is not [_, { Text: "status" or "cluster" or "report" or "--version" }, ..];
+                && call.Words is not [_, { Text: "status" or "cluster" or "report" or "--version" }, ..]
+                && call.Words is not [_, { Text: "resource" }, { Text: "cleanup" or "refresh" or "status" }, ..];
             if (call.Input.Count > 0 && (isCrm || call.Words.Count == 0
                 || call.Input.Any(line => Declaration().IsMatch(line.Text))))
             {
@@ -40,6 +41,10 @@ internal static partial class CrmScript
                         : command, call);
                 }
             }
+            else if (isCrm && call.IsFed && call.Words.Skip(1).All(word => word.Text is "configure" or ['-', ..]))
+            {
+                yield return (CrmWords.Of(call with { Damage = call.Words[0].Wrong(OtherCommands.NotFollowed) }), call);
+            }
             else
             {
                 yield return (isCrm ? CrmWords.Of(call) : null, call);
@@ -47,7 +52,9 @@ internal static partial class CrmScript
         }
     }
 
-    [GeneratedRegex(@"^[^#\n]{0,200}?(?<![\w.""'-])crm[ \t]+(-\S+[ \t]+)*(configure\b|<<)", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^[^#\n]{0,200}?((?<![\w.""'-])crm[ \t]+(-\S+[ \t]+)*(configure\b|<<)|\|[ \t]*(sudo[ \t]+)?crm\s)",
+        RegexOptions.Multiline)]
     private static partial Regex Call();
 
     [GeneratedRegex(@"^\s*(primitive|colocation|location|order|property|rsc_defaults)\s")]

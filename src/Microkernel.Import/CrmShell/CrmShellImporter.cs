@@ -18,6 +18,7 @@ internal static class CrmShellImporter
     {
         var elements = roots.SelectMany(r => r.Children.Select(c => (Element: c, r.File))).ToList();
         elements.ForEach(e => e.Element.File = e.File);
+        CrmEdits.Apply(elements.Select(e => e.Element), context);
         var kept = Replace([.. elements.Select(e => e.Element)], context);
         AttachMonitors(kept, context);
         var configuration = new SourceElement("configuration", 1, 1, SourceStyle.Commands)

@@ -104,6 +104,8 @@ internal static class CrmShellReader
             "clone" => CrmResources.Clone(command, words, "clone"),
             "ms" or "master" => CrmResources.Clone(command, words, "master"),
             "monitor" => CrmResources.Monitor(command, words),
+            "modgroup" => CrmEdits.ReadMember(command, words),
+            "resource" => CrmEdits.ReadValue(command, words),
             "location" => CrmLocation.Read(command, words),
             "colocation" or "collocation" => CrmConstraints.Colocation(command, words),
             "order" => CrmConstraints.Order(command, words),

@@ -13,10 +13,12 @@ internal static partial class FormatDetector
     private const string Command = @"^\uFEFF?([^#\n""']{0,200}([;&|{]|\b(do|then|else))[ \t]*|[ \t]*)"
         + @"((?!echo)\$?\w+[ \t]+((-\w+[ \t]+(\w+[ \t]+)?){1,3}|\d+[ \t]+)?)?(/\S*/)?";
     private const string CrmDeclaration = @"(primitive|colocation|order|group)[ \t]";
+    private const string CrmDocument = @".*\n([^<\n]*\n){0,100}?[ \t]*" + CrmDeclaration;
 
     private static readonly (ImportFormat Format, Regex Line)[] Lines =
     [
         (ImportFormat.Hosts, HostsPattern()),
+        (ImportFormat.Keepalived, KeepalivedPattern()),
         (ImportFormat.TgtTargets, TgtPattern()),
         (ImportFormat.CorosyncConf, CorosyncPattern()),
         (ImportFormat.DrbdConf, DrbdPattern()),
@@ -92,6 +94,17 @@ internal static partial class FormatDetector
             return ImportFormat.PcsScript;
         }
 
+        if (AnsiblePattern().IsMatch(text))
+        {
+            return ImportFormat.AnsibleRole;
+        }
+
+        // Its comments, parameters and includes may come first.
+        if (line?.Split(' ')[0] is ['!' or '$', ..] or "include" && KeepalivedPattern().IsMatch(text))
+        {
+            return ImportFormat.Keepalived;
+        }
+
         var found = line is null ? ImportFormat.Unknown
             : Lines.Where(l => l.Line.IsMatch(line)).Select(l => l.Format).FirstOrDefault();
 
@@ -99,6 +112,8 @@ internal static partial class FormatDetector
         var needed = found switch
         {
             ImportFormat.XenDomain => XenMachine(),
+            ImportFormat.PcsConfig when line!.Split(':')[0] is "Group" or "Clone" or "Master" => PcsResource(),
+            ImportFormat.DrbdConf or ImportFormat.MultipathConf when line is "global" or "defaults" => Block(),
             ImportFormat.Ifcfg => NetworkInterface(),
             _ => null,
         };
@@ -156,13 +171,18 @@ internal static partial class FormatDetector
         + @"[A-Za-z][\w.-]*(\s+((\d{1,3}\.){3}\d{1,3}(/\S+)?|[A-Za-z][\w.-]*(::\S*)?))+\s*\\?$")]
     private static partial Regex HaresourcesPattern();
 
-    [GeneratedRegex(@"^(Cluster Name:|Corosync Nodes:$|Pacemaker Nodes:$|Resources:$)")]
+    [GeneratedRegex(
+        @"^(Cluster Name:|Corosync Nodes:$|Pacemaker Nodes:$|Resources:$|Resource: \S+ \(class="
+        + @"|(Group|Clone|Master|Bundle): \S+$|(Location|Colocation|Order|Ordering)( Set)? Constraints:$)")]
     private static partial Regex PcsPattern();
+
+    [GeneratedRegex(@"Resource: \S+ \(class=")]
+    private static partial Regex PcsResource();
 
     [GeneratedRegex(
         Command + @"crm[ \t]+(-\S+[ \t]+)*(configure[ \t]+" + CrmDeclaration
-            + @"|(configure[ \t]*)?<<.*\n([^<\n]*\n){0,100}?[ \t]*"
-        + CrmDeclaration + ")",
+            + @"|(configure[ \t]*)?<<" + CrmDocument + ")"
+            + @"|^[ \t]*cat[ \t]*<<[^|\n]{1,80}\|[ \t]*(sudo[ \t]+)?crm\b" + CrmDocument,
         RegexOptions.Multiline)]
     private static partial Regex CrmScriptPattern();
 
@@ -176,6 +196,21 @@ internal static partial class FormatDetector
 
     [GeneratedRegex(@"^((\d{1,3}\.){3}\d{1,3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)([ \t]+[A-Za-z0-9][\w.-]*)+[ \t]*(#.*)?$")]
     private static partial Regex HostsPattern();
+
+    [GeneratedRegex(
+        @"^ *ha_cluster_(cluster_(name|properties)|node_options|resource_\w+|constraints_\w+|stonith_levels):",
+        RegexOptions.Multiline)]
+    private static partial Regex AnsiblePattern();
+
+    [GeneratedRegex(
+        @"^[ \t]*(global_defs|vrrp_(instance|script|sync_group|track_\w+)|virtual_server(_group)?|static_ipaddress)"
+            + @"([\s{]|$)",
+        RegexOptions.Multiline)]
+    private static partial Regex KeepalivedPattern();
+
+    // HAProxy has sections of the same names, without braces.
+    [GeneratedRegex(@"(global|defaults)\s*(#.*\n\s*)*\{")]
+    private static partial Regex Block();
 
     [GeneratedRegex(@"^SBD_[A-Z_]+=")]
     private static partial Regex SbdPattern();

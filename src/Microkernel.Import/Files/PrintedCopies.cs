@@ -14,7 +14,8 @@ internal static class PrintedCopies
 
     public static void LeaveOut(Dictionary<ImportFormat, List<SourceElement>> roots, ImportContext context)
     {
-        LeaveOutScripts(roots, context);
+        LeaveOutScripts(ImportFormat.PcsScript, roots, context);
+        LeaveOutScripts(ImportFormat.AnsibleRole, roots, context);
         if (roots.GetValueOrDefault(ImportFormat.Cib)?.FirstOrDefault() is not { } cib)
         {
             return;
@@ -37,11 +38,36 @@ internal static class PrintedCopies
         }
     }
 
-    private static void LeaveOutScripts(Dictionary<ImportFormat, List<SourceElement>> roots, ImportContext context)
+    /// <summary>Makes one configuration of what pcs printed of resources, fence devices and constraints.</summary>
+    public static void JoinParts(List<SourceElement> roots)
+    {
+        if (!roots.TrueForAll(PcsConfig.PcsConfigReader.IsPart))
+        {
+            return;
+        }
+
+        foreach (var part in roots.Skip(1).ToList())
+        {
+            // Otherwise it is a copy or another version.
+            if (part.File.Host == roots[0].File.Host && !PrimitivesIn(part).Intersect(PrimitivesIn(roots[0])).Any())
+            {
+                roots.Remove(part);
+                roots[0].Oddity ??= part.Oddity;
+                foreach (var section in part.Children)
+                {
+                    section.File = part.File;
+                    roots[0].Add(section);
+                }
+            }
+        }
+    }
+
+    private static void LeaveOutScripts(
+        ImportFormat format, Dictionary<ImportFormat, List<SourceElement>> roots, ImportContext context)
     {
         var outcome = Printed.Prepend(ImportFormat.Cib).SelectMany(f => roots.GetValueOrDefault(f) ?? [])
             .FirstOrDefault(r => PrimitivesIn(r).Any());
-        if (outcome is null || !roots.Remove(ImportFormat.PcsScript, out var scripts))
+        if (outcome is null || !roots.Remove(format, out var scripts))
         {
             return;
         }

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Globalization;
+using Microkernel.Import.AnsibleRole;
 using Microkernel.Import.Cib;
 using Microkernel.Import.ClusterConf;
 using Microkernel.Import.CorosyncConf;
@@ -10,6 +11,7 @@ using Microkernel.Import.HeartbeatConf;
 using Microkernel.Import.HostNetworks;
 using Microkernel.Import.Ifcfg;
 using Microkernel.Import.Iscsi;
+using Microkernel.Import.Keepalived;
 using Microkernel.Import.MultipathConf;
 using Microkernel.Import.PcsConfig;
 using Microkernel.Import.PcsScript;
@@ -100,6 +102,23 @@ internal static class SourceFormats
             Import = PcsScriptImporter.Import,
             ElementLoss = UnsupportedCibSettings.OfElement,
             AttributeLoss = UnsupportedCibSettings.OfAttribute,
+            IsEachHostsOwn = true,
+        },
+        new SourceFormat(ImportFormat.AnsibleRole)
+        {
+            Title = "variables of Ansible's role ha_cluster",
+            Read = AnsibleRoleImporter.Read,
+            Import = AnsibleRoleImporter.Import,
+            ElementLoss = UnsupportedCibSettings.OfElement,
+            AttributeLoss = UnsupportedCibSettings.OfAttribute,
+            IsEachHostsOwn = true,
+        },
+        new SourceFormat(ImportFormat.Keepalived)
+        {
+            Title = "keepalived.conf",
+            Read = KeepalivedReader.Read,
+            Import = KeepalivedImporter.Import,
+            ElementLoss = KeepalivedImporter.LossOf,
             IsEachHostsOwn = true,
         },
         new SourceFormat(ImportFormat.SbdConfig)

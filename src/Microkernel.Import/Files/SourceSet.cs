@@ -13,6 +13,7 @@ internal static class SourceSet
     {
         var (inputs, unpacked) = Unpacking.Of(given);
         var context = new ImportContext(options);
+        var fencing = new FencingLoss();
         var roots = new Dictionary<ImportFormat, List<SourceElement>>();
         foreach (var note in notes.Concat(unpacked))
         {
@@ -23,7 +24,7 @@ internal static class SourceSet
         {
             var file = new SourceFile(input.Path, input.ShortName, input.Host);
             context.Enter(file);
-            if (Read(input, file, context) is var (format, root))
+            if (Read(input, file, fencing, context) is var (format, root))
             {
                 root.File = file;
                 roots.TryAdd(format, []);
@@ -31,6 +32,7 @@ internal static class SourceSet
             }
         }
 
+        PrintedCopies.JoinParts(roots.GetValueOrDefault(ImportFormat.PcsConfig) ?? []);
         var isOneOfMany = inputs.Count > 1;
         foreach (var format in SourceFormats.All)
         {
@@ -54,12 +56,18 @@ internal static class SourceSet
         SharedVolumes.ConvertActivators(context);
         SoftwareRaid.PointToDriver(context);
         ArbiterImport.Finish(context);
-        return context.ToResult(roots.Count switch
+        Omissions.Report(context);
+        var result = context.ToResult(roots.Count switch
         {
             0 => ImportFormat.Unknown,
             1 => roots.Keys.Single(),
             _ => ImportFormat.Several,
         });
+        return result with
+        {
+            IsPartOfACluster = Omissions.LacksCluster(context),
+            LostFencing = fencing.Describe(result),
+        };
     }
 
     private static void NoteNodes(Dictionary<ImportFormat, List<SourceElement>> roots, ImportContext context)
@@ -80,7 +88,7 @@ internal static class SourceSet
     }
 
     private static (ImportFormat Format, SourceElement Root)? Read(
-        ImportInput input, SourceFile file, ImportContext context)
+        ImportInput input, SourceFile file, FencingLoss fencing, ImportContext context)
     {
         if (input.Content.Length > ImportOptions.LengthMax)
         {
@@ -103,8 +111,9 @@ internal static class SourceSet
                 1,
                 string.Empty,
                 nothing ? "there is nothing in it"
-                    : $"The format is not known{(input.IsNamed ? string.Empty : ", nothing of it is imported")}; known"
-                    + $" are: {SourceFormats.Titles}");
+                    : NeighbourFiles.AdviceOn(content)
+                    ?? $"The format is not known{(input.IsNamed ? string.Empty : ", nothing of it is imported")};"
+                    + $" known are: {SourceFormats.Titles}");
             if (!input.IsNamed)
             {
                 OldCommands.Report(content, file, context);
@@ -116,6 +125,7 @@ internal static class SourceSet
         try
         {
             var root = SourceFormats.Get(format).Read(content, file);
+            fencing.Read(file.Path, content);
             if (note is not null)
             {
                 context.Say(ChangedMeaning, file, 0, 0, string.Empty, note);

@@ -34,6 +34,9 @@ internal static partial class PcsConfigReader
                 case "RESOURCES" or "STONITH DEVICES":
                     section.Below.ForEach(l => AddResource(l, resources));
                     break;
+                case "RESOURCE" or "GROUP" or "CLONE" or "MASTER" or "BUNDLE":
+                    AddResource(section, resources);
+                    break;
                 case "CLUSTER PROPERTIES":
                     root.Add(Wrap("crm_config", Set("cluster_property_set", section, "property")));
                     break;
@@ -84,6 +87,11 @@ internal static partial class PcsConfigReader
 
         return root;
     }
+
+    /// <summary>
+    /// Tells whether it is only a part, as <c>pcs resource config</c> prints one: the whole names the nodes.
+    /// </summary>
+    public static bool IsPart(SourceElement root) => root.Children[0].Children.Count == 0;
 
     private static bool LooksAtNodes(SourceElement element) =>
         element.Name == "utilization" || element.Children.Any(LooksAtNodes)

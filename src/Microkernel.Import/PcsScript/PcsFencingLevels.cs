@@ -6,11 +6,12 @@ namespace Microkernel.Import.PcsScript;
 /// <summary><c>stonith level</c></summary>
 internal static class PcsFencingLevels
 {
-    /// <summary><c>add LEVEL TARGET DEVICE ...</c></summary>
+    /// <summary><c>add LEVEL TARGET DEVICE ... [id=ID]</c></summary>
     public static void Add(PcsCall call, PcsCib cib)
     {
         var (index, target) = (call.Name("a level"), call.Next("a node"));
-        var devices = string.Join(',', DevicesOf([call.Name("a fence device"), .. call.Rest()]));
+        var devices = string.Join(',', DevicesOf([call.Name("a fence device"), .. call.Rest()])
+            .Where(word => !word.StartsWith("id=", StringComparison.Ordinal)));
         var level = cib.New("fencing-level", call.Place, $"level {index.Text} of {target.Text}",
             [("index", index.Text), ("devices", devices), .. TargetOf(target)]);
         level.Add(call.Comments);

@@ -16,7 +16,12 @@ internal static class PcsScriptImporter
     public static SourceElement Read(ReadOnlyMemory<byte> content, SourceFile file) =>
         new(file.Name, 1, 1, SourceStyle.Commands) { IsHandled = true, Text = SourceText.Decode(content) };
 
-    public static void Import(IReadOnlyList<SourceElement> roots, ImportContext context)
+    public static void Import(IReadOnlyList<SourceElement> roots, ImportContext context) =>
+        Import(roots, context, (text, _) => ShellScript.Read(text));
+
+    /// <summary>Imports files whose text stands for commands of pcs.</summary>
+    public static void Import(
+        IReadOnlyList<SourceElement> roots, ImportContext context, Func<string, SourceFile, List<ShellCommand>> read)
     {
         var (cib, changes) = (new PcsCib(roots[0].File), 0);
         var firsts = new Dictionary<string, SourceFile>(StringComparer.Ordinal);
@@ -26,7 +31,7 @@ internal static class PcsScriptImporter
             root.TakeWhole();
             if (firsts.TryAdd(text, cib.File = root.File))
             {
-                changes += Run(ShellScript.Read(text), root, cib, context);
+                changes += Run(read(text, root.File), root, cib, context);
             }
             else
             {

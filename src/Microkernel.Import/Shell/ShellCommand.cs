@@ -29,6 +29,9 @@ internal sealed record ShellCommand(IReadOnlyList<ShellWord> Words, int Line)
     /// <summary>Gets its here-document; of a command without words, the lines that are not the shell's.</summary>
     public IReadOnlyList<ShellLine> Input { get; init; } = [];
 
+    /// <summary>Gets whether a pipe or a file is its input.</summary>
+    public bool IsFed { get; init; }
+
     /// <summary>Gets the comments before it.</summary>
     public IReadOnlyList<SourceComment> Comments { get; init; } = [];
 

@@ -58,32 +58,68 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
         return list;
     }
 
-    // Commands with |, && and || between.
+    // Pipelines with && and || between.
     private void ReadChain(List<ShellSyntax> into)
     {
-        for (var isConditional = false; ; SkipLineEnds())
+        var last = ReadPipeline();
+        into.AddRange(last);
+        var isAssumed = true;
+        while (scanner.Rest is ['&', '&', ..] or ['|', '|', ..])
         {
-            var command = ReadCommand();
-            into.AddRange(isConditional ? [new Conditional(command)] : command);
-            if (scanner.TryTake("&&"))
+            var afterSuccess = scanner.Rest[0] == '&';
+            scanner.TryTake(afterSuccess ? "&&" : "||");
+            SkipLineEnds();
+            var next = ReadPipeline();
+
+            // Nothing is skipped on an assumption.
+            isAssumed &= afterSuccess && last is [Simple simple]
+                && simple.Words.Take(2).Any(word => Succeeding.Contains(word.Text))
+                && !next.Exists(one =>
+                    one is Simple { Words: [{ Text: "break" or "continue" or "return" or "exit" }, ..] });
+            into.AddRange(isAssumed ? [.. next, new Comparison([])] : [new Chained(afterSuccess, next)]);
+            last = next;
+        }
+    }
+
+    private List<ShellSyntax> ReadPipeline()
+    {
+        var isNegated = TryTakeWord("!");
+        List<List<ShellSyntax>> parts = [ReadCommand()];
+        while (scanner.Rest is not ['|', '|', ..] && (scanner.TryTake("|&") || scanner.TryTake("|")))
+        {
+            SkipLineEnds();
+            var next = ReadCommand();
+            if (next is not [Simple { Input: null } reader])
             {
-                isConditional |= command is not [Simple simple]
-                    || !simple.Words.Take(2).Any(w => Succeeding.Contains(w.Text));
+                parts.Add(next);
             }
-            else if (scanner.TryTake("||"))
+            else if (parts[^1] is [Simple { Words: [{ Text: "cat" }], Input: not null } cat])
             {
-                isConditional = true;
+                parts[^1] = [cat with { Words = reader.Words }];
             }
-            else if (!scanner.TryTake("|&") && !scanner.TryTake("|"))
+            else
             {
-                return;
+                parts.Add([reader with { IsFed = true }]);
             }
         }
+
+        List<ShellSyntax> all = parts is [var only] ? only : [.. parts.Select(part => new Subshell(part))];
+        return isNegated ? [.. all, new Negation()] : all;
+    }
+
+    private static ShellSyntax ToTest(string text)
+    {
+        if (text[0] == '(')
+        {
+            return new Arithmetic([.. Changed().Matches(text).Select(match => match.Groups["name"].Value)]);
+        }
+
+        var words = Operand().Matches(text[2..^2]).Select(match => new ShellWord(match.Value, 1, 1));
+        return new Comparison(text.IndexOfAny(['&', '|', '(', '<', '>']) < 0 ? [.. words] : []);
     }
 
     private List<ShellSyntax> ReadCommand()
     {
-        TryTakeWord("!");
         var place = scanner.Place;
         if (foreign.Any(scanner.IsNext)
             && !Definition().IsMatch(scanner.Rest[..Math.Min(100, scanner.Rest.Length)].ToString()))
@@ -92,13 +128,13 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
         }
 
         List<ShellSyntax>? compound =
-            scanner.TryTake(Test()) is not null ? []
+            scanner.TryTake(Test()) is { } test ? [ToTest(test.Value)]
             : scanner.TryTake(Definition()) is { } function
                 ? [ReadFunction(place with { Text = function.Groups["name"].Value })]
             : scanner.TryTake("(") ? [new Subshell(ReadUntil(")"))]
             : TryTakeWord("{") ? ReadUntil("}")
             : TryTakeWord("if") ? ReadIf()
-            : TryTakeWord("while") || TryTakeWord("until") ? [.. ReadUntil("do"), new Conditional(ReadUntil("done"))]
+            : TryTakeWord("while") || TryTakeWord("until") ? [.. ReadUntil("do"), new Repetition(ReadUntil("done"))]
             : TryTakeWord("for") ? [ReadFor()]
             : TryTakeWord("case") ? ReadCase()
             : null;
@@ -129,19 +165,19 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
 
     private List<ShellSyntax> ReadIf()
     {
-        List<ShellSyntax> parts = [.. ReadUntil("then"), new Conditional(ReadList([]))];
+        List<(List<ShellSyntax>, List<ShellSyntax>)> arms = [(ReadUntil("then"), ReadList([]))];
         while (TryTakeWord("elif"))
         {
-            parts.Add(new Conditional(ReadList(ReadUntil("then"))));
+            arms.Add((ReadUntil("then"), ReadList([])));
         }
 
         if (TryTakeWord("else"))
         {
-            parts.Add(new Conditional(ReadList([])));
+            arms.Add(([], ReadList([])));
         }
 
         Expect("fi");
-        return parts;
+        return [new Choice(arms)];
     }
 
     private Loop ReadFor()
@@ -163,28 +199,31 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
 
     private List<ShellSyntax> ReadCase()
     {
-        scanner.TakeWord();
+        var subject = scanner.TakeWord() ?? throw scanner.Place.Wrong("Expected a word");
         SkipLineEnds();
         Expect("in");
-        var branches = new List<ShellSyntax>();
+        var arms = new List<(List<ShellSyntax>, List<ShellSyntax>)>();
         for (SkipLineEnds(); !TryTakeWord("esac"); SkipLineEnds())
         {
             scanner.TryTake("(");
-            while (scanner.TakeWord() is not null && scanner.TryTake("|"))
+            var patterns = new List<ShellWord>();
+            while ((patterns.Count == 0 || scanner.TryTake("|")) && scanner.TakeWord() is { } pattern)
             {
+                patterns.Add(pattern);
             }
 
             Expect(")");
-            branches.Add(new Conditional(ReadList([])));
+            arms.Add(([new Patterns(subject, patterns)], ReadList([])));
             scanner.TryTake(";;");
         }
 
-        return branches;
+        return [new Choice(arms)];
     }
 
     private Simple ReadSimple()
     {
         var (words, input, open) = (new List<ShellWord>(), (ShellDocument?)null, 0);
+        var isFed = false;
         while (true)
         {
             var place = scanner.Place;
@@ -195,6 +234,7 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
             else if (scanner.TryTake(Redirection()) is { } redirection)
             {
                 input = ReadTarget(redirection) ?? input;
+                isFed |= redirection.Value is "<" or "<<<";
             }
             else if (scanner.TakeWord() is { } word)
             {
@@ -212,7 +252,7 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
             }
             else
             {
-                return new Simple(words, input, scanner.TakeComments());
+                return new Simple(words, input, scanner.TakeComments()) { IsFed = isFed };
             }
         }
     }
@@ -240,6 +280,12 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
 
     [GeneratedRegex(@"\G(\[\[\s[\s\S]{0,2000}?\s\]\]|\(\(.{0,2000}?\)\))")]
     private static partial Regex Test();
+
+    [GeneratedRegex(@"(\+\+|--)\s*(?<name>\w+)|\b(?<name>\w+)\s*(\+\+|--|([-+*/%&|^]|<<|>>)?=(?!=))")]
+    private static partial Regex Changed();
+
+    [GeneratedRegex("""("[^"]*"|'[^']*'|\S)+""")]
+    private static partial Regex Operand();
 
     [GeneratedRegex(@"\G(function[ \t]+(?<name>[\w:.-]+)([ \t]*\([ \t]*\))?|(?<name>[\w:.-]+)[ \t]*\([ \t]*\))")]
     private static partial Regex Definition();

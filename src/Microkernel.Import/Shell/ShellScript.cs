@@ -7,7 +7,8 @@ namespace Microkernel.Import.Shell;
 
 /// <summary>
 /// Works out which programs a script calls, and with which arguments, without running anything. Loops over known words
-/// are unrolled and functions are followed; of a condition every branch is taken, and marked.
+/// are unrolled and functions are followed. Of a condition that the file does not decide, every branch is taken and
+/// marked.
 /// </summary>
 internal sealed partial class ShellScript
 {
@@ -35,7 +36,7 @@ internal sealed partial class ShellScript
 
     // For each function that is running, the values that its local variables hide.
     private readonly Stack<Dictionary<string, IReadOnlyList<string>?>> _calls = [];
-    private int _steps, _characters, _conditions;
+    private int _steps, _characters;
     private int? _exitLine;
 
     private ShellScript() => _expansion = new ShellExpansion(_variables);
@@ -100,9 +101,8 @@ internal sealed partial class ShellScript
 
     private void Run(IEnumerable<ShellSyntax> list)
     {
-        foreach (var syntax in list)
+        foreach (var syntax in list.TakeWhile(_ => !IsLeaving))
         {
-            var mark = _variables.Mark;
             switch (syntax)
             {
                 case Simple { Words.Count: > 0 } simple:
@@ -114,7 +114,8 @@ internal sealed partial class ShellScript
                     _commands.Add(new ShellCommand([], foreign.Lines[0].Number)
                     {
                         Input = foreign.Lines,
-                        Comments = foreign.Comments
+                        Comments = foreign.Comments,
+                        IsConditional = IsConditional,
                     });
                     break;
                 case Function function:
@@ -125,36 +126,33 @@ internal sealed partial class ShellScript
                     break;
                 case Subshell subshell:
                     var exitLine = _exitLine;
-                    Run(subshell.Body);
-                    _variables.GoBack(mark);
+                    Within(BlockKind.Subshell, () => Run(subshell.Body));
                     _exitLine = exitLine;
                     break;
-                case Conditional conditional:
-                    _conditions++;
-                    Run(conditional.Body);
-                    _conditions--;
-                    _variables.GoBack(mark).ToList().ForEach(name => _variables[name] = null);
+                case Repetition repetition:
+                    Run(repetition);
+                    break;
+                case Choice choice:
+                    Run(choice);
+                    break;
+                case Chained chained:
+                    RunIf(chained.AfterSuccess ? Outcome : !Outcome, chained.Body);
+                    break;
+                case Negation:
+                    _succeeded = !_succeeded;
+                    break;
+                case Comparison comparison:
+                    _succeeded = new ShellTests(_expansion).Decide(comparison);
+                    break;
+                case Patterns patterns:
+                    Count(patterns.Subject, patterns.Words.Sum(word => word.Text.Length));
+                    _succeeded = new ShellTests(_expansion).Decide(patterns);
+                    break;
+                case Arithmetic arithmetic:
+                    arithmetic.Changed.ToList().ForEach(name => _variables[name] = null);
+                    _succeeded = null;
                     break;
             }
-        }
-    }
-
-    private void Run(Loop loop)
-    {
-        Count(loop.Name, loop.Words.Sum(word => word.Text.Length + 1));
-        var words = new List<ShellWord>();
-        if (Try(() => loop.Words.ToList().ForEach(word => words.AddRange(_expansion.Arguments(word)))) is not null)
-        {
-            _variables[loop.Name.Text] = null;
-            Run([new Conditional(loop.Body)]);
-            return;
-        }
-
-        foreach (var word in words)
-        {
-            Count(loop.Name, word.Text.Length);
-            _variables[loop.Name.Text] = [word.Text];
-            Run(loop.Body);
         }
     }
 
@@ -162,11 +160,17 @@ internal sealed partial class ShellScript
     {
         Count(simple.Words[0], simple.Words.Sum(word =>
             word.Text.Length + 1) + (simple.Input?.Lines.Sum(line => line.Text.Length + 1) ?? 0));
+        _succeeded = null;
         var written = simple.Words.SkipWhile(word => Assignment().IsMatch(word.Text)).ToList();
         if (written is [] or [{ Text: "export" or "readonly" or "declare" or "typeset" or "local" }, ..])
         {
             simple.Words.ForEach(word => Assign(
                 word, isLocal: written is [{ Text: "local" or "declare" or "typeset" }, ..]));
+            if (simple.Words.Find(word => OtherCommands.ConfiguresWithin(word.Text)) is { Line: > 0 } hidden)
+            {
+                _commands.Add(new ShellCommand([], hidden.Line) { Damage = hidden.Wrong(OtherCommands.NotFollowed) });
+            }
+
             return;
         }
 
@@ -178,7 +182,7 @@ internal sealed partial class ShellScript
         {
             Call(function, damage is null ? [.. words.Skip(1).Select(word => word.Text)] : null, written[0]);
         }
-        else if (words.Count > 0 ? !RunBuiltIn(words) : damage is not null)
+        else if (words.Count > 0 ? !RunBuiltIn(words, isWhole: damage is null) : damage is not null)
         {
             _commands.Add(new ShellCommand(words, written[0].Line)
             {
@@ -186,7 +190,8 @@ internal sealed partial class ShellScript
                 Input = simple.Input is { Expands: true } input ? [.. input.Lines.Select(_expansion.Line)]
                     : simple.Input?.Lines ?? [],
                 Comments = simple.Comments,
-                IsConditional = _conditions > 0,
+                IsConditional = IsConditional,
+                IsFed = simple.IsFed,
                 Damage = _exitLine is { } line
                     ? written[0].Wrong($"The script has ended before it, in line {line}")
                     : damage,
@@ -195,25 +200,41 @@ internal sealed partial class ShellScript
     }
 
     // Returns false for what is no part of the shell's own language.
-    private bool RunBuiltIn(List<ShellWord> words)
+    private bool RunBuiltIn(List<ShellWord> words, bool isWhole)
     {
+        int? number = words is [_, var given] && int.TryParse(given.Text, CultureInfo.InvariantCulture, out var parsed)
+            ? parsed : null;
         switch (words[0].Text)
         {
             case "shift":
-                var count = words is [_, var given]
-                    && int.TryParse(given.Text, CultureInfo.InvariantCulture, out var number)
-                    ? number : 1;
-                _variables[ShellVariables.Arguments] = _variables[ShellVariables.Arguments]?.Skip(count).ToList();
+                _variables[ShellVariables.Arguments] = _variables[ShellVariables.Arguments]?.Skip(number ?? 1).ToList();
                 return true;
             case "unset" or "read" or "let" or "mapfile" or "readarray" or "getopts":
             case "printf" when words is [_, { Text: "-v" }, ..]:
                 words.Skip(1).ToList().ForEach(word => _variables[word.Text.Split('=', '+', '-')[0]] = null);
                 return true;
             case "exit":
-                _exitLine ??= _conditions == 0 ? words[0].Line : null;
+                _exitLine ??= IsConditional ? null : words[0].Line;
+
+                // The script is taken to have run without an error. Any other end that may come early is reported.
+                return !IsConditional || number > 0;
+            case "break" or "continue":
+                Leave(words[0].Text == "break" ? BlockKind.Loop : BlockKind.Round, number ?? 1);
+                return true;
+            case "return":
+                Leave(BlockKind.Function, 1);
+                _succeeded = number is null ? null : number == 0;
+                return true;
+            case "[" or "test":
+                var operands = words.Skip(1).SkipLast(words[0].Text == "[" ? 1 : 0).Select(word => word.Text);
+                _succeeded = isWhole ? ShellTests.Decide([.. operands]) : null;
+                return true;
+            case "true" or "false" or ":":
+                _succeeded = words[0].Text != "false";
                 return true;
             default:
-                return words[0].Text is "[" or "test" or "true" or "false" or ":" or "return" or "break" or "continue";
+                _hasRunOthers |= OtherCommands.RunsOthers(words[0].Text);
+                return false;
         }
     }
 
@@ -227,7 +248,7 @@ internal sealed partial class ShellScript
         _called.Add(function.Name.Text);
         _calls.Push(new(StringComparer.Ordinal) { [ShellVariables.Arguments] = _variables[ShellVariables.Arguments] });
         _variables[ShellVariables.Arguments] = arguments;
-        Run(function.Body);
+        Within(BlockKind.Function, () => Run(function.Body));
         foreach (var (name, value) in _calls.Pop())
         {
             _variables[name] = value;

@@ -59,6 +59,7 @@ public sealed class ImportTests : IDisposable
     public async Task Import_Apply_SendsEverythingWithSecrets()
     {
         await using var cluster = await ScriptedCluster.StartAsync();
+        cluster.Answer<ListRequest>(_ => new ListResponse());
         cluster.Answer<ApplyRequest>(request => new ApplyResponse
         {
             Results = { request.Objects.Select(o => new ApplyResult { Object = o.Reference() }) },
@@ -69,7 +70,7 @@ public sealed class ImportTests : IDisposable
         Assert.Equal(ExitCodes.Ok, run.ExitCode);
         Assert.Contains("Node/a\n", run.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", run.Output + run.Error, StringComparison.Ordinal);
-        var request = Assert.IsType<ApplyRequest>(Assert.Single(cluster.Requests));
+        var request = Assert.Single(cluster.Requests.OfType<ApplyRequest>());
         Assert.True(request.DryRun);
         Assert.Contains("hunter2", request.Objects.Single(o => o.Secret is not null).Secret.Values.Values);
     }
@@ -78,6 +79,7 @@ public sealed class ImportTests : IDisposable
     public async Task Import_RefusedByTheCluster_NamesTheLineThatItComesFrom()
     {
         await using var cluster = await ScriptedCluster.StartAsync();
+        cluster.Answer<ListRequest>(_ => new ListResponse());
         cluster.Answer<ApplyRequest>(_ => throw new Google.Rpc.Status
         {
             Code = (int)StatusCode.InvalidArgument,
@@ -121,6 +123,37 @@ public sealed class ImportTests : IDisposable
 
         Assert.Equal(ExitCodes.Usage, run.ExitCode);
         Assert.Contains(message, run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "web", "web near")]
+    [InlineData("property stonith-enabled=false", "other", "web near")]
+    [InlineData("property stonith-enabled=false", "web", "cluster a web near")]
+    public async Task Import_AddedToACluster_LeavesItsSettingsAndNodes(string more, string running, string sent)
+    {
+        await using var cluster = await ScriptedCluster.StartAsync();
+        cluster.Answer<ApplyRequest>(_ => new ApplyResponse()).Answer<ListRequest>(_ => new ListResponse
+        {
+            Objects =
+            {
+                new V1.Object { Metadata = new() { Name = "a" }, Node = new() { Standby = true } },
+                new V1.Object { Metadata = new() { Name = running }, Resource = new() },
+            },
+        });
+
+        await cluster.RunAsync("import", Write($"primitive web apache\nlocation near web 5: a\n{more}"), "--apply");
+
+        Assert.Equal(sent.Split(' '), cluster.Requests.OfType<ApplyRequest>().Single().Objects.Select(o => o.Name()));
+    }
+
+    [Fact]
+    public async Task Import_OfAServiceThatLosesFencing_PrintsNoClusterAndEndsWithTheLoss()
+    {
+        var run = await CommandRun.StartAsync(
+            "import", Write("pcs resource create db mysql test_passwd=x\npcs stonith create p fence_apc ip=$IP"));
+
+        Assert.DoesNotContain("kind: Cluster", run.Output, StringComparison.Ordinal);
+        Assert.StartsWith("warning: fencing is incomplete", run.Error.Split('\n')[^2], StringComparison.Ordinal);
     }
 
     private string Write(string text = ClusterConf)

@@ -6,6 +6,8 @@
 #   meanwhile
 # cluster.conf:16: expected_votes="1": votes are counted from the Node objects: one each
 # and from openais.conf:1: totem {}
+# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
+#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: two editing stations that both write to one replicated disk; cman is there for
 #   its fencing alone.
 apiVersion: microkernel/v1

@@ -1,6 +1,8 @@
 # From cluster.conf:3: <cluster name="mistakes" config_version="x">
 # cluster.conf:3: name="mistakes": the name is a setting of each node's daemon (cluster: mistakes), here a note
 #   only
+# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
+#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: well-formed, and wrong in many places.
 apiVersion: microkernel/v1
 kind: Cluster

@@ -5,6 +5,8 @@
 #   continues once the other is fenced; a witness, a third node that votes and runs nothing, keeps its quorum
 #   meanwhile
 # cluster.conf:29: expected_votes="1": votes are counted from the Node objects: one each
+# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
+#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: a scanning office. A script unlocks the disk, which is mounted and exported to
 #   two kinds of clients.
 apiVersion: microkernel/v1

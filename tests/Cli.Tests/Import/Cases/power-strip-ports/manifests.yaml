@@ -5,6 +5,8 @@
 #   continues once the other is fenced; a witness, a third node that votes and runs nothing, keeps its quorum
 #   meanwhile
 # cluster.conf:18: expected_votes="1": votes are counted from the Node objects: one each
+# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
+#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: nodes with full host names, on two ports of a switch whose agent no package
 #   carries today.
 apiVersion: microkernel/v1

@@ -1,0 +1,108 @@
+using System.Net;
+using System.Net.Sockets;
+using Microkernel.Import.Sources;
+using Microkernel.V1;
+using static Microkernel.Import.ImportSeverity;
+
+namespace Microkernel.Import.Keepalived;
+
+/// <summary>Addresses that move together, as one host has them: a sync group, or an instance that is in none.</summary>
+internal sealed class VirtualRouter
+{
+    private const int PriorityDefault = 100;
+
+    private VirtualRouter(
+        SourceElement source, List<SourceElement> instances, List<SourceElement> files, ImportContext context)
+    {
+        Source = source;
+        foreach (var instance in instances)
+        {
+            var link = instance.Setting("interface")?.FirstOrDefault();
+            instance.Entries("virtual_ipaddress").Concat(instance.Entries("virtual_ipaddress_excluded")).ToList()
+                .ForEach(entry => AddAddress(entry, link, context));
+            Priority = Math.Max(Priority, instance.Setting("priority").Number() ?? PriorityDefault);
+
+            // keepalived.conf(5): nopreempt has no effect where the first state is MASTER.
+            var isMaster = instance.Setting("state") is ["MASTER"];
+            Preempts |= instance.Setting("nopreempt") is null || isMaster;
+            if (instance.Setting("dont_track_primary") is null && link is not null)
+            {
+                Checks.Add(TrackedCheck.OfLink(link, []));
+            }
+        }
+
+        Checks.AddRange(instances.Union([source]).SelectMany(block => TrackedCheck.Read(block, files, context)));
+    }
+
+    public SourceElement Source { get; }
+
+    public int Priority { get; }
+
+    public bool Preempts { get; }
+
+    public List<(ResourceSpec Spec, SourceElement Source)> Addresses { get; } = [];
+
+    public List<TrackedCheck> Checks { get; } = [];
+
+    /// <summary>Gets what it has in common with that of another host, whatever both are called.</summary>
+    public string Identity =>
+        string.Join(' ', Addresses.Select(address => address.Spec.Parameters["ip"]).Order(StringComparer.Ordinal));
+
+    /// <summary>Reads those in the files of one host.</summary>
+    public static IEnumerable<VirtualRouter> Read(List<SourceElement> files, ImportContext context)
+    {
+        var alone = files.SelectMany(file => file.TakeChildren("vrrp_instance")).ToList();
+        foreach (var group in files.SelectMany(file => file.TakeChildren("vrrp_sync_group")))
+        {
+            var names = group.Entries("group").SelectMany(entry => entry.Arguments().Prepend(entry.Name)).ToList();
+            var members = alone.FindAll(instance => instance.File == group.File && names.Contains(instance.Label));
+            members = members.Count > 0 ? members : alone.FindAll(instance => names.Contains(instance.Label));
+            alone.RemoveAll(members.Contains);
+            foreach (var missing in names.Except(members.Select(member => member.Label)))
+            {
+                context.Say(LeftOut, group, $"its instance {missing} is not found");
+            }
+
+            yield return new VirtualRouter(group, members, files, context);
+        }
+
+        foreach (var instance in alone)
+        {
+            yield return new VirtualRouter(instance, [instance], files, context);
+        }
+    }
+
+    public bool SaysTheSameAs(VirtualRouter other) => Checks.ToHashSet().SetEquals(other.Checks)
+        && Addresses.Select(one => one.Spec).ToHashSet().SetEquals(other.Addresses.Select(one => one.Spec));
+
+    private void AddAddress(SourceElement entry, string? link, ImportContext context)
+    {
+        var parts = entry.Name.Split('/', 2);
+        if (!IPAddress.TryParse(parts[0], out var address))
+        {
+            context.Say(LeftOut, entry, "expected an IP address");
+            return;
+        }
+
+        var spec = new ResourceSpec { Agent = "ocf:heartbeat:IPaddr2" };
+        spec.Parameters["ip"] = address.ToString();
+        spec.Parameters["cidr_netmask"] =
+            parts.ElementAtOrDefault(1) ?? (address.AddressFamily == AddressFamily.InterNetwork ? "32" : "128");
+        var words = new Queue<string>(link is null ? entry.Arguments() : ["dev", link, .. entry.Arguments()]);
+        while (words.TryDequeue(out var word))
+        {
+            var parameter = word switch { "dev" => "nic", "brd" => "broadcast", "label" => "iflabel", _ => null };
+            if (parameter is not null && words.TryDequeue(out var value))
+            {
+                // The agent puts the interface before a label itself.
+                spec.Parameters[parameter] = word == "label" ? value.Split(':')[^1] : value;
+            }
+            else
+            {
+                context.Say(NoCounterpart, entry, word, "of an address, only dev, brd and label are read");
+            }
+        }
+
+        Addresses.Add((spec, entry));
+    }
+}

@@ -1,0 +1,98 @@
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Import.Tests;
+
+public class KeepalivedTests
+{
+    [Fact]
+    public void Instance_OfTwoHosts_IsOneGroupThatPrefersTheHigherPriority()
+    {
+        var result = ImportedTexts.OfHosts(Conf(), Conf("priority 120"));
+
+        Assert.Equal(["ip-192.0.2.10", "ip-192.0.2.11"], result.Get("front").Group.Members);
+        Assert.Equal(["192.0.2.10", "24", "eth0"], result.Get("ip-192.0.2.10").Resource.Parameters.Values);
+        Assert.Equal(["192.0.2.11", "32", "eth1", "web"], result.Get("ip-192.0.2.11").Resource.Parameters.Values);
+        Assert.Equal((10_000, 12_000), (result.Get("front-n1").Location.Score, result.Get("front-n2").Location.Score));
+        Assert.Equal(Scores.MinusInfinity, result.Get("front-link-eth0").Location.Rules[0].Score);
+        Assert.DoesNotContain("hush", result.ToText(isVerbose: true) + result.ToYaml(), StringComparison.Ordinal);
+        result.Reports(" 0 left out");
+        result.Reports("only when it is fenced");
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("nopreempt", Scores.Infinity)]
+    [InlineData("nopreempt\nstate MASTER", 1)]
+    public void Addresses_MoveBack_UnlessTheBestHostDoesNotPreempt(string settings, int stickiness) => Assert.Equal(
+        stickiness, ImportedTexts.OfHosts(Conf("priority 9"), Conf(settings)).Get("front").Group.Stickiness);
+
+    [Fact]
+    public void SyncGroup_IsOneGroup() => Assert.Equal(3, ImportedTexts.OfHosts(Conf()
+        + "\nvrrp_instance back { virtual_ipaddress { fd00::1 } }\nvrrp_sync_group all { group { front\nback } }")
+        .Get("all").Group.Members.Count);
+
+    [Theory]
+    [InlineData("", 3000, AttributeComparison.Equal, "1")]
+    [InlineData("weight 5 reverse", 500, AttributeComparison.Equal, "0")]
+    [InlineData("weight 0", Scores.MinusInfinity, AttributeComparison.NotEqual, "1")]
+    public void TrackedScript_CountsByItsWeight(string options, int score, AttributeComparison how, string value)
+    {
+        var result = ImportedTexts.OfHosts(Conf($"track_script {{ proxy {options} }}"));
+
+        var rule = result.Get("front-track-proxy").Location.Rules[0];
+        var test = rule.When.Terms[0].Attribute;
+        Assert.Equal((score, how, value), (rule.Score, test.Comparison, test.Value));
+    }
+
+    [Theory]
+    [InlineData("test 'a #b' = 'a #b'", 1)]
+    [InlineData("exit 3", 0)]
+    public void TrackedScript_WhenRun_SetsItsAttribute(string script, int value)
+    {
+        var check = ImportedTexts.OfHosts(Conf("track_script { proxy }", script)).Get("track-proxy").Resource;
+
+        var run = Subprocess.Run("sh", "-c", "attrd_updater() { echo $2=$4; }; " + check.Parameters["monitor_hook"]);
+
+        Assert.Equal($"track-proxy={value}", run.Output.Trim());
+    }
+
+    [Theory]
+    [InlineData("@n2 priority 90", "not followed")]
+    [InlineData("priority ${P}", "not followed")]
+    [InlineData("priority high", "expected a whole number")]
+    [InlineData("interface ens3", "differ from n1/file")]
+    [InlineData("track_script { other }", "no vrrp_script of this name")]
+    [InlineData("notify_master /bin/up", "the script is not run")]
+    public void Statement_ThatIsNotImported_IsReported(string statement, string remark) =>
+        ImportedTexts.OfHosts(Conf(), Conf(statement)).Reports(remark);
+
+    [Fact]
+    public void File_OfNoKnownHost_SaysThatItsPriorityIsLost() =>
+        ImportedTexts.Of(Conf()).Reports("no node is preferred");
+
+    [Theory]
+    [InlineData("}")]
+    [InlineData("track_script {")]
+    public void Braces_ThatDoNotMatch_AreAnError(string more) =>
+        Assert.False(Importer.Import(Conf(more), "keepalived.conf").Succeeded);
+
+    private static string Conf(string more = "", string script = "pidof haproxy") => $$"""
+        ! The proxy's addresses
+        vrrp_script proxy {
+            script "{{script}}"
+            timeout 600
+            weight -30
+        }
+        vrrp_instance front
+        {
+            interface eth0 # outside
+            authentication { auth_pass hush }
+            virtual_ipaddress {
+                192.0.2.10/24
+                192.0.2.11 dev eth1 label eth1:web
+            }
+            {{more}}
+        }
+        """;
+}
