@@ -3,39 +3,99 @@ namespace Microkernel.Cli.Doctor;
 /// <summary>The watchdog that resets a node which must not continue. It is not opened: that would start it.</summary>
 internal static class WatchdogCheck
 {
+    private const string Check = "watchdog";
+    private const string Core = "microkerneld";
     private const string Class = "/sys/class/watchdog";
 
-    /// <summary>Looks which there are, and whether the settings name one.</summary>
-    public static IEnumerable<Finding> Look(NodeSettings settings)
+    /// <summary>This driver provides /dev/watchdog without appearing in the class.</summary>
+    private const string Ipmi = "/sys/module/ipmi_watchdog/parameters";
+
+    /// <summary>Looks which there are, whether the settings name one, and which program holds that.</summary>
+    /// <param name="settings">The node's settings.</param>
+    /// <param name="root">The directory that has /dev, /proc and /sys; empty for this host's.</param>
+    public static IEnumerable<Finding> Look(NodeSettings settings, string root = "")
     {
-        var found = Directory.Exists(Class)
-            ? Directory.EnumerateFileSystemEntries(Class).Order(StringComparer.Ordinal).Select(Describe).ToList()
-            : [];
-        if (settings.Watchdog.Length > 0 && !File.Exists(settings.Watchdog))
+        if (settings.Watchdog.Length > 0)
         {
-            yield return Finding.Critical(
-                "watchdog", $"The settings name {settings.Watchdog}, and there is no such device.",
-                "Load its module, as 'modprobe softdog', also at boot: /etc/modules-load.d.");
+            return [LookAt(settings.Watchdog, root)];
         }
-        else if (settings.Watchdog.Length > 0)
-        {
-            yield return Finding.Good(
-                "watchdog", $"{settings.Watchdog} is used; there are {string.Join(", ", found)}.");
-        }
-        else
-        {
-            yield return found.Count == 0
-                ? Finding.Good("watchdog", "There is none. A node without a power device to fence it needs one.")
-                : Finding.Good(
-                    "watchdog",
-                    $"There are {string.Join(", ", found)}; the core uses none ('watchdog:' in its settings).");
-        }
+
+        var found = Entries(root + Class).Order(StringComparer.Ordinal)
+            .Select(device => Describe(Path.GetFileName(device), Read($"{device}/identity")))
+            .Concat(HasIpmi(root) ? [Describe("watchdog", "IPMI")] : []).ToList();
+        return [Finding.Good(Check, found.Count == 0
+            ? "There is none. A node without a power device to fence it needs one."
+            : $"There are {string.Join(", ", found)}; the core uses none ('watchdog:' in its settings).")];
     }
 
-    private static string Describe(string device)
+    private static Finding LookAt(string path, string root)
     {
-        var identity = Path.Combine(device, "identity");
-        return Path.GetFileName(device)
-            + (File.Exists(identity) ? $" ({File.ReadAllText(identity).Trim()})" : string.Empty);
+        if (!File.Exists(root + path))
+        {
+            return Finding.Critical(
+                Check, $"The settings name {path}, and there is no such device.",
+                "Load its module, for example with 'modprobe softdog', and list it in /etc/modules-load.d.");
+        }
+
+        var device = Numbered(File.ResolveLinkTarget(root + path, returnFinalTarget: true)?.FullName ?? root + path);
+        var isIpmi = Path.GetFileName(device) == "watchdog0" && HasIpmi(root);
+        var attributes = root + (isIpmi ? Ipmi : $"{Class}/{Path.GetFileName(device)}");
+        var name = Describe(path, isIpmi ? "IPMI" : Read($"{attributes}/identity"));
+        var holder = HolderOf(device, root);
+        var program = holder is null ? null : Read($"{holder}/comm");
+        if (program is not (null or Core))
+        {
+            return Finding.Critical(
+                Check, $"{name} is held by {program} (pid {Path.GetFileName(holder)}), so the core cannot arm it.",
+                program == "systemd"
+                    ? "Set RuntimeWatchdogSec=0 in /etc/systemd/system.conf and run 'systemctl daemon-reexec'."
+                    : $"Stop and disable {program}, or name another device in the setting 'watchdog'.");
+        }
+
+        if (Read($"{attributes}/nowayout") is "1" or "Y" && !isIpmi)
+        {
+            return Finding.Warning(
+                Check, $"{name} cannot be disarmed (nowayout): it resets this host if the core stays stopped.",
+                "Load its module with nowayout=0.");
+        }
+
+        return holder is not null
+            ? Finding.Good(Check, $"{name} is held by the core.")
+            : Finding.Warning(
+                Check, $"{name} exists, but the core was not seen to hold it.",
+                "Run this as root while the node is online, and look for WatchdogFailed in 'mkctl events'.");
+    }
+
+    /// <summary>The class leaves out number 0 when another driver has taken /dev/watchdog.</summary>
+    private static bool HasIpmi(string root) => Directory.Exists(root + Ipmi) && File.Exists(root + "/dev/watchdog")
+        && !Directory.Exists($"{root}{Class}/watchdog0");
+
+    /// <summary>/dev/watchdog and /dev/watchdog0 are one device.</summary>
+    private static string Numbered(string path) => Path.GetFileName(path) == "watchdog" ? path + "0" : path;
+
+    /// <summary>The directory in /proc of the process that has a device open; null if none is visible.</summary>
+    private static string? HolderOf(string device, string root) => Entries(root + "/proc")
+        .Where(process => Path.GetFileName(process).All(char.IsAsciiDigit))
+        .FirstOrDefault(process => Entries($"{process}/fd")
+            .Any(file => Numbered(Try(() => new FileInfo(file).LinkTarget) ?? "") == device));
+
+    private static string Describe(string name, string identity) => identity.Length > 0 ? $"{name} ({identity})" : name;
+
+    private static string[] Entries(string directory) => Try(() => Directory.GetFileSystemEntries(directory)) ?? [];
+
+    private static string Read(string file) => Try(() => File.ReadAllText(file).Trim()) ?? "";
+
+    /// <summary>Processes exit at any time, and only root may look at all of them.</summary>
+    private static T? Try<T>(Func<T?> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 }
