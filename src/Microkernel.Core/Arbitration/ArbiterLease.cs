@@ -104,6 +104,10 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
             {
                 await LetTheOtherGoFirstAsync(pair, ct);
             }
+            else if (_quorum.IsStalled)
+            {
+                await YieldAsync(ct);
+            }
             else if (await ClaimAsync(pair, ct))
             {
                 await Task.Delay(RenewInterval, Time, ct);
@@ -174,6 +178,20 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
         {
             await Task.Delay(left, Time, ct);
         }
+    }
+
+    /// <summary>
+    /// A node that cannot write its log cannot take over, and its lease would only get the healthy node reset.
+    /// </summary>
+    private async Task YieldAsync(CancellationToken ct)
+    {
+        Refuse("its own disk does not answer");
+        if (_held is { } held)
+        {
+            await ReleaseAsync(held, ct);
+        }
+
+        await Task.Delay(LookInterval, Time, ct);
     }
 
     private async Task<bool> ClaimAsync(NodePair pair, CancellationToken ct)

@@ -57,7 +57,8 @@ internal static class ArbiterPolicy
     /// </summary>
     public static TimeSpan ClaimDelay(ArbiterState state, bool reachesGateway, bool runsLess)
     {
-        var step = TimeSpan.FromTicks(Math.Min(ClaimStepMax.Ticks, state.WatchdogTimeout.ToTimeSpan().Ticks / 7));
+        var earliestReset = state.WatchdogTimeout.ToTimeSpan() / WatchdogTiming.TimeoutsUntilReset;
+        var step = TimeSpan.FromTicks(Math.Min(ClaimStepMax.Ticks, earliestReset.Ticks / 7));
         return step * ((reachesGateway ? 0 : 2) + (runsLess ? 1 : 0));
     }
 
@@ -99,7 +100,7 @@ internal static class ArbiterPolicy
                 : Step(state, state.Use == ArbiterUse.InUse ? ArbiterUse.Changing : ArbiterUse.Unspecified);
         }
 
-        var timeout = Duration.FromTimeSpan(reports.Max(report => report!.Watchdog.Timeout.ToTimeSpan()));
+        var timeout = Duration.FromTimeSpan(reports.Max(report => WatchdogTiming.ResetBound(report!.Watchdog)));
         var isWanted = state.Use == ArbiterUse.InUse
             ? !timeout.Equals(state.WatchdogTimeout)
             : state.Token != 0 && reports.TrueForAll(report => report!.Arbiter.Token == state.Token);

@@ -110,15 +110,17 @@ internal sealed class ArbitratedTakeover(
 
     private (TimeSpan Left, ulong Exchanges, TimeSpan Held)? Look()
     {
-        if (lease.HeldFor is not { } heldFor || tracker.Current.Arbiter is not { Use: Node.V1.ArbiterUse.InUse } state)
+        var snapshot = tracker.Current;
+        if (lease.HeldFor is not { } heldFor || snapshot.Arbiter is not { Use: Node.V1.ArbiterUse.InUse } state)
         {
             return null;
         }
 
         var (exchanges, silence) = lease.Silence();
-        var held = WatchdogFence.SureAfter(TimeSpan.Zero, state.WatchdogTimeout);
-        TimeSpan[] left =
-            [held - heldFor, WatchdogFence.SureAfter(ArbiterPolicy.Lease, state.WatchdogTimeout) - silence];
+        var other = snapshot.Reports.GetValueOrDefault(quorum.Pair?.Other ?? "");
+        var bound = WatchdogTiming.ResetBound(state, other?.Watchdog);
+        var held = WatchdogTiming.SureAfter(TimeSpan.Zero, bound);
+        TimeSpan[] left = [held - heldFor, WatchdogTiming.SureAfter(ArbiterPolicy.Lease, bound) - silence];
         return (left.Max(), exchanges, held);
     }
 

@@ -16,8 +16,8 @@ namespace Microkernel.Core.Fencing;
 /// </summary>
 internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, IQuorum quorum, TimeProvider time)
 {
-    /// <summary>Devices count their seconds coarsely, and clocks of two hosts differ.</summary>
-    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
+    /// <summary>How often a revocation is tried while the node's report keeps changing.</summary>
+    private const int RevocationsMax = 5;
 
     /// <summary>
     /// Whether a device stands for its nodes' own watchdogs; where a quorum is left, an arbiter is no more than that.
@@ -36,10 +36,6 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
                 snapshot.Reports.GetValueOrDefault(node)?.Watchdog is null).ToList();
         return without.Count == 0 ? "" : $"no armed watchdog on {string.Join(", ", without)}";
     }
-
-    /// <summary>How long after its last grant nothing of a node's can be running.</summary>
-    public static TimeSpan SureAfter(TimeSpan grant, Duration timeout) =>
-        (grant + timeout.ToTimeSpan()) * GrantRenewer.ClockSkewFactor + Margin;
 
     /// <summary>
     /// Answers the requests to fence a node that its watchdog has reset, and that was back before the other of two
@@ -91,35 +87,55 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
             return (false, "the arbiter is not in use");
         }
 
-        if (snapshot.Reports.GetValueOrDefault(node)?.Watchdog is not { } watchdog)
+        for (var attempt = 0; attempt < RevocationsMax; attempt++)
         {
-            return (false, $"{node} has reported no armed watchdog");
+            if (snapshot.Reports.GetValueOrDefault(node) is not { Watchdog: { } watchdog } report)
+            {
+                return (false, $"{node} has reported no armed watchdog");
+            }
+
+            if (await RevokeGrantAsync(snapshot, node, leader, ct))
+            {
+                // From here, by this node's own clock: whatever was granted, was granted before.
+                var wait = WatchdogTiming.SureAfter(watchdog.Grant.ToTimeSpan(), WatchdogTiming.ResetBound(watchdog));
+                await Task.Delay(wait, time, ct);
+                return isPair ? (false, $"the watchdog of {node} has not reset it")
+                    : MayHaveDisarmed(report, tracker.Current.Reports.GetValueOrDefault(node))
+                        ? (false, $"the core of {node} was stopped meanwhile, and may have disarmed its watchdog")
+                    : (true, "");
+            }
+
+            await tracker.WaitForAsync(snapshot.Revision + 1, ct);
+            snapshot = tracker.Current;
         }
 
-        if (!await RefuseGrantsAsync(snapshot, node, leader, ct))
-        {
-            return (false, "this node leads no more");
-        }
-
-        // From here, by this node's own clock: whatever was granted, was granted before.
-        await Task.Delay(SureAfter(watchdog.Grant.ToTimeSpan(), watchdog.Timeout), time, ct);
-        return isPair ? (false, $"the watchdog of {node} has not reset it") : (true, "");
+        return (false, $"the grant of {node} was not revoked: its report keeps changing, or this node no longer leads");
     }
 
-    /// <summary>Grants compare the member's record: an unclean one gets none.</summary>
-    private async Task<bool> RefuseGrantsAsync(
+    /// <summary>A core of an earlier version disarms its watchdog even after its grant was revoked.</summary>
+    public static bool MayHaveDisarmed(NodeReport atRevocation, NodeReport? now) =>
+        atRevocation.Watchdog.DeviceTimeout is null && now is { Watchdog: null } && now.BootId == atRevocation.BootId;
+
+    /// <summary>
+    /// Grants compare the member's record: an unclean one gets none. The write compares the node's report, so either it
+    /// fails, or a core that withdraws its watchdog from the report sees it and leaves the watchdog armed.
+    /// </summary>
+    private async Task<bool> RevokeGrantAsync(
         ClusterSnapshot snapshot, string node, LeaderToken leader, CancellationToken ct)
     {
         var member = snapshot.Members.GetValueOrDefault(node)?.Clone() ?? new MemberRecord();
-        if (member.State == MemberState.Online)
+        if (!GrantRenewer.IsRevoked(snapshot, node))
         {
-            (member.State, member.Reason, member.Since) =
-                (MemberState.Unclean, "its watchdog is to reset it", time.GetUtcNow().ToTimestamp());
+            member.State = MemberState.Unclean;
+            member.Reason = "its watchdog is to reset it";
+            member.Since = time.GetUtcNow().ToTimestamp();
         }
 
         // Written also when it is unclean already: what an earlier leader wrote may still be on its way here.
-        if (await writer.TryAsync([leader.Comparison], [StateWriter.Put(StateKeys.Member(node), member)], ct)
-            is not { } revision)
+        var written = await writer.TryAsync(
+            [leader.Comparison, StateWriter.NotAfter(StateKeys.Report(node), snapshot.Revision)],
+            [StateWriter.Put(StateKeys.Member(node), member)], ct);
+        if (written is not { } revision)
         {
             return false;
         }

@@ -45,6 +45,29 @@ internal sealed partial class GrantRenewer(
     /// </summary>
     public bool MayStart => IsNeeded ? SinceGrant < Lifetime : tracker.Current.Arbiter.Use == ArbiterUse.Unspecified;
 
+    /// <summary>Whether a leader may be waiting for a node's watchdog, or has recorded the node as fenced.</summary>
+    public static bool IsRevoked(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node) is { State: MemberState.Unclean } or { Proof: not null };
+
+    /// <summary>Hands the grant back by a compare-and-swap; false if the leader has revoked it first.</summary>
+    /// <exception cref="RpcException">The store does not take the write.</exception>
+    public async Task<bool> HandBackAsync(CancellationToken ct)
+    {
+        for (var snapshot = tracker.Current; !IsRevoked(snapshot, self.Node); snapshot = tracker.Current)
+        {
+            var revision = await writer.TryAsync(
+                [StateWriter.NotAfter(StateKeys.Member(self.Node), snapshot.Revision)],
+                [StateWriter.Put(StateKeys.Grant(self.Node), new GrantRecord { Incarnation = self.Incarnation })], ct);
+            await tracker.WaitForAsync(revision ?? snapshot.Revision + 1, ct);
+            if (revision is not null)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         if (!IsNeeded)

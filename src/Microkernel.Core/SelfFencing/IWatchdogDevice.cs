@@ -6,14 +6,15 @@ internal interface IWatchdogDevice : IDisposable
     /// <summary>What drives it, as the kernel names it.</summary>
     string Identity { get; }
 
-    /// <summary>The machine is reset this long after it was last fed.</summary>
+    /// <summary>The timeout that it is set to. The reset can come later: see <c>WatchdogTiming</c>.</summary>
     TimeSpan Timeout { get; }
 
     /// <summary>Starts its time again.</summary>
     /// <exception cref="IOException">The device does not take it.</exception>
     void Feed();
 
-    /// <summary>Stops it. Disposing without this leaves it running.</summary>
+    /// <summary>Stops and closes it. Disposing without this feeds it once more and leaves it running.</summary>
+    /// <returns>False if it cannot be stopped (nowayout); it then has a longer <see cref="Timeout"/>.</returns>
     /// <exception cref="IOException">The device does not take it.</exception>
-    void Disarm();
+    bool Disarm();
 }

@@ -8,12 +8,21 @@ namespace Microkernel.Core.SelfFencing;
 internal sealed partial class LinuxWatchdog : IWatchdogDevice
 {
     private const uint GetSupport = 0x80285700;
+    private const uint SetOptions = 0x80045704;
     private const uint KeepAlive = 0x80045705;
     private const uint SetTimeout = 0xC0045706;
     private const uint GetTimeout = 0x80045707;
+    private const uint SetPretimeout = 0xC0045708;
+    private const uint GetPretimeout = 0x80045709;
+    private const int DisableCard = 1;
+    private const int EnableCard = 2;
+    private const int Busy = 16;
     private const uint OptionMagicClose = 0x0100;
     private const string Ipmi = "IPMI";
     private const string IpmiActionFile = "/sys/module/ipmi_watchdog/parameters/action";
+
+    /// <summary>Time for the next core to start if the device cannot be stopped; Intel's TCO counts to 613.</summary>
+    private const int RestartSeconds = 600;
 
     private readonly SafeFileHandle _device;
     private readonly string _path;
@@ -41,13 +50,18 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
         {
             throw new IOException(e.Message, e);
         }
+        catch (IOException e) when (e.HResult == Busy)
+        {
+            throw new IOException(
+                $"another program holds {path}, such as systemd with RuntimeWatchdogSec; 'mkctl doctor' names it", e);
+        }
         var watchdog = new LinuxWatchdog(file, path);
         try
         {
             Support support;
             watchdog.Call(GetSupport, &support, "WDIOC_GETSUPPORT");
             watchdog.Identity = Encoding.ASCII.GetString(support.Identity, 32).TrimEnd('\0');
-            var seconds = (int)Math.Ceiling(timeout.TotalSeconds);
+            var seconds = (int)Math.Ceiling(timeout.TotalSeconds) + watchdog.ClearPretimeout();
             watchdog.Call(SetTimeout, &seconds, "WDIOC_SETTIMEOUT");
             watchdog.Call(GetTimeout, &seconds, "WDIOC_GETTIMEOUT");
             watchdog.Timeout = TimeSpan.FromSeconds(seconds);
@@ -57,14 +71,21 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
                 throw new IOException($"{path} ({watchdog.Identity}) {flaw}: it is no fence");
             }
 
+            // Linux remembers a V that an earlier holder wrote to the stopped device, and would stop the timer when
+            // this process dies. Any other write clears it.
+            watchdog.Write("."u8);
+
             // That of IPMI starts at the first keep-alive, not when it is opened.
             watchdog.Feed();
             return watchdog;
         }
         catch
         {
-            watchdog.Disarm();
-            watchdog.Dispose();
+            using (watchdog)
+            {
+                watchdog.Disarm();
+            }
+
             throw;
         }
     }
@@ -87,19 +108,64 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
         Call(KeepAlive, &unused, "WDIOC_KEEPALIVE");
     }
 
-    /// <summary>
-    /// The letter V before the close says that it is meant (unless the driver was loaded with nowayout).
-    /// </summary>
-    public void Disarm()
+    public unsafe bool Disarm()
+    {
+        // Only this call reports nowayout: the letter V is then accepted and ignored.
+        var option = DisableCard;
+        if (Ioctl(_device, SetOptions, &option) < 0 && Marshal.GetLastPInvokeError() == Busy)
+        {
+            Postpone();
+            return false;
+        }
+
+        // Some drivers stop only by V and the close, and only the close of a running device uses the V up. The IPMI
+        // driver forgets it at any close, and stays stopped even with nowayout.
+        if (Identity != Ipmi)
+        {
+            option = EnableCard;
+            _ = Ioctl(_device, SetOptions, &option);
+        }
+
+        Write("V"u8);
+        Dispose();
+        return true;
+    }
+
+    public void Dispose() => _device.Dispose();
+
+    private void Write(ReadOnlySpan<byte> letter)
     {
         // The device has no offsets, which RandomAccess insists on.
-        if (SystemCalls.Write(_device, "V"u8, 1) != 1)
+        if (SystemCalls.Write(_device, letter, 1) != 1)
         {
             throw new IOException($"{_path}: write: {Marshal.GetPInvokeErrorMessage(Marshal.GetLastPInvokeError())}");
         }
     }
 
-    public void Dispose() => _device.Dispose();
+    /// <summary>
+    /// Turns the pretimeout off: by default hpwdt panics the host 9 s before the timeout. Returns the seconds of a
+    /// pretimeout that stays on. A device without any refuses both calls.
+    /// </summary>
+    private unsafe int ClearPretimeout()
+    {
+        var seconds = 0;
+        _ = Ioctl(_device, SetPretimeout, &seconds);
+        return Ioctl(_device, GetPretimeout, &seconds) < 0 ? 0 : seconds;
+    }
+
+    /// <summary>Sets a long timeout. No call reports the longest that a device takes.</summary>
+    private unsafe void Postpone()
+    {
+        for (var wanted = RestartSeconds; wanted > Timeout.TotalSeconds; wanted /= 2)
+        {
+            var seconds = wanted;
+            if (Ioctl(_device, SetTimeout, &seconds) == 0)
+            {
+                Timeout = TimeSpan.FromSeconds(seconds);
+                return;
+            }
+        }
+    }
 
     private unsafe void Call(uint request, void* argument, string name)
     {

@@ -1,4 +1,7 @@
 using Microkernel.Core.Arbitration;
+using Microkernel.Core.Resources;
+using Microkernel.Core.State;
+using Microkernel.Model;
 
 namespace Microkernel.Core.SelfFencing;
 
@@ -33,4 +36,24 @@ internal static class SelfFencePolicy
     public static string? WhyNotWithoutLease(TimeSpan since) => since < ArbiterPolicy.Lease
         ? null
         : $"for {since.TotalSeconds:F1} s it has had neither the other node's grant nor the arbiter's lease";
+
+    /// <summary>
+    /// The same for a core that the cluster has fenced or is fencing, even if it runs nothing: only a new core is
+    /// allowed to join again.
+    /// </summary>
+    public static string? WhyNotWhenFenced(ClusterSnapshot snapshot, NodeIdentity self) =>
+        IsAwaited(snapshot, self.Node) && snapshot.Members[self.Node] is var member
+        && member.Incarnation == self.Incarnation
+        && (member.Proof is not null || snapshot.InFlightFencings.ContainsKey(self.Node))
+            ? $"the cluster has fenced this node ({member.Reason})"
+            : null;
+
+    /// <summary>Whether a leader may be waiting for a node's watchdog, or may have done so.</summary>
+    public static bool IsAwaited(ClusterSnapshot snapshot, string node) =>
+        GrantRenewer.IsRevoked(snapshot, node) && IsFenceDevice(snapshot, node);
+
+    /// <summary>Whether a fencing level relies on a node's watchdog.</summary>
+    public static bool IsFenceDevice(ClusterSnapshot snapshot, string node) =>
+        (ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Watchdog)
+            ?? ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter)) is not null;
 }

@@ -4,7 +4,7 @@ internal sealed partial class WatchdogFeeder
 {
     [LoggerMessage(
         1510, LogLevel.Information,
-        "Watchdog {Identity} is armed: it resets this node {Seconds} s after its last feeding",
+        "Watchdog {Identity} is armed with a timeout of {Seconds} s",
         EventName = "WatchdogArmed")]
     private static partial void LogArmed(ILogger logger, string identity, double seconds);
 
@@ -12,7 +12,7 @@ internal sealed partial class WatchdogFeeder
     private static partial void LogDisarmed(ILogger logger);
 
     [LoggerMessage(1514, LogLevel.Critical,
-        "The watchdog stays armed and resets this node in {Seconds} s, unless the core is back before: the cluster still counts on it ({Reason})",
+        "The watchdog stays armed and resets this node in {Seconds} s, unless the core is back before: {Reason}",
         EventName = "WatchdogLeftArmed")]
     private static partial void LogLeftArmed(ILogger logger, double seconds, string reason);
 

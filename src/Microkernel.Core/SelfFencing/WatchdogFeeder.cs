@@ -1,4 +1,3 @@
-using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.Arbitration;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
@@ -17,9 +16,6 @@ namespace Microkernel.Core.SelfFencing;
 /// </summary>
 internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportSource, IDisposable
 {
-    /// <summary>How long the store may take to learn that the watchdog is no longer counted on.</summary>
-    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(4);
-
     private readonly Func<IWatchdogDevice> _open;
     private readonly GrantRenewer _grants;
     private readonly ILeaseHolder _lease;
@@ -34,6 +30,7 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool _wasFed = true;
+    private bool _isFailing;
     private bool _disposed;
     private Thread? _thread;
     private volatile IWatchdogDevice? _device;
@@ -70,7 +67,6 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
 
         if (!_grants.IsNeeded)
         {
-            _ended.SetResult();
             return Task.CompletedTask;
         }
         // A thread of its own: that the pool is busy must not reset the machine, and feeding must not wait for it.
@@ -93,8 +89,12 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         await _stop.CancelAsync();
-        // The server has used up the time for stopping; the thread ends at once.
-        await _ended.Task;
+        if (_thread is not null)
+        {
+            // The server has used up the time for stopping; the thread ends at once.
+            await _ended.Task;
+        }
+
         if (_device is { } device)
         {
             await DisarmAsync(device, cancellationToken);
@@ -118,24 +118,51 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
         _stop.Dispose();
     }
 
-    /// <summary>Arms the watchdog once there is a grant, and feeds it while this node may keep running.</summary>
-    /// <exception cref="IOException">The device does not take it.</exception>
+    /// <summary>
+    /// Arms the watchdog once there is a grant, and feeds it while this node may keep running. The next call retries
+    /// after a failure: a BMC can be busy, and another program can release the device.
+    /// </summary>
     public void Tend()
     {
-        if (new[] { _grants.SinceGrant, _lease.SinceLease }.Min() is not { } since)
+        try
+        {
+            ArmAndFeed();
+        }
+        catch (IOException e)
+        {
+            if (!_isFailing)
+            {
+                LogFailed(_logger, e.Message);
+                _events.Record(SelfFenceEvents.WatchdogFailed(_self.Node, e.Message));
+            }
+
+            _isFailing = true;
+        }
+    }
+
+    private void ArmAndFeed()
+    {
+        if (_stop.IsCancellationRequested || new[] { _grants.SinceGrant, _lease.SinceLease }.Min() is not { } since)
+        {
+            return;
+        }
+
+        var whyNot = WhyNot(since);
+        // Opening is a keep-alive too, and the timer of an earlier core may still be running.
+        if (_device is null && (whyNot is not null || since >= GrantRenewer.Lifetime))
         {
             return;
         }
 
         var device = _device ?? Arm();
-        var whyNot = WhyNot(since);
         if (whyNot is null)
         {
             device.Feed();
+            _isFailing = false;
         }
         else if (_wasFed)
         {
-            TellWhyNot(whyNot, device.Timeout);
+            TellWhyNot(whyNot, device.Timeout * WatchdogTiming.TimeoutsUntilReset);
         }
 
         if (whyNot is null && !_wasFed)
@@ -155,12 +182,6 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
                 Tend();
             }
             while (!_stop.Token.WaitHandle.WaitOne(Interval));
-        }
-        catch (IOException e)
-        {
-            // It counts on, and resets the machine unless it is gone altogether.
-            LogFailed(_logger, e.Message);
-            _events.Record(SelfFenceEvents.WatchdogFailed(_self.Node, e.Message));
         }
         finally
         {
@@ -183,14 +204,10 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
             return null;
         }
 
-        return SelfFencePolicy.WhyNot(
-            [.. _local.MaybeActive().Select(resource => resource.Resource)], since, GrantRenewer.Lifetime, Fences());
+        string[] active = [.. _local.MaybeActive().Select(resource => resource.Resource)];
+        return SelfFencePolicy.WhyNot(active, since, GrantRenewer.Lifetime, Fences())
+            ?? (since < GrantRenewer.Lifetime ? null : SelfFencePolicy.WhyNotWhenFenced(_tracker.Current, _self));
     }
-
-    /// <summary>A node that runs nothing and whose core has ended is as good as reset.</summary>
-    private bool IsCountedOn() => _local.MaybeActive().Count > 0 && _tracker.Current is var snapshot &&
-        (snapshot.Reports.GetValueOrDefault(_self.Node)?.Watchdog is not null
-            || snapshot.Arbiter.Use != ArbiterUse.Unspecified);
 
     /// <summary>
     /// Whether the cluster's policy asks for this node's end. One that leaves in order needs no quorum.
@@ -204,14 +221,10 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
 
     private IWatchdogDevice Arm()
     {
-        var device = _device = _open();
+        var device = _open();
+        _device = device;
         LogArmed(_logger, device.Identity, device.Timeout.TotalSeconds);
-        _report = new WatchdogReport
-        {
-            Identity = device.Identity,
-            Timeout = Duration.FromTimeSpan(device.Timeout),
-            Grant = Duration.FromTimeSpan(GrantRenewer.Lifetime),
-        };
+        _report = WatchdogTiming.Report(device.Identity, device.Timeout);
         Changed?.Invoke();
         return device;
     }
@@ -231,58 +244,5 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     {
         _note.Take();
         LogFedAgain(_logger);
-    }
-
-    /// <summary>
-    /// An orderly stop leaves resources running, as for an upgrade. The watchdog is stopped only once nobody counts on
-    /// it any more: a node whose report still names it would be taken for reset.
-    /// </summary>
-    private async Task DisarmAsync(IWatchdogDevice device, CancellationToken ct)
-    {
-        if (!await WithdrawAsync(ct))
-        {
-            LogLeftArmed(_logger, device.Timeout.TotalSeconds, "the store has not learnt that the core stops");
-            return;
-        }
-        try
-        {
-            device.Disarm();
-            _note.Take();
-            LogDisarmed(_logger);
-        }
-        catch (IOException e)
-        {
-            LogLeftArmed(_logger, device.Timeout.TotalSeconds, e.Message);
-        }
-    }
-
-    /// <summary>
-    /// Takes the watchdog out of this node's report; returns whether the cluster has ceased to count on it in time.
-    /// </summary>
-    private async Task<bool> WithdrawAsync(CancellationToken ct)
-    {
-        var changed = new Signal();
-        _tracker.Changed += changed.Set;
-        try
-        {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            limit.CancelAfter(ReportTimeout);
-            _report = null;
-            Changed?.Invoke();
-            while (IsCountedOn())
-            {
-                await changed.WaitAsync(ReportTimeout, _time, limit.Token);
-            }
-
-            return true;
-        }
-        catch (OperationCanceledException)
-        {
-            return false;
-        }
-        finally
-        {
-            _tracker.Changed -= changed.Set;
-        }
     }
 }

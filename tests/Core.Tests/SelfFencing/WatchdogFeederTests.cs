@@ -174,6 +174,45 @@ public sealed class WatchdogFeederTests : IDisposable
         Assert.False(_device.Disarmed);
     }
 
+    [Theory]
+    [InlineData(MemberState.Online, true)]
+    [InlineData(MemberState.Unclean, false)]
+    public async Task Stop_RacesWithTheLeader_DisarmsOnlyIfTheGrantWasNotRevoked(MemberState member, bool disarms)
+    {
+        await using var state = await TestState.StartAsync();
+        using var grants = Grants(state);
+        using var feeder = Feeder(state, grants);
+        await DeclareLevelAsync(state);
+        await StartArmedAsync(state, grants, feeder);
+        state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started });
+        await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
+
+        var stopping = feeder.StoppingAsync(Cancel);
+        await state.SetMemberAsync(member);
+        await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1" });
+        await stopping;
+        await feeder.StopAsync(Cancel);
+
+        Assert.Equal(disarms, _device.Disarmed);
+    }
+
+    [Fact]
+    public async Task Arm_AfterTheGrantHasExpired_DoesNotOpenTheDevice()
+    {
+        await using var state = await TestState.StartAsync();
+        using var grants = Grants(state);
+        using var feeder = Feeder(state, grants);
+        await state.SetMemberAsync(MemberState.Online);
+        await grants.StartAsync(Cancel);
+        await Eventually.TrueAsync(() => grants.SinceGrant is not null, "a grant");
+        await grants.StopAsync(Cancel);
+        _time.Skip(GrantRenewer.Lifetime);
+
+        feeder.Tend();
+
+        Assert.Null(feeder.Report);
+    }
+
     [Fact]
     public async Task Start_AfterAReset_TellsTheReasonOnce()
     {
@@ -183,6 +222,22 @@ public sealed class WatchdogFeederTests : IDisposable
 
         Assert.Contains("no quorum, and it may still run vm1", note.Take(), StringComparison.Ordinal);
         Assert.Null(note.Take());
+    }
+
+    private static async Task DeclareLevelAsync(TestState state)
+    {
+        var device = new V1.Object
+        {
+            Metadata = new ObjectMeta { Name = "dog" },
+            FenceDevice = new FenceDeviceSpec { Agent = BuiltInDevices.Watchdog },
+        };
+        var level = new V1.Object
+        {
+            Metadata = new ObjectMeta { Name = "a-1" },
+            FencingLevel = new() { Node = "a", Level = 1, Devices = { new FencingStep { Device = "dog" } } },
+        };
+        await state.PutAsync(ObjectCodec.Key(device), device);
+        await state.PutAsync(ObjectCodec.Key(level), level);
     }
 
     private async Task StartArmedAsync(TestState state, GrantRenewer grants, WatchdogFeeder feeder)
@@ -236,7 +291,11 @@ public sealed class WatchdogFeederTests : IDisposable
 
         public void Feed() => Interlocked.Increment(ref _fed);
 
-        public void Disarm() => Disarmed = true;
+        public bool Disarm()
+        {
+            Disarmed = true;
+            return true;
+        }
 
         public void Dispose()
         {

@@ -51,6 +51,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Theory]
     [InlineData("TwoNodes")]
     [InlineData("Arbiters")]
+    [InlineData("Watchdogs")]
     [InlineData("Shutdowns")]
     [InlineData("FailingCores")]
     [InlineData("Actions")]

@@ -14,7 +14,7 @@ public sealed class ArbiterTests : MachineTest
     [InlineData(ArbiterPlace.Server)]
     [InlineData(ArbiterPlace.Disks)]
     [InlineData(ArbiterPlace.Multipath)]
-    public async Task Host_LosesPowerWithItsBoard_ServiceIsBackInTheWatchdogsTimeAndFifteenSeconds(ArbiterPlace place)
+    public async Task Host_LosesPowerWithItsBoard_ServiceIsBackSoonAfterTheSlowestWatchdog(ArbiterPlace place)
     {
         await using var pair = await StartAsync(place);
         await pair.AddDeadBoardsAsync();
@@ -27,7 +27,8 @@ public sealed class ArbiterTests : MachineTest
 
         TestContext.Current.TestOutputHelper?.WriteLine($"outage: {outage.Elapsed.TotalSeconds:0.0} s");
         Assert.InRange(
-            outage.Elapsed, ArbitratedPair.WatchdogTimeout, ArbitratedPair.WatchdogTimeout + TimeSpan.FromSeconds(15));
+            outage.Elapsed, 4 * ArbitratedPair.WatchdogTimeout,
+            (5 * ArbitratedPair.WatchdogTimeout) + TimeSpan.FromSeconds(15));
         AssertOneWriter(pair);
     }
 

@@ -82,7 +82,8 @@ internal sealed class SimulatedCore
         CoreServices.Add(services, options, identity, time);
         services.AddSingleton(new Random(world.Random.Next())).AddSingleton<IDriverSockets>(Sockets)
             .AddSingleton<INodeClients>(new SimulatedNodes(world, host, time))
-            .AddSingleton<Func<IWatchdogDevice>>(() => host.Watchdog).AddSingleton(new SelfFenceNote(Nowhere, time))
+            .AddSingleton<Func<IWatchdogDevice>>(() => host.Watchdog.Open(process))
+            .AddSingleton(new SelfFenceNote(Nowhere, time))
             .AddSingleton(provider => new ActionThrottle(
                 () => provider.GetRequiredService<ClusterTracker>().Current.Cluster.NodeActionLimit is > 0 and var limit
                     ? limit

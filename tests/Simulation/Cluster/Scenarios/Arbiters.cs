@@ -4,6 +4,7 @@ using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
+using ResourceAction = Microkernel.Driver.V1.ResourceAction;
 
 namespace Simulation.Cluster.Scenarios;
 
@@ -14,6 +15,9 @@ internal static class Arbiters
 {
     private const string Waits = "MK-TWO-NODES", Unused = "MK-ARBITER";
 
+    /// <summary>The wait of 57 s by a clock that is 10 % slow, and time to claim the lease and to start.</summary>
+    private const int TakeoverSeconds = 82;
+
     [Scenario(2, Hazards.Watchdog)]
     public static void Host_LosesItsPowerWithItsBoard_TheOtherTakesOverAndStopsNothing(Script script)
     {
@@ -23,12 +27,12 @@ internal static class Arbiters
         Break(b);
 
         script.Within(10, () => Says(a, Waits, "for the watchdog of"));
-        script.Throughout(30, () => kept.All(a.Active.Contains));
+        script.Throughout(TakeoverSeconds - 10, () => kept.All(a.Active.Contains));
         script.Within(5, () => RunsAll(a));
         Expect(a.Boots == 1);
         Rejoin(script, b);
         Break(a);
-        script.Within(40, () => RunsAll(b));
+        script.Within(TakeoverSeconds, () => RunsAll(b));
     }
 
     [Scenario(2, Hazards.Watchdog)]
@@ -54,7 +58,7 @@ internal static class Arbiters
 
         script.Isolate(loser);
 
-        script.Within(40, () => RunsAll(winner));
+        script.Within(TakeoverSeconds, () => RunsAll(winner));
         script.Throughout(120, () => RunsAll(winner) && loser.Active.Count == 0);
         Expect(winner.Boots == 1 && loser.Boots == 2);
         script.Heal();
@@ -69,7 +73,7 @@ internal static class Arbiters
 
         script.Isolate(busy);
 
-        script.Within(40, () => RunsAll(other));
+        script.Within(TakeoverSeconds, () => RunsAll(other));
         Expect(other.Boots == 1 && busy.Boots == 2);
     }
 
@@ -81,7 +85,7 @@ internal static class Arbiters
 
         Break(busy);
 
-        script.Within(40, () => RunsAll(other));
+        script.Within(TakeoverSeconds, () => RunsAll(other));
         Expect(other.Boots == 1);
     }
 
@@ -102,11 +106,11 @@ internal static class Arbiters
     {
         var (winner, loser) = ByWeight(script);
         script.Isolate(loser);
-        script.Within(20, () => loser.Boots == 2);
+        script.Within(50, () => loser.Boots == 2);
 
         Break(winner);
 
-        script.Within(60, () => RunsAll(loser));
+        script.Within(TakeoverSeconds + 20, () => RunsAll(loser));
     }
 
     [Scenario(2, Hazards.Watchdog)]
@@ -151,7 +155,7 @@ internal static class Arbiters
         script.Throughout(40, () => script.AllRuns);
         Expect(!Reports(a, Unused));
         Break(b);
-        script.Within(40, () => RunsAll(a));
+        script.Within(TakeoverSeconds, () => RunsAll(a));
     }
 
     [Scenario(2, Hazards.Watchdog)]
@@ -165,7 +169,7 @@ internal static class Arbiters
 
         script.Repair(a);
 
-        script.Within(60, () => RunsAll(a));
+        script.Within(TakeoverSeconds + 20, () => RunsAll(a));
         Expect(a.Core!.Snapshot.Cluster.BatchLimit == 7);
         Rejoin(script, b);
         Expect(!b.Member.HasDropped);
@@ -176,7 +180,7 @@ internal static class Arbiters
     {
         var (a, b) = Pair(script);
         Break(b);
-        script.Within(40, () => RunsAll(a));
+        script.Within(TakeoverSeconds, () => RunsAll(a));
         Break(a);
 
         script.Repair(b);
@@ -193,7 +197,7 @@ internal static class Arbiters
     {
         var (a, b) = Pair(script);
         Break(b);
-        script.Within(40, () => RunsAll(a));
+        script.Within(TakeoverSeconds, () => RunsAll(a));
         Break(a);
         script.Repair(b);
         script.Recover(b);
@@ -238,6 +242,7 @@ internal static class Arbiters
     {
         var (a, b) = Pair(script);
         script.World.Moods.Power = PowerMood.Refuses;
+        b.Watchdog.KillsCoreLate = false;
 
         script.Ask(a, core => core.Operations.Fence(new FenceRequest { Node = b.Name }, Call));
 
@@ -246,18 +251,66 @@ internal static class Arbiters
         Expect(b.Boots == 2);
     }
 
+    /// <summary>The restart causes an election, and a new leader first waits out the earlier fencing.</summary>
+    [Scenario(2, Hazards.Watchdog)]
+    public static void Host_ToBeFencedRestartsItsCoreBeforeTheReset_IsResetAllTheSame(Script script)
+    {
+        var (a, b) = Pair(script);
+        script.World.Moods.Power = PowerMood.Refuses;
+        b.Watchdog.KillsCoreLate = true;
+
+        a.Core!.Process.Do(() => _ = a.Core.Operations.Fence(new FenceRequest { Node = b.Name }, Call));
+        script.Within(30, () => b.Core is null);
+        b.Watchdog.KillsCoreLate = false;
+
+        script.Within(300, () => b.Boots == 2);
+        Rejoin(script, b);
+        Expect(a.Boots == 1);
+    }
+
     [Scenario(2, Hazards.Watchdog)]
     public static void Host_StandsStillForLongerThanItsWatchdog_IsResetAndTheOtherGoesOn(Script script)
     {
         var (a, b) = Pair(script);
         var kept = a.Active.ToList();
 
+        b.Watchdog.KillsCoreLate = false;
         b.Pause(30_000);
 
         script.Throughout(
             60, () => a.Boots == 1 && kept.Except([ClusterManifest.Promoted, "guest"]).Any(a.Active.Contains));
         Expect(b.Boots == 2);
         Rejoin(script, b);
+    }
+
+    [Scenario(2, Hazards.Watchdog)]
+    public static void Loser_HasTheSlowestWatchdog_IsResetBeforeTheWinnerStarts(Script script)
+    {
+        var (loser, winner) = ByWeight(script);
+        script.World.Arbiter.WithoutGateway.Add(loser);
+        loser.Watchdog.Expiries = 2;
+        loser.Watchdog.KillsCoreLate = true;
+        loser.Active.ForEach(resource =>
+            script.World.Moods.Always[(loser.Name, resource, ResourceAction.Stop)] = AgentMood.Fails);
+
+        script.Isolate(loser);
+
+        script.Within(TakeoverSeconds, () => RunsAll(winner));
+        Expect(winner.Boots == 1 && loser.Boots == 2);
+    }
+
+    [Scenario(2, Hazards.Watchdog)]
+    public static void Disk_HangsOnTheHostThatRunsMore_TheHealthyHostTakesOver(Script script)
+    {
+        var (stuck, healthy) = ByWeight(script);
+        healthy.Watchdog.Expiries = 1;
+        healthy.Watchdog.KillsCoreLate = false;
+
+        stuck.Member.WriteMsMax = int.MaxValue / 2;
+        stuck.IsCoreBroken = true;
+
+        script.Within(2 * TakeoverSeconds, () => RunsAll(healthy));
+        Expect(healthy.Boots == 1);
     }
 
     private static bool Says(SimulatedHost host, string code, string words) =>
