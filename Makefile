@@ -108,8 +108,10 @@ format: ## Bring the sources into the house style.
 	dotnet format Microkernel.sln
 	npx --yes @bufbuild/buf@1.75.0 format --write
 
-docs: publish ## Write the pages that are generated: the API from the protos, the agents from each driver's catalogue.
+docs: publish ## Write the generated reference pages, and build the manual as a searchable site: artifacts/site.
+	@packaging/deps python3 python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev mkdocs python3-pymdownx
 	@docs/generate write
+	@docs/build-site
 
 proto-lint: ## Check the protos, also against those of released versions.
 	@tests/protos
