@@ -109,7 +109,8 @@ format: ## Bring the sources into the house style.
 	npx --yes @bufbuild/buf@1.75.0 format --write
 
 docs: publish ## Write the generated reference pages, and build the manual as a searchable site: artifacts/site.
-	@packaging/deps python3 python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev mkdocs python3-pymdownx
+	@packaging/deps python3 python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev \
+		mkdocs mkdocs-material python3-pymdownx
 	@docs/generate write
 	@docs/build-site
 
