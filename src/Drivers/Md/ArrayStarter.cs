@@ -96,6 +96,7 @@ internal sealed class ArrayStarter(ResourceOperation operation, ArraySpec spec, 
             }
         }
 
+        _kernel.Create();
         if (record.Level == 5)
         {
             foreach (var (slot, path) in current)
@@ -104,9 +105,24 @@ internal sealed class ArrayStarter(ResourceOperation operation, ArraySpec spec, 
             }
 
             _kernel.Assemble(record, current, isDirty);
-            return;
         }
+        else if (_kernel.KeepsBitmap)
+        {
+            AssembleWithBitmap(record, current);
+        }
+        else
+        {
+            foreach (var path in current.Values)
+            {
+                LegMetadata.FillBitmap(path);
+            }
 
+            _kernel.Assemble(record, current, isDirty && current.Count == record.Legs.Count);
+        }
+    }
+
+    private void AssembleWithBitmap(ArrayRecord record, Dictionary<int, string> current)
+    {
         // md reads the bitmap of one leg, and a crash may have come between the writes of the two.
         var bitmap = new byte[LegMetadata.BitmapBytes];
         current.Values.Select(path => new BitArray(LegMetadata.ReadBitmap(path)))

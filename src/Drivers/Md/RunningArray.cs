@@ -190,22 +190,27 @@ internal sealed class RunningArray : IDisposable
         var next = ReturnPolicy.Admit(record, slot, disk, ArrayStarter.NewUuid());
         await StoreAsync(next, ct);
         _added = _setup.Time.GetTimestamp();
-        return await DoAsync(
-            () =>
-            {
-                var isPartial = next.Legs[slot].IsInBitmap();
-                if (isPartial)
-                {
-                    LegMetadata.WriteSuperblock(disk.Path, next, slot);
-                }
-                else
-                {
-                    LegMetadata.Format(disk.Path, next, slot);
-                }
+        return await DoAsync(() => Add(next, slot, disk.Path), ct);
+    }
 
-                _kernel.Add(next, slot, disk.Path, isPartial ? LegMetadata.ReadBitmap(disk.Path) : null);
-            },
-            ct);
+    private void Add(ArrayRecord record, int slot, string path)
+    {
+        if (record.Level == 1 && !_kernel.KeepsBitmap)
+        {
+            LegMetadata.WriteSuperblock(path, record, slot);
+            LegMetadata.FillBitmap(path);
+            _kernel.Add(record, slot, path, ownBitmap: null);
+        }
+        else if (record.Legs[slot].IsInBitmap())
+        {
+            LegMetadata.WriteSuperblock(path, record, slot);
+            _kernel.Add(record, slot, path, LegMetadata.ReadBitmap(path));
+        }
+        else
+        {
+            LegMetadata.Format(path, record, slot);
+            _kernel.Add(record, slot, path, ownBitmap: null);
+        }
     }
 
     private async Task<ArrayRecord> ReadAsync(CancellationToken ct)

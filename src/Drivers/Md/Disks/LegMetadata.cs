@@ -32,6 +32,11 @@ internal static class LegMetadata
 
     public static void WriteBitmap(string path, byte[] bits) => DirectFile.Write(path, LogOffsetBytes, bits);
 
+    /// <summary>
+    /// Marks every chunk, before a kernel that keeps no bitmap uses the leg: the next host's may rely on it.
+    /// </summary>
+    public static void FillBitmap(string path) => WriteBitmap(path, [.. Enumerable.Repeat(byte.MaxValue, BitmapBytes)]);
+
     /// <summary>Gives a disk its superblock, and then an empty bitmap or log.</summary>
     public static void Format(string path, ArrayRecord record, int slot)
     {

@@ -34,6 +34,13 @@ internal sealed class KernelArray(string name)
     /// <summary>Whether md still has to make the legs agree, as after a crash.</summary>
     public bool IsDirty => TryRead("resync_start") != "none";
 
+    /// <summary>Whether md keeps the bitmap of a mirror; known after <see cref="Create"/>.</summary>
+    /// <remarks>
+    /// Since Linux 6.18 the settings of an external bitmap appear only once the array has a bitmap, and cannot be
+    /// changed then. Distributions have backported that, so the version does not tell.
+    /// </remarks>
+    public bool KeepsBitmap => File.Exists($"{_folder}/bitmap/metadata");
+
     /// <summary>Returns how it stands; null when it does not run.</summary>
     public ArrayState? Look()
     {
@@ -53,23 +60,28 @@ internal sealed class KernelArray(string name)
         };
     }
 
-    /// <summary>Starts it from disks, by their slots.</summary>
-    /// <param name="record">Its metadata.</param>
-    /// <param name="disks">Paths of the current legs.</param>
-    /// <param name="isDirty">Whether md is to replay the log, or to compare what the bitmap marks.</param>
-    public void Assemble(ArrayRecord record, IReadOnlyDictionary<int, string> disks, bool isDirty)
+    /// <summary>Makes its device, without any disks.</summary>
+    public void Create()
     {
         if (!Directory.Exists(_folder))
         {
             WriteFile("/sys/module/md_mod/parameters/new_array", name);
         }
 
+        Write("metadata_version", Metadata);
+    }
+
+    /// <summary>Starts the device that <see cref="Create"/> has made from disks, by their slots.</summary>
+    /// <param name="record">Its metadata.</param>
+    /// <param name="disks">Paths of the current legs.</param>
+    /// <param name="isDirty">Whether md is to replay the log, or to compare the legs of a mirror.</param>
+    public void Assemble(ArrayRecord record, IReadOnlyDictionary<int, string> disks, bool isDirty)
+    {
         var isMirror = record.Level == 1;
         // A mirror may have any size: its chunk is the largest power of two that divides that.
         var chunk = isMirror
             ? Math.Min(1ul << (int)ulong.TrailingZeroCount(record.LegSectors), MirrorChunkSectorsMax)
             : record.ChunkSectors;
-        Write("metadata_version", Metadata);
         Write("level", "raid5");
         Write("raid_disks", record.Legs.Count);
         Write("component_size", record.LegSectors / 2);
@@ -81,16 +93,16 @@ internal sealed class KernelArray(string name)
             Write($"dev-{Attach(record, slot, path)}/slot", slot);
         }
 
-        if (isMirror)
+        if (!isMirror)
+        {
+            Write("consistency_policy", "ppl");
+        }
+        else if (KeepsBitmap)
         {
             Write("bitmap/metadata", "external");
             Write("bitmap/chunksize", LegMetadata.BitmapChunkBytes(record));
             Write("bitmap/time_base", BitmapSeconds);
             Write("bitmap/location", $"+{Superblock.LogSector}");
-        }
-        else
-        {
-            Write("consistency_policy", "ppl");
         }
 
         Write("array_state", "active");
