@@ -181,7 +181,9 @@ internal sealed class RunningArray : IDisposable
         }
 
         var disk = Spec.Legs.TryGetValue(node, out var leg) ? await DiskFinder.ReadAsync(node, leg, ct) : null;
-        _obstacle = disk is null ? "its disk does not answer" : ReturnPolicy.Objection(record, slot, disk, Spec);
+        _obstacle = disk is null
+            ? "its disk does not answer"
+            : ReturnPolicy.Objection(record, slot, disk, Spec, DiskFinder.SectorBytesOf(Spec.Name));
         if (disk is null || _obstacle is not null)
         {
             return false;

@@ -241,7 +241,7 @@ internal sealed class ArrayModel(int legs, int seed, bool waitsForStore = true)
                 _isPending = false;
                 break;
             case Step.Seek(var slot) when _hosts.Single(one => one.Node == record.Legs[slot].Node) is var host
-                && host.Answers && ReturnPolicy.Objection(record, slot, host.Disk, _spec) is null:
+                && host.Answers && ReturnPolicy.Objection(record, slot, host.Disk, _spec, sectorBytes: 512) is null:
                 var admitted = ReturnPolicy.Admit(record, slot, host.Disk, NewUuid());
                 if (Store(admitted, revision))
                 {

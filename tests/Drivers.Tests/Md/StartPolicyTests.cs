@@ -126,8 +126,20 @@ public sealed class StartPolicyTests
     {
         var disk = Disk("n2") with { Content = content, Sectors = sectors };
 
-        Assert.Contains(why, ReturnPolicy.Objection(Record(Current, Behind), 1, disk, Spec(2)));
+        Assert.Contains(why, ReturnPolicy.Objection(Record(Current, Behind), 1, disk, Spec(2), sectorBytes: 512));
     }
+
+    [Theory]
+    [InlineData(4096, 512)]
+    [InlineData(512, 4096)]
+    public void Replacement_WithAnotherSectorSize_IsNotWrittenTo(int own, int ofArray) => Assert.Equal(
+        $"its disk has sectors of {own} bytes, and needs the array's {ofArray}",
+        ReturnPolicy.Objection(Record(Current, Behind), 1, Disk("n2") with { SectorBytes = own }, Spec(2), ofArray));
+
+    [Fact]
+    public void Creation_WithDifferentSectorSizes_IsRefused() => Assert.Equal(
+        "the disk of n2 has sectors of 4096 bytes, expected 512 as on n1",
+        Reason(Decide(2, null, Disk("n1"), Disk("n2") with { SectorBytes = 4096 })));
 
     [Fact]
     public void ReturningLeg_OfAMirror_GetsOnlyWhatItLacksUnlessItIsANewDisk()

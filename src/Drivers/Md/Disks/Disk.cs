@@ -8,5 +8,8 @@ namespace Microkernel.Drivers.Md.Disks;
 /// <param name="Content">What else blkid recognizes on it, as "ext4"; null for nothing.</param>
 internal sealed record Disk(string Node, string Path, ulong Sectors, Superblock? Superblock, string? Content = null)
 {
+    /// <summary>Its logical sector size.</summary>
+    public int SectorBytes { get; init; } = 512;
+
     public bool IsEmpty => Superblock is null && Content is null;
 }

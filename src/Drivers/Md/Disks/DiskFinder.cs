@@ -29,8 +29,8 @@ internal static class DiskFinder
             var path = $"/dev/{device}";
             var sectors = ulong.Parse(File.ReadAllText($"{Blocks}/{device}/size"), CultureInfo.InvariantCulture);
             var superblock = await Blocking.RunAsync(() => LegMetadata.ReadSuperblock(path), cancellationToken);
-            return new Disk(
-                node, path, sectors, superblock, superblock is null ? await ProbeAsync(path, cancellationToken) : null);
+            var content = superblock is null ? await ProbeAsync(path, cancellationToken) : null;
+            return new Disk(node, path, sectors, superblock, content) { SectorBytes = SectorBytesOf(device) };
         }
         catch (IOException)
         {
@@ -49,6 +49,14 @@ internal static class DiskFinder
         {
             return true;
         }
+    }
+
+    /// <summary>Returns the logical sector size of a block device, as "sdb1" or "md0".</summary>
+    public static int SectorBytesOf(string device)
+    {
+        var folder = new DirectoryInfo($"{Blocks}/{device}").ResolveLinkTarget(returnFinalTarget: true)!.FullName;
+        var disk = File.Exists($"{folder}/partition") ? Path.GetDirectoryName(folder) : folder;
+        return int.Parse(File.ReadAllText($"{disk}/queue/logical_block_size"), CultureInfo.InvariantCulture);
     }
 
     private static IEnumerable<string> DevicesOf(string leg)

@@ -8,12 +8,23 @@ namespace Microkernel.Drivers.Md.Policy;
 internal static class ReturnPolicy
 {
     /// <summary>Returns why the disk is not used; null when it is.</summary>
-    public static string? Objection(ArrayRecord record, int slot, Disk disk, ArraySpec spec)
+    /// <param name="record">The record now.</param>
+    /// <param name="slot">The free slot.</param>
+    /// <param name="disk">The disk that is declared for it.</param>
+    /// <param name="spec">What is declared.</param>
+    /// <param name="sectorBytes">The logical sector size of the array.</param>
+    public static string? Objection(ArrayRecord record, int slot, Disk disk, ArraySpec spec, int sectorBytes)
     {
         var needed = record.Legs[slot].DataOffset + record.LegSectors;
         if (disk.Sectors < needed)
         {
             return $"its disk has {disk.Sectors * 512} bytes, and needs {needed * 512}";
+        }
+
+        // At each start the array takes the largest sector of its legs; file systems and partition tables depend on it.
+        if (disk.SectorBytes != sectorBytes && !Is(record, slot, disk))
+        {
+            return $"its disk has sectors of {disk.SectorBytes} bytes, and needs the array's {sectorBytes}";
         }
 
         if (disk.IsEmpty)

@@ -123,6 +123,13 @@ internal sealed class StartPolicy(string resource, ArraySpec spec, IReadOnlyList
                 $"the disk of {smallest.Node} has {smallest.Sectors * 512} bytes, expected 16 MiB to 64 TiB");
         }
 
+        if (disks.FirstOrDefault(disk => disk.SectorBytes != smallest.SectorBytes) is { } odd)
+        {
+            return new Verdict.Refusal(
+                $"the disk of {odd.Node} has sectors of {odd.SectorBytes} bytes, expected {smallest.SectorBytes} as on "
+                + smallest.Node);
+        }
+
         var record = new ArrayRecord
         {
             Uuid = newUuid(),
