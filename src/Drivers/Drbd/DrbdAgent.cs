@@ -11,6 +11,9 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(10);
 
+    /// <summary>Ends a look that belongs to no operation, so that a tool that hangs does not end the watch.</summary>
+    private static readonly TimeSpan WatchTimeout = TimeSpan.FromMinutes(2);
+
     private readonly string _folder;
     private readonly FenceHandler _fencing;
     private readonly DrbdModule _module;
@@ -27,7 +30,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
         IDriverSession rights)
     {
         (_folder, _fencing, _module, _splits, _rights) = (folder, fencing, module, splits, rights);
-        _watch = new ResourceWatch<DrbdResource>(state, LookInterval, LookAsync);
+        _watch = new ResourceWatch<DrbdResource>(state, LookInterval, WatchAsync);
         EventFeed.Follow(_watch.Wake);
     }
 
@@ -120,6 +123,13 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
         {
             resource.Refusal = e.Message;
         }
+    }
+
+    private async Task<ResourceResult> WatchAsync(DrbdResource resource, CancellationToken ended)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ended);
+        limit.CancelAfter(WatchTimeout);
+        return await LookAsync(resource, limit.Token);
     }
 
     private async Task<ResourceResult> LookAsync(DrbdResource resource, CancellationToken cancellationToken)

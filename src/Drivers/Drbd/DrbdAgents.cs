@@ -6,18 +6,16 @@ namespace Microkernel.Drivers.Drbd;
 /// <summary>Puts the driver's parts together.</summary>
 internal static class DrbdAgents
 {
-    private static readonly TimeSpan QuestionTimeout = TimeSpan.FromSeconds(20);
-
-    /// <summary>A busy host may take long over a module, and its state is no reason to give up.</summary>
-    private static readonly TimeSpan ModuleTimeout = TimeSpan.FromMinutes(2);
+    /// <summary>The operation's own timeout ends a tool earlier.</summary>
+    private static readonly TimeSpan ToolTimeout = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan HealthInterval = TimeSpan.FromSeconds(10);
 
     public static FixedAgentClass<IResourceAgent> Create(
         DriverSetup setup, string folder, string client, string stateFolder)
     {
-        var drbdsetup = new HostTool("drbdsetup", "drbd-utils", QuestionTimeout);
-        var module = new DrbdModule(new HostTool("modprobe", "kmod", ModuleTimeout), drbdsetup);
+        var drbdsetup = new HostTool("drbdsetup", "drbd-utils", ToolTimeout);
+        var module = new DrbdModule(new HostTool("modprobe", "kmod", ToolTimeout), drbdsetup);
         var agent = new DrbdAgent(
             folder, new FenceHandler(client, stateFolder), module, new SplitBrains(stateFolder), setup.State,
             setup.Session);
