@@ -65,6 +65,6 @@ internal sealed class BootWatch : IDisposable
         new AttributeChange
         {
             Name = $"boot:{resource}",
-            Value = _files.IsEnabled(unit) ? $"systemctl disable {unit}" : "",
+            Value = _files.IsEnabled(unit) ? $"systemctl disable {unit}" : _files.GeneratorRemedy(unit) ?? "",
         });
 }

@@ -1,4 +1,5 @@
 using Microkernel.Driver;
+using Tmds.DBus.Protocol;
 
 namespace Microkernel.Drivers.Ocf;
 
@@ -8,6 +9,8 @@ namespace Microkernel.Drivers.Ocf;
 /// </summary>
 internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposable
 {
+    private static readonly TimeSpan QuestionPatience = TimeSpan.FromSeconds(2);
+
     private readonly UnitFiles _files;
     private readonly SystemdBus _bus;
     private readonly UnitOverride _override;
@@ -35,9 +38,32 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
     public IEnumerable<string> List() => _files.List().Select(unit => $"{Name}:{unit}");
 
     public IResourceAgent? Find(string agent) =>
-        _files.Find(agent[(agent.IndexOf(':', StringComparison.Ordinal) + 1)..]) is { } unit
-            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override), _boot, _watch)
+        _files.FullName(agent[(agent.IndexOf(':', StringComparison.Ordinal) + 1)..]) is { } unit
+        && (_files.Has(unit) || !IsUnknownToSystemd(unit))
+            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override, _files), _boot, _watch)
             : null;
 
     public void Dispose() => _boot.Dispose();
+
+    /// <summary>
+    /// A missing file proves nothing: each reload removes the generated units and makes them again. systemd answers
+    /// only after that, and without an answer the operation itself finds out.
+    /// </summary>
+    private bool IsUnknownToSystemd(string unit)
+    {
+        using var patience = new CancellationTokenSource(QuestionPatience);
+        try
+        {
+            return _bus.ReadAsync(unit, patience.Token).GetAwaiter().GetResult()
+                is { Load: "not-found", IsAtRest: true };
+        }
+        catch (DBusExceptionBase e)
+        {
+            return !SystemdBus.IsAbsence(e);
+        }
+        catch (OperationCanceledException)
+        {
+            return false;
+        }
+    }
 }

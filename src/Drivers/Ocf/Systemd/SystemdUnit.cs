@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Tmds.DBus.Protocol;
 
 namespace Microkernel.Drivers.Ocf;
 
@@ -9,7 +10,7 @@ namespace Microkernel.Drivers.Ocf;
 /// <remarks>
 /// The job of a target, or of Debian's postgresql.service, ends while the parts that do the work still stop.
 /// </remarks>
-internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
+internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own, UnitFiles files)
 {
     /// <summary>Time between two looks at a unit that is on its way.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
@@ -23,9 +24,6 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
     public IReadOnlyList<string> Names { get; private set; } = [name];
 
     private bool IsTarget => name.EndsWith(UnitFiles.Target, StringComparison.Ordinal);
-
-    private string AtBoot =>
-        $"systemd starts {name} when the host boots, whatever the cluster says: run 'systemctl disable {name}' on each node";
 
     /// <summary>Returns its text for people, and how long the cluster should wait for it.</summary>
     public async Task<(string Summary, UnitTimeouts Timeouts)> DescribeAsync(CancellationToken ct)
@@ -44,7 +42,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
     public async Task<IReadOnlyList<string>> CheckAsync(CancellationToken ct)
     {
         var state = await bus.ReadAsync(name, ct);
-        List<string> warnings = state.StartsAtBoot ? [AtBoot] : [];
+        List<string> warnings = BootWarning(state) is { } atBoot ? [atBoot] : [];
         if (IsTarget && state.Wanted.Except(state.Parts).ToList() is [_, ..] loose)
         {
             warnings.Add(
@@ -66,7 +64,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
         var (found, state) = await JudgeAsync(ct);
         if (found.State == ResourceState.Started)
         {
-            return found with { Reason = state.StartsAtBoot ? AtBoot : "" };
+            return found with { Reason = BootWarning(state) ?? "" };
         }
 
         if (found.State == ResourceState.Failed)
@@ -89,7 +87,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
         // this one.
         if (own.Remove(before[0]))
         {
-            await bus.ReloadAsync(ct);
+            await TryReloadAsync(ct);
         }
 
         // systemd refuses to stop what it could not load. A start that waits is no rest: the stop replaces it.
@@ -103,7 +101,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
 
         if (own.Write(after[0]))
         {
-            await bus.ReloadAsync(ct);
+            await TryReloadAsync(ct);
         }
 
         return new ResourceResult(
@@ -118,7 +116,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
         var (found, state) = await JudgeAsync(ct);
         if (isKept && found.State == ResourceState.Started && own.Write(state))
         {
-            await bus.ReloadAsync(ct);
+            await TryReloadAsync(ct);
         }
 
         return found;
@@ -130,6 +128,24 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own)
         return job == "done"
             ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
             : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
+    }
+
+    private string? BootWarning(UnitState state) =>
+        (state.StartsAtBoot ? $"run 'systemctl disable {name}'" : files.GeneratorRemedy(name)) is { } remedy
+            ? $"systemd starts {name} when the host boots, whatever the cluster says: {remedy} on each node"
+            : null;
+
+    /// <summary>Has systemd read the drop-in, where a refusal must not fail the operation.</summary>
+    private async Task TryReloadAsync(CancellationToken ct)
+    {
+        try
+        {
+            await bus.ReloadAsync(ct);
+        }
+        catch (DBusErrorReplyException e) when (!SystemdBus.IsAbsence(e))
+        {
+            // /run is nearly full, or ReloadLimitBurst= is reached. systemd logs that, and the unit is not affected.
+        }
     }
 
     /// <summary>

@@ -18,10 +18,11 @@ internal sealed partial class UnitFiles(string folder)
 
     private static readonly string[] Folders =
     [
-        Local, "/run/systemd/transient", "/run/systemd/generator.early", "/run/systemd/generator",
-        "/usr/local/lib/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system",
-        "/run/systemd/generator.late",
+        Local, "/run/systemd/transient", "/usr/local/lib/systemd/system", "/usr/lib/systemd/system",
+        "/lib/systemd/system",
     ];
+
+    private static readonly string[] Generators = ["generator.early", "generator", "generator.late"];
 
     /// <summary>The names of all units that can be run as they are, services without their ending.</summary>
     public IEnumerable<string> List() => Search
@@ -32,28 +33,44 @@ internal sealed partial class UnitFiles(string folder)
         .Select(unit => unit.EndsWith(Service, StringComparison.Ordinal) ? unit[..^Service.Length] : unit)
         .Distinct(StringComparer.Ordinal);
 
-    /// <summary>
-    /// Gets the full name of a unit that this host has; null when it has none, or the name is not a name.
-    /// </summary>
-    public string? Find(string name)
+    /// <summary>Gets the full name of a unit; null when it is not a name, or systemd does not run this host.</summary>
+    public string? FullName(string name)
     {
         var unit = Kinds.Any(kind => name.EndsWith(kind, StringComparison.Ordinal)) ? name : name + Service;
-        if (!Name().IsMatch(unit) || unit.Contains("@.", StringComparison.Ordinal))
-        {
-            return null;
-        }
-
-        var template = Instance().Replace(unit, "@");
-        return Search.Any(place => Exists(place, unit) || Exists(place, template)) ? unit : null;
+        return Name().IsMatch(unit) && !unit.Contains("@.", StringComparison.Ordinal) && Search.Any() ? unit : null;
     }
 
+    /// <summary>Whether a unit or its template has a file. Generated ones have none while systemd reloads.</summary>
+    public bool Has(string unit) =>
+        Search.Any(place => Exists(place, unit) || Exists(place, Instance().Replace(unit, "@")));
+
     /// <summary>Whether `systemctl enable` has hung a unit on another one.</summary>
-    public bool IsEnabled(string unit) => new[] { Local, folder }.Where(Directory.Exists)
-        .SelectMany(Directory.EnumerateDirectories)
-        .Any(links => Path.GetExtension(links) is ".wants" or ".requires" && Exists(links, unit));
+    public bool IsEnabled(string unit) => IsLinked(unit, [Local, folder], "*");
+
+    /// <summary>Returns how to keep a generator from starting a unit at boot; null when none does.</summary>
+    public string? GeneratorRemedy(string unit) => !IsLinked(unit, Generated, $"*{Target}.*") ? null
+        : unit.EndsWith(".mount", StringComparison.Ordinal)
+            ? $"give {unit} the option noauto in /etc/fstab, then systemctl daemon-reload"
+            : $"remove WantedBy= from the source of {unit}, or disable its init script, then systemctl daemon-reload";
+
+    private IEnumerable<string> Generated => Generators.Select(name => Path.GetFullPath($"../{name}", folder));
 
     private IEnumerable<string> Search =>
-        Directory.Exists(folder) ? Folders.Prepend(folder).Where(Directory.Exists) : [];
+        Directory.Exists(folder) ? Folders.Prepend(folder).Concat(Generated).Where(Directory.Exists) : [];
+
+    private static bool IsLinked(string unit, IEnumerable<string> places, string pattern)
+    {
+        try
+        {
+            return places.Where(Directory.Exists).SelectMany(place => Directory.EnumerateDirectories(place, pattern))
+                .Any(links => Path.GetExtension(links) is ".wants" or ".requires" && Exists(links, unit));
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // A reload has just removed what the generators made.
+            return false;
+        }
+    }
 
     // A masked unit is a link to /dev/null.
     private static bool Exists(string place, string unit) => File.Exists(Path.Combine(place, unit));

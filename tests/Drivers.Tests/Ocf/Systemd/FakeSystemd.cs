@@ -30,6 +30,8 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
     /// <summary>How often all unit files were re-read.</summary>
     public int Reloads { get; private set; }
 
+    public bool RefusesReloads { get; set; }
+
     public static async Task<FakeSystemd> StartAsync(string folder, string address)
     {
         var systemd = new FakeSystemd(folder, address);
@@ -71,6 +73,9 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
             case "Subscribe":
                 _subscribers[request.SenderAsString!] = 0;
                 Answer(context, null);
+                break;
+            case "Reload" when RefusesReloads:
+                context.ReplyError(Service + ".DiskFull", "Refusing to reload.");
                 break;
             case "Reload":
                 foreach (var unit in _units.Values)

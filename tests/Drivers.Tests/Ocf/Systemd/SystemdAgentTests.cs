@@ -188,6 +188,48 @@ public sealed class SystemdAgentTests : IAsyncLifetime
         Assert.True(problem.Warning);
     }
 
+    [Theory]
+    [InlineData("srv.mount", "local-fs.target.requires", "noauto")]
+    [InlineData(Web, "multi-user.target.wants", "WantedBy=")]
+    public async Task Declaration_OfAUnitThatAGeneratorStartsAtBoot_NamesTheRemedy(
+        string unit, string links, string remedy)
+    {
+        Write(unit, "X-FileState=generated");
+        var request = new ValidateRequest { Agent = $"systemd:{unit}" };
+        Assert.Empty((await _driver.Resources.ValidateAsync(request, cancellationToken: Cancel)).Problems);
+
+        var folder = Directory.CreateDirectory(_folder.File($"generator/{links}")).FullName;
+        File.CreateSymbolicLink(Path.Combine(folder, unit), Path.Combine(Units, unit));
+
+        var answer = await _driver.Resources.ValidateAsync(request, cancellationToken: Cancel);
+        Assert.Contains(remedy, Assert.Single(answer.Problems).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Unit_WhoseFileIsAwayAsDuringAReload_IsMonitoredAndStopped()
+    {
+        Write(Web, "");
+        await ExpectAsync(ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+
+        File.Delete(Path.Combine(Units, Web));
+
+        await ExpectAsync(ResourceAction.Monitor, Outcome.Ok, ResourceState.Started);
+        await ExpectAsync(ResourceAction.Stop, Outcome.Ok, ResourceState.Stopped);
+        Assert.Equal("inactive", _systemd.Unit(Web).Active);
+    }
+
+    [Fact]
+    public async Task Stop_WhileSystemdRefusesToReload_StopsTheUnit()
+    {
+        Write(Web, "");
+        await ExpectAsync(ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+
+        _systemd.RefusesReloads = true;
+
+        await ExpectAsync(ResourceAction.Stop, Outcome.Ok, ResourceState.Stopped);
+        Assert.Equal("inactive", _systemd.Unit(Web).Active);
+    }
+
     [Fact]
     public async Task Unit_ThatThisNodeDoesNotHave_IsNoAgent()
     {
