@@ -16,6 +16,13 @@ public static class MachineImage
     /// </summary>
     public const string SuiteVariable = "MICROKERNEL_LAB_SUITE";
 
+    /// <summary>
+    /// Variable that names another kernel than the release's own: the newest of a suite, as <c>trixie-backports</c>, or
+    /// <c>SUITE/PACKAGE</c>.
+    /// </summary>
+    public const string KernelVariable = "MICROKERNEL_LAB_KERNEL";
+
+    private static readonly string OtherKernel = Environment.GetEnvironmentVariable(KernelVariable) ?? "";
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
     private static readonly Lazy<string> Folder = new(FindFolder);
 
@@ -31,7 +38,7 @@ public static class MachineImage
         "microkernel-lab");
 
     /// <summary>Gets the folder of the image, whether it is built or not.</summary>
-    public static string Directory => Folder.Value;
+    public static string Directory => OtherKernel.Length == 0 ? Folder.Value : $"{Folder.Value}-{Hash(OtherKernel)}";
 
     /// <summary>Gets the kernel.</summary>
     public static string Kernel => Path.Combine(Directory, "vmlinuz");
@@ -52,13 +59,13 @@ public static class MachineImage
     /// <exception cref="CommandFailedException">It cannot be built; the message has the tool's words.</exception>
     public static async Task PrepareAsync(CancellationToken cancellationToken = default)
     {
-        await using var turn = await LockAsync(Directory, cancellationToken);
-        if (!Exists)
+        await BuildAsync("machine/build-image", [Suite], Folder.Value, cancellationToken);
+        if (OtherKernel.Length > 0)
         {
-            string[] build = ["sh", LabPaths.Asset("machine/build-image"), Suite, Directory];
-            (await Command.RunAsync(build, null, BuildTimeout, cancellationToken)).EnsureSuccess();
+            await BuildAsync("replace-kernel", [OtherKernel, Folder.Value], Directory, cancellationToken);
         }
 
+        await using var turn = await LockAsync(Directory, cancellationToken);
         if (!SavedState.Exists)
         {
             await SavedState.CreateAsync(cancellationToken);
@@ -82,6 +89,18 @@ public static class MachineImage
             {
                 await Task.Delay(200, cancellationToken);
             }
+        }
+    }
+
+    /// <summary>Runs a script that fills a folder, its last argument, unless the folder has a disk.</summary>
+    private static async Task BuildAsync(
+        string script, string[] arguments, string folder, CancellationToken cancellationToken)
+    {
+        await using var turn = await LockAsync(folder, cancellationToken);
+        if (!File.Exists(Path.Combine(folder, Path.GetFileName(Disk))))
+        {
+            string[] build = ["sh", LabPaths.Asset(script), .. arguments, folder];
+            (await Command.RunAsync(build, null, BuildTimeout, cancellationToken)).EnsureSuccess();
         }
     }
 
