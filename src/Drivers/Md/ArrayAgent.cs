@@ -52,8 +52,8 @@ internal sealed class ArrayAgent(DriverSetup setup) : IResourceAgent
             return operation.Action switch
             {
                 ResourceAction.Start => await StartAsync(operation, spec, cancellationToken),
-                ResourceAction.Stop => await StopAsync(resource, spec, cancellationToken),
-                ResourceAction.Monitor or ResourceAction.Reload => Find(resource, spec)?.Look()
+                ResourceAction.Stop => await StopAsync(operation, spec, cancellationToken),
+                ResourceAction.Monitor or ResourceAction.Reload => Find(operation, spec)?.Look()
                     ?? ArrayReport.Of(resource, spec, record: null, state: null, operation.Node, obstacle: null),
                 _ => new ResourceResult(
                     Outcome.FailedEverywhere, ResourceState.Unspecified, $"{Name} has no action {operation.Action}"),
@@ -69,17 +69,24 @@ internal sealed class ArrayAgent(DriverSetup setup) : IResourceAgent
     }
 
     /// <summary>Returns the array if it runs, and tends it from now on.</summary>
-    private RunningArray? Find(string resource, ArraySpec spec)
+    private RunningArray? Find(ResourceOperation operation, ArraySpec spec)
     {
+        var resource = operation.Resource;
         if (new KernelArray(spec.Name).Look() is null)
         {
             Forget(resource);
             return null;
         }
 
+        var history = RecordStore.HistoryOf(operation);
         // The host runs one operation of a resource at a time.
-        var array = _arrays.GetOrAdd(resource, _ => new RunningArray(resource, spec, setup));
+        var array = _arrays.GetOrAdd(resource, _ => new RunningArray(resource, spec, history, setup));
         array.Spec = spec;
+        if (operation.Action != ResourceAction.Stop)
+        {
+            array.Follow(history);
+        }
+
         return array;
     }
 
@@ -101,19 +108,20 @@ internal sealed class ArrayAgent(DriverSetup setup) : IResourceAgent
         }
 
         var store = new RecordStore(setup.Session, operation.Resource);
-        var record = Find(operation.Resource, spec) is null
+        var record = Find(operation, spec) is null
             ? await new ArrayStarter(operation, spec, store, setup.Time).StartAsync(deadline)
             : await store.ReadAsync(deadline);
-        var array = Find(operation.Resource, spec)
+        var array = Find(operation, spec)
             ?? throw new ResourceActionException($"{spec.Device} was stopped during its start");
         await array.TendAsync(deadline);
-        if (record is { Setup: Setup.Creation } && spec.FileSystem is { } type)
+        var unfinished = record?.History == RecordStore.HistoryOf(operation) ? record.Setup : Setup.Unspecified;
+        if (unfinished == Setup.Creation && spec.FileSystem is { } type)
         {
             await new HostTool($"mkfs.{type}", type == "xfs" ? "xfsprogs" : "e2fsprogs", MkfsTimeout)
                 .RunAsync(deadline, "-q", type == "xfs" ? "-f" : "-F", spec.Device);
         }
 
-        if (record is { Setup: not Setup.Unspecified })
+        if (unfinished != Setup.Unspecified)
         {
             await array.FinishSetupAsync(deadline);
         }
@@ -121,14 +129,16 @@ internal sealed class ArrayAgent(DriverSetup setup) : IResourceAgent
         return array.Look();
     }
 
-    private async Task<ResourceResult> StopAsync(string resource, ArraySpec spec, CancellationToken deadline)
+    private async Task<ResourceResult> StopAsync(
+        ResourceOperation operation, ArraySpec spec, CancellationToken deadline)
     {
+        var resource = operation.Resource;
         var kernel = new KernelArray(spec.Name);
         for (var tries = 1; kernel.IsOurs && tries <= StopTriesMax; tries++)
         {
             try
             {
-                await (Find(resource, spec)?.StopAsync(deadline) ?? Blocking.RunAsync(kernel.Stop, deadline));
+                await (Find(operation, spec)?.StopAsync(deadline) ?? Blocking.RunAsync(kernel.Stop, deadline));
                 break;
             }
             catch (IOException e)

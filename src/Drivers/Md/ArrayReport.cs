@@ -24,7 +24,9 @@ internal static class ArrayReport
 
         if (record is null)
         {
-            return new ResourceResult(Outcome.Ok, ResourceState.Started);
+            return state.Working.Count() < spec.Legs.Count - 1
+                ? Failed($"{spec.Device} has too few legs left")
+                : new ResourceResult(Outcome.Ok, ResourceState.Started);
         }
 
         if (record.Holder != self)

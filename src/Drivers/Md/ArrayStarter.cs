@@ -17,6 +17,7 @@ internal sealed class ArrayStarter(ResourceOperation operation, ArraySpec spec, 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
 
     private readonly KernelArray _kernel = new(spec.Name);
+    private readonly string _history = RecordStore.HistoryOf(operation);
 
     public static HostTool Modprobe { get; } = new("modprobe", "kmod", TimeSpan.FromMinutes(2));
 
@@ -38,10 +39,9 @@ internal sealed class ArrayStarter(ResourceOperation operation, ArraySpec spec, 
         {
             try
             {
-                var read = await Task.WhenAll(legs.Select(leg => DiskFinder.ReadAsync(leg.Key, leg.Value, deadline)));
-                List<Disk> disks = [.. read.OfType<Disk>()];
+                var disks = await DiskFinder.ReadAllAsync(legs, deadline);
                 switch (new StartPolicy(operation.Resource, spec, disks, NewUuid).Decide(
-                    await store.ReadAsync(deadline), (ulong)time.GetUtcNow().ToUnixTimeSeconds()))
+                    await ReadRecordAsync(deadline), (ulong)time.GetUtcNow().ToUnixTimeSeconds()))
                 {
                     case Verdict.Start start:
                         return await AssembleAsync(start, deadline);
@@ -58,6 +58,19 @@ internal sealed class ArrayStarter(ResourceOperation operation, ArraySpec spec, 
         }
     }
 
+    private async Task<ArrayRecord> ReadRecordAsync(CancellationToken deadline)
+    {
+        var record = await store.ReadAsync(deadline) ?? new ArrayRecord();
+        if (record.History != _history)
+        {
+            // Stored even if the start is refused: what an operator accepts from now on is of this history.
+            record = record.CarriedInto(_history);
+            await store.WriteAsync(record, deadline);
+        }
+
+        return record;
+    }
+
     private async Task<ArrayRecord> AssembleAsync(Verdict.Start start, CancellationToken deadline)
     {
         if (_kernel.IsOurs)
@@ -67,6 +80,7 @@ internal sealed class ArrayStarter(ResourceOperation operation, ArraySpec spec, 
 
         // md forgets the bitmap of a mirror that starts with one leg. Until that is marked again, nothing relies on it.
         start.Record.Holder = operation.Node;
+        start.Record.History = _history;
         var record = start.Record.WithoutBitmap();
         await store.WriteAsync(record, deadline);
         await Blocking.RunAsync(() => Assemble(record, start.Disks), deadline);

@@ -18,6 +18,9 @@ internal sealed class RecordStore(IDriverSession session, string resource)
     private readonly ByteString _key = ByteString.CopyFromUtf8($"/drivers/md/{resource}");
     private long _revision;
 
+    /// <summary>Returns the store's history: empty at first, and another one after each restore or recovery.</summary>
+    public static string HistoryOf(ResourceOperation operation) => operation.Meta.GetValueOrDefault("history", "");
+
     /// <summary>Returns the record; null when there is none.</summary>
     public async Task<ArrayRecord?> ReadAsync(CancellationToken cancellationToken)
     {

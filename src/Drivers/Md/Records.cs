@@ -18,10 +18,19 @@ internal static class Records
     /// <remarks>mdadm takes a leg for current whose count of events is lower by one, so it rises by two.</remarks>
     public static ArrayRecord Next(this ArrayRecord record) => new(record) { Generation = record.Generation + 2 };
 
+    /// <summary>Returns what is still true of a record in another history of the store: which array it is of.</summary>
+    public static ArrayRecord CarriedInto(this ArrayRecord record, string history) =>
+        new() { Uuid = record.Uuid, Level = record.Level, Generation = record.Generation, History = history };
+
     /// <summary>Returns the next record, in which exactly these legs are current.</summary>
     public static ArrayRecord WithCurrent(this ArrayRecord record, IReadOnlyCollection<int> slots)
     {
         var next = record.Next();
+        if (slots.Except(record.Slots(LegState.Current)).Any())
+        {
+            next.MergedGeneration = next.Generation;
+        }
+
         foreach (var (slot, leg) in next.Legs.Index())
         {
             leg.State = slots.Contains(slot) ? LegState.Current

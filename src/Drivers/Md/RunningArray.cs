@@ -21,19 +21,20 @@ internal sealed class RunningArray : IDisposable
     private static readonly TimeSpan AddInterval = TimeSpan.FromSeconds(30);
 
     private readonly DriverSetup _setup;
-    private readonly RecordStore _store;
+    private readonly HeldRecord _record;
     private readonly KernelArray _kernel;
     private readonly ResourceWatch<RunningArray> _watch;
     private readonly CancellationTokenSource _ended = new();
     private readonly SemaphoreSlim _turn = new(1);
-    private bool _isRecordFresh, _isStopping;
+    private bool _isStopping;
     private long? _added;
     private string? _obstacle;
 
-    public RunningArray(string resource, ArraySpec spec, DriverSetup setup)
+    public RunningArray(string resource, ArraySpec spec, string history, DriverSetup setup)
     {
         (Resource, Spec, _setup) = (resource, spec, setup);
-        (_store, _kernel) = (new RecordStore(setup.Session, resource), new KernelArray(spec.Name));
+        _record = new HeldRecord(setup.Session, resource, history);
+        _kernel = new KernelArray(spec.Name);
         _watch = new ResourceWatch<RunningArray>(setup.State, LookInterval, (_, ended) => TendAsync(ended));
         _watch.Set(resource, this);
         FileEvents.Follow("/proc/mdstat", _watch.Wake, _ended.Token);
@@ -45,7 +46,7 @@ internal sealed class RunningArray : IDisposable
     public ArraySpec Spec { get; set; }
 
     /// <summary>The record as it was last read or written; null before that.</summary>
-    public ArrayRecord? Record { get; private set; }
+    public ArrayRecord? Record => _record.Last;
 
     /// <summary>What the kernel had at the last look.</summary>
     public ArrayState? State { get; private set; }
@@ -53,6 +54,13 @@ internal sealed class RunningArray : IDisposable
     /// <summary>Says how it stands; waits for nothing.</summary>
     public ResourceResult Look() =>
         ArrayReport.Of(Resource, Spec, Record, State = _kernel.Look(), _setup.Session.Node, _obstacle);
+
+    /// <summary>Takes the store's history from an operation that is under way.</summary>
+    public void Follow(string history)
+    {
+        _record.Follow(history);
+        _watch.Wake();
+    }
 
     /// <summary>Does all that can be done now.</summary>
     public async Task<ResourceResult> TendAsync(CancellationToken cancellationToken)
@@ -84,7 +92,8 @@ internal sealed class RunningArray : IDisposable
         await _turn.WaitAsync(deadline);
         try
         {
-            var next = (await ReadAsync(deadline)).Next();
+            var state = _kernel.Look() ?? throw new IOException($"{Spec.Device} was stopped during its start");
+            var next = (await _record.ReadAsync(Spec, state, deadline)).Next();
             next.Setup = Setup.Unspecified;
             await StoreAsync(next, deadline);
         }
@@ -106,9 +115,9 @@ internal sealed class RunningArray : IDisposable
             _watch.Remove(Resource);
             await _turn.WaitAsync(deadline);
             _turn.Release();
-            if (state is not null && !isDirty && _isRecordFresh && state.Working.Count() >= Record!.Needed())
+            if (state is not null && !isDirty && _record.IsFresh && state.Working.Count() >= Record!.Needed())
             {
-                await WriteSuperblocksAsync(state, isClean: true, deadline);
+                await WriteSuperblocksAsync(state.Working, isClean: true, deadline);
             }
         }
         finally
@@ -133,20 +142,25 @@ internal sealed class RunningArray : IDisposable
         }
 
         // An array that has failed is let go without the store: the node may have no quorum, and has to stop it.
-        var record = Record is not null && state.SlotsInSync.Count < Record.Needed() ? Record : await ReadAsync(ct);
+        var step = state.SlotsInSync.Count < (Record is { Legs.Count: > 0 } ? Record.Needed() : Spec.Legs.Count - 1)
+            ? RunPolicy.AfterFailure(state)
+            : RunPolicy.Next(await _record.ReadAsync(Spec, state, ct), state);
         if (!_setup.Session.IsActive)
         {
             // The instance that acts changes the record.
-            _isRecordFresh = false;
+            _record.IsFresh = false;
             return false;
         }
 
-        switch (RunPolicy.Next(record, state))
+        switch (step)
         {
             case Step.Store(var next, var blocked):
                 await StoreAsync(next, ct);
-                await WriteSuperblocksAsync(state, isClean: false, ct);
-                return await DoAsync(() => blocked.ToList().ForEach(_kernel.Unblock), ct);
+                // A leg continues without another only if its superblock says so: a restore may undo the record.
+                var unwritten = await WriteSuperblocksAsync(state.Members.Where(one => one.InSync), isClean: false, ct);
+                return blocked.Count > 0 && unwritten.Count > 0
+                    ? await DoAsync(() => unwritten.ForEach(_kernel.Fail), ct)
+                    : await DoAsync(() => blocked.ToList().ForEach(_kernel.Unblock), ct);
             case Step.Abandon(var blocked):
                 return await DoAsync(() => blocked.ToList().ForEach(_kernel.Unblock), ct);
             case Step.Fail(var member):
@@ -160,7 +174,7 @@ internal sealed class RunningArray : IDisposable
                 // md says "idle" for a moment longer.
                 return false;
             case Step.Seek(var slot) when !_isStopping:
-                return await SeekAsync(record, slot, ct);
+                return await SeekAsync(Record!, slot, ct);
             default:
                 return false;
         }
@@ -215,32 +229,21 @@ internal sealed class RunningArray : IDisposable
         }
     }
 
-    private async Task<ArrayRecord> ReadAsync(CancellationToken ct)
-    {
-        if (!_isRecordFresh)
-        {
-            var record = await _store.ReadAsync(ct);
-            Record = record ?? new ArrayRecord();
-            _isRecordFresh = Record.Holder == _setup.Session.Node;
-        }
-
-        return _isRecordFresh ? Record! : throw new IOException("its record is not this node's");
-    }
-
     private async Task StoreAsync(ArrayRecord next, CancellationToken ct)
     {
-        _isRecordFresh = false;
-        await _store.WriteAsync(next, ct);
-        (Record, _isRecordFresh) = (next, true);
+        await _record.WriteAsync(next, ct);
         if (next.Legs.All(leg => leg.State == LegState.Current))
         {
             _added = null;
         }
     }
 
-    private async Task WriteSuperblocksAsync(ArrayState state, bool isClean, CancellationToken ct)
+    /// <summary>Returns the members that could not be written to.</summary>
+    private async Task<List<Member>> WriteSuperblocksAsync(
+        IEnumerable<Member> members, bool isClean, CancellationToken ct)
     {
-        foreach (var member in state.Working)
+        List<Member> unwritten = [];
+        foreach (var member in members)
         {
             try
             {
@@ -250,8 +253,10 @@ internal sealed class RunningArray : IDisposable
             }
             catch (IOException)
             {
-                // The record counts, and md finds out whether the leg has failed.
+                unwritten.Add(member);
             }
         }
+
+        return unwritten;
     }
 }

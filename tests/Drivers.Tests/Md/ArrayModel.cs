@@ -22,6 +22,7 @@ internal sealed class ArrayModel(int legs, int seed, bool waitsForStore = true)
     private readonly Host[] _hosts = [.. Enumerable.Range(1, legs).Select(number => new Host($"n{number}"))];
     private readonly HashSet<int> _acknowledged = [];
     private readonly List<(ArrayRecord Record, int Revision)> _late = [];
+    private readonly List<ArrayRecord> _backups = [];
     private readonly List<Member> _members = [];
     private (ArrayRecord? Record, int Revision) _stored;
     private (ArrayRecord Record, int Revision)? _known;
@@ -39,12 +40,23 @@ internal sealed class ArrayModel(int legs, int seed, bool waitsForStore = true)
 
     public void Play(int events)
     {
+        _isCalm = false;
         Action[] choices = [Write, Write, Write, Drive, Drive, Drive, Drive, Start, Rebuild, Heal, Harm, Deliver];
         for (var played = 0; played < events; played++)
         {
             choices[_random.Next(choices.Length)]();
             Check();
         }
+    }
+
+    /// <summary>The array ends, and the store goes back to any earlier record.</summary>
+    /// <param name="isNoticed">Whether the driver learns that the history is another one.</param>
+    public void Restore(bool isNoticed)
+    {
+        End();
+        _late.Clear();
+        var old = _backups[_random.Next(_backups.Count)];
+        _stored = (isNoticed ? old.CarriedInto("restored") : old, _stored.Revision + 1);
     }
 
     /// <summary>Everything returns, and nothing fails any more.</summary>
@@ -103,7 +115,7 @@ internal sealed class ArrayModel(int legs, int seed, bool waitsForStore = true)
                 _known = null;
                 break;
             case 5 when _late.Count == 0 && _members.TrueForAll(one => one.Device != host.Node)
-                && _stored.Record?.CurrentNodes().Contains(host.Node) == false:
+                && _stored.Record is { Legs.Count: > 0 } record && !record.CurrentNodes().Contains(host.Node):
                 (host.Superblock, host.Data) = (null, []);
                 break;
         }
@@ -224,6 +236,12 @@ internal sealed class ArrayModel(int legs, int seed, bool waitsForStore = true)
                     HostOf(member).Superblock = Superblock.Of(next, member.Slot!.Value);
                 }
 
+                if (blocked.Count > 0 && _members.FindAll(one => one.InSync && !HostOf(one).Answers) is [_, ..] lost)
+                {
+                    lost.ForEach(Fail);
+                    break;
+                }
+
                 // Another leg may fail while the store is written.
                 Write();
                 Unblock(blocked);
@@ -277,6 +295,7 @@ internal sealed class ArrayModel(int legs, int seed, bool waitsForStore = true)
         }
 
         _stored = (next, revision + 1);
+        _backups.Add(next);
         _known = fate == 2 ? null : (next, revision + 1);
         return fate > 2;
     }

@@ -25,6 +25,23 @@ public sealed class ModelTests
         Assert.True(refused > Seeds && degraded > Seeds, $"only {refused} refusals and {degraded} degraded starts");
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void Array_WhoseStoreIsRestored_UsesOnlyLegsWithEveryAcknowledgedWrite(int legs)
+    {
+        var models = WithRestore(legs, isNoticed: true).ToList();
+
+        Assert.All(models, model => Assert.Null(model.Loss));
+        // The others wait for an operator, as when a disk was replaced and so cannot be compared.
+        Assert.InRange(models.Count(model => model.IsWhole), Seeds / 2, Seeds);
+    }
+
+    [Fact]
+    public void Mirror_ThatTrustsARestoredRecord_LosesWrites() =>
+        Assert.Contains(WithRestore(legs: 2, isNoticed: false), model => model.Loss is not null);
+
     [Fact]
     public void Mirror_WhoseWritesDoNotWaitForTheStore_LosesSome()
     {
@@ -35,4 +52,16 @@ public sealed class ModelTests
             return model.Loss is not null;
         });
     }
+
+    private static IEnumerable<ArrayModel> WithRestore(int legs, bool isNoticed) =>
+        Enumerable.Range(0, Seeds).Select(seed =>
+        {
+            var model = new ArrayModel(legs, seed);
+            model.Calm();
+            model.Play(Events);
+            model.Restore(isNoticed);
+            model.Play(Events);
+            model.Calm();
+            return model;
+        });
 }

@@ -14,6 +14,9 @@ namespace Microkernel.EndToEnd.MachineTests;
 /// <summary>A driver on a virtual machine, with no core there: the test gives its orders.</summary>
 public sealed class MachineDriver : IDisposable
 {
+    /// <summary>Where the driver looks for its core; a test may serve the store there.</summary>
+    public const string CoreSocket = "/run/core.sock";
+
     private const int Port = 7999;
     private const string Directory = "/run/drivers";
     private static readonly TimeSpan OperationTimeout = TimeSpan.FromMinutes(4);
@@ -62,6 +65,7 @@ public sealed class MachineDriver : IDisposable
             Cluster = "c",
             Node = host.Name,
             CoreEpoch = 1,
+            CoreSocket = CoreSocket,
             ProtocolVersions = { 1 },
         };
         // Until it has started there is nobody behind the port.

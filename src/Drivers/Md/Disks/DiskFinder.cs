@@ -38,6 +38,11 @@ internal static class DiskFinder
         }
     }
 
+    /// <summary>Returns the disks that answer, of legs by their nodes.</summary>
+    public static async Task<List<Disk>> ReadAllAsync(
+        IEnumerable<KeyValuePair<string, string>> legs, CancellationToken cancellationToken) =>
+        [.. (await Task.WhenAll(legs.Select(leg => ReadAsync(leg.Key, leg.Value, cancellationToken)))).OfType<Disk>()];
+
     /// <summary>Whether a disk, as "sdb", is gone or fails all I/O. One whose I/O waits is not lost yet.</summary>
     public static bool IsLost(string device)
     {

@@ -29,6 +29,9 @@ internal sealed record ArrayState(IReadOnlyList<Member> Members, bool IsPending 
 
     public IReadOnlyList<int> SlotsInSync => [.. Members.Where(one => one.InSync).Select(one => one.Slot!.Value)];
 
+    /// <summary>The failed members for which writes wait.</summary>
+    public IReadOnlyList<Member> Blocked => [.. Members.Where(one => one is { IsFaulty: true, IsBlocked: true })];
+
     /// <summary>The members that are in sync and answer.</summary>
     public IEnumerable<Member> Working => Members.Where(one => one is { InSync: true, IsLost: false });
 

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Microkernel.Drivers.Md.Disks;
+using Microkernel.Drivers.Md.Kernel;
 using Microkernel.Md.V1;
 
 namespace Microkernel.Drivers.Md.Policy;
@@ -25,7 +26,9 @@ internal sealed class AdoptionPolicy(
     /// <param name="old">What the store has; null for nothing.</param>
     public Verdict Decide(ArrayRecord? old)
     {
-        var newest = _legs.Select(disk => disk.Superblock!).MaxBy(block => block.Events)!;
+        // A leg that is being rebuilt has the latest superblock, and no data of its own.
+        var newest = _legs.Select(disk => disk.Superblock!)
+            .MaxBy(block => (block is not { IsClaimed: true, Slot: null }, block.Events))!;
         if (Unsuitable(newest) is { } why)
         {
             return new Verdict.Refusal(why);
@@ -53,7 +56,25 @@ internal sealed class AdoptionPolicy(
                 + "sync, and stop it");
         }
 
-        return Start(newest, current, isOurs ? Setup.Unspecified : Setup.Adoption, old?.Generation ?? 0);
+        var start = Start(newest, current.ToDictionary(disk => disk.Superblock!.Slot!.Value), _legs, old);
+        start.Record.Setup = isOurs ? Setup.Unspecified : Setup.Adoption;
+        return start;
+    }
+
+    /// <summary>Returns the record of an array that runs; null unless the disks of all its members answer.</summary>
+    /// <param name="old">What the store has.</param>
+    /// <param name="state">What the kernel has: the members that are in sync have every acknowledged write.</param>
+    public ArrayRecord? OfRunning(ArrayRecord old, ArrayState state)
+    {
+        var members = state.Members.Where(one => one is { IsFaulty: false, Slot: not null })
+            .ToDictionary(one => one.Slot!.Value, one => _legs.Find(disk => disk.Path == $"/dev/{one.Device}"));
+        if (members.ContainsValue(null) || state.SlotsInSync.Count < spec.Legs.Count - 1)
+        {
+            return null;
+        }
+
+        var current = state.SlotsInSync.ToDictionary(slot => slot, slot => members[slot]!);
+        return Start(current.Values.First().Superblock!, current, [.. members.Values.OfType<Disk>()], old).Record;
     }
 
     private string? Unsuitable(Superblock newest)
@@ -93,36 +114,43 @@ internal sealed class AdoptionPolicy(
             && newest.SlotOf(own) == slot && own.Events + 1 >= newest.Events);
         var absent = spec.Legs.Keys.Except(_legs.Select(disk => disk.Node)).ToList();
         var rival = _legs.Find(disk => disk.Superblock is { Slot: not null } own && own.SlotOf(newest) is null);
+        var diverged = _legs.Except(current).FirstOrDefault(disk => disk.Superblock is { IsClaimed: true } own
+            && own.RanWithout(current.Select(one => one.Superblock!.Slot!.Value)));
         return (current, absent.Count > 0
             ? $"no record tells which legs are current, and no leg of {string.Join(", ", absent)} is there to compare"
             : spec.Level == 1 && rival is not null && rival.Superblock != newest
                 ? "both legs were used without the other"
+            : diverged is not null ? $"the leg of {diverged.Node} has writes that the others lack"
             : current.DistinctBy(disk => disk.Superblock!.Slot).Count() != current.Count
                 || current.Count < spec.Legs.Count - 1
                 ? $"only the legs of {string.Join(", ", current.Select(disk => disk.Node))} are current"
             : null);
     }
 
-    private Verdict.Start Start(Superblock newest, List<Disk> current, Setup setup, ulong generation)
+    /// <param name="newest">Gives the geometry.</param>
+    /// <param name="current">The legs to use, by slot.</param>
+    /// <param name="judged">Those, and any other leg whose data are not needed.</param>
+    /// <param name="old">What the store has; null for nothing.</param>
+    private Verdict.Start Start(Superblock newest, Dictionary<int, Disk> current, List<Disk> judged, ArrayRecord? old)
     {
         var record = new ArrayRecord
         {
             Uuid = newest.ArrayUuid,
             Name = newest.Name,
             Created = newest.Created,
-            Generation = Math.Max(generation, newest.Events),
+            Generation = Math.Max(old?.Generation ?? 0, judged.Max(disk => disk.Superblock!.Events)),
             Level = newest.Level,
             Layout = newest.Layout,
             ChunkSectors = newest.ChunkSectors,
             LegSectors = newest.LegSectors,
-            Setup = setup,
-        };
-        var found = current.ToDictionary(disk => disk.Superblock!.Slot!.Value);
+        }.Next();
+        record.MergedGeneration = record.Generation;
+        var found = current.ToDictionary();
         for (var slot = 0; slot < spec.Legs.Count; slot++)
         {
             var isCurrent = found.TryGetValue(slot, out var disk);
-            var node = disk?.Node ?? spec.Legs.Keys.Except(current.Select(one => one.Node)).Single();
-            disk ??= _legs.Find(one => one.Node == node);
+            var node = disk?.Node ?? spec.Legs.Keys.Except(current.Values.Select(one => one.Node)).Single();
+            disk ??= judged.Find(one => one.Node == node);
             record.Legs.Add(new Leg
             {
                 Node = node,
@@ -136,6 +164,6 @@ internal sealed class AdoptionPolicy(
             }
         }
 
-        return new Verdict.Start(record.Next(), found);
+        return new Verdict.Start(record, found);
     }
 }

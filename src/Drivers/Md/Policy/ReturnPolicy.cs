@@ -32,12 +32,7 @@ internal static class ReturnPolicy
             return spec.TakesEmptyDisks ? null : "its disk is empty, and is used only with initialize=if-empty";
         }
 
-        // A new disk may have got its superblock, and then the record another UUID for it.
-        var isNew = record.Legs[slot].State == LegState.Empty && disk.Superblock is { IsClaimed: true, Slot: null } own
-            && own.ArrayUuid == record.Uuid && own.Number == slot;
-        var content = !Is(record, slot, disk) && !isNew ? disk.Content ?? "another leg"
-            : IsAhead(record, disk) ? "data that were used outside of the cluster"
-            : null;
+        var content = disk.Superblock is { } own ? WorthKeeping(record, slot, own) : disk.Content;
         return content is null ? null : $"its disk holds {content}; it is overwritten only after wipefs --all";
     }
 
@@ -59,9 +54,29 @@ internal static class ReturnPolicy
     public static bool Is(ArrayRecord record, int slot, Disk disk) =>
         disk.Superblock is { } own && own.ArrayUuid == record.Uuid && own.LegUuid == record.Legs[slot].Uuid;
 
-    /// <summary>
-    /// Whether a leg may have writes that the record does not know: mdadm has had it, or the record was restored.
-    /// </summary>
-    public static bool IsAhead(ArrayRecord record, Disk disk) =>
-        !disk.Superblock!.IsClaimed || disk.Superblock.Events > record.Generation;
+    /// <summary>Returns what a disk with a superblock has that the array may lack; null for nothing.</summary>
+    private static string? WorthKeeping(ArrayRecord record, int slot, Superblock own)
+    {
+        var leg = record.Legs[slot];
+        var isKnown = own.LegUuid == leg.Uuid;
+        // The record has a random UUID for a leg that was away when it was made, or whose first rebuild did not begin.
+        var fitsSlot = leg.State == LegState.Empty && own.IsClaimed && own.Number == slot;
+        if (own.ArrayUuid != record.Uuid || !(isKnown || fitsSlot))
+        {
+            return "another leg";
+        }
+
+        if (fitsSlot && own.Slot is null)
+        {
+            return null;
+        }
+
+        var current = record.Slots(LegState.Current);
+        if (own.IsClaimed && (isKnown ? own.HasDiverged(record, current) : own.RanWithout(current)))
+        {
+            return "writes that the array lacks";
+        }
+
+        return own.IsAhead(record) ? "data that were used outside of the cluster" : null;
+    }
 }

@@ -6,7 +6,7 @@ namespace Microkernel.Drivers.Md.Policy;
 /// <summary>One thing to do with an array that runs.</summary>
 internal abstract record Step
 {
-    /// <summary>Store a record, and only when that has succeeded unblock failed members.</summary>
+    /// <summary>Store a record, copy it to the legs in sync, and only then unblock failed members.</summary>
     public sealed record Store(ArrayRecord Record, IReadOnlyList<Member> Blocked) : Step;
 
     /// <summary>Unblock failed members of an array that can acknowledge nothing any more: its writes fail.</summary>
@@ -38,15 +38,10 @@ internal static class RunPolicy
     public static Step? Next(ArrayRecord record, ArrayState state)
     {
         var inSync = state.SlotsInSync;
-        List<Member> blocked = [.. state.Members.Where(one => one is { IsFaulty: true, IsBlocked: true })];
+        var blocked = state.Blocked;
         if (inSync.Count < record.Needed())
         {
-            // With a partly rebuilt leg md could still acknowledge some writes, which the failed one would lack.
-            return state.Members.FirstOrDefault(one => one is { InSync: false, IsFaulty: false }) is { } partial
-                ? new Step.Fail(partial)
-                : blocked.Count > 0 ? new Step.Abandon(blocked)
-                : state.IsPending ? new Step.Activate()
-                : null;
+            return AfterFailure(state);
         }
 
         // After a failure it is stored even if unchanged: that voids any earlier write that is still under way.
@@ -76,4 +71,13 @@ internal static class RunPolicy
             : state.Rebuilding is not null ? new Step.Recover()
             : new Step.Seek(Enumerable.Range(0, record.Legs.Count).Except(inSync).First());
     }
+
+    /// <summary>Returns the next step of an array that has too few legs left; null for none.</summary>
+    public static Step? AfterFailure(ArrayState state) =>
+        // With a partly rebuilt leg md could still acknowledge some writes, which the failed one would lack.
+        state.Members.FirstOrDefault(one => one is { InSync: false, IsFaulty: false }) is { } partial
+            ? new Step.Fail(partial)
+            : state.Blocked.Count > 0 ? new Step.Abandon(state.Blocked)
+            : state.IsPending ? new Step.Activate()
+            : null;
 }

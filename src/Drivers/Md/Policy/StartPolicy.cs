@@ -25,13 +25,21 @@ internal sealed class StartPolicy(string resource, ArraySpec spec, IReadOnlyList
     private const uint DataOffset = 8192, ChunkSectors = 1024, LeftSymmetric = 2;
     private const ulong SectorsMin = 16ul << 11, SectorsMax = 64ul << 31;
 
-    /// <param name="record">What the store has; null for nothing.</param>
+    /// <param name="record">What the store has, of its present history; null for nothing.</param>
     /// <param name="now">In seconds since 1970, for a new array.</param>
     public Verdict Decide(ArrayRecord? record, ulong now = 0)
     {
         if (record is null || record.Uuid.IsEmpty)
         {
             return disks.Any(disk => disk.Superblock is not null) ? Adopt(record) : Create(now);
+        }
+
+        if (record.Legs.Count == 0)
+        {
+            return disks.Any(disk => disk.Superblock?.ArrayUuid == record.Uuid)
+                ? Adopt(record)
+                : new Verdict.Refusal(
+                    $"no leg of the array answers. To begin again with other disks: mkctl md forget {resource}");
         }
 
         if (record.Level != spec.Level || record.Legs.Count != spec.Legs.Count)
@@ -44,15 +52,17 @@ internal sealed class StartPolicy(string resource, ArraySpec spec, IReadOnlyList
         var found = Match(record);
         if (record.Setup != Setup.Unspecified)
         {
-            return ResumeSetup(record, found);
+            return found.Values.Any(disk => disk.Superblock!.IsClaimed && disk.Superblock.IsAhead(record))
+                ? Adopt(record)
+                : ResumeSetup(record, found);
         }
 
-        if (found.Values.Any(disk => ReturnPolicy.IsAhead(record, disk)))
+        List<int> current = [.. record.Slots(LegState.Current).Where(found.ContainsKey)];
+        if (found.Values.Any(disk => disk.Superblock!.IsAhead(record) || disk.Superblock!.HasDiverged(record, current)))
         {
             return Adopt(record);
         }
 
-        List<int> current = [.. record.Slots(LegState.Current).Where(found.ContainsKey)];
         if (current.Count >= record.Needed())
         {
             return Start(record.WithCurrent(current), found);
