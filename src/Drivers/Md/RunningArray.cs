@@ -174,6 +174,11 @@ internal sealed class RunningArray : IDisposable
                 // md says "idle" for a moment longer.
                 return false;
             case Step.Seek(var slot) when !_isStopping:
+                if (state.SyncAction == "idle")
+                {
+                    await DoAsync(_kernel.Freeze, ct);
+                }
+
                 return await SeekAsync(Record!, slot, ct);
             default:
                 return false;
@@ -206,27 +211,25 @@ internal sealed class RunningArray : IDisposable
         var next = ReturnPolicy.Admit(record, slot, disk, ArrayStarter.NewUuid());
         await StoreAsync(next, ct);
         _added = _setup.Time.GetTimestamp();
-        return await DoAsync(() => Add(next, slot, disk.Path), ct);
+        return await DoAsync(() => _kernel.Add(next, slot, disk.Path, () => Prepare(next, slot, disk.Path)), ct);
     }
 
-    private void Add(ArrayRecord record, int slot, string path)
+    /// <summary>Writes the metadata of a leg that is added; returns its bitmap if it gets only what it lacks.</summary>
+    private byte[]? Prepare(ArrayRecord record, int slot, string path)
     {
+        if (_kernel.KeepsBitmap && record.Legs[slot].IsInBitmap())
+        {
+            LegMetadata.WriteSuperblock(path, record, slot);
+            return LegMetadata.ReadBitmap(path);
+        }
+
+        LegMetadata.Format(path, record, slot);
         if (record.Level == 1 && !_kernel.KeepsBitmap)
         {
-            LegMetadata.WriteSuperblock(path, record, slot);
             LegMetadata.FillBitmap(path);
-            _kernel.Add(record, slot, path, ownBitmap: null);
         }
-        else if (record.Legs[slot].IsInBitmap())
-        {
-            LegMetadata.WriteSuperblock(path, record, slot);
-            _kernel.Add(record, slot, path, LegMetadata.ReadBitmap(path));
-        }
-        else
-        {
-            LegMetadata.Format(path, record, slot);
-            _kernel.Add(record, slot, path, ownBitmap: null);
-        }
+
+        return null;
     }
 
     private async Task StoreAsync(ArrayRecord next, CancellationToken ct)

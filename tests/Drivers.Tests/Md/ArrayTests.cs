@@ -3,6 +3,7 @@ using Microkernel.Driver.V1;
 using Microkernel.Drivers.Md;
 using Microkernel.Drivers.Md.Disks;
 using Microkernel.Drivers.Md.Kernel;
+using Microkernel.Drivers.Md.Policy;
 using static Microkernel.Md.V1.LegState;
 
 namespace Microkernel.Drivers.Tests.Md;
@@ -53,6 +54,18 @@ public sealed class ArrayTests
         ArrayReport.Of(
             "data", Arrays.Spec(2), Arrays.Record(Current, Behind), new([new("sda", 0, true, IsLost: true)]), "n1",
             obstacle: null).State);
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(null, true)]
+    [InlineData(null, false)]
+    public void Member_AddedByMdadmOrOnlyHalfway_IsFailedAndNotFilled(int? slot, bool isStray)
+    {
+        var member = new Member("sdb", slot, InSync: false, IsStray: isStray);
+
+        Assert.Equal(
+            new Step.Fail(member), RunPolicy.Next(Arrays.Record(Current, Empty), new([new("sda", 0, true), member])));
+    }
 
     [Theory]
     [InlineData(8192 + 520, false)]

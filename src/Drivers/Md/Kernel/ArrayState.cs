@@ -7,8 +7,10 @@ namespace Microkernel.Drivers.Md.Kernel;
 /// <param name="IsFaulty">Whether md no longer uses it.</param>
 /// <param name="IsBlocked">Whether writes wait until its failure is acknowledged.</param>
 /// <param name="IsLost">Whether its I/O would fail; md notices that only when there is some.</param>
+/// <param name="IsStray">Whether md got it without the offset of its data, and would put them at sector 0.</param>
 internal sealed record Member(
-    string Device, int? Slot, bool InSync, bool IsFaulty = false, bool IsBlocked = false, bool IsLost = false);
+    string Device, int? Slot, bool InSync, bool IsFaulty = false, bool IsBlocked = false, bool IsLost = false,
+    bool IsStray = false);
 
 /// <summary>A resync or rebuild that is under way.</summary>
 /// <param name="DoneSectors">How far it has come on each leg.</param>

@@ -106,6 +106,11 @@ internal sealed class KernelArray(string name)
         }
 
         Write("array_state", "active");
+        if (disks.Count < record.Legs.Count)
+        {
+            Freeze();
+        }
+
         // Else md calls it clean in each pause, and the next write waits for this driver.
         Write("safe_mode_delay", 0);
     }
@@ -121,16 +126,23 @@ internal sealed class KernelArray(string name)
         }
     }
 
+    /// <summary>Keeps md from filling any disk until <see cref="Recover"/>.</summary>
+    /// <remarks>Else it would begin with a spare before it knows where the data of that disk are.</remarks>
+    public void Freeze() => Write("sync_action", "frozen");
+
     /// <summary>Puts a disk into a free slot; <see cref="Recover"/> begins to fill it.</summary>
     /// <param name="record">The array's metadata.</param>
     /// <param name="slot">The slot.</param>
     /// <param name="path">The disk.</param>
-    /// <param name="ownBitmap">The disk's own bitmap if it gets only what is marked; null if it gets all.</param>
-    public void Add(ArrayRecord record, int slot, string path, byte[]? ownBitmap)
+    /// <param name="prepare">
+    /// Writes the disk's metadata. Returns its own bitmap if it gets only what is marked; null if it gets all.
+    /// </param>
+    public void Add(ArrayRecord record, int slot, string path, Func<byte[]?> prepare)
     {
-        // Else md would begin with the disk before it knows where its data are.
-        Write("sync_action", "frozen");
+        Freeze();
+        // md holds the disk first: a write to it has udev run mdadm, which would add it as a stray.
         var device = Attach(record, slot, path);
+        var ownBitmap = prepare();
         if (ownBitmap is not null)
         {
             // It may have writes that the other leg never got.
@@ -215,9 +227,10 @@ internal sealed class KernelArray(string name)
         }
 
         var (device, slot, isFaulty) = (entry["dev-".Length..], (int?)Number(role), flags.Contains("faulty"));
+        var isStray = TryRead($"{entry}/offset") == "0";
         return new Member(
-            device, slot, slot is not null && !isFaulty && flags.Contains("in_sync"), isFaulty,
-            flags.Contains("blocked"), DiskFinder.IsLost(device));
+            device, slot, slot is not null && !isFaulty && !isStray && flags.Contains("in_sync"), isFaulty,
+            flags.Contains("blocked"), DiskFinder.IsLost(device), isStray);
     }
 
     private void Write<T>(string file, T value) =>

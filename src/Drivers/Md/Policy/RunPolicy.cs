@@ -50,6 +50,12 @@ internal static class RunPolicy
             return new Step.Store(record.WithCurrent(inSync), blocked);
         }
 
+        // Asked to remove a spare that has not failed, md gives it the free slot instead.
+        if (state.Members.FirstOrDefault(one => !one.IsFaulty && (one.IsStray || one.Slot is null)) is { } stray)
+        {
+            return new Step.Fail(stray);
+        }
+
         if (state.IsPending)
         {
             return new Step.Activate();
@@ -62,7 +68,7 @@ internal static class RunPolicy
             return new Step.Fail(lost);
         }
 
-        if (state.Members.FirstOrDefault(one => one.IsFaulty || one.Slot is null) is { } useless)
+        if (state.Members.FirstOrDefault(one => one.IsFaulty) is { } useless)
         {
             return new Step.Remove(useless);
         }

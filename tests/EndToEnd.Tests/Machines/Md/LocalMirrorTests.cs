@@ -5,11 +5,34 @@ namespace Microkernel.EndToEnd.MachineTests.Md;
 /// <summary>The md driver against a kernel; MICROKERNEL_LAB_KERNEL chooses which.</summary>
 public sealed class LocalMirrorTests : MachineTest
 {
+    /// <summary>The stories share a machine, whose start takes longer than they do.</summary>
     [Fact(Explicit = true)]
-    public async Task Legs_ThatDifferAfterAFailureOrACrash_BecomeEqual()
+    public async Task Mirror_ThroughFailuresAndRestores_LosesNoWrite()
     {
         await using var lab = await BuildLabAsync(LocalMirror.Topology);
         using var mirror = await LocalMirror.CreateAsync(lab);
+
+        await DivergedLegIsKeptUntilWipedAsync(mirror);
+        await DifferentLegsBecomeEqualAsync(mirror);
+        await RestoreKeepsWritesOfOneLegAsync(mirror);
+        await StrayDiskIsAddedAgainAsync(mirror);
+    }
+
+    private static async Task StrayDiskIsAddedAgainAsync(LocalMirror mirror)
+    {
+        await mirror.WriteAsync("placed");
+        await mirror.RunAsync("""
+            udevadm settle
+            cat /sys/block/$(basename $(readlink /dev/disk/by-id/virtio-a))/dev >/sys/block/md_r0/md/new_dev
+            """);
+
+        await mirror.PlugAsync("a", "b");
+        await mirror.WholeAsync();
+        await mirror.AssertHasAsync("a", "placed");
+    }
+
+    private static async Task DifferentLegsBecomeEqualAsync(LocalMirror mirror)
+    {
         await mirror.FailAsync("a");
         await mirror.WriteAsync("alone");
         await mirror.DoAsync(Stop, Start);
@@ -36,11 +59,8 @@ public sealed class LocalMirrorTests : MachineTest
         await mirror.AssertHasAsync("b", "torn");
     }
 
-    [Fact(Explicit = true)]
-    public async Task Restore_OfTheStore_KeepsWritesThatOnlyOneLegHas()
+    private static async Task RestoreKeepsWritesOfOneLegAsync(LocalMirror mirror)
     {
-        await using var lab = await BuildLabAsync(LocalMirror.Topology);
-        using var mirror = await LocalMirror.CreateAsync(lab);
         await LeaveOldLegAsync(mirror, history: "second");
 
         Assert.Contains("no leg of b is there to compare", (await mirror.TryAsync(Start)).Reason);
@@ -60,11 +80,8 @@ public sealed class LocalMirrorTests : MachineTest
         await mirror.DoAsync(Stop, Start);
     }
 
-    [Fact(Explicit = true)]
-    public async Task DivergedLeg_WithFewerEventsThanTheArray_IsOverwrittenOnlyAfterWipefs()
+    private static async Task DivergedLegIsKeptUntilWipedAsync(LocalMirror mirror)
     {
-        await using var lab = await BuildLabAsync(LocalMirror.Topology);
-        using var mirror = await LocalMirror.CreateAsync(lab);
         await LeaveOldLegAsync(mirror, history: "");
         await mirror.DoAsync(Start);
         await mirror.WriteAsync("other");
