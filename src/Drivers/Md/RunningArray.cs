@@ -16,6 +16,7 @@ internal sealed class RunningArray : IDisposable
     private const int StepsMax = 16;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ReleaseInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>A leg that fails each time is not added more often than this.</summary>
     private static readonly TimeSpan AddInterval = TimeSpan.FromSeconds(30);
@@ -166,17 +167,17 @@ internal sealed class RunningArray : IDisposable
             case Step.Fail(var member):
                 return await DoAsync(() => _kernel.Fail(member), ct);
             case Step.Remove(var member):
-                return await DoAsync(() => _kernel.Remove(member), ct);
+                return await ReconfigureAsync(() => _kernel.Remove(member), ct);
             case Step.Activate:
                 return await DoAsync(_kernel.Activate, ct);
             case Step.Recover when !_isStopping:
-                await DoAsync(_kernel.Recover, ct);
+                await ReconfigureAsync(_kernel.Recover, ct);
                 // md says "idle" for a moment longer.
                 return false;
             case Step.Seek(var slot) when !_isStopping:
                 if (state.SyncAction == "idle")
                 {
-                    await DoAsync(_kernel.Freeze, ct);
+                    await ReconfigureAsync(_kernel.Freeze, ct);
                 }
 
                 return await SeekAsync(Record!, slot, ct);
@@ -189,6 +190,34 @@ internal sealed class RunningArray : IDisposable
     {
         await Blocking.RunAsync(change, ct);
         return true;
+    }
+
+    /// <summary>
+    /// Makes a change for which newer kernels first wait for all writes. Those may in turn wait for this driver, so it
+    /// releases them meanwhile, where that needs no new record.
+    /// </summary>
+    private async Task<bool> ReconfigureAsync(Action change, CancellationToken ct)
+    {
+        var done = DoAsync(change, ct);
+        while (await Task.WhenAny(done, Task.Delay(ReleaseInterval, _setup.Time, CancellationToken.None)) != done)
+        {
+            if (_kernel.Look() is not { } state)
+            {
+                break;
+            }
+
+            var step = RunPolicy.Next(Record!, state);
+            if (step is Step.Abandon(var blocked))
+            {
+                await DoAsync(() => blocked.ToList().ForEach(_kernel.Unblock), ct);
+            }
+            else if (step is Step.Activate)
+            {
+                await DoAsync(_kernel.Activate, ct);
+            }
+        }
+
+        return await done;
     }
 
     private async Task<bool> SeekAsync(ArrayRecord record, int slot, CancellationToken ct)
@@ -211,7 +240,8 @@ internal sealed class RunningArray : IDisposable
         var next = ReturnPolicy.Admit(record, slot, disk, ArrayStarter.NewUuid());
         await StoreAsync(next, ct);
         _added = _setup.Time.GetTimestamp();
-        return await DoAsync(() => _kernel.Add(next, slot, disk.Path, () => Prepare(next, slot, disk.Path)), ct);
+        return await ReconfigureAsync(
+            () => _kernel.Add(next, slot, disk.Path, () => Prepare(next, slot, disk.Path)), ct);
     }
 
     /// <summary>Writes the metadata of a leg that is added; returns its bitmap if it gets only what it lacks.</summary>
