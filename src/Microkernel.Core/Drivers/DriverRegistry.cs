@@ -163,7 +163,7 @@ internal sealed partial class DriverRegistry : BackgroundService, IDriverObserve
         Changed?.Invoke();
         if (driver.State is DriverState.Unreachable or DriverState.Refused)
         {
-            _ = PromoteSuccessorAsync(driver.Name);
+            PromoteSuccessorAsync(driver.Name).Detach(_logger);
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed partial class Unfencer(
             }
 
             _busyUntil[node] = long.MaxValue;
-            _ = UnfenceNodeAsync(snapshot, node, leader, ct);
+            UnfenceNodeAsync(snapshot, node, leader, ct).Detach(logger);
         }
     }
 

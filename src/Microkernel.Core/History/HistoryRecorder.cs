@@ -16,7 +16,7 @@ namespace Microkernel.Core.History;
 internal sealed partial class HistoryRecorder(
     DriverRegistry drivers, NodeIdentity self, HistoryMetrics metrics, TimeProvider time,
     ILogger<HistoryRecorder> logger)
-    : BackgroundService
+    : ReportingService(time, logger)
 {
     /// <summary>Only with a journal are plans recorded, and one of 64 nodes has megabytes.</summary>
     private const int QueueBytesMax = 2 << 20, QueueBytesMaxWithPlans = 12 << 20;
@@ -49,7 +49,7 @@ internal sealed partial class HistoryRecorder(
         {
             _bytesMax = record.Plan is null ? _bytesMax : QueueBytesMaxWithPlans;
             record.Node = self.Node;
-            record.Sequence = _lastSequence = Math.Max(_lastSequence + 1, Sequence.Of(time.GetUtcNow()));
+            record.Sequence = _lastSequence = Math.Max(_lastSequence + 1, Sequence.Of(Time.GetUtcNow()));
             var packed = HistoryRecords.Pack(record);
             _queue.Enqueue(packed);
             _bytes += packed.CalculateSize();
@@ -63,21 +63,18 @@ internal sealed partial class HistoryRecorder(
         _signal.Set();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         RecordStart();
-        try
+        return base.ExecuteAsync(stoppingToken);
+    }
+
+    protected override async Task TurnAsync(CancellationToken ct)
+    {
+        await _signal.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
+        await Task.Delay(Gathering, Time, ct);
+        while (await SendAsync(ct))
         {
-            while (true)
-            {
-                await _signal.WaitAsync(Timeout.InfiniteTimeSpan, time, stoppingToken);
-                await Task.Delay(Gathering, time, stoppingToken);
-                while (await SendAsync(stoppingToken)) { }
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // What is left waits for nobody: other nodes have recorded the end of this core.
         }
     }
 
@@ -86,7 +83,7 @@ internal sealed partial class HistoryRecorder(
     /// </summary>
     private void RecordStart()
     {
-        var booted = time.GetUtcNow() - TimeSpan.FromMilliseconds(Environment.TickCount64);
+        var booted = Time.GetUtcNow() - TimeSpan.FromMilliseconds(Environment.TickCount64);
         Record(new HistoryRecord
         {
             Event = EventFactory.About("Node", self.Node, "CoreStarted", Severity.Info,
@@ -107,7 +104,7 @@ internal sealed partial class HistoryRecorder(
         // Most nodes without a journal never get one: nothing is put together for it before it is there.
         if (drivers.Active(Capability.Journal) is not { State: DriverState.Active } journal)
         {
-            await Task.Delay(RetryInterval, time, ct);
+            await Task.Delay(RetryInterval, Time, ct);
             return true;
         }
         var request = Next();
@@ -115,12 +112,12 @@ internal sealed partial class HistoryRecorder(
         try
         {
             await journal.Journal.AppendAsync(
-                request, deadline: time.DeadlineAfter(AppendTimeout), cancellationToken: ct);
+                request, deadline: Time.DeadlineAfter(AppendTimeout), cancellationToken: ct);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
-            LogWaits(logger, e.Status.Detail);
-            await Task.Delay(RetryInterval, time, ct);
+            LogWaits(Logger, e.Status.Detail);
+            await Task.Delay(RetryInterval, Time, ct);
             return true;
         }
         Forget(request.Records);

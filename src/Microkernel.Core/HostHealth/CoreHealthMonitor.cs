@@ -17,7 +17,8 @@ namespace Microkernel.Core.HostHealth;
 internal sealed class CoreHealthMonitor(
     IQuorum quorum, MemberDirectory members, INodeClients nodes, IKeyValueStore store, ClusterTracker tracker,
     NodeIdentity self,
-    TimeProvider time)
+    TimeProvider time,
+    ILogger<CoreHealthMonitor> logger)
     : BackgroundService, IReportSource
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -131,6 +132,12 @@ internal sealed class CoreHealthMonitor(
             or KeyNotFoundException or ObjectDisposedException)
         {
             fault = node == self.Node ? "cannot read the store" : "does not answer";
+        }
+        catch (Exception e)
+        {
+            // An error of this core says nothing of the other one, which is asked again.
+            DetachedTasks.LogFailed(logger, e, $"the check of {node}");
+            fault = watched.Failing?.Reason;
         }
         // The leader's calls and the node's own take different connections.
         if (fault is null && node != self.Node && quorum.SinceAnswer(node) > patience)

@@ -12,7 +12,7 @@ internal sealed partial class HostHealthMonitor(
     CoreOptions options, IQuorum quorum, INodeClients nodes, ClusterTracker tracker, NodeIdentity self,
     TimeProvider time,
     ILogger<HostHealthMonitor> logger)
-    : BackgroundService, IReportSource
+    : ReportingService(time, logger), IReportSource
 {
     /// <summary>With less a log that is compacted no longer fits beside the old one.</summary>
     private const long FreeBytesMin = 256L << 20;
@@ -32,20 +32,16 @@ internal sealed partial class HostHealthMonitor(
         report.ClockOffsets.Add(found.ClockOffsets);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task TurnAsync(CancellationToken ct)
     {
-        while (!stoppingToken.IsCancellationRequested)
+        var found = new Findings(
+            IsDiskFull(), quorum is { IsLeader: true, HasQuorum: true } ? await CompareClocksAsync(ct) : []);
+        if (found.DiskFull != _found.DiskFull || !found.HasClocksOf(_found))
         {
-            var found = new Findings(
-                IsDiskFull(),
-                quorum is { IsLeader: true, HasQuorum: true } ? await CompareClocksAsync(stoppingToken) : []);
-            if (found.DiskFull != _found.DiskFull || !found.HasClocksOf(_found))
-            {
-                _found = found;
-                Changed?.Invoke();
-            }
-            await Task.Delay(Interval, time, stoppingToken).Ended();
+            _found = found;
+            Changed?.Invoke();
         }
+        await Task.Delay(Interval, Time, ct);
     }
 
     private bool IsDiskFull()
@@ -57,7 +53,7 @@ internal sealed partial class HostHealthMonitor(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            LogUnseen(logger, options.DataDirectory, e.Message);
+            LogUnseen(Logger, options.DataDirectory, e.Message);
             return false;
         }
     }
@@ -76,9 +72,9 @@ internal sealed partial class HostHealthMonitor(
         try
         {
             using var call = new Health.HealthClient(nodes.To(node)).CheckAsync(
-                new HealthCheckRequest(), deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+                new HealthCheckRequest(), deadline: Time.DeadlineAfter(CallTimeout), cancellationToken: ct);
             var date = (await call.ResponseHeadersAsync).GetValue("date");
-            return ClockOffset.Of(date, time.GetUtcNow());
+            return ClockOffset.Of(date, Time.GetUtcNow());
         }
         catch (Exception e) when (e is RpcException or KeyNotFoundException or OperationCanceledException)
         {

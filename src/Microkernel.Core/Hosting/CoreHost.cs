@@ -29,8 +29,8 @@ internal static class CoreHost
     private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Runs the core; answers the exit code: 0 after an orderly stop, 1 when the log or the disk failed; and the
-    /// program that shall go on in its place, where there is one.
+    /// Runs the core; answers the exit code: 0 after an orderly stop, 1 when the log, the disk or a service failed;
+    /// and the program that shall go on in its place, where there is one.
     /// </summary>
     /// <param name="load">Reads the settings, some of which change when the node rejoins.</param>
     /// <param name="ct">Stops it.</param>
@@ -125,10 +125,17 @@ internal static class CoreHost
         }
 
         var shutdown = app.WaitForShutdownAsync(ct);
+        var failure = ServiceFailure.WatchAsync(app.Services);
         await Task.WhenAny(shutdown, store.Completion);
         if (!store.Completion.IsFaulted)
         {
-            return (0, await EndAsync(app, shutdown));
+            var successor = await EndAsync(app, shutdown);
+            if (ct.IsCancellationRequested || await failure is not { } service)
+            {
+                return (0, successor);
+            }
+            await Console.Error.WriteLineAsync($"microkerneld: internal error in {service}; the log has the details");
+            return (1, null);
         }
 
         if (store.Completion.Exception.GetBaseException() is (SupersededException or StateLostException) and var cause)

@@ -13,7 +13,8 @@ namespace Microkernel.Core.Membership;
 /// Voters need no asking: they answer Raft many times a second.
 /// </summary>
 internal sealed class SilenceChecker(
-    PeerInquiry inquiry, PeerTable peers, IQuorum quorum, ClusterTracker tracker, NodeIdentity self, TimeProvider time)
+    PeerInquiry inquiry, PeerTable peers, IQuorum quorum, ClusterTracker tracker, NodeIdentity self, TimeProvider time,
+    ILogger<SilenceChecker> logger)
 {
     /// <summary>Between rounds about a node that has given no sign of life.</summary>
     private static readonly TimeSpan SlowInterval = TimeSpan.FromSeconds(1);
@@ -42,7 +43,7 @@ internal sealed class SilenceChecker(
 
             foreach (var node in doubted.Except(_checks.Keys).ToList())
             {
-                _ = CheckAsync(node, _checks[node] = new SilenceCheck(), ct);
+                CheckAsync(node, _checks[node] = new SilenceCheck(), ct).Detach(logger);
             }
         }
     }

@@ -12,9 +12,9 @@ namespace Microkernel.Core.Resources;
 /// Keeps all Files in place on this host: at each change of the configuration, and every ten seconds.
 /// </summary>
 internal sealed partial class FileReconciler(
-    LocalFiles files, LocalResources local, DriverRegistry drivers, ClusterTracker tracker, IQuorum quorum,
-    NodeIdentity self, TimeProvider time,
-    ILogger<FileReconciler> logger) : RetryingService(time, Interval)
+    LocalFiles files, LocalResources local, FailureCleaner cleaner, DriverRegistry drivers, ClusterTracker tracker,
+    IQuorum quorum, NodeIdentity self, TimeProvider time, ILogger<FileReconciler> logger)
+    : RetryingService(time, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
@@ -22,7 +22,7 @@ internal sealed partial class FileReconciler(
     private readonly ConcurrentDictionary<string, bool> _written = new();
     private long _seenRevision = -1;
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         files.Written += name => _written[name] = true;
         drivers.Changed += _signal.Set;
@@ -33,7 +33,7 @@ internal sealed partial class FileReconciler(
                 _signal.Set();
             }
         };
-        return base.StartAsync(cancellationToken);
+        return base.ExecuteAsync(stoppingToken);
     }
 
     protected override async Task TurnAsync(CancellationToken ct)
@@ -75,7 +75,7 @@ internal sealed partial class FileReconciler(
                 (reason.StartsWith("File/", StringComparison.Ordinal)
                     || needed.Any(file => written.Contains(file.Name()))))
             {
-                local.Set(resource, ResourceOutcome.Forgiven(record));
+                cleaner.RetryUnfit(resource);
             }
         }
     }

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Events;
 using Microkernel.Core.State;
+using Microkernel.Core.Threading;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Order = Microkernel.Node.V1.Order;
@@ -59,8 +60,6 @@ internal sealed partial class MonitorRunner(
                 began, resource, Order.Probe, monitor.Timeout, agentMetadata.AdviceOf(definition.Agent, Order.Probe));
             var response = await agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout), TimeSpan.Zero, ct);
             var context = ActionContext.Of(began, tracker.Current, resource, self, time);
-            // A cleanup may have come in between.
-            record = local.Find(resource)!;
             if (!IsWatched(tracker.Current, resource, record))
             {
                 return false;
@@ -86,6 +85,13 @@ internal sealed partial class MonitorRunner(
                 Note(MonitorOutcome.Watched(record, answered: false, time.GetUtcNow()));
             }
 
+            return false;
+        }
+        catch (Exception e) when (!ct.IsCancellationRequested)
+        {
+            // The next interval tries again; until then the status says that the resource is not watched.
+            DetachedTasks.LogFailed(logger, e, $"the monitor of {resource}");
+            Note(MonitorOutcome.Watched(record, answered: false, time.GetUtcNow()));
             return false;
         }
 

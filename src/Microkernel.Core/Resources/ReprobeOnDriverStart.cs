@@ -10,7 +10,7 @@ namespace Microkernel.Core.Resources;
 /// been installed.
 /// </summary>
 internal sealed class ReprobeOnDriverStart(
-    DriverRegistry drivers, LocalResources local, ClusterTracker tracker, NodeIdentity self)
+    DriverRegistry drivers, LocalResources local, FailureCleaner cleaner, ClusterTracker tracker, NodeIdentity self)
 {
     private readonly Lock _lock = new();
     private readonly HashSet<string> _known = [];
@@ -53,7 +53,7 @@ internal sealed class ReprobeOnDriverStart(
                 snapshot.DeclarationOf(at.Resource) is { } declared &&
                 agentClasses.Contains(declared.Resource.Agent.Split(':')[0]))
             {
-                local.Set(at.Resource, ResourceOutcome.Forgiven(record));
+                cleaner.RetryUnfit(at.Resource);
             }
         }
     }

@@ -3,7 +3,9 @@ using Microkernel.Core.Threading;
 
 namespace Microkernel.Core.Resources;
 
-/// <summary>A lock for each resource of this node: one action or monitor at a time.</summary>
+/// <summary>
+/// A lock for each resource of this node: one action or monitor at a time. Only its holder may change the record.
+/// </summary>
 internal sealed class ResourceLocks
 {
     private readonly ConcurrentDictionary<string, FifoLock> _locks = new();

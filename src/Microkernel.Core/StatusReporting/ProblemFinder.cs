@@ -42,7 +42,7 @@ internal static class ProblemFinder
         {
             problems.Add(Make(ProblemKind.Maintenance, "Cluster", status.Cluster,
                 "The cluster is in maintenance: nothing is started, stopped or recovered.",
-                "When done: mkctl apply a Cluster with maintenance: false."));
+                "When done: mkctl maintenance off"));
         }
 
         if (!snapshot.Cluster.FencingEnabled)

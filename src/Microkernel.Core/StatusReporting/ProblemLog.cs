@@ -1,5 +1,6 @@
 using Microkernel.Core.History;
 using Microkernel.Core.State;
+using Microkernel.Core.Threading;
 using Microkernel.V1;
 
 namespace Microkernel.Core.StatusReporting;
@@ -11,26 +12,16 @@ namespace Microkernel.Core.StatusReporting;
 /// </summary>
 internal sealed partial class ProblemLog(
     StatusBuilder status, IQuorum quorum, HistoryRecorder history, TimeProvider time, ILogger<ProblemLog> logger)
-    : BackgroundService
+    : ReportingService(time, logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly LoggedProblems _logged = new();
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task TurnAsync(CancellationToken ct)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        try
-        {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-            {
-                Look();
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops.
-        }
+        await Task.Delay(Interval, Time, ct);
+        Look();
     }
 
     /// <summary>Compares the status with what was logged last.</summary>
@@ -48,12 +39,12 @@ internal sealed partial class ProblemLog(
         foreach (var problem in appeared)
         {
             var level = LevelOf(problem.Severity);
-            LogAppeared(logger, level, problem.Code, problem.Message, problem.Remedy);
+            LogAppeared(Logger, level, problem.Code, problem.Message, problem.Remedy);
             Record(problem, problem.Severity, problem.Message);
         }
         foreach (var problem in gone)
         {
-            LogGone(logger, problem.Code, problem.About.Kind, problem.About.Name);
+            LogGone(Logger, problem.Code, problem.About.Kind, problem.About.Name);
             Record(problem, Severity.Info, $"resolved: {problem.Message}");
         }
     }

@@ -1,12 +1,13 @@
 using System.Runtime.CompilerServices;
 using Microkernel.Core.State;
+using Microkernel.Core.Threading;
 
 namespace Microkernel.Core.StatusReporting;
 
 /// <summary>
 /// Rebuilds the status when something has changed: once for all watchers, and only while there are any.
 /// </summary>
-internal sealed class StatusFeed : BackgroundService
+internal sealed class StatusFeed : ReportingService
 {
     /// <summary>Longest time without an answer.</summary>
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(5);
@@ -18,16 +19,17 @@ internal sealed class StatusFeed : BackgroundService
     private const int RestShare = 20;
 
     private readonly StatusBuilder _builder;
-    private readonly TimeProvider _time;
     private readonly Signal _changed = new();
     private readonly Lock _lock = new();
     private Edition _newest = new(null);
     private int _followers;
 
     public StatusFeed(
-        StatusBuilder builder, ClusterTracker tracker, IQuorum quorum, PeerTable peers, TimeProvider time)
+        StatusBuilder builder, ClusterTracker tracker, IQuorum quorum, PeerTable peers, TimeProvider time,
+        ILogger<StatusFeed> logger)
+        : base(time, logger)
     {
-        (_builder, _time) = (builder, time);
+        _builder = builder;
         tracker.Changed += OnChanged;
         quorum.Changed += OnChanged;
         peers.Changed += OnChanged;
@@ -59,28 +61,17 @@ internal sealed class StatusFeed : BackgroundService
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task TurnAsync(CancellationToken ct)
     {
-        try
+        await _changed.WaitAsync(IsFollowed ? Beat : Timeout.InfiniteTimeSpan, Time, ct);
+        if (!IsFollowed)
         {
-            while (true)
-            {
-                await _changed.WaitAsync(IsFollowed ? Beat : Timeout.InfiniteTimeSpan, _time, stoppingToken);
-                if (!IsFollowed)
-                {
-                    continue;
-                }
-
-                var began = _time.GetTimestamp();
-                Publish(StatusView.Of(_builder.Build()));
-                var rest = _time.GetElapsedTime(began) * RestShare;
-                await Task.Delay(rest > RestMin ? rest : RestMin, _time, stoppingToken);
-            }
+            return;
         }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops.
-        }
+        var began = Time.GetTimestamp();
+        Publish(StatusView.Of(_builder.Build()));
+        var rest = Time.GetElapsedTime(began) * RestShare;
+        await Task.Delay(rest > RestMin ? rest : RestMin, Time, ct);
     }
 
     private bool IsFollowed => Volatile.Read(ref _followers) > 0;

@@ -71,7 +71,7 @@ internal sealed partial class TransitionExecutor(
             underWay.Count))
         {
             publisher.Began(ActionKey.Of(action), action.Reason);
-            _ = RunAsync(ActionKey.Of(action), action, NoLists, snapshot, leader, ct);
+            RunAsync(ActionKey.Of(action), action, NoLists, snapshot, leader, ct).Detach(logger);
         }
         foreach (var clone in accompanied[true].GroupBy(action => InstanceNames.ResourceOf(action.Resource)))
         {
@@ -111,7 +111,7 @@ internal sealed partial class TransitionExecutor(
             publisher.Began(ActionKey.Of(action), action.Reason);
         }
 
-        _ = AccompanyAsync();
+        AccompanyAsync().Detach(logger);
 
         async Task AccompanyAsync()
         {
@@ -154,6 +154,11 @@ internal sealed partial class TransitionExecutor(
         {
             // This node leads no more.
         }
+        catch (Exception e)
+        {
+            DetachedTasks.LogFailed(logger, e, $"{key}");
+            WakeAfter(_backOff.Failed(key, snapshot), ct);
+        }
         finally
         {
             publisher.Ended(key, succeeded);
@@ -166,7 +171,7 @@ internal sealed partial class TransitionExecutor(
     {
         await fencing.FenceAsync(action.Node, leader, action.Reason, ct);
         // Begun before the next plan is made, and not waited for: what else ran there starts meanwhile.
-        _ = TellOfLossAsync();
+        TellOfLossAsync().Detach(logger);
 
         async Task TellOfLossAsync()
         {
@@ -222,7 +227,7 @@ internal sealed partial class TransitionExecutor(
     {
         if (wait > TimeSpan.Zero)
         {
-            _ = WakeAsync();
+            WakeAsync().Detach(logger);
         }
 
         async Task WakeAsync()

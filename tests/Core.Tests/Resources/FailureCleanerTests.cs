@@ -40,7 +40,7 @@ public sealed class FailureCleanerTests
         }
 
         using var cleaner = new FailureCleaner(
-            state.Tracker, state.Local, state.Writer, state.Self, TimeProvider.System,
+            state.Tracker, state.Local, new ResourceLocks(), state.Writer, state.Self, TimeProvider.System,
             NullLogger<FailureCleaner>.Instance);
         await cleaner.StartAsync(TestContext.Current.CancellationToken);
 
@@ -50,6 +50,33 @@ public sealed class FailureCleanerTests
         state.Local.Set("web", seen.Clone());
         await CleanedAsync(state, "web");
         Assert.Equal(0u, state.Tracker.Current.Resources[new ResourceOnNode("a", "web")].Failures);
+    }
+
+    [Fact]
+    public async Task Cleanup_DuringAMonitorThatWritesBackWhatItRead_IsNotUndoneAndHoldsUpNoOther()
+    {
+        await using var state = await TestState.StartAsync();
+        var locks = new ResourceLocks();
+        var answered = new TaskCompletionSource<bool>();
+        var monitor = locks.RunAsync("web", () => answered.Task, CancellationToken.None);
+        var read = new ResourceRecord { State = RecordedState.Started, Failures = 1 };
+        foreach (var resource in new[] { "web", "db" })
+        {
+            state.Local.Set(resource, read.Clone());
+            await state.PutAsync(StateKeys.Cleanup("a", resource), new CleanupRecord());
+        }
+        using var cleaner = new FailureCleaner(
+            state.Tracker, state.Local, locks, state.Writer, state.Self, TimeProvider.System,
+            NullLogger<FailureCleaner>.Instance);
+        await cleaner.StartAsync(TestContext.Current.CancellationToken);
+        await CleanedAsync(state, "db");
+
+        state.Local.Set("web", read.Clone());
+        answered.SetResult(true);
+        await monitor;
+
+        await CleanedAsync(state, "web");
+        Assert.Equal(0u, state.Local.Find("web")!.Failures);
     }
 
     private static Task CleanedAsync(TestState state, string resource) => Eventually.TrueAsync(

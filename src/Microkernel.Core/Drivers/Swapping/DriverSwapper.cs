@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Core.Drivers.Supervision;
+using Microkernel.Core.Threading;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
 
@@ -230,7 +231,7 @@ internal sealed partial class DriverSwapper : IDisposable
             return;
         }
 
-        _ = SwapByItselfAsync(observer);
+        SwapByItselfAsync(observer).Detach(_logger);
     }
 
     private async Task SwapByItselfAsync(DriverConnection observer)
