@@ -32,10 +32,7 @@ internal sealed class SafetyOracle
         var epoch = node.Membership.Configuration.Recoveries.LastOrDefault();
         if (epoch is not null && _epochs.Add(epoch.Id))
         {
-            _epoch = epoch;
-            _leaderOfTerm.Clear();
-            _applied.Clear();
-            _committedBy.Clear();
+            Begin(epoch);
         }
 
         return (epoch?.Id ?? 0) == _epoch.Id;
@@ -144,6 +141,17 @@ internal sealed class SafetyOracle
                     $"members {a.Id} and {b.Id} have different entries {index} of term {a.Log[index].Term}");
             }
         }
+    }
+
+    /// <summary>All members begin a new log with a backup.</summary>
+    public void Restored() => Begin(new() { LastIndex = 1 });
+
+    private void Begin(Microkernel.Raft.V1.Recovery epoch)
+    {
+        _epoch = epoch;
+        _leaderOfTerm.Clear();
+        _applied.Clear();
+        _committedBy.Clear();
     }
 
     private int PlaceOf(ulong index) => (int)(index - _epoch.LastIndex - 1);

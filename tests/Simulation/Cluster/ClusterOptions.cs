@@ -29,6 +29,9 @@ internal sealed record ClusterOptions
     /// <summary>What happens in the place of random faults; null: none.</summary>
     public Scenario? Scenario { get; init; }
 
+    /// <summary>The steps that the administrator takes; null: all.</summary>
+    public IReadOnlyList<int>? Steps { get; init; }
+
     /// <summary>Tells what happens in words; slow.</summary>
     public bool IsTold { get; init; }
 }

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Simulation.Checks;
+using Simulation.Cluster.Administration;
 using Simulation.Cluster.Checks;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Fields;
@@ -54,7 +55,9 @@ internal sealed class ClusterWorld : IDisposable
         SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0 &&
             !Has(Hazards.Confirmations) &&
             !Has(Hazards.StorageFencing) && !Has(Hazards.Lasting) && !Has(Hazards.PlannedWork)
-            && options.Scenario is null;
+            && options.Scenario is null
+            && !Has(Hazards.Administration);
+        Agents = Has(Hazards.Administration) ? new ServiceAgents(this) : null;
         HasArbiter = count == 2 && Has(Hazards.Watchdog);
         Hosts = [.. Enumerable.Range(1, count).Select(id => new SimulatedHost(this, (uint)id))];
         Truth = new Truth(this);
@@ -110,6 +113,9 @@ internal sealed class ClusterWorld : IDisposable
     /// </summary>
     public Bench? Bench { get; set; }
 
+    /// <summary>The agents of a generated configuration; otherwise null.</summary>
+    public ServiceAgents? Agents { get; }
+
     public Moods Moods { get; }
 
     public SimulatedOperator Operator { get; }
@@ -128,6 +134,10 @@ internal sealed class ClusterWorld : IDisposable
     /// <summary>What happened, in words; only where it is wanted.</summary>
     public IEnumerable<string> Story => _story;
 
+    /// <summary>What the cluster is first told to run.</summary>
+    public IReadOnlyList<Microkernel.V1.Object> Manifest => field ??=
+        Has(Hazards.Administration) ? GeneratedConfiguration.Draw(HazardRandom, Hosts) : ClusterManifest.Of(this);
+
     public bool Has(Hazards hazard) => _hazards.HasFlag(hazard);
 
     /// <summary>Lets the cluster form, be troubled and come to rest.</summary>
@@ -145,6 +155,13 @@ internal sealed class ClusterWorld : IDisposable
         {
             Harm.ExcuseAll();
             scenario.Play(new Script(this));
+            return;
+        }
+
+        if (Has(Hazards.Administration))
+        {
+            Harm.ExcuseAll();
+            new Administrator(new Script(this)).Play(_options);
             return;
         }
 

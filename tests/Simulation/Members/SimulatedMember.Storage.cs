@@ -57,6 +57,18 @@ internal sealed partial class SimulatedMember
         Node.Step(notice);
     });
 
+    /// <summary>Replaces the disk of a member that is down with one that holds a backup.</summary>
+    public void Restore(Configuration members, ulong term, byte[] state)
+    {
+        Disk = new SimulatedDisk(_random);
+        _dropped = null;
+        var position = new LogPosition { Index = 1, Term = 1 };
+        new SnapshotStore(Disk, SnapshotDirectory).Write(
+            new SnapshotMetadata { Position = position, Configuration = members }, stream => stream.Write(state));
+        using var log = WriteAheadLog.Open(Disk, LogDirectory, LogOptions, _random).Item1;
+        log.Append(new LogFrame { HardState = new HardState { Term = term, Commit = 1 }, Reset = position });
+    }
+
     private void Recover(Configuration initial)
     {
         _dropped?.SetAside(LogDirectory[1..], SnapshotDirectory[1..]);

@@ -50,7 +50,7 @@ internal sealed partial class SimulatedMember
 
     public ulong Id { get; }
 
-    public SimulatedDisk Disk { get; }
+    public SimulatedDisk Disk { get; private set; }
 
     /// <summary>The member's own clock.</summary>
     public SkewedTime Time { get; }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Simulation.Checks;
 using Simulation.Cluster;
+using Simulation.Cluster.Administration;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Scenarios;
 
@@ -46,10 +47,15 @@ internal static class ClusterCommand
             Description = "Play the scripts whose names begin so, each under the seeds.",
             AllowMultipleArgumentsPerToken = true,
         };
+        var steps = new Option<int[]>("--steps")
+        {
+            Description = "With --hazards Administration: take only these steps.",
+            AllowMultipleArgumentsPerToken = true,
+        };
         var command = new Command("cluster",
             "Whole cluster managers: real cores, models of drivers, faults of every kind.")
         {
-            seeds, first, threads, replay, hosts, hazards, mistake, planted, keepGoing, scenario,
+            seeds, first, threads, replay, hosts, hazards, mistake, planted, keepGoing, scenario, steps,
         };
         command.SetAction((parsed, ct) =>
         {
@@ -59,6 +65,7 @@ internal static class ClusterCommand
                 Hosts = parsed.GetValue(hosts),
                 Hazards = parsed.GetValue(hazards),
                 Mistake = parsed.GetValue(mistake),
+                Steps = parsed.GetValue(steps) is { Length: > 0 } taken ? taken : null,
             };
             if (parsed.GetValue(planted) is { Length: > 0 } mistakes)
             {
@@ -150,12 +157,42 @@ internal static class ClusterCommand
             return null;
         }
 
+        if (options.Hazards?.HasFlag(Hazards.Administration) == true)
+        {
+            return Shrink(options, found);
+        }
+
         var (story, again) = Replay(options);
         return $"Seed {options.Seed}: {(found is ViolationException ? found.Message : found)}\n{string.Join('\n', story.TakeLast(LinesMax))}\n"
             + (again?.Message == found.Message ? "It replays exactly" : $"It does NOT replay: {again?.Message}")
             + $": simulate cluster --replay {options.Seed}{(options.Hosts is { } hosts ? $" --hosts {hosts}" : "")}"
             + (options.Hazards is { } hazards ? $" --hazards '{hazards}'" : "")
             + (options.Mistake == PlantedMistake.None ? "" : $" --mistake {options.Mistake}");
+    }
+
+    /// <summary>Leaves out each step without which the same rule is still broken, and tells what is left.</summary>
+    private static string Shrink(ClusterOptions options, Exception found)
+    {
+        var rule = found.Message.Split(':')[0];
+        var steps = options.Steps ?? [.. Enumerable.Range(1, Administrator.Steps)];
+        foreach (var size in (int[])[6, 2, 1, 1])
+        {
+            foreach (var some in steps.Chunk(size).Reverse())
+            {
+                int[] fewer = [.. steps.Except(some)];
+                if (fewer.Length > 0
+                    && Try(new ClusterWorld(options with { Steps = fewer }))?.Message.Split(':')[0] == rule)
+                {
+                    steps = fewer;
+                }
+            }
+        }
+        var (story, again) = Replay(options with { Steps = steps });
+        return $"Seed {options.Seed}: {again?.Message}\n"
+            + string.Join('\n', story.Where(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                is [_, "step" or "operator" or "world", _, ..]))
+            + $"\nThe whole story: simulate cluster --replay {options.Seed} --hazards '{options.Hazards}' "
+            + $"--steps {string.Join(' ', steps)}{(options.Hosts is { } hosts ? $" --hosts {hosts}" : "")}";
     }
 
     private static (IReadOnlyList<string> Story, Exception? Found) Replay(ClusterOptions options)

@@ -1,4 +1,6 @@
 using Grpc.Core;
+using Microkernel.Core.Audit;
+using Microkernel.Security.Identities;
 using Microsoft.AspNetCore.Http;
 
 namespace Simulation.Cluster.Calls;
@@ -10,7 +12,7 @@ internal sealed class CallContext(string method, CancellationToken ct) : ServerC
 
     /// <summary>The audit trail looks for the caller where ASP.NET Core keeps it.</summary>
     protected override IDictionary<object, object> UserStateCore =>
-        field ??= new Dictionary<object, object> { ["__HttpContext"] = new DefaultHttpContext() };
+        field ??= new Dictionary<object, object> { ["__HttpContext"] = AsAdministrator() };
 
     protected override string HostCore => "simulated";
 
@@ -34,4 +36,11 @@ internal sealed class CallContext(string method, CancellationToken ct) : ServerC
         throw new NotSupportedException();
 
     protected override Task WriteResponseHeadersAsyncCore(Metadata responseHeaders) => Task.CompletedTask;
+
+    private static DefaultHttpContext AsAdministrator()
+    {
+        var context = new DefaultHttpContext();
+        context.Features.Set(new Caller(Role.Admin, "root", "", "local"));
+        return context;
+    }
 }

@@ -17,7 +17,7 @@ internal sealed class StatusIsTrue(ClusterWorld world)
 
     public void Check()
     {
-        if (world.NowMs < _nextMs || !world.Operator.HasDeclared || world.Bench is not null)
+        if (world.NowMs < _nextMs || !world.Operator.HasDeclared || world.Bench is not null || world.Agents is not null)
         {
             return;
         }

@@ -55,4 +55,7 @@ internal enum Hazards
 
     /// <summary>Never drawn: the operator asks for all hosts to be fenced at once, the leader among them.</summary>
     AllToBeFenced = 1 << 16,
+
+    /// <summary>Never drawn: a generated configuration, and an administrator who makes every call of the API.</summary>
+    Administration = 1 << 17,
 }

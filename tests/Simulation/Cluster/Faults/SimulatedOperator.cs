@@ -24,7 +24,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
     public void Declare() => Ask("declares the cluster", async core =>
     {
         await core.Get<ObjectWriter>()
-            .ApplyAsync(new() { Objects = { ClusterManifest.Of(world) } }, audit: null, core.Process.Ended);
+            .ApplyAsync(new() { Objects = { world.Manifest } }, audit: null, core.Process.Ended);
         HasDeclared = true;
     });
 

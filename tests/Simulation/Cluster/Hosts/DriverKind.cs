@@ -8,7 +8,7 @@ internal sealed record DriverKind(string Name, params Capability[] Capabilities)
     public static readonly DriverKind Agents = new("agents", Capability.Resources),
         Fencing = new("fencing", Capability.Fencing),
         Heartbeat = new("heartbeat", Capability.Heartbeat),
-        All = new("model", Capability.Resources, Capability.Fencing, Capability.Heartbeat);
+        All = new("model", Capability.Resources, Capability.Fencing, Capability.Heartbeat, Capability.Files);
 
     public static readonly DriverKind Arbiter = new("arbiter", Capability.Arbiter);
 

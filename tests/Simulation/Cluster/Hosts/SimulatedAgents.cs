@@ -99,6 +99,10 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
                 world.Truth.Ordered();
             }
 
+            if (world.Agents is { } agents)
+            {
+                return await agents.ActAsync(host, request, time);
+            }
             if (world.Bench is { } bench)
             {
                 return await bench.ActAsync(host, request, time);

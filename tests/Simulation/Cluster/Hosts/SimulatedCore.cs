@@ -41,7 +41,9 @@ namespace Simulation.Cluster.Hosts;
 /// A whole core: the product's own services, on simulated consensus, clocks, drivers and calls. Left out is what only
 /// touches the real host (manifests of drivers).
 /// </summary>
+#pragma warning disable CA1001 // Its token source has no timer, and lives as long as the world.
 internal sealed class SimulatedCore
+#pragma warning restore CA1001
 {
     public const string Cluster = "simulated";
 
@@ -50,6 +52,7 @@ internal sealed class SimulatedCore
 
     private readonly ServiceProvider _services;
     private readonly List<Task> _loops = [];
+    private readonly CancellationTokenSource _stopping = new();
 
     public SimulatedCore(
         ClusterWorld world, SimulatedHost host, SimulatedProcess process, HostTime time, StoreStateMachine machine,
@@ -94,6 +97,7 @@ internal sealed class SimulatedCore
             .AddSingleton(StoreOf(world, log, machine))
             .AddSingleton(new DataKeyRing(options.Insecure ? [] : DataKeyFile.Read(options.Pki.DataKeys)))
             .AddSingleton<SecretVault>().AddSingleton<AuditTrail>()
+            .AddSingleton<NodeRemoval>().AddSingleton<RemovalRequests>().AddSingleton<NodeRemovalController>()
             .AddSingleton<ArbitratedTakeover>().AddSingleton<TwoNodeTakeover>().AddSingleton<VoterReconciler>();
         if (world.Tls is { } tls)
         {
@@ -109,6 +113,11 @@ internal sealed class SimulatedCore
         Microkernel.V1.NodeDriverService.BindService(Calls, Create<SimulatedAgentService>());
         GroupService.BindService(Calls, ActivatorUtilities.CreateInstance<GroupServiceImpl>(_services));
         Operations = ActivatorUtilities.CreateInstance<OperationServiceImpl>(_services, Get<TwoNodeTakeover>());
+        Identity = new IdentityServiceImpl(
+            null!, null!, null!, null!, null!, null!, Get<AuditTrail>(), Get<NodeRemoval>(), Get<RemovalRequests>(),
+            null!, Get<IQuorum>(), Get<INodeClients>(), identity);
+        Microkernel.V1.IdentityService.BindService(Calls, Identity);
+        Get<ClusterTracker>().Follow(now => now.Objects, () => world.Agents?.Services.Declared(Snapshot));
         world.Meters.AddRange([Get<DriverMetrics>(), Get<FencingMetrics>(), Get<HistoryMetrics>()]);
         Start(world);
     }
@@ -128,7 +137,13 @@ internal sealed class SimulatedCore
     /// <summary>What it does for operators.</summary>
     public OperationServiceImpl Operations { get; }
 
+    /// <summary>Of this only the calls that take nodes out.</summary>
+    public IdentityServiceImpl Identity { get; }
+
     public ClusterSnapshot Snapshot => Get<ClusterTracker>().Current;
+
+    /// <summary>Tells its services to stop.</summary>
+    public void Stop() => Process.Do(_stopping.Cancel);
 
     public T Get<T>()
         where T : notnull => _services.GetRequiredService<T>();
@@ -137,7 +152,8 @@ internal sealed class SimulatedCore
     public T Create<T>() => ActivatorUtilities.CreateInstance<T>(_services);
 
     /// <summary>What ended a loop that never must end; null while all continue.</summary>
-    public Exception? Failure => _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
+    public Exception? Failure =>
+        _stopping.IsCancellationRequested ? null : _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "ExecuteAsync")]
     private static extern Task Execute(BackgroundService service, CancellationToken ct);
@@ -178,6 +194,8 @@ internal sealed class SimulatedCore
         Get<AsyncMonitorTrigger>().Listen();
         Run<FailureCleaner>();
         Get<ReprobeOnDriverStart>().Listen();
+        Run<FileReconciler>();
+        Run<NodeRemovalController>();
         Run<QuorumGuard>();
         Run<StorageFencedGuard>();
         Run<FenceDeviceMonitor>();
@@ -218,5 +236,5 @@ internal sealed class SimulatedCore
     }
 
     private void Run<T>()
-        where T : BackgroundService => _loops.Add(Execute(Get<T>(), CancellationToken.None));
+        where T : BackgroundService => _loops.Add(Execute(Get<T>(), _stopping.Token));
 }

@@ -36,6 +36,7 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
         ResourceService.BindService(calls, _agents);
         FencingService.BindService(calls, new SimulatedPowerSwitch(world, this, _time));
         HeartbeatService.BindService(calls, Rings);
+        FileService.BindService(calls, new SimulatedFiles(host));
         ArbiterService.BindService(calls, new SimulatedArbiter(world, host, _time));
         Endpoint = new Endpoint(Process, calls);
         if (kind.Capabilities.Contains(Capability.Heartbeat))

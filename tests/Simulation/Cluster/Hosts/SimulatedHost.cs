@@ -76,6 +76,12 @@ internal sealed class SimulatedHost
 
     public AgentPrograms Programs { get; }
 
+    /// <summary>The contents of its files, by path.</summary>
+    public Dictionary<string, string> Files { get; } = [];
+
+    /// <summary>Revision of the backup that its data directory was made of; 0 for none.</summary>
+    public long RestoredRevision { get; set; }
+
     public SimulatedWatchdog Watchdog => field ??= new SimulatedWatchdog(_world, this);
 
     /// <summary>Agents that are not installed.</summary>
@@ -154,6 +160,13 @@ internal sealed class SimulatedHost
         Core = null;
         Member.Kill();
         After(Boots, _world.Random.Next(3000), StartCore);
+    }
+
+    /// <summary>Ends the core as SIGTERM does: its services stop first. It is started again a moment later.</summary>
+    public void StopCore()
+    {
+        Core?.Stop();
+        After(500, KillCore);
     }
 
     /// <summary>Ends the driver as SIGKILL does; it is started again a moment later.</summary>
@@ -291,7 +304,7 @@ internal sealed class SimulatedHost
         }
     }
 
-    private void StartCore()
+    public void StartCore()
     {
         if (Core is not null || IsCoreBroken)
         {

@@ -1,0 +1,60 @@
+using Google.Protobuf.Reflection;
+using Microkernel.Core.Security;
+using Microkernel.V1;
+
+namespace Simulation.Cluster.Administration;
+
+/// <summary>What the simulated administrator draws: every call that changes something, and each of its fields.</summary>
+internal static class ApiSurface
+{
+    private const string Credentials = "it changes only who may call; the hazard Certificates plays that";
+    private const string Programs = "it starts a program of the real host; swaps and restarts are drawn as faults";
+    private const string Stamped = "the cluster sets it";
+
+    /// <summary>Calls, services and fields that are not drawn, each with the reason.</summary>
+    public static IReadOnlyDictionary<string, string> Excluded { get; } = new Dictionary<string, string>
+    {
+        ["etcdserverpb"] = "it is the store itself, below all that is checked here",
+        ["IdentityService.Join"] = "a simulated world has all its hosts from the beginning",
+        ["IdentityService.CreateToken"] = Credentials,
+        ["IdentityService.DeleteToken"] = Credentials,
+        ["IdentityService.SignOut"] = Credentials,
+        ["IdentityService.IssueCertificate"] = Credentials,
+        ["IdentityService.RenewCertificate"] = Credentials,
+        ["IdentityService.RevokeCertificate"] = Credentials,
+        ["IdentityService.RotateAuthority"] = Credentials,
+        ["IdentityService.RotateDataKey"] = "these worlds have no data keys",
+        ["NodeDriverService.SwapDriver"] = Programs,
+        ["NodeDriverService.UpgradeCore"] = Programs,
+        ["DrillService.StartHostCommand"] = Programs,
+        ["NodeDriverService.InstructResource"] = "it is work by hand, which is drawn on the hosts",
+        ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
+        ["ObjectMeta.generation"] = Stamped,
+        ["ObjectMeta.created"] = Stamped,
+    };
+
+    /// <summary>The calls that are drawn.</summary>
+    public static IReadOnlyList<MethodDescriptor> Calls { get; } =
+    [
+        .. from service in new[] { ObjectService.Descriptor, OperationService.Descriptor, IdentityService.Descriptor }
+           from method in service.Methods
+           where AuthorizationPolicy.Find(PathOf(method))!.Changes
+           where !Excluded.ContainsKey($"{service.Name}.{method.Name}")
+           select method,
+    ];
+
+    public static string NameOf(FieldDescriptor field) => $"{field.ContainingType.Name}.{field.Name}";
+
+    public static IEnumerable<FieldDescriptor> FieldsOf(MessageDescriptor message) =>
+        message.Fields.InDeclarationOrder().Where(field => !Excluded.ContainsKey(NameOf(field)));
+
+    /// <summary>Calls that change something, and are neither drawn nor excluded.</summary>
+    public static IEnumerable<string> ForgottenCalls() =>
+        from path in AuthorizationPolicy.Methods.Except(Calls.Select(PathOf))
+        let parts = path.Split('/', '.')
+        where AuthorizationPolicy.Find(path)!.Changes
+        where !Excluded.ContainsKey(parts[1]) && !Excluded.ContainsKey($"{parts[^2]}.{parts[^1]}")
+        select path;
+
+    private static string PathOf(MethodDescriptor method) => $"/{method.Service.FullName}/{method.Name}";
+}

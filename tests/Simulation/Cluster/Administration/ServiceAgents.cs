@@ -1,0 +1,89 @@
+using Google.Protobuf.WellKnownTypes;
+using Microkernel.Driver.V1;
+using Simulation.Cluster.Hosts;
+
+namespace Simulation.Cluster.Administration;
+
+/// <summary>The agent of all <see cref="Services"/>. It knows one by a file's content, or else by a parameter.</summary>
+internal sealed class ServiceAgents(ClusterWorld world)
+{
+    public Services Services { get; } = new(world);
+
+    /// <summary>Actions that fail, each once.</summary>
+    public List<(SimulatedHost Host, ResourceAction Action)> Failures { get; } = [];
+
+    public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
+        parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
+        : parameters.TryGetValue("id", out var id) ? id : "";
+
+    public async Task<ExecuteResponse> ActAsync(SimulatedHost host, ExecuteRequest request, TimeProvider time)
+    {
+        var id = IdOf(host, request.Parameters);
+        var half = TimeSpan.FromMilliseconds(10 + world.Random.Next(world.Random.OneIn(6) ? 800 : 100));
+        await Task.Delay(half, time);
+        var response = Failures.Remove((host, request.Action)) || !TryAct(host, request, id)
+            ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }
+            : Describe(Services.Find(host, request.Resource, id), request);
+        await Task.Delay(half, time);
+        response.Started = time.GetUtcNow().ToTimestamp();
+        return response;
+    }
+
+    private static ExecuteResponse Describe(Copy? copy, ExecuteRequest request)
+    {
+        if (copy is null)
+        {
+            return new ExecuteResponse
+            {
+                Outcome = request.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Ok,
+                State = ResourceState.Stopped,
+            };
+        }
+        var response = new ExecuteResponse
+        {
+            Outcome = Outcome.Ok,
+            State = copy.IsPromoted ? ResourceState.Promoted : ResourceState.Started,
+        };
+        if (request.Meta.GetValueOrDefault("promotable") == "true")
+        {
+            response.Attributes.Add(new AttributeChange { Name = $"promotion:{request.Resource}", Value = "10" });
+        }
+        // A monitor recurs only for what the cluster has recorded.
+        copy.IsUnseen &= !AgentPrograms.Recurs(request);
+        return response;
+    }
+
+    private bool TryAct(SimulatedHost host, ExecuteRequest request, string id)
+    {
+        var copy = Services.Find(host, request.Resource, id);
+        switch (request.Action)
+        {
+            case ResourceAction.Start when id.Length == 0 && request.Parameters.ContainsKey("config"):
+                return false;
+            case ResourceAction.Start:
+                Services.Start(host, request.Resource, id);
+                return true;
+            case ResourceAction.Stop when copy is not null:
+                Services.End(copy);
+                Services.Stopped.Add(copy);
+                return true;
+            case ResourceAction.Promote when copy is not null:
+                Services.Promote(copy);
+                return true;
+            case ResourceAction.Demote when copy is not null:
+                copy.IsPromoted = false;
+                return true;
+            case ResourceAction.MigrateTo when copy is not null && PeerOf(host, request) is { } peer:
+                Services.End(copy);
+                Services.Start(peer, copy.Instance, copy.Id);
+                return true;
+            case ResourceAction.MigrateFrom:
+                return copy is not null;
+            default:
+                return request.Action is ResourceAction.Monitor or ResourceAction.Stop or ResourceAction.Notify;
+        }
+    }
+
+    private SimulatedHost? PeerOf(SimulatedHost host, ExecuteRequest request) => world.Hosts.FirstOrDefault(other =>
+        other.Name == request.PeerNode && other.HasPower && !world.Consensus.Network.IsCut(host.Id, other.Id));
+}
