@@ -76,6 +76,9 @@ public sealed record RaftStatus
     /// </summary>
     public bool MayTakeOver { get; init; }
 
+    /// <summary>Gets the first term after the last recovery that may have dropped entries; 0 for none.</summary>
+    public ulong RecoveredTerm { get; init; }
+
     /// <summary>
     /// Rises whenever the member takes entries from a leader or learns of a commit. Whatever two voters commit was
     /// proposed before it last rose.

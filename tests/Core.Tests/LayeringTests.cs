@@ -7,10 +7,9 @@ public sealed partial class LayeringTests
     /// <summary>The core's folders, from the bottom up.</summary>
     private static readonly List<string> Layers =
     [
-        "Configuration", "Threading", "State", "Throttling", "HostHealth", "Drivers", "History", "Events", "Audit",
-        "Attributes", "Heartbeat", "ProcessGroups",
-        "Resources", "Arbitration", "SelfFencing", "Fencing", "Membership", "Transitions", "Security", "Rejoining",
-        "StatusReporting", "Alerts", "Metrics",
+        "Configuration", "Threading", "State", "Claiming", "Throttling", "HostHealth", "Drivers", "History", "Events",
+        "Audit", "Attributes", "Heartbeat", "ProcessGroups", "Resources", "Arbitration", "SelfFencing", "Fencing",
+        "Membership", "Transitions", "Admitting", "Security", "Rejoining", "StatusReporting", "Alerts", "Metrics",
         "WebConsole", "Api", "Hosting",
     ];
 

@@ -7,6 +7,9 @@ namespace Microkernel.Cli.CommandLine;
 /// <summary>A command of <c>mkctl</c>, with examples for its help.</summary>
 internal abstract class ClusterCommand : Command
 {
+    /// <summary>Name of the option that accepts a risk.</summary>
+    public const string Force = "--force";
+
     private readonly CommandEnvironment _environment;
 
     /// <summary>Creates the command.</summary>
@@ -28,6 +31,20 @@ internal abstract class ClusterCommand : Command
 
     /// <summary>Does it and returns the exit code.</summary>
     protected abstract Task<int> RunAsync(CommandSession session, CancellationToken cancellation);
+
+    /// <summary>Lets the user accept a risk for which the cluster refuses a change; after the other options.</summary>
+    protected void AddForce()
+    {
+        const string Risk = "a risk to the quorum or to a running service.";
+        if (Options.FirstOrDefault(option => option.Name == Force) is { } own)
+        {
+            own.Description += $" Also accept {Risk}";
+        }
+        else
+        {
+            Add(new Option<bool>(Force) { Description = $"Accept {Risk}" });
+        }
+    }
 
     private async Task<int> RunAsync(ParseResult arguments, CancellationToken cancellation)
     {

@@ -131,6 +131,10 @@ internal sealed class CommandSession : IDisposable
     /// <summary>Returns the value of an option.</summary>
     public T? Value<T>(Option<T> option) => _arguments.GetValue(option);
 
+    /// <summary>Gets whether the command was given <c>--force</c>, whatever else that means to it.</summary>
+    public bool IsForced => _arguments.CommandResult.Command.Options.OfType<Option<bool>>()
+        .Any(option => option.Name == ClusterCommand.Force && _arguments.GetValue(option));
+
     /// <summary>Returns the value of an argument that must be given.</summary>
     public T Value<T>(Argument<T> argument) => _arguments.GetRequiredValue(argument);
 

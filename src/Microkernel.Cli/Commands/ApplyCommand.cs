@@ -31,6 +31,7 @@ internal sealed class ApplyCommand : ClusterCommand
         _manifests.AddTo(this);
         Add(_overwrite);
         _wait.AddTo(this);
+        AddForce();
         Add(_dryRun);
     }
 

@@ -45,6 +45,7 @@ internal sealed class DeleteCommand : ClusterCommand
         Add(_names);
         Add(_files);
         _goal.AddTo(this, mayRefuse: false);
+        AddForce();
         Add(_dryRun);
     }
 
@@ -59,7 +60,7 @@ internal sealed class DeleteCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var request = new DeleteRequest { DryRun = session.Value(_dryRun) };
+        var request = new DeleteRequest { DryRun = session.Value(_dryRun), Force = session.IsForced };
         request.Objects.Add(References(session));
         var answer = await session.CallAsync(
             $"Deleting {request.Objects.Count} objects",

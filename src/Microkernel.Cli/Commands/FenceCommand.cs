@@ -37,6 +37,7 @@ internal sealed class FenceCommand : ClusterCommand
         Add(_yes);
         Add(_reason);
         Add(_unlessStopped);
+        AddForce();
         Add(new FenceConfirmCommand(environment));
         Add(new FenceHistoryCommand(environment));
     }
@@ -61,6 +62,7 @@ internal sealed class FenceCommand : ClusterCommand
             Node = session.Value(_node),
             Reason = session.Value(_reason) ?? string.Empty,
             UnlessStopped = session.Value(_unlessStopped) ?? string.Empty,
+            Force = session.IsForced,
         };
         if (!session.Value(_yes) && !Confirmation.Confirms(
             session, $"{request.Node} loses its power or storage at once. Fence it? [y/N] ", "y", "--yes"))

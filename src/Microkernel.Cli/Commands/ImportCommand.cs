@@ -62,6 +62,7 @@ internal sealed class ImportCommand : ClusterCommand
     {
         Add(_paths);
         Add(_apply);
+        AddForce();
         Add(_dryRun);
         Add(_fenceAgents);
         Add(_resourceAgents);

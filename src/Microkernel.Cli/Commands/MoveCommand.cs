@@ -41,6 +41,7 @@ internal sealed class MoveCommand : ClusterCommand
         Add(_node);
         Add(_to);
         _goal.AddTo(this);
+        AddForce();
         Add(_dryRun);
     }
 
@@ -66,7 +67,7 @@ internal sealed class MoveCommand : ClusterCommand
         var (name, supposed) = (request.Resource, new GetPlanRequest { Moves = { request.Clone() } });
         if (session.Value(_dryRun))
         {
-            return await PlanView.RunAsync(session, supposed, cancellation);
+            return await PlanView.DryRunAsync(session, supposed, cancellation);
         }
 
         var before = await session.ReadStatusAsync($"Asking where {name} runs", cancellation);

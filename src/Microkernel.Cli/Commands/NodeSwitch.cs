@@ -122,7 +122,7 @@ internal sealed record NodeSwitch(
         await session.CallAsync(
             $"Setting {node} {(standby ? "standby" : "unstandby")}",
             (invoker, options) => new Client(invoker).SetStandbyAsync(
-                new SetStandbyRequest { Node = node, Standby = standby }, options),
+                new SetStandbyRequest { Node = node, Standby = standby, Force = session.IsForced }, options),
             cancellation);
 
     private static async Task<IMessage> SetLeaveAsync(
@@ -130,6 +130,6 @@ internal sealed record NodeSwitch(
         await session.CallAsync(
             $"Asking {node} to go {(leave ? "down" : "up")}",
             (invoker, options) => new Client(invoker).SetLeaveAsync(
-                new SetLeaveRequest { Node = node, Leave = leave }, options),
+                new SetLeaveRequest { Node = node, Leave = leave, Force = session.IsForced }, options),
             cancellation);
 }

@@ -24,6 +24,7 @@ internal sealed class NodeSwitchCommand : ClusterCommand
         _switch = what;
         _node.AddTo(this);
         _goal.AddTo(this, mayRefuse: what.Empties);
+        AddForce();
         if (what.SupposeAsync is not null)
         {
             Add(_dryRun);
@@ -39,7 +40,7 @@ internal sealed class NodeSwitchCommand : ClusterCommand
         var node = await _node.ValueAsync(session, cancellation);
         if (_switch.SupposeAsync is { } suppose && session.Value(_dryRun))
         {
-            return await PlanView.RunAsync(session, await suppose(session, node, cancellation), cancellation);
+            return await PlanView.DryRunAsync(session, await suppose(session, node, cancellation), cancellation);
         }
 
         var doing = $"{(_switch.Empties ? "Emptying" : "Taking back")} {node}";

@@ -25,7 +25,8 @@ internal static class RealDrill
         {
             var began = time.GetTimestamp();
             await FenceCommand.FenceAsync(
-                session, new FenceRequest { Node = loss.Node, Reason = "a real drill" }, cancellation);
+                session, new FenceRequest { Node = loss.Node, Reason = "a real drill", Force = session.IsForced },
+                cancellation);
             var fenced = time.GetTimestamp();
             var report = new RealDrillReport
             {

@@ -49,7 +49,7 @@ internal static class ManifestApplier
         CommandSession session, IReadOnlyList<Manifest> manifests, bool dryRun, CancellationToken cancellation,
         bool strict = false, IEnumerable<V1.Object>? pruned = null)
     {
-        var request = new ApplyRequest { DryRun = dryRun, Strict = strict };
+        var request = new ApplyRequest { DryRun = dryRun, Strict = strict, Force = session.IsForced };
         request.Objects.Add(manifests.Select(m => m.Object));
         request.Prune.Add(pruned?.Select(o => o.Reference()) ?? []);
         try

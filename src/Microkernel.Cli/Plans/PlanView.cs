@@ -24,6 +24,17 @@ internal static class PlanView
         return ExitCodes.Ok;
     }
 
+    /// <summary>The same as the dry run of a command: it fails where the cluster would refuse the command.</summary>
+    public static async Task<int> DryRunAsync(
+        CommandSession session, GetPlanRequest request, CancellationToken cancellation)
+    {
+        var plan = await AskAsync(session, request, cancellation);
+        session.Print(plan, plan.Actions.Select(Title), () => Show(session, plan));
+        return session.IsForced || plan.Notices.All(notice => notice.Code != "refused")
+            ? ExitCodes.Ok
+            : ExitCodes.Refused;
+    }
+
     /// <summary>Prints a plan for people.</summary>
     public static void Show(CommandSession session, GetPlanResponse plan)
     {

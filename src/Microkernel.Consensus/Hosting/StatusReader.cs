@@ -77,6 +77,7 @@ internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
             Voters = [.. configuration.Voters],
             OutgoingVoters = [.. configuration.OutgoingVoters],
             Learners = [.. configuration.Learners],
+            RecoveredTerm = configuration.Recoveries.LastOrDefault(recovery => !recovery.Complete)?.Term ?? 0,
             Members = [.. configuration.Members.Select(
                 member => new RaftPeer(member.Id, member.Name, [.. member.Addresses], member.Witness)
                 {

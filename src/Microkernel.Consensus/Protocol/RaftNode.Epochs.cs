@@ -61,6 +61,8 @@ internal sealed partial class RaftNode
             Term = _term + EpochTerms,
             LastIndex = _log.LastIndex,
             LastTerm = _log.Last.Term,
+            Complete = _hasMetPeer && MembershipsAhead(_log.LastIndex).Prepend(_membership)
+                .All(membership => !membership.IsQuorum(id => id != _options.Id)),
         };
         var first =
             new ConfigurationChange { Bootstrap = MembershipTransitions.Recovered(latest, [.. Recoveries, recovery]) };

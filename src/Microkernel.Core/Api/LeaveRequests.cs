@@ -26,7 +26,7 @@ internal sealed partial class LeaveRequests(
 
     /// <summary>Has some nodes leave, or join, in one transaction.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
-    public async Task SetAsync(IReadOnlyList<Object> nodes, bool leave, ServerCallContext context)
+    public async Task SetAsync(IReadOnlyList<Object> nodes, bool leave, bool force, ServerCallContext context)
     {
         var isOwn = nodes is [var only] && only.Name() == self.Node;
         if (isOwn)
@@ -51,7 +51,7 @@ internal sealed partial class LeaveRequests(
             var audit = trail.Begin(
                 context, nodes is [var one] ? one.Title() : "all nodes", leave ? "leave" : "rejoin");
             if (await StoreErrors.TranslateAsync(() => WriteAsync(
-                [.. nodes.Select(node => node.Name())], leave, audit, context.CancellationToken)))
+                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken)))
             {
                 AuditInterceptor.MarkWritten(context);
             }
@@ -73,7 +73,7 @@ internal sealed partial class LeaveRequests(
     {
         if (pendingLeave.Leaves is { } leave && quorum.HasQuorum)
         {
-            await WriteAsync([self.Node], leave, audit: null, ct);
+            await WriteAsync([self.Node], leave, force: true, audit: null, ct);
             pendingLeave.Recorded(leave);
         }
         await _signal.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
@@ -83,7 +83,7 @@ internal sealed partial class LeaveRequests(
 
     /// <summary>Answers whether anything was to be changed.</summary>
     private async Task<bool> WriteAsync(
-        IReadOnlyList<string> names, bool leave, AuditRecord? audit, CancellationToken ct)
+        IReadOnlyList<string> names, bool leave, bool force, AuditRecord? audit, CancellationToken ct)
     {
         // After a boot this node may not have applied its own leaving yet.
         var snapshot = await tracker.WaitForAsync(await writer.TryAsync([], [], ct) ?? 0, ct);
@@ -96,7 +96,7 @@ internal sealed partial class LeaveRequests(
         }
 
         changed.ForEach(node => node.Node.Leave = leave);
-        await objects.ApplyAsync(new() { Objects = { changed } }, audit, ct);
+        await objects.ApplyAsync(new() { Objects = { changed }, Force = force }, audit, ct);
         foreach (var name in changed.Select(node => node.Name()))
         {
             events.Record(EventFactory.About("Node", name, "LeaveChanged", Severity.Info,

@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.Resources;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.Security;
 using Microkernel.Core.State;
 using Microkernel.Core.Threading;
@@ -39,16 +39,16 @@ internal sealed partial class NodeRemovalController(
     protected override async Task TurnAsync(CancellationToken ct)
     {
         var snapshot = tracker.Current;
-        foreach (var (node, (record, revision)) in quorum is { IsLeader: true, HasQuorum: true }
-            ? snapshot.Removals
-            : [])
+        // Until this leader is recorded, a request may be one of an earlier history.
+        var leads = quorum is { IsLeader: true, HasQuorum: true } && snapshot.Leader?.Term == quorum.Term;
+        foreach (var (node, (record, revision)) in leads ? snapshot.Removals : [])
         {
             // A leader of an earlier version takes a node out and leaves this record.
             if (snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.Id != record.NodeId)
             {
                 await WriteAsync(node, revision, record: null, ct);
             }
-            else if (!ActiveState.On(snapshot, node).Any())
+            else if (!Claims.On(snapshot, node).Any())
             {
                 await RemoveAsync(snapshot, node, ct);
             }

@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Core.Fencing;
+using Microkernel.Core.HostHealth;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
@@ -23,6 +24,7 @@ internal sealed class NodeServiceImpl(
         {
             Revision = tracker.Current.Revision,
             Obstacle = quorum.IsStalled ? "waits for its disk" : quorum.HasQuorum ? "" : "has no quorum",
+            HostAddresses = { request.WithAddresses ? HostAddresses.Read() : [] },
         };
         if (peers.Find(request.Peer)?.Change is { State: not PeerState.Unspecified } peer)
         {

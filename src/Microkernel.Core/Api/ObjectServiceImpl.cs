@@ -47,7 +47,7 @@ internal sealed class ObjectServiceImpl(
     {
         CheckCount("objects", request.Objects.Count);
         var response = await StoreErrors.TranslateAsync(() => writer.DeleteAsync(
-            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken));
+            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken, request.Force));
         AuditInterceptor.MarkWritten(context);
         response.Warnings.Add(await drill.FindAsync(
             response.Revision, [], request.DryRun ? request.Objects : [], context.CancellationToken));

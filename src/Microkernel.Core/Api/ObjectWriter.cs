@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
@@ -15,7 +16,7 @@ namespace Microkernel.Core.Api;
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
     ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentTraitsLookup traits,
-    AuditTrail trail, TimeProvider time)
+    Admission admission, AuditTrail trail, TimeProvider time)
 {
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
@@ -33,7 +34,7 @@ internal sealed class ObjectWriter(
             var changed = new List<Object>();
             foreach (var wanted in request.Objects)
             {
-                var (next, change) = Merge(snapshot, wanted);
+                var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted);
                 response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
                 if (change == ApplyResult.Types.Change.Unchanged)
                 {
@@ -79,12 +80,15 @@ internal sealed class ObjectWriter(
 
             response.Warnings.Add(doubts);
             response.Warnings.Add(Warnings.Find([.. after.Values], planned.Agents));
+            if (changes.Count > 0)
+            {
+                changes = await admission.AdmitAsync(snapshot, changes, request.Force, ct);
+            }
             if (request.DryRun || changes.Count == 0)
             {
                 return response;
             }
 
-            changes.AddRange(Refreshes.Writes(Refreshes.CalledFor(snapshot, planned)));
             if (await CommitAsync(snapshot, changes, audit, [.. changed.Select(next => new AuditChange
                 {
                     Old = snapshot.Objects.GetValueOrDefault(ObjectCodec.Key(next)),
@@ -101,7 +105,8 @@ internal sealed class ObjectWriter(
     }
 
     public async Task<DeleteResponse> DeleteAsync(
-        IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct)
+        IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
+        bool force = false)
     {
         for (var attempt = 0; attempt < TriesMax; attempt++)
         {
@@ -131,14 +136,12 @@ internal sealed class ObjectWriter(
 
             var planned = snapshot with { Objects = after.ToImmutable() };
             var response = new DeleteResponse { Warnings = { FileChanges.Check(snapshot, planned) } };
+            var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
+            var changes = await admission.AdmitAsync(snapshot, Deleting(snapshot, gone), force, ct);
             if (dryRun)
             {
                 return response;
             }
-
-            var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
-            var changes = Deleting(snapshot, gone);
-            changes.AddRange(Refreshes.Writes(Refreshes.CalledFor(snapshot, planned)));
             if (await CommitAsync(snapshot, changes, audit, [.. gone.Select(
                 found => new AuditChange { Old = found })], ct) is { } revision)
             {
@@ -148,7 +151,7 @@ internal sealed class ObjectWriter(
         throw new RpcException(new Status(StatusCode.Aborted, "the objects are changed all the time: try again"));
     }
 
-    /// <summary>Commits changes, and who made them; null when somebody else was quicker.</summary>
+    /// <summary>Commits admitted changes, and who made them; null when somebody else was quicker.</summary>
     public async Task<long?> CommitAsync(
         ClusterSnapshot snapshot, List<RequestOp> changes, AuditRecord? audit, IReadOnlyList<AuditChange> made,
         CancellationToken ct)
@@ -205,63 +208,6 @@ internal sealed class ObjectWriter(
         {
             tracker.Changed -= changed.Set;
         }
-    }
-
-    private (Object Next, ApplyResult.Types.Change Change) Merge(ClusterSnapshot snapshot, Object wanted)
-    {
-        if (wanted.SpecCase == Object.SpecOneofCase.None)
-        {
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"objects: '{wanted.Name()}' has no spec: expected one of {Kinds.Names}"));
-        }
-
-        var next = InstanceNameChanges.Keep(snapshot, wanted).Clone();
-        next.Metadata ??= new ObjectMeta();
-        var before = snapshot.Find(wanted.SpecCase, wanted.Name());
-        if (wanted.Metadata?.Revision is > 0 and var expected && expected != (before?.Metadata.Revision ?? 0))
-        {
-            throw new RpcException(new Status(StatusCode.Aborted,
-                $"{wanted.Title()}: metadata.revision is {expected}, but it was changed at {before?.Metadata.Revision ?? 0}"));
-        }
-
-        if (next.Secret is { } secret)
-        {
-            vault.Seal(wanted.Name(), secret, before?.Secret);
-        }
-
-        if (next.Node is { Id: 0 } node && before is not null)
-        {
-            node.Id = before.Node.Id;
-        }
-
-        next.Metadata.Revision = 0;
-        if (before is null)
-        {
-            next.Metadata.Generation = 1;
-            next.Metadata.Created = time.GetUtcNow().ToTimestamp();
-            return (next, ApplyResult.Types.Change.Created);
-        }
-        if (next.Node is { } changed && changed.Id != before.Node.Id)
-        {
-            throw new RpcException(new Status(StatusCode.InvalidArgument,
-                $"{wanted.Title()}: spec.id: '{changed.Id}': expected {before.Node.Id}, it cannot be changed"));
-        }
-
-        next.Metadata.Created = before.Metadata.Created;
-        next.Metadata.Generation = before.Metadata.Generation;
-        var same = before.Clone();
-        same.Metadata.Revision = 0;
-        if (same.SaysTheSameAs(next))
-        {
-            return (next, ApplyResult.Types.Change.Unchanged);
-        }
-
-        if (!same.Spec()!.SaysTheSameAs(next.Spec()!))
-        {
-            next.Metadata.Generation++;
-        }
-
-        return (next, ApplyResult.Types.Change.Configured);
     }
 
     private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone)

@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Audit;
 using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
@@ -22,7 +23,7 @@ namespace Microkernel.Core.Api;
 internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingHistory history, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
-    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, TwoNodeTakeover? takeover = null)
+    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -55,7 +56,7 @@ internal sealed class OperationServiceImpl(
         }
 
         node.Node.Standby = request.Standby;
-        await ChangeAsync(node, request.Standby ? "standby" : "unstandby", context);
+        await ChangeAsync(node, request.Standby ? "standby" : "unstandby", request.Force, context);
         events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
             request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
         return new SetStandbyResponse();
@@ -66,7 +67,7 @@ internal sealed class OperationServiceImpl(
         var snapshot = tracker.Current;
         await leaves.SetAsync(
             request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
-            request.Leave, context);
+            request.Leave, request.HasForce ? request.Force : request.Node == self.Node, context);
         return new SetLeaveResponse();
     }
 
@@ -117,10 +118,13 @@ internal sealed class OperationServiceImpl(
             }
 
             wish.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
-            var written = await StoreErrors.TranslateAsync(() => writer.TryAsync(
+            var written = await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+                snapshot,
                 [StateWriter.AtRevision(
                     StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node))],
-                [StateWriter.Put(StateKeys.FenceRequest(request.Node), wish)], ct));
+                [StateWriter.Put(StateKeys.FenceRequest(request.Node), wish)],
+                // A driver that asks to protect its data has no choice.
+                force: request.Force || request.UnlessStopped.Length > 0, ct));
             if (written is { } revision)
             {
                 return await FencedAsync(request.Node, wish.Id, revision, ct);
@@ -183,12 +187,12 @@ internal sealed class OperationServiceImpl(
         };
         var unchanged = StateWriter.AtRevision(
             StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node));
-        var written = await StoreErrors.TranslateAsync(() => writer.TryAsync([unchanged],
+        var written = await StoreErrors.TranslateAsync(() => admission.CommitAsync(snapshot, [unchanged],
         [
             StateWriter.Put(StateKeys.Member(request.Node), record),
             StateWriter.Delete(StateKeys.FenceRequest(request.Node)),
             StateWriter.Delete(StateKeys.FenceResult(request.Node)),
-        ], context.CancellationToken));
+        ], force: true, context.CancellationToken));
         if (written is null)
         {
             throw new RpcException(new Status(StatusCode.Aborted,
@@ -226,14 +230,36 @@ internal sealed class OperationServiceImpl(
         }
 
         var resources = request.Resource.Length > 0 ? MembersOf(snapshot, request.Resource) : [""];
-        await StoreErrors.TranslateAsync(() => writer.TryAsync(
-            [], Refreshes.Writes([.. resources.Select(resource => new ResourceOnNode(request.Node, resource))]),
+        await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+            snapshot, [],
+            [.. Refreshes.Writes([.. resources.Select(resource => new ResourceOnNode(request.Node, resource))])],
+            force: true,
             context.CancellationToken));
         return new RefreshResponse();
     }
 
-    public override Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context) =>
-        Task.FromResult(plans.Read(request));
+    public override async Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context)
+    {
+        var before = tracker.Current;
+        var plan = plans.Read(request);
+
+        // This is the only dry run that moves, standby and leaving have.
+        if (request.LostNodes.Count == 0 && (request.Objects.Any(found => found.Node is not null)
+            || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0))
+        {
+            try
+            {
+                await admission.CheckAsync(
+                    before, plans.Suppose(before, request), force: false, context.CancellationToken);
+            }
+            catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
+            {
+                plan.Notices.Add(
+                    new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
+            }
+        }
+        return plan;
+    }
 
     private async Task<FenceResultRecord> WaitForResultAsync(
         string node, string requestId, long asked, CancellationToken ct)
@@ -268,11 +294,11 @@ internal sealed class OperationServiceImpl(
     }
 
     /// <summary>Changes a node's declaration; what changed stands in the audit trail.</summary>
-    private async Task ChangeAsync(Object node, string detail, ServerCallContext context)
+    private async Task ChangeAsync(Object node, string detail, bool force, ServerCallContext context)
     {
         var audit = trail.Begin(context, node.Title(), detail);
         await StoreErrors.TranslateAsync(() => objects.ApplyAsync(
-            new() { Objects = { node } }, audit, context.CancellationToken));
+            new() { Objects = { node }, Force = force }, audit, context.CancellationToken));
         AuditInterceptor.MarkWritten(context);
     }
 }

@@ -1,5 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Core.Admitting;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.Events;
 using Microkernel.Core.Resources;
 using Microkernel.Core.Security;
@@ -17,7 +19,7 @@ namespace Microkernel.Core.Api;
 /// </summary>
 internal sealed class RemovalRequests(
     ClusterTracker tracker, StateWriter writer, NodeRemoval removal, StatusBuilder status, EventRecorder events,
-    NodeIdentity self,
+    Admission admission, NodeIdentity self,
     TimeProvider time)
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
@@ -32,13 +34,15 @@ internal sealed class RemovalRequests(
             Time = time.GetUtcNow().ToTimestamp(),
         };
         removal.CheckCanLeave(snapshot, node, NodeRemovalController.DependentsOf(snapshot, node, record));
-        if (ActiveState.On(snapshot, node)
+        if (Claims.On(snapshot, node).Except(Claims.UnknownOn(snapshot, node))
             .FirstOrDefault(instance => !snapshot.IsManagedOn(instance, node)) is { } untouched)
         {
             throw SecurityErrors.Precondition(
                 $"{untouched} is unmanaged or in maintenance on {node}, so the cluster does not stop it");
         }
 
+        var writes = await admission.AdmitAsync(
+            snapshot, [StateWriter.Put(StateKeys.Removal(node), record)], request.Force, ct);
         if (node == self.Node)
         {
             await removal.HandOverAsync(node, ct);
@@ -49,7 +53,7 @@ internal sealed class RemovalRequests(
         {
             var written = await writer.TryAsync(
                 [StateWriter.AtRevision(StateKeys.Removal(node), revision)],
-                [StateWriter.Put(StateKeys.Removal(node), record)], ct)
+                writes, ct)
                 ?? throw new RpcException(
                     new Status(StatusCode.Unavailable, $"the removal of {node} has just changed: try again"));
             await tracker.WaitForAsync(written, ct);

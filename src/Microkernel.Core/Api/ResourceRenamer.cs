@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
@@ -14,7 +15,7 @@ namespace Microkernel.Core.Api;
 /// <summary>
 /// Renames a resource or group in one transaction. What nodes recorded of it stays where it is (ADR 0027).
 /// </summary>
-internal sealed class ResourceRenamer(ClusterTracker tracker, ObjectWriter writer)
+internal sealed class ResourceRenamer(ClusterTracker tracker, Admission admission, ObjectWriter writer)
 {
     private const int TriesMax = 10;
 
@@ -44,13 +45,15 @@ internal sealed class ResourceRenamer(ClusterTracker tracker, ObjectWriter write
                 },
                 InstanceName = renamed.Resource?.InstanceName ?? "",
             };
+            var writes = await admission.AdmitAsync(
+                snapshot, [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)], force: true, ct);
             if (request.DryRun)
             {
                 return response;
             }
 
             if (await writer.CommitAsync(
-                snapshot, [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)], audit,
+                snapshot, writes, audit,
                 [.. renaming.Changes.Select(change => new AuditChange { Old = change.Old, New = change.New })],
                 ct) is not { } revision)
             {

@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Events;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
@@ -18,7 +19,7 @@ namespace Microkernel.Core.Api;
 /// </summary>
 internal sealed class ResourceRequests(
     ClusterTracker tracker, StateWriter writer, PlanQuery plans, StatusBuilder status, EventRecorder events,
-    TimeProvider time)
+    Admission admission, TimeProvider time)
 {
     /// <summary>Writes in one transaction; fewer than an etcd takes.</summary>
     private const int BatchMax = 64;
@@ -44,7 +45,7 @@ internal sealed class ResourceRequests(
             throw Refusal(obstacle);
         }
 
-        await WriteAsync([StateWriter.Put(StateKeys.Move(name), move)], ct);
+        await WriteAllAsync(snapshot, [StateWriter.Put(StateKeys.Move(name), move)], request.Force);
         events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
             request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
         return new MoveResponse { Node = request.Node };
@@ -74,7 +75,8 @@ internal sealed class ResourceRequests(
             throw Refusal(obstacle);
         }
 
-        var written = await WriteAllAsync(restarts.Select(restart => StateWriter.Put(restart.Key, restart.Value)));
+        var written = await WriteAllAsync(
+            snapshot, restarts.Select(restart => StateWriter.Put(restart.Key, restart.Value)), request.Force);
         foreach (var name in restarts.Values.Select(restart => restart.Resource))
         {
             events.Record(
@@ -99,7 +101,8 @@ internal sealed class ResourceRequests(
                 .ToList();
         var wish = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
         await WriteAllAsync(
-            failed.Select(pair => StateWriter.Put(StateKeys.Cleanup(pair.Key.Node, pair.Key.Resource), wish)));
+            snapshot, failed.Select(pair => StateWriter.Put(StateKeys.Cleanup(pair.Key.Node, pair.Key.Resource), wish)),
+            force: true);
         return new CleanupResponse
         {
             Forgotten = (uint)failed.Sum(pair => pair.Value.Failures),
@@ -143,9 +146,9 @@ internal sealed class ResourceRequests(
                 throw Refusal($"{name} is being taken out of the cluster at this moment");
             }
 
-            if (await StoreErrors.TranslateAsync(() => writer.TryAsync(
-                [StateWriter.AtRevision(StateKeys.Removal(name), revision)],
-                pending.Select(one => StateWriter.Delete(one.Key)), ct)) is not { } written)
+            if (await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+                snapshot, [StateWriter.AtRevision(StateKeys.Removal(name), revision)],
+                [.. pending.Select(one => StateWriter.Delete(one.Key))], force: true, ct)) is not { } written)
             {
                 continue;
             }
@@ -197,9 +200,10 @@ internal sealed class ResourceRequests(
     private Outlook OutlookOf(ClusterSnapshot supposed) => new(status.Build(), plans.Read(supposed));
 
     /// <summary>Writes in as many transactions as it takes, and to the end also when the caller is gone.</summary>
-    private async Task<ClusterSnapshot> WriteAllAsync(IEnumerable<RequestOp> writes)
+    private async Task<ClusterSnapshot> WriteAllAsync(ClusterSnapshot before, IEnumerable<RequestOp> writes, bool force)
     {
-        foreach (var batch in writes.Chunk(BatchMax))
+        var admitted = await admission.AdmitAsync(before, [.. writes], force, CancellationToken.None);
+        foreach (var batch in admitted.Chunk(BatchMax))
         {
             await WriteAsync(batch, CancellationToken.None);
         }

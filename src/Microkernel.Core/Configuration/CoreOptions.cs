@@ -122,7 +122,7 @@ public sealed class CoreOptions
     /// <summary>Watchdog that resets this node when it must not continue, as /dev/watchdog; empty: none.</summary>
     public string Watchdog { get; set; } = "";
 
-    /// <summary>The watchdog resets the node this long after it was last fed. Range 5 s to 5 min.</summary>
+    /// <summary>The timeout that the watchdog is set to. Range 5 s to 5 min.</summary>
     public TimeSpan WatchdogTimeout { get; set; }
 
     /// <summary>Least severity that is logged.</summary>

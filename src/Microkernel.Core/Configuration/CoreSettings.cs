@@ -128,7 +128,7 @@ public static class CoreSettings
             "Watchdog that resets this node when it must not run resources any longer, as /dev/watchdog; none by default.",
             "",
             (o, v) => o.Watchdog = v.Length == 0 ? v : AbsolutePath(v)),
-        new("watchdog-timeout", "The watchdog resets the node this long after it was last fed, 5s to 5m.", "10s",
+        new("watchdog-timeout", "Timeout of the watchdog, 5s to 5m; a reset can take four times as long.", "10s",
             (o, v) => o.WatchdogTimeout = Duration(v, TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(5))),
         new("log-level", "Least severity that is logged: trace, debug, information, warning, error.", "information",
             (o, v) => o.LogLevel = Enum.TryParse<LogLevel>(v, ignoreCase: true, out var level)

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Alerts;
 using Microkernel.Core.Api;
 using Microkernel.Core.Arbitration;
@@ -62,7 +63,10 @@ internal static class CoreServices
         services.AddSingleton<ActionDispatcher>();
         services.AddSingleton<CloneNotifier>();
         services.AddSingleton<TransitionExecutor>();
-        services.AddSingleton<PlanQuery>();
+        services.AddSingleton<PlanQuery>().AddSingleton<StoreHistory>();
+        services.AddSingleton<Planner>(Scheduling.Scheduler.Plan).AddSingleton<LeaderPlanner>();
+        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<MajorityRule>()
+            .AddSingleton<StartFollowsRule>().AddSingleton<HostAddressRule>();
         services.AddSingleton(provider => GateOf(provider.GetRequiredService<ClusterTracker>(), time));
         services.AddSingleton<AgentCaller>();
         services.AddSingleton<ResourceAgentMetadata>();
@@ -186,6 +190,8 @@ internal static class CoreServices
     private static void AddReportSources(IServiceCollection services)
     {
         services.AddSingleton<IReportSource, DriverReports>();
+        services.AddSingleton<PlanFaults>()
+            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<PlanFaults>());
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<HeartbeatConfigurator>());
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<GracefulLeave>());
         services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<WatchdogFeeder>());

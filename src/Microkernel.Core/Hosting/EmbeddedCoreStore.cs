@@ -40,7 +40,8 @@ internal sealed class EmbeddedCoreStore : CoreStore
         _contacts = new ContactTrackingTransport(_transport, _lastContact, _refused, options.Self);
     }
 
-    public override IMemberLog Members => new RaftMemberLog(_raft);
+    public override IMemberLog Members =>
+        new RaftMemberLog(_raft, StoreRestore.RevisionIn(RaftOptionsFactory.Options(_options).DataDirectory));
 
     public override Task Completion => _completion;
 

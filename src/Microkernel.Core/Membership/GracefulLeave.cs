@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Model;
@@ -50,7 +51,8 @@ internal sealed partial class GracefulLeave : BackgroundService, IReportSource
             while (true)
             {
                 var wait = Timeout.InfiniteTimeSpan;
-                if (!IsWanted() || _local.MaybeActive().Count > 0 || GroupsOf(_tracker.Current, _self.Node).Any())
+                if (!IsWanted() || _local.MaybeActive().Count > 0 || GroupsOf(_tracker.Current, _self.Node).Any()
+                    || (!HasLeft && !IsProbed(_tracker.Current)))
                 {
                     quietSince = null;
                     Become(left: false);
@@ -85,6 +87,11 @@ internal sealed partial class GracefulLeave : BackgroundService, IReportSource
         .Select(group => group.Key).Order(StringComparer.Ordinal);
 
     private bool IsWanted() => IsWantedOf(_tracker.Current, _self.Node);
+
+    /// <summary>A node does not count as empty while the state of a resource on it is unknown.</summary>
+    private bool IsProbed(ClusterSnapshot snapshot) => snapshot.Members.GetValueOrDefault(_self.Node) is { } member
+        && (member.State == MemberState.Offline
+            || (member.Incarnation == _self.Incarnation && !Claims.UnknownOn(snapshot, _self.Node).Any()));
 
     private async Task<bool> TryLeaveAsync(CancellationToken ct)
     {

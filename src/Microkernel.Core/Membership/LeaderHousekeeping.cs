@@ -1,6 +1,7 @@
 using Microkernel.Core.Attributes;
 using Microkernel.Core.Events;
 using Microkernel.Core.Heartbeat;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Core.Threading;
 using Microkernel.Node.V1;
@@ -77,6 +78,8 @@ internal sealed partial class LeaderHousekeeping : RetryingService
         changes.AddRange(snapshot.Attributes
             .Where(attribute => !NodeAttributes.IsCurrent(snapshot, attribute.Key.Node, attribute.Value))
             .Select(attribute => StateWriter.Delete(StateKeys.Attribute(attribute.Key.Node, attribute.Key.Name))));
+        changes.AddRange(EarlierFiles.Forget(snapshot));
+        changes.AddRange(EarlierDefinitions.Forget(snapshot));
         if (changes.Count == 0)
         {
             return;

@@ -133,7 +133,7 @@ internal static class MembershipPolicy
             return (MemberState.Offline, HasLeft);
         }
 
-        if (before.State == MemberState.Online && Fault(input, name) is { } fault)
+        if ((before.State == MemberState.Online || StoreHistory.IsUnmet(before)) && Fault(input, name) is { } fault)
         {
             return (witness ? MemberState.Offline : MemberState.Unclean, fault);
         }

@@ -62,6 +62,7 @@ internal sealed partial class NodeReporter : RetryingService
             Restarts = true,
             LimitsVoters = true,
             Rejoins = true,
+            KeepsClaims = true,
         };
         foreach (var source in _sources)
         {

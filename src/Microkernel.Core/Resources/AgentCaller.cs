@@ -99,6 +99,10 @@ internal sealed class AgentCaller(
         {
             request.Meta.TryAdd(name, value);
         }
+        if (snapshot.History.Id.Length > 0)
+        {
+            request.Meta["history"] = snapshot.History.Id;
+        }
 
         return request;
     }

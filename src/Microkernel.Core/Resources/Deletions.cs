@@ -1,4 +1,5 @@
 using Etcdserverpb;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -77,7 +78,14 @@ internal static class Deletions
 
     private static (HashSet<string> Resources, HashSet<string> Secrets) InUse(ClusterSnapshot snapshot)
     {
-        var active = ActiveState.Anywhere(snapshot).ToList();
+        // A probe that is due may find it on a node to which it was moved by hand.
+        var active = snapshot.Resources.Notable.Where(pair => Claims.IsHeld(snapshot, pair.Key))
+            .Concat(snapshot.Refreshes.IsEmpty ? [] : snapshot.Resources.Where(pair =>
+                snapshot.Members.GetValueOrDefault(pair.Key.Node)?.State == MemberState.Online
+                && Refreshes.IsDue(snapshot, pair.Key, pair.Value) && Claims.IsLookedFor(snapshot, pair.Key)
+                && snapshot.InstancesOf(InstanceNames.ResourceOf(pair.Key.Resource))
+                    .Contains(pair.Key.Resource)))
+            .ToList();
         return (
             [.. active.Select(pair => InstanceNames.ResourceOf(pair.Key.Resource))],
             [.. active.SelectMany(pair => ResourceDefinition.SecretsOf(snapshot, pair.Key.Resource, pair.Value).Values)

@@ -13,7 +13,7 @@ namespace Microkernel.Core.Resources;
 /// </summary>
 internal sealed partial class FileReconciler(
     LocalFiles files, LocalResources local, FailureCleaner cleaner, DriverRegistry drivers, ClusterTracker tracker,
-    IQuorum quorum, NodeIdentity self, TimeProvider time, ILogger<FileReconciler> logger)
+    StateWriter writer, IQuorum quorum, NodeIdentity self, TimeProvider time, ILogger<FileReconciler> logger)
     : RetryingService(time, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -55,7 +55,12 @@ internal sealed partial class FileReconciler(
 
         foreach (var file in snapshot.OfKind(Object.SpecOneofCase.File))
         {
-            await files.PutAsync([file], ct);
+            var wasMissing = files.LastError([file]) is not null;
+            if (await files.PutAsync([file], ct) is null && wasMissing)
+            {
+                // Without the file, a probe may have missed what runs here.
+                await writer.TryAsync([], Refreshes.Writes([Refreshes.All with { Node = self.Node }]), ct);
+            }
         }
 
         ProbeAgain(snapshot);

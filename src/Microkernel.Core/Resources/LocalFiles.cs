@@ -8,6 +8,7 @@ using Microkernel.Core.Threading;
 using Microkernel.Driver.V1;
 using Microkernel.Model;
 using Microkernel.Node.V1;
+using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Object = Microkernel.V1.Object;
 using Severity = Microkernel.V1.Severity;
 
@@ -26,6 +27,12 @@ internal sealed class LocalFiles(
 
     private readonly Lock _lock = new();
     private readonly ConcurrentDictionary<string, FileReport> _reports = new();
+    
+    /// <summary>By the name of a File, so that nothing is written while an agent reads an earlier version.</summary>
+    private readonly ResourceLocks _turns = new();
+
+    /// <summary>By the name of a File, the digest of what this core last wrote.</summary>
+    private readonly ConcurrentDictionary<string, string> _placed = new();
     private ulong _sequence;
 
     public event Action? Changed;
@@ -85,8 +92,43 @@ internal sealed class LocalFiles(
     /// restarting.</exception>
     public async Task<string?> PutAsync(IEnumerable<Object> files, CancellationToken ct)
     {
-        await Task.WhenAll(files.Select(file => PutOneAsync(file.Name(), ct)));
+        await Task.WhenAll(files.Select(file => _turns.RunAsync(file.Name(), () => PutOneAsync(file.Name(), ct), ct)));
         return LastError(files);
+    }
+
+    /// <summary>
+    /// Calls an agent with the Files that a resource was started with, and then puts the declared ones back. A file can
+    /// name the service, as a guest's definition does. Null where none has changed: the agent is not called then.
+    /// </summary>
+    public async Task<ExecuteResponse?> WithEarlierAsync(
+        IReadOnlyList<string> digests, Func<Task<ExecuteResponse?>> call)
+    {
+        var snapshot = tracker.Current;
+        var changed = (
+            from file in digests.Count == 0 ? [] : snapshot.OfKind(Object.SpecOneofCase.File)
+            let declared = Fingerprints.OfFile(file)
+            from digest in digests
+            let earlier = digest == declared ? file.File : snapshot.EarlierFiles.GetValueOrDefault(digest)
+            where earlier?.Path == file.File.Path
+            where digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
+            select new Object { Metadata = file.Metadata, File = earlier }).ToList();
+        return changed.Count == 0 ? null : await CallAsync(0);
+
+        Task<ExecuteResponse?> CallAsync(int index) => index == changed.Count ? call() : _turns.RunAsync(
+            changed[index].Name(),
+            async () =>
+            {
+                try
+                {
+                    await PutOneAsync(changed[index].Name(), CancellationToken.None, changed[index]);
+                    return await CallAsync(index + 1);
+                }
+                finally
+                {
+                    await PutOneAsync(changed[index].Name(), CancellationToken.None);
+                }
+            },
+            CancellationToken.None);
     }
 
     /// <summary>Has files removed that are no longer declared, unless a resource may still read them.</summary>
@@ -119,7 +161,7 @@ internal sealed class LocalFiles(
             deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
     }
 
-    private async Task PutOneAsync(string name, CancellationToken ct)
+    private async Task PutOneAsync(string name, CancellationToken ct, Object? earlier = null)
     {
         using var lease = await drivers.UseAsync(registry => registry.Active(Capability.Files), "file " + name, ct);
         if (lease is null && gracePeriod.Of(DriverClass) == AbsenceKind.Brief)
@@ -128,10 +170,11 @@ internal sealed class LocalFiles(
         }
 
         var (snapshot, sequence) = Newest();
-        if (snapshot.Find(Object.SpecOneofCase.File, name)?.File is not { } file)
+        if ((earlier ?? snapshot.Find(Object.SpecOneofCase.File, name)) is not { File: var file } version)
         {
             return;
         }
+        _placed[name] = Fingerprints.OfFile(version);
 
         var answer = lease is null
             ? new PutFileResponse

@@ -11,7 +11,7 @@ namespace Microkernel.Core.Resources;
 internal sealed class LocalNode(
     ClusterTracker tracker, ResourceRunner runner, ActionThrottle throttle, LocalResources local,
     AttributeWriter attributes,
-    LocalFiles files, GrantRenewer grants, TermGuard terms, NodeIdentity self, TimeProvider time)
+    GrantRenewer grants, TermGuard terms, NodeIdentity self, TimeProvider time)
 {
     /// <summary>Actions that are accepted for each one that may compute.</summary>
     private const int ActionsAhead = 4;
@@ -35,10 +35,9 @@ internal sealed class LocalNode(
                     + $"'{self.Incarnation}'"));
         }
 
-        var planned = await (IsBatched(request)
+        await (IsBatched(request)
             ? tracker.WaitForAsync(request.Revision, ct)
             : tracker.CatchUpAsync(request.Revision, ct));
-        var fileError = await PutFilesAsync(request, planned, ct);
         var snapshot = tracker.Current;
         var activates = request.Order is Order.Start or Order.Promote or Order.MigrateFrom or Order.Expect;
         if (activates && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true }
@@ -73,7 +72,7 @@ internal sealed class LocalNode(
 
         // What has begun is carried to its end and recorded, also when the leader that dispatched it is gone by then.
         Enter();
-        return await CarryOutAsync(request, fileError).WaitAsync(ct);
+        return await CarryOutAsync(request).WaitAsync(ct);
     }
 
     /// <summary>Takes no more actions and waits for those under way; false when they do not end in time.</summary>
@@ -114,25 +113,6 @@ internal sealed class LocalNode(
         }
     }
 
-    /// <summary>
-    /// Puts the resource's Files in place. Without them a start is refused before anything is recorded, so no stop
-    /// follows that could fail. A probe continues, since only the agent knows whether the resource runs; the answer is
-    /// then what it lacks.
-    /// </summary>
-    private async Task<string?> PutFilesAsync(ExecuteRequest request, ClusterSnapshot snapshot, CancellationToken ct)
-    {
-        var needed = snapshot.FilesOf(request.Resource);
-        if (request.Order == Order.Probe)
-        {
-            return await files.PutForLookAsync(needed, ct);
-        }
-
-        return request.Order is Order.Start or Order.Expect or Order.Reload
-            && await files.PutAsync(needed, ct) is { } error
-            ? throw new RpcException(new Status(StatusCode.FailedPrecondition, error))
-            : null;
-    }
-
     /// <summary>Whether it is a probe in a large cluster, of a resource that was not active here.</summary>
     private bool IsBatched(ExecuteRequest request) =>
         request.Order == Order.Probe && ClusterSize.IsLarge(tracker.Current)
@@ -162,11 +142,11 @@ internal sealed class LocalNode(
         _ended.Set();
     }
 
-    private async Task<ExecuteResponse> CarryOutAsync(ExecuteRequest request, string? fileError)
+    private async Task<ExecuteResponse> CarryOutAsync(ExecuteRequest request)
     {
         try
         {
-            return await RunAndRecordAsync(request, fileError);
+            return await RunAndRecordAsync(request);
         }
         catch
         {
@@ -179,11 +159,11 @@ internal sealed class LocalNode(
         }
     }
 
-    private async Task<ExecuteResponse> RunAndRecordAsync(ExecuteRequest request, string? fileError)
+    private async Task<ExecuteResponse> RunAndRecordAsync(ExecuteRequest request)
     {
         var response = await (IsBatched(request)
-            ? _probes.RunAsync(() => runner.ExecuteAsync(request, fileError))
-            : runner.ExecuteAsync(request, fileError));
+            ? _probes.RunAsync(() => runner.ExecuteAsync(request))
+            : runner.ExecuteAsync(request));
         // What the agent told of the node, as a promotion score, is seen no later than what the action led to.
         await attributes.FlushAsync(CancellationToken.None);
         response.Revision = await local.FlushAsync(request.Resource, CancellationToken.None);

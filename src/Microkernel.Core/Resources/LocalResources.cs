@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.State;
 using Microkernel.Core.Threading;
 using Microkernel.Node.V1;
@@ -13,6 +14,9 @@ internal sealed partial class LocalResources : RetryingService
 {
     /// <summary>Records in one transaction; fewer than an etcd takes.</summary>
     private const int BatchMax = 64;
+
+    /// <summary>How often the claims are compared again after they have changed; then the leader repeats it.</summary>
+    private const int ClaimTriesMax = 10;
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
@@ -172,19 +176,52 @@ internal sealed partial class LocalResources : RetryingService
     }
 
     /// <summary>
-    /// Writes what is about to be done, unless the leader or the resource's name has changed; answers whether it did.
+    /// Records that an action of the leader begins, in a transaction that compares the claims. No such action begins
+    /// in any other way.
     /// </summary>
+    /// <returns>Why it must not begin; null where it is recorded.</returns>
     /// <exception cref="RpcException">The store does not take it: whether it was written is then not known.</exception>
-    public async Task<bool> TrySetAsync(Node.V1.ExecuteRequest action, ResourceRecord record)
+    public async Task<Status?> BeginAsync(ExecuteRequest action, ResourceRecord record)
     {
         Sign(record);
-        var named = StateWriter.NotAfter(StateKeys.Rename(InstanceNames.ResourceOf(action.Resource)), action.Revision);
-        var resource = InstanceNameOf(action.Resource);
+        Etcdserverpb.Compare[] stillWanted =
+        [
+            StateWriter.AtRevision(StateKeys.Leader, action.LeaderRevision),
+            StateWriter.NotAfter(StateKeys.Rename(InstanceNames.ResourceOf(action.Resource)), action.Revision),
+        ];
+        var revision = await FlushAsync(action.Resource, CancellationToken.None);
+        for (var attempt = 0; attempt < ClaimTriesMax; attempt++)
+        {
+            var snapshot = await _tracker.WaitForAsync(revision, CancellationToken.None);
+            var check = new ClaimCheck(snapshot, _self.Node, action);
+            var refusal = check.Judge() ?? check.AgainstDefinition(record);
+            if (refusal is null && await TrySetAsync(action.Resource, record, [.. stillWanted, .. check.Conditions]))
+            {
+                return null;
+            }
+
+            // The first snapshot may have been behind.
+            if (refusal is not null && attempt > 0)
+            {
+                return new Status(StatusCode.FailedPrecondition, refusal.Reason);
+            }
+            if (await _writer.TryAsync(stillWanted, [], CancellationToken.None) is not { } newest)
+            {
+                return new Status(StatusCode.Aborted, "the leader or the name has changed since it was planned");
+            }
+            revision = newest;
+        }
+        return new Status(StatusCode.Unavailable, "its claims or the configuration keep changing");
+    }
+
+    private async Task<bool> TrySetAsync(string resource, ResourceRecord record, Etcdserverpb.Compare[] conditions)
+    {
+        resource = InstanceNameOf(resource);
         await _flush.WaitAsync();
         try
         {
             var revision = await _writer.TryAsync(
-                [StateWriter.AtRevision(StateKeys.Leader, action.LeaderRevision), named],
+                conditions,
                 [StateWriter.Put(StateKeys.Resource(_self.Node, resource), record)], CancellationToken.None);
             if (revision is null)
             {
@@ -215,7 +252,7 @@ internal sealed partial class LocalResources : RetryingService
         {
             record.BootId = _self.BootId;
         }
-        else if (record.State == RecordedState.Stopped)
+        else if (record is { State: RecordedState.Stopped, Kept: KeptClaim.Unspecified })
         {
             record.BootId = "";
         }

@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Core.Claiming;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
@@ -69,6 +70,10 @@ internal static class MonitorOutcome
 
         var next = before.Clone();
         (next.State, next.Promoted, next.Since) = (state, promoted, context.Now.ToTimestamp());
+        if (!context.IsManaged)
+        {
+            next.Kept = Claims.Kept(before, next, context.BootId);
+        }
         if (before.State == RecordedState.Stopped)
         {
             return (next, null);

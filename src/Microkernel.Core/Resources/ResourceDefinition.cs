@@ -26,6 +26,12 @@ internal sealed record ResourceDefinition(
     /// <summary>Digest of agent and parameters.</summary>
     public string Digest { get; init; } = "";
 
+    /// <summary>Digests of the Files that it needs.</summary>
+    public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <summary>Stands for agent, parameters and Files.</summary>
+    public ulong Fingerprint => Fingerprints.Of(Digest, Files);
+
     /// <summary>Where the secret parameters come from.</summary>
     public MapField<string, SecretReference> Secrets { get; init; } = [];
 
@@ -50,6 +56,7 @@ internal sealed record ResourceDefinition(
                 InstanceName = snapshot.Renamed.InstanceNameOf(resource),
                 Cloned = snapshot.CloneOf(found.Name()),
                 Digest = snapshot.DigestOf(found),
+                Files = [.. snapshot.FilesOf(resource).Select(Fingerprints.OfFile)],
                 Secrets = spec.SecretParameters,
                 Timeouts = Ending.ToDictionary(
                     ResourceOutcome.Name, kind => ActionTimeouts.Declared(snapshot, resource, kind).ToDuration()),
@@ -77,6 +84,7 @@ internal sealed record ResourceDefinition(
             InstanceName = snapshot.Renamed.InstanceNameOf(resource),
             Cloned = snapshot.CloneOf(InstanceNames.ResourceOf(resource)),
             Digest = record.Digest,
+            Files = record.Files,
             Secrets = secrets,
             Timeouts = record.Timeouts,
             DependsOn = record.DependsOn,
@@ -106,6 +114,7 @@ internal sealed record ResourceDefinition(
         record.SecretParameters.Clear();
         record.Timeouts.Clear();
         record.DependsOn.Clear();
+        record.Files.Clear();
     }
 
     /// <summary>Puts this into a record, as what it was started with.</summary>
@@ -117,5 +126,6 @@ internal sealed record ResourceDefinition(
         record.SecretParameters.Add(Secrets);
         record.Timeouts.Add(Timeouts);
         record.DependsOn.Add(DependsOn);
+        record.Files.Add(Files);
     }
 }

@@ -24,4 +24,14 @@ internal sealed class ResourceLocks
             fifoLock.Release();
         }
     }
+
+    /// <summary>The same for work that has no result.</summary>
+    public Task RunAsync(string resource, Func<Task> work, CancellationToken ct) => RunAsync(
+        resource,
+        async () =>
+        {
+            await work();
+            return true;
+        },
+        ct);
 }

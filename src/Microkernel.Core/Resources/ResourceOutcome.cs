@@ -1,4 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Core.Claiming;
+using Microkernel.Core.State;
 using Microkernel.Driver.V1;
 using Microkernel.Node.V1;
 using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
@@ -122,6 +124,13 @@ internal static class ResourceOutcome
             (next.Failures, next.LastFailure) = (Math.Max(next.Failures, 1) - 1, null);
         }
 
+        if (kind is Order.Probe or Order.Stop)
+        {
+            next.StoppedAs = state == RecordedState.Stopped ? definition.Fingerprint : 0;
+            next.Kept = kind == Order.Probe && !context.IsManaged && before is not null
+                ? Claims.Kept(before, next, context.BootId)
+                : KeptClaim.Unspecified;
+        }
         ApplyDefinition(next, definition, kind, failed);
         if (response.Utilization.Count > 0)
         {
@@ -190,6 +199,7 @@ internal static class ResourceOutcome
         if (StaleRecordFilter.IsOfOtherBoot(next, self.BootId))
         {
             (next.Unfinished, next.Promoted, next.UnmanagedFinding) = (null, false, "");
+            next.Kept = KeptClaim.Unspecified;
             if (isDeclared)
             {
                 ResourceDefinition.RemoveFrom(next);
@@ -292,7 +302,8 @@ internal static class ResourceOutcome
             StartWith(next, definition);
         }
         else if (next.State != RecordedState.Stopped
-            && (next.Agent.Length == 0 || (kind == Order.Probe && next.Digest != definition.Digest)))
+            && (next.Agent.Length == 0 
+                || (kind == Order.Probe && Fingerprints.Of(next.Digest, next.Files) != definition.Fingerprint)))
         {
             // Found active though this cluster never started it here: take it as started by today's declaration.
             definition.WriteTo(next);
@@ -303,7 +314,7 @@ internal static class ResourceOutcome
             next.Digest = definition.Digest;
         }
 
-        if (next.State == RecordedState.Stopped)
+        if (next is { State: RecordedState.Stopped, Kept: KeptClaim.Unspecified })
         {
             ResourceDefinition.RemoveFrom(next);
         }

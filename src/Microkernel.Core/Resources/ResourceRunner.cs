@@ -17,27 +17,25 @@ namespace Microkernel.Core.Resources;
 /// </summary>
 internal sealed partial class ResourceRunner(
     ResourceLocks locks, AgentCaller agents, UnansweredActionPolicy unanswered, ResourceAgentMetadata agentMetadata,
-    ClusterTracker tracker,
-    SecretVault vault, LocalResources local, NodeIdentity self, EventRecorder events, TimeProvider time,
-    ILogger<ResourceRunner> logger)
+    ClusterTracker tracker, SecretVault vault, LocalResources local, LocalFiles files, NodeIdentity self,
+    EventRecorder events, TimeProvider time, ILogger<ResourceRunner> logger)
 {
     /// <summary>Carries out an action of the leader to its end, whatever becomes of that leader.</summary>
     /// <param name="request">What to do.</param>
-    /// <param name="fileError">For a probe: why a File that the resource needs is not in place.</param>
     /// <exception cref="RpcException">ABORTED: another node has become leader, nothing was begun. Otherwise no driver
     /// runs such agents or it did not answer, and what the resource does is recorded as not known.</exception>
-    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, string? fileError) => locks.RunAsync(
-        local.InstanceNameOf(request.Resource), () => RunAsync(request, isOfLeader: true, fileError),
+    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request) => locks.RunAsync(
+        local.InstanceNameOf(request.Resource), () => RunAsync(request, isOfLeader: true),
         CancellationToken.None);
 
     /// <summary>Carries out an action that this node takes by itself, as for want of a quorum.</summary>
     /// <exception cref="RpcException">No driver runs such agents, or it did not answer.</exception>
     public Task<Node.V1.ExecuteResponse> ExecuteOwnAsync(ExecuteRequest request) => locks.RunAsync(
         local.InstanceNameOf(request.Resource),
-        () => RunAsync(new(request) { OperationId = Guid.NewGuid().ToString("N") }, isOfLeader: false, fileError: null),
+        () => RunAsync(new(request) { OperationId = Guid.NewGuid().ToString("N") }, isOfLeader: false),
         CancellationToken.None);
 
-    private async Task<Node.V1.ExecuteResponse> RunAsync(ExecuteRequest request, bool isOfLeader, string? fileError)
+    private async Task<Node.V1.ExecuteResponse> RunAsync(ExecuteRequest request, bool isOfLeader)
     {
         var (snapshot, resource) = (tracker.Current, request.Resource);
         if (snapshot.Renamed.NameOf(local.InstanceNameOf(resource)) is var name && name != resource)
@@ -46,6 +44,7 @@ internal sealed partial class ResourceRunner(
         }
 
         var definition = Define(snapshot, request, isOfLeader);
+        var fileError = await PutFilesAsync(request, snapshot);
         LogExecute(logger, request.Order, resource, request.Reason);
         if (request.Order is not (Order.Probe or Order.Notify or Order.Expect))
         {
@@ -68,7 +67,7 @@ internal sealed partial class ResourceRunner(
         }
         (step, var response) = request.Order switch
         {
-            Order.Probe => await ProbeAsync(step),
+            Order.Probe => await ProbeAsync(step, snapshot),
             Order.Stop => (step, await StopAsync(step)),
             Order.Notify => (step, await CallAsync(step)),
             _ => (step, await ChangeAsync(step, () => CallAsync(step))),
@@ -78,10 +77,38 @@ internal sealed partial class ResourceRunner(
             : Record(step, response, snapshot);
     }
 
-    /// <summary>Looks for what was started here, and if that is gone, for what is declared now.</summary>
-    private async Task<(Step, ExecuteResponse)> ProbeAsync(Step probe)
+    /// <summary>
+    /// Puts the resource's Files in place. Without them a start is refused before anything is recorded, so no stop
+    /// follows that could fail. A probe continues, since only the agent knows whether the resource runs; the answer is
+    /// then what it lacks.
+    /// </summary>
+    private async Task<string?> PutFilesAsync(ExecuteRequest request, ClusterSnapshot snapshot)
     {
-        var (response, resource) = (await CallAsync(probe), probe.Request.Resource);
+        var needed = snapshot.FilesOf(request.Resource);
+        if (request.Order == Order.Probe)
+        {
+            return await files.PutForLookAsync(needed, CancellationToken.None);
+        }
+
+        return request.Order is Order.Start or Order.Expect or Order.Reload
+            && await files.PutAsync(needed, CancellationToken.None) is { } error
+            ? throw new RpcException(new Status(StatusCode.FailedPrecondition, error))
+            : null;
+    }
+
+    /// <summary>
+    /// Looks for what was started here, then for what was started elsewhere, then for what is declared now.
+    /// </summary>
+    private async Task<(Step, ExecuteResponse)> ProbeAsync(Step probe, ClusterSnapshot began)
+    {
+        var resource = probe.Request.Resource;
+        if (OwnRecordOf(resource) is { ExpectedFrom.Length: > 0 } expecting)
+        {
+            // From here on no migration to this node can begin, so what the agent sees stays true.
+            await RecordAsync(probe.Request, expecting, new(ResourceOutcome.NotKnown(expecting)) { ExpectedFrom = "" });
+        }
+
+        var response = await FindAsync(probe);
         if (response.Outcome != Outcome.NotRunning)
         {
             return (probe, response);
@@ -97,8 +124,21 @@ internal sealed partial class ResourceRunner(
                 return (stop, failed);
             }
         }
-        if (ResourceDefinition.Declared(tracker.Current, vault, resource) is not { } declared
-            || declared.Digest == probe.Definition.Digest)
+        foreach (var earlier in EarlierDefinitions.Of(began, resource)
+            .Select(record => ResourceDefinition.Started(began, vault, resource, record)!)
+            .Where(earlier => earlier.Fingerprint != probe.Definition.Fingerprint))
+        {
+            var moved = probe.Then(Order.Probe, "it may have been moved here", $"{earlier.Fingerprint:x}");
+            moved = moved with { Definition = earlier };
+            var found = await FindAsync(moved);
+            if (MayRun(found))
+            {
+                return (moved, found);
+            }
+        }
+
+        if (ResourceDefinition.Declared(began, vault, resource) is not { } declared
+            || declared.Fingerprint == probe.Definition.Fingerprint)
         {
             return (probe, response);
         }
@@ -116,12 +156,38 @@ internal sealed partial class ResourceRunner(
         }
 
         var response = await CallAsync(stop);
+        if (response.Outcome is Outcome.Ok or Outcome.NotRunning)
+        {
+            return await files.WithEarlierAsync(stop.Definition.Files, () => StopEarlierAsync(stop)) ?? response;
+        }
         return ResourceOutcome.NeverRan(before, response) &&
             await CallAsync(
                 stop.Then(Order.Probe, "its agent refuses start and stop")) is { Outcome: Outcome.NotRunning } nothing
             ? nothing
             : response;
     });
+
+    /// <summary>Probes with the present Files and, unless the node is in maintenance, with the earlier ones.</summary>
+    private async Task<ExecuteResponse> FindAsync(Step probe)
+    {
+        var response = await CallAsync(probe);
+        return response.Outcome != Outcome.NotRunning || tracker.Current.IsInMaintenance(self.Node) ? response
+            : await files.WithEarlierAsync(probe.Definition.Files, () => FindEarlierAsync(probe)) ?? response;
+    }
+
+    private async Task<ExecuteResponse?> FindEarlierAsync(Step step)
+    {
+        var found = await CallAsync(step.Then(Order.Probe, "its Files have changed", "earlier"));
+        return MayRun(found) ? found : null;
+    }
+
+    /// <summary>An earlier definition that the agent refuses was most likely replaced for that reason.</summary>
+    private static bool MayRun(ExecuteResponse probe) =>
+        probe.Outcome is not (Outcome.NotRunning or Outcome.FailedHere or Outcome.FailedEverywhere);
+
+    private async Task<ExecuteResponse?> StopEarlierAsync(Step stop) => await FindEarlierAsync(stop) is null
+        ? null
+        : await CallAsync(stop.Then(Order.Stop, "it still runs with its earlier Files"));
 
     /// <summary>No agent has to stop what is promoted. Whether this works or not, a stop follows.</summary>
     private async Task DemoteAsync(Step demote)
@@ -180,12 +246,15 @@ internal sealed partial class ResourceRunner(
             local.Set(request.Resource, began);
             return;
         }
+        await RecordAsync(request, before, began);
+    }
+
+    private async Task RecordAsync(ExecuteRequest request, ResourceRecord? before, ResourceRecord began)
+    {
+        Status? refusal;
         try
         {
-            if (await local.TrySetAsync(request, began))
-            {
-                return;
-            }
+            refusal = await local.BeginAsync(request, began);
         }
         catch (RpcException)
         {
@@ -193,8 +262,10 @@ internal sealed partial class ResourceRunner(
             local.Set(request.Resource, before?.Clone() ?? new ResourceRecord());
             throw;
         }
-        throw new RpcException(new Status(StatusCode.Aborted,
-            $"the leader or the name has changed: the earlier request to {ResourceOutcome.Name(request.Order)} {request.Resource} is dropped"));
+        if (refusal is { } status)
+        {
+            throw new RpcException(status);
+        }
     }
 
     private async Task<ExecuteResponse> CallAsync(Step step)
@@ -287,13 +358,13 @@ internal sealed partial class ResourceRunner(
     private sealed record Step(
         ExecuteRequest Request, ResourceDefinition Definition, bool IsOfLeader, string? FileError, TimeSpan Wait)
     {
-        public Step Then(Order kind, string reason) => this with
+        public Step Then(Order kind, string reason, string? name = null) => this with
         {
             Request = new(Request)
             {
                 Order = kind,
                 Reason = reason,
-                OperationId = $"{Request.OperationId}-{ResourceOutcome.Name(kind)}",
+                OperationId = $"{Request.OperationId}-{name ?? ResourceOutcome.Name(kind)}",
             },
         };
     }

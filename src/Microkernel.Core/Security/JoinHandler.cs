@@ -4,6 +4,7 @@ using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Consensus;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Events;
 using Microkernel.Core.Membership;
@@ -24,7 +25,7 @@ internal sealed class JoinHandler(
     ClusterTracker tracker, StateWriter writer, TokenIssuer tokens, CertificateAuthorityStore authority,
     DataKeyRing keys,
     MemberDirectory members, IMemberLog log, EventRecorder events, NodeIdentity self, CoreOptions options,
-    TimeProvider time) : IDisposable
+    Admission admission, TimeProvider time) : IDisposable
 {
     private const uint IdMax = Limits.Nodes;
     private const int AddressesMax = 8;
@@ -63,10 +64,13 @@ internal sealed class JoinHandler(
         changes.AddRange(Objects(snapshot, member));
         changes.AddRange(NewNode.Joins(snapshot, member.Name, time));
         changes.Add(MemberList.Write(members.All.Append(member)));
-        var revision = await writer.TryAsync(
-            [TokenIssuer.Unused(request.Token), StateWriter.AtRevision(
-                StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision)],
-            changes, ct)
+        var revision = await admission.CommitAsync(
+            snapshot,
+            [
+                TokenIssuer.Unused(request.Token),
+                StateWriter.AtRevision(StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision),
+            ],
+            changes, force: true, ct)
             ?? throw new RpcException(
                 new Status(StatusCode.Unavailable, "objects were changed at the same time: try again"));
         await tracker.WaitForAsync(revision, ct);

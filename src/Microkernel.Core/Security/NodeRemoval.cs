@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Consensus;
+using Microkernel.Core.Admitting;
 using Microkernel.Core.Events;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
@@ -25,7 +26,7 @@ namespace Microkernel.Core.Security;
 /// </summary>
 internal sealed class NodeRemoval(
     ClusterTracker tracker, StateWriter writer, MemberDirectory members, IMemberLog log, IQuorum quorum,
-    EventRecorder events, NodeIdentity self, TimeProvider time)
+    EventRecorder events, Admission admission, NodeIdentity self, TimeProvider time)
 {
     /// <summary>Takes a node out, and deletes in the same transaction objects that name it.</summary>
     public async Task LeaveAsync(string node, IReadOnlyList<Object> dependents, CancellationToken ct)
@@ -70,6 +71,8 @@ internal sealed class NodeRemoval(
         var place = NodePlaceholder.Of(snapshot, node, request.NewName, time);
         if (request.DryRun)
         {
+            await admission.AdmitAsync(
+                snapshot, [StateWriter.Delete(StateKeys.Report(node))], force: true, ct);
             return place.Answer;
         }
 
@@ -89,7 +92,7 @@ internal sealed class NodeRemoval(
     private async Task RemoveAsync(
         ClusterSnapshot snapshot, string node, IEnumerable<RequestOp> objects, string told, CancellationToken ct)
     {
-        List<RequestOp> changes = [.. objects, .. Forget(snapshot, node)];
+        var changes = await admission.AdmitAsync(snapshot, [.. objects, .. Forget(snapshot, node)], force: true, ct);
         if (members.Find(node) is { } member)
         {
             CheckNotLast(node);

@@ -9,6 +9,12 @@ namespace Microkernel.Core.State;
 /// <summary>Turns a change of a key into the next snapshot.</summary>
 internal static class ClusterSnapshotChanges
 {
+    /// <summary>The snapshot as a transaction would leave it. Deletions of whole ranges are left out.</summary>
+    public static ClusterSnapshot With(this ClusterSnapshot current, IEnumerable<Etcdserverpb.RequestOp> writes) =>
+        writes.Aggregate(current with { Revision = current.Revision + 1 }, (next, write) => next.With(
+            (write.RequestPut?.Key ?? write.RequestDeleteRange.Key).ToStringUtf8(), write.RequestPut?.Value,
+            next.Revision));
+
     /// <summary>The snapshot after a key was put (<paramref name="value"/>) or deleted (null).</summary>
     public static ClusterSnapshot With(this ClusterSnapshot current, string key, ByteString? value, long revision)
     {
@@ -86,6 +92,19 @@ internal static class ClusterSnapshotChanges
                 MemberRevisions = value is null
                     ? current.MemberRevisions.Remove(rest)
                     : current.MemberRevisions.SetItem(rest, revision),
+            };
+        }
+
+        if (Under(key, StateKeys.EarlierFiles, out rest))
+        {
+            return current with { EarlierFiles = Changed(current.EarlierFiles, rest, value, V1.FileSpec.Parser) };
+        }
+
+        if (Under(key, StateKeys.EarlierDefinitions, out rest))
+        {
+            return current with
+            {
+                EarlierDefinitions = Changed(current.EarlierDefinitions, rest, value, ResourceRecord.Parser),
             };
         }
 
@@ -195,6 +214,7 @@ internal static class ClusterSnapshotChanges
                 Arbiter = value is null ? new ArbiterState() : ArbiterState.Parser.ParseFrom(value),
                 ArbiterRevision = value is null ? 0 : revision,
             },
+            StateKeys.History => current with { History = value is null ? ("", 0) : (value.ToStringUtf8(), revision) },
             StateKeys.ObjectsGuard => current with { ObjectsGuardRevision = value is null ? 0 : revision },
             StateKeys.HighestRemovedId =>
                 current with { HighestRemovedId = value is null ? 0 : UInt32Value.Parser.ParseFrom(value).Value },

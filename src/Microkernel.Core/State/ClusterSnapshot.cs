@@ -52,6 +52,17 @@ internal sealed record ClusterSnapshot
     public ImmutableDictionary<ResourceOnNode, long> Refreshes { get; init; } =
         ImmutableDictionary<ResourceOnNode, long>.Empty;
 
+    /// <summary>Replaced Files that something active was started with, by their digests.</summary>
+    public ImmutableDictionary<string, Microkernel.V1.FileSpec> EarlierFiles { get; init; } =
+        ImmutableDictionary<string, Microkernel.V1.FileSpec>.Empty;
+
+    /// <summary>Replaced definitions that all nodes are being probed for, by "INSTANCE/NODE".</summary>
+    public ImmutableDictionary<string, ResourceRecord> EarlierDefinitions { get; init; } =
+        ImmutableDictionary<string, ResourceRecord>.Empty;
+
+    /// <summary>Names the history, and the revision at which it began; empty and 0 for the first.</summary>
+    public (string Id, long Revision) History { get; init; } = ("", 0);
+
     public LeaderRecord? Leader { get; init; }
 
     /// <summary>Revision of the leader's key, which each write of the leader compares.</summary>
@@ -192,8 +203,7 @@ internal sealed record ClusterSnapshot
 
     /// <summary>How a resource is cloned, by itself or with its group; null when it is not.</summary>
     public Microkernel.V1.CloneSpec? CloneOf(string resource) =>
-        FindPlanned(Object.SpecOneofCase.Resource, resource)?.Resource.Clone_
-        ?? Index.GroupsOfMembers.GetValueOrDefault(resource)?.Clone_;
+        Index.CloneOf(resource, FindPlanned(Object.SpecOneofCase.Resource, resource)?.Resource);
 
     /// <summary>
     /// Resources that stop only after an instance has, by groups and orders; without those that they depend on in turn.
@@ -242,6 +252,14 @@ internal sealed record ClusterSnapshot
     /// <summary>Names of the resources whose instances are numbered: those of globally unique clones.</summary>
     public IReadOnlySet<string> UniqueClones => Index.UniqueClones;
 
+    /// <summary>How many nodes can run resources.</summary>
+    public int HostCount => OfKind(Object.SpecOneofCase.Node).Count(node => node.Node.Role != V1.NodeRole.Witness);
+
+    /// <summary>The names under which nodes record a declared resource.</summary>
+    public IEnumerable<string> InstancesOf(string resource) => CloneOf(resource) is { GloballyUnique: true } clone
+        ? Enumerable.Range(0, clone.HasMax ? (int)clone.Max : HostCount).Select(number => $"{resource}:{number}")
+        : [resource];
+
     /// <summary>Resources that locations keep from being probed on a node.</summary>
     public IReadOnlySet<string> NotProbedOn(string node) => Index.NotProbedOn(node);
 
@@ -250,6 +268,9 @@ internal sealed record ClusterSnapshot
 
     /// <summary>Digest of the definition of a declared resource.</summary>
     public string DigestOf(Object resource) => Index.DigestOf(resource);
+
+    /// <summary>Fingerprint of that definition together with its Files.</summary>
+    public ulong FingerprintOf(Object resource) => Index.FingerprintOf(resource);
 
     /// <summary>What holds for the cluster as a whole, defaults filled in.</summary>
     public EffectiveCluster Cluster => Index.Cluster;

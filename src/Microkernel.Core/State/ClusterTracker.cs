@@ -7,7 +7,8 @@ using Microkernel.Store;
 namespace Microkernel.Core.State;
 
 /// <summary>Follows the store and keeps the <see cref="ClusterSnapshot"/> of this node current.</summary>
-internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider time, ILogger<ClusterTracker> logger)
+internal sealed partial class ClusterTracker(
+    IKeyValueStore store, StoreHistory history, TimeProvider time, ILogger<ClusterTracker> logger)
     : RetryingService(time, RetryInterval)
 {
     private static readonly ByteString RootKey = ByteString.CopyFromUtf8(StateKeys.Root);
@@ -112,7 +113,7 @@ internal sealed partial class ClusterTracker(IKeyValueStore store, TimeProvider 
         var snapshot = ClusterSnapshot.Empty;
         foreach (var pair in all.Kvs)
         {
-            snapshot = snapshot.With(pair.Key.ToStringUtf8(), pair.Value, pair.ModRevision);
+            snapshot = snapshot.With(pair.Key.ToStringUtf8(), history.ValueOf(pair), pair.ModRevision);
         }
 
         Publish(snapshot with { Revision = all.Header.Revision, ContentRevision = all.Header.Revision });

@@ -11,6 +11,7 @@ namespace Microkernel.Core.State;
 internal sealed class ObjectIndex
 {
     private readonly ConcurrentDictionary<string, string> _digests = new();
+    private readonly ConcurrentDictionary<string, ulong> _fingerprints = new();
     private readonly ConcurrentDictionary<string, IReadOnlySet<string>> _notProbed = new();
     private ILookup<string, string>? _dependencies;
     private ILookup<string, Object>? _files;
@@ -73,8 +74,7 @@ internal sealed class ObjectIndex
 
     /// <summary>Declared resources that are globally unique clones, by themselves or with their groups.</summary>
     public IReadOnlySet<string> UniqueClones => field ??= ByKind[Object.SpecOneofCase.Resource]
-        .Where(found => (found.Resource.Clone_ ?? GroupsOfMembers.GetValueOrDefault(found.Name())?.Clone_)
-            is { GloballyUnique: true })
+        .Where(found => CloneOf(found.Name(), found.Resource) is { GloballyUnique: true })
         .Select(found => found.Name()).ToHashSet();
 
     /// <summary>For each node its FencingLevels.</summary>
@@ -93,6 +93,10 @@ internal sealed class ObjectIndex
     /// <summary>What holds for the cluster as a whole, defaults filled in.</summary>
     public EffectiveCluster Cluster { get; }
 
+    /// <summary>A member of a group is cloned only with its group, as the scheduler has it.</summary>
+    public CloneSpec? CloneOf(string name, ResourceSpec? resource) =>
+        GroupsOfMembers.TryGetValue(name, out var group) ? group.Clone_ : resource?.Clone_;
+
     /// <summary>Resources that locations keep from being probed on a node.</summary>
     public IReadOnlySet<string> NotProbedOn(string node) =>
         _notProbed.GetOrAdd(node, static (name, objects) => Discovery.LeftOut(objects, name), ByKind);
@@ -100,4 +104,8 @@ internal sealed class ObjectIndex
     /// <summary>Digest of a declared resource's definition.</summary>
     public string DigestOf(Object resource) =>
         _digests.GetOrAdd(resource.Metadata.Name, static (_, found) => DefinitionDigest.Of(found.Resource), resource);
+
+    /// <summary>Fingerprint of that definition together with its Files.</summary>
+    public ulong FingerprintOf(Object resource) => _fingerprints.GetOrAdd(
+        resource.Metadata.Name, name => Fingerprints.Of(DigestOf(resource), Files[name].Select(Fingerprints.OfFile)));
 }

@@ -26,7 +26,8 @@ internal static class Refreshes
             .Select(scope => StateWriter.Put(StateKeys.Refresh(scope), new Empty()));
 
     /// <summary>
-    /// What people may have changed by hand: it was not managed, or not declared, before a change and is after it.
+    /// What a change has to have probed: all that the cluster takes over from people, who may have started or moved it,
+    /// and all that is still in their hands on a node that is to count as empty.
     /// </summary>
     public static IReadOnlyCollection<ResourceOnNode> CalledFor(ClusterSnapshot before, ClusterSnapshot after)
     {
@@ -36,17 +37,35 @@ internal static class Refreshes
         }
 
         var nodes = after.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name()).ToList();
-        return
-        [
-            .. nodes.Where(node => before.HasOwnMaintenance(node) && !after.HasOwnMaintenance(node))
-                .Select(node => All with { Node = node }),
-            .. after.OfKind(Object.SpecOneofCase.Resource)
-                .Where(resource => before.Find(Object.SpecOneofCase.Resource, resource.Name()) is { } old
-                    ? !before.IsManaged(old) && after.IsManaged(resource)
-                    // Records outlive a deletion.
-                    : nodes.Exists(node => before.Resources.ContainsKey(new ResourceOnNode(node, resource.Name()))))
-                .Select(resource => All with { Resource = resource.Name() }),
-        ];
+        var resources = after.OfKind(Object.SpecOneofCase.Resource);
+        var deleted = after.Deleted.Where(found => found.Resource is not null
+            && before.Find(Object.SpecOneofCase.Resource, found.Name()) is not null);
+        var scopes = resources.Concat(deleted).Where(IsTakenOver)
+            .Select(resource => All with { Resource = resource.Name() }).ToHashSet();
+        foreach (var node in nodes.Where(node => before.Resources.On(node).Count > 0))
+        {
+            var endsMaintenance = before.HasOwnMaintenance(node) && !after.HasOwnMaintenance(node);
+            var isEmptied = Serves(before, node) && !Serves(after, node);
+            if (endsMaintenance || (!Serves(before, node) && Serves(after, node))
+                || (isEmptied && (after.HasOwnMaintenance(node) || !resources.All(one => IsInCharge(after, one)))))
+            {
+                scopes.Add(All with { Node = node });
+            }
+            if (endsMaintenance)
+            {
+                scopes.UnionWith(before.Resources.NotableOn(node)
+                    .Select(pair => All with { Resource = InstanceNames.ResourceOf(pair.Key.Resource) }));
+            }
+        }
+        return scopes;
+
+        bool IsTakenOver(Object resource) => before.Find(Object.SpecOneofCase.Resource, resource.Name()) is { } old
+            ? (!before.IsManaged(old) && after.IsManaged(resource))
+                || (!IsInCharge(before, old) && IsInCharge(after, resource))
+                || ShapeOf(before, old) != ShapeOf(after, resource)
+            // Records outlive a deletion.
+            : nodes.Exists(node => before.Resources.ContainsKey(new ResourceOnNode(node, resource.Name()))
+                || before.Resources.ContainsKey(new ResourceOnNode(node, $"{resource.Name()}:0")));
     }
 
     /// <summary>
@@ -70,4 +89,16 @@ internal static class Refreshes
 
         bool IsLater(ResourceOnNode scope) => snapshot.Refreshes.GetValueOrDefault(scope) > record.LookedRevision;
     }
+
+    /// <summary>A disabled resource is not monitored, and may be tried out by hand.</summary>
+    private static bool IsInCharge(ClusterSnapshot snapshot, Object resource) =>
+        snapshot.IsManaged(resource) && !snapshot.IsDisabled(resource)
+        && snapshot.Find(Object.SpecOneofCase.Cluster, Defaults.ClusterName) is not { Cluster.StopAllResources: true };
+
+    private static bool Serves(ClusterSnapshot snapshot, string node) => !snapshot.Removals.ContainsKey(node)
+        && snapshot.Find(Object.SpecOneofCase.Node, node)?.Node is { Leave: false, Role: not V1.NodeRole.Witness };
+
+    /// <summary>What decides the names of a resource's records, and whether they have a role.</summary>
+    private static (bool IsUnique, bool HasRoles) ShapeOf(ClusterSnapshot snapshot, Object resource) =>
+        snapshot.CloneOf(resource.Name()) is { } clone ? (clone.GloballyUnique, clone.Promotable is not null) : default;
 }

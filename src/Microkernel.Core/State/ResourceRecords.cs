@@ -61,6 +61,7 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     {
         State: RecordedState.Stopped, Pending: PendingOrder.Unspecified, Unfinished: null, ExpectedFrom: "",
         LastFailure: null, LeftAt: null, FencedForStop: null,
+        Kept: KeptClaim.Unspecified,
     };
 
     private ImmutableDictionary<string, ResourceRecord> RecordsOf(string node) =>

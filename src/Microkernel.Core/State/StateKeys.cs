@@ -18,6 +18,15 @@ internal static class StateKeys
     public const string Cleanups = Root + "cleanups/";
     public const string Deletions = Root + "deletions/";
 
+    /// <summary>Values are microkernel.v1.FileSpec, by their digests.</summary>
+    public const string EarlierFiles = Root + "earlier-files/";
+
+    /// <summary>Values are copies of ResourceRecords, by instance and node.</summary>
+    public const string EarlierDefinitions = Root + "earlier-definitions/";
+
+    /// <summary>The value is a text that names the store's history; absent until it first went back in time.</summary>
+    public const string History = Root + "history";
+
     /// <summary>Values are microkernel.v1.AgentTraitsInfo, by the full name of the agent.</summary>
     public const string AgentTraits = Root + "agents/";
 

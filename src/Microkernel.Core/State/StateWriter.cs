@@ -29,9 +29,12 @@ internal sealed class StateWriter(IKeyValueStore store)
     }
 
     /// <summary>A put within a transaction.</summary>
-    public static RequestOp Put(string key, IMessage value) => new()
+    public static RequestOp Put(string key, IMessage value) => Put(key, value.ToByteString());
+
+    /// <summary>A put of plain bytes within a transaction.</summary>
+    public static RequestOp Put(string key, ByteString value) => new()
     {
-        RequestPut = new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = value.ToByteString() },
+        RequestPut = new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = value },
     };
 
     /// <summary>A deletion within a transaction.</summary>
@@ -54,6 +57,10 @@ internal sealed class StateWriter(IKeyValueStore store)
         Result = Compare.Types.CompareResult.Less,
         ModRevision = revision + 1,
     };
+
+    /// <summary>The same of all keys with a prefix.</summary>
+    public static Compare NoneAfter(string prefix, long revision) =>
+        new(NotAfter(prefix, revision)) { RangeEnd = KeyPrefix.EndOf(ByteString.CopyFromUtf8(prefix)) };
 
     /// <summary>Holds when the key was last changed at a revision; 0: when it does not exist.</summary>
     public static Compare AtRevision(string key, long modRevision) => new()

@@ -90,6 +90,7 @@ internal static class ProblemFinder
         FencingProblems.Add(problems, snapshot);
         AlertProblems.Add(problems, snapshot);
         FileProblems.Add(problems, snapshot);
+        problems.AddRange(PlanProblems.Of(snapshot, status.Cluster));
         HeartbeatProblems.AddMissingCores(problems, snapshot, missingCore);
         foreach (var device in status.FenceDevices)
         {

@@ -25,6 +25,9 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         ResourceFailed = new("MK-RESOURCE-FAILED", Severity.Critical),
         ResourceDown = new("MK-RESOURCE-DOWN", Severity.Critical),
         ResourceMultiple = new("MK-RESOURCE-MULTIPLE", Severity.Critical),
+        Planner = new("MK-PLANNER", Severity.Critical),
+        ActionRefused = new("MK-ACTION-REFUSED", Severity.Critical),
+        ClaimKept = new("MK-CLAIM-KEPT", Severity.Warning),
         SharedIdentity = new("MK-SHARED-IDENTITY", Severity.Critical),
         NoLeader = new("MK-NO-LEADER", Severity.Warning),
         NodeOffline = new("MK-NODE-OFFLINE", Severity.Warning),
@@ -62,6 +65,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate, DataDirectory, StartsAtBoot,
         Alert,
         Arbiter, ArbiterDisk, File, FileReplaced,
+        Planner, ActionRefused, ClaimKept,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

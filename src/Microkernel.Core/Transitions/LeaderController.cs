@@ -2,7 +2,6 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Core.Events;
 using Microkernel.Core.Fencing;
-using Microkernel.Core.History;
 using Microkernel.Core.HostHealth;
 using Microkernel.Core.Membership;
 using Microkernel.Core.Resources;
@@ -10,7 +9,6 @@ using Microkernel.Core.State;
 using Microkernel.Core.Threading;
 using Microkernel.Model;
 using Microkernel.Node.V1;
-using Microkernel.Scheduling;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -49,33 +47,43 @@ internal sealed partial class LeaderController : RetryingService
     private readonly Unfencer _unfencer;
     private readonly TransitionExecutor _executor;
     private readonly TransitionPublisher _publisher;
-    private readonly PlanHistory _plans;
+    private readonly LeaderPlanner _planner;
+    private readonly StoreHistory _history;
     private readonly NodeIdentity _self;
     private readonly EventRecorder _events;
     private readonly TimeProvider _time;
     private readonly ILogger<LeaderController> _logger;
-    private readonly SchedulerInputs _inputs = new();
     private readonly StaleHeartbeatFilter _staleHeartbeats;
     private readonly Signal _signal = new();
     private LeaderToken? _office;
-    private RecordClock? _records;
     private TimeSpan _planned;
-    private (long Revision, IReadOnlySet<ActionKey> UnderWay, Plan Plan, long At, TimeSpan? Lasts)? _last;
 
     public LeaderController(
         MemberDirectory members, IQuorum quorum, ClusterTracker tracker, SecretVault vault, StateWriter writer,
-        PeerTable peers,
-        FencingCoordinator fencing, Unfencer unfencer, TransitionExecutor executor, TransitionPublisher publisher,
-        PlanHistory plans,
-        CoreHealthMonitor cores, SilenceChecker silences, NodeIdentity self,
-        EventRecorder events, TimeProvider time, ILogger<LeaderController> logger)
+        PeerTable peers, FencingCoordinator fencing, Unfencer unfencer, TransitionExecutor executor,
+        TransitionPublisher publisher, LeaderPlanner planner, StoreHistory history, CoreHealthMonitor cores,
+        SilenceChecker silences, NodeIdentity self, EventRecorder events, TimeProvider time,
+        ILogger<LeaderController> logger)
         : base(time, RetryInterval)
     {
-        (_members, _quorum, _tracker, _vault, _writer, _peers, _fencing) =
-            (members, quorum, tracker, vault, writer, peers, fencing);
-        (_unfencer, _executor, _publisher, _plans, _self, _events) =
-            (unfencer, executor, publisher, plans, self, events);
-        (_cores, _silences, _time, _logger) = (cores, silences, time, logger);
+        _members = members;
+        _quorum = quorum;
+        _tracker = tracker;
+        _vault = vault;
+        _writer = writer;
+        _peers = peers;
+        _fencing = fencing;
+        _unfencer = unfencer;
+        _executor = executor;
+        _publisher = publisher;
+        _planner = planner;
+        _history = history;
+        _cores = cores;
+        _silences = silences;
+        _self = self;
+        _events = events;
+        _time = time;
+        _logger = logger;
         _staleHeartbeats = new StaleHeartbeatFilter(peers, time);
         _quorum.Changed += _signal.Set;
         _tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
@@ -126,8 +134,7 @@ internal sealed partial class LeaderController : RetryingService
     private void Leave(CancellationTokenSource office)
     {
         office.Cancel();
-        _publisher.Clear();
-        (_last, _records) = (null, null);
+        _planner.Clear();
     }
 
     /// <summary>
@@ -162,7 +169,9 @@ internal sealed partial class LeaderController : RetryingService
             // Who is there reports again at once.
             changes.Add(StateWriter.Delete(StateKeys.Report(node)));
         }
-        var revision = await _writer.TryAsync(unchanged, changes, ct);
+        var beginning = await _history.BeginAsync(before, $"{term}-{_self.Incarnation}", ct);
+        var revision = await _writer.TryAsync(
+            [.. unchanged, .. beginning.Compare], [.. changes, .. beginning.Success], ct);
         if (revision is null)
         {
             // This node's view was behind; it follows on and comes back here.
@@ -256,9 +265,8 @@ internal sealed partial class LeaderController : RetryingService
             return TurnInterval;
         }
 
-        var now = _time.GetUtcNow();
         var began = _time.GetTimestamp();
-        var plan = PlanOf(snapshot, now);
+        var plan = _planner.PlanOf(snapshot);
         // No rest before the plan that follows a fencing: services are down until then.
         _planned = plan.Actions is [{ Kind: ActionKind.Fence, HeldBy: null }, ..]
             ? TimeSpan.Zero
@@ -271,31 +279,8 @@ internal sealed partial class LeaderController : RetryingService
 
         _executor.Dispatch(plan, snapshot, dispatched, leader, ct);
         var wait = IsAnyoneDoubtful(snapshot) ? DoubtInterval : TurnInterval;
-        var recheck = _last is { } last ? last.Lasts - _time.GetElapsedTime(last.At) : null;
+        var recheck = _planner.RecheckIn;
         return recheck < wait ? TimeSpan.FromTicks(Math.Max(recheck.Value.Ticks, TimeSpan.TicksPerMillisecond)) : wait;
-    }
-
-    /// <summary>
-    /// Plans, unless all that the last plan was made from is as it was: a large cluster at rest costs nothing.
-    /// </summary>
-    private Plan PlanOf(ClusterSnapshot snapshot, DateTimeOffset now)
-    {
-        var (underWay, quorate) = (_publisher.UnderWayKeys, _quorum.HasQuorum);
-        var holds = _executor.Holds(snapshot);
-        if (quorate && _last is { } last && last.Revision == snapshot.ContentRevision
-            && last.UnderWay.SetEquals(underWay) && holds.SetEquals(_publisher.Holds) && !_inputs.IsAnythingHeldBack
-            && !(_time.GetElapsedTime(last.At) >= last.Lasts))
-        {
-            return last.Plan;
-        }
-
-        var dated = (_records ??= new RecordClock(_time)).Correct(snapshot, now);
-        var input = _inputs.Build(dated, quorate, underWay, now, _time.Uptime()) with { Holds = [.. holds] };
-        var plan = Scheduler.Plan(input);
-        _last = quorate ? (snapshot.ContentRevision, underWay, plan, _time.GetTimestamp(), plan.RecheckAt - now) : null;
-        _publisher.Planned(plan, input.Holds);
-        _plans.Planned(input, plan, snapshot);
-        return plan;
     }
 
     /// <summary>

@@ -18,7 +18,7 @@ internal sealed class ObservationCache
     {
         var records = snapshot.Resources.PlainOn(node);
         // All that ResourceObservations reads for such a record, but the attributes.
-        object basis = (records, member.Incarnation, snapshot.Objects, snapshot.Deletions, snapshot.Refreshes,
+        object basis = (records, member, snapshot.Objects, snapshot.Deletions, snapshot.Refreshes,
             snapshot.Restarts, snapshot.Reports.GetValueOrDefault(node));
         if (!_nodes.TryGetValue(node, out var kept) || !kept.Basis.Equals(basis)
             || !kept.Attributes.SequenceEqual(attributes))

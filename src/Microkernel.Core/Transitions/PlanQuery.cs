@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Scheduling;
 using Microkernel.Scheduling.Messages;
@@ -10,7 +11,7 @@ namespace Microkernel.Core.Transitions;
 
 /// <summary>Answers what the scheduler would do now, or after a hypothetical change.</summary>
 internal sealed class PlanQuery(
-    ClusterTracker tracker, IQuorum quorum, TransitionPublisher publisher, TimeProvider time)
+    ClusterTracker tracker, IQuorum quorum, TransitionPublisher publisher, SecretVault vault, TimeProvider time)
 {
     private volatile HeldUp? _heldUp;
 
@@ -18,9 +19,8 @@ internal sealed class PlanQuery(
     /// accepted.</exception>
     public GetPlanResponse Read(GetPlanRequest request)
     {
-        var (snapshot, underWay) = (WhatIf.Apply(tracker.Current, request), publisher.UnderWayKeys);
-        var input = InputOf(snapshot, underWay);
-        var plan = Scheduler.Plan(input);
+        var snapshot = Suppose(tracker.Current, request);
+        var (input, plan) = PlanOf(snapshot, publisher.UnderWayKeys);
         var response = PlanMessages.Of(plan);
         if (request.Explain.Length > 0)
         {
@@ -30,9 +30,30 @@ internal sealed class PlanQuery(
         return response;
     }
 
+    /// <summary>The store as a request supposes it to be.</summary>
+    public ClusterSnapshot Suppose(ClusterSnapshot snapshot, GetPlanRequest request) =>
+        WhatIf.Apply(snapshot, request, new ObjectMerger(vault, time));
+
     /// <summary>What would be done if the store were so.</summary>
     public GetPlanResponse Read(ClusterSnapshot supposed) =>
-        PlanMessages.Of(Scheduler.Plan(InputOf(supposed, publisher.UnderWayKeys)));
+        PlanMessages.Of(PlanOf(supposed));
+
+    /// <summary>The same in the scheduler's terms.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: the planner fails.</exception>
+    public Plan PlanOf(ClusterSnapshot supposed) => PlanOf(supposed, publisher.UnderWayKeys).Plan;
+
+    /// <summary>The same; null where the planner fails.</summary>
+    public Plan? TryPlan(ClusterSnapshot supposed)
+    {
+        try
+        {
+            return PlanOf(supposed);
+        }
+        catch (RpcException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>
     /// Why resources are held up, by name: as this node has planned, or would, where another one leads.
@@ -48,18 +69,29 @@ internal sealed class PlanQuery(
         var basis = (snapshot.ContentRevision, quorum.HasQuorum);
         if (_heldUp is not { } last || last.Basis != basis || now < last.From || now >= last.Until)
         {
-            var input = InputOf(snapshot, []) with { Quorate = basis.HasQuorum, Holds = [] };
-            var plan = Scheduler.Plan(input);
-            _heldUp = last = new HeldUp(basis, now, plan.RecheckAt, BlockedResources.By(plan));
+            var plan = TryPlan(snapshot);
+            last = new HeldUp(
+                basis, now, plan?.RecheckAt, plan is null ? BlockedResources.None : BlockedResources.By(plan));
+            _heldUp = last;
         }
 
         return last.Reasons;
     }
 
-    private SchedulerInput InputOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay) =>
-        new SchedulerInputs()
-            .Build(snapshot, quorum.HasQuorum, underWay, time.GetUtcNow()) with
-        { Holds = publisher.Holds };
+    private (SchedulerInput Input, Plan Plan) PlanOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay)
+    {
+        try
+        {
+            var input = new SchedulerInputs().Build(snapshot, quorum.HasQuorum, underWay, time.GetUtcNow());
+            input = input with { Holds = publisher.Holds };
+            return (input, Scheduler.Plan(input));
+        }
+        catch (Exception e)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition, $"the cluster cannot plan with this configuration: {e.Message}", e));
+        }
+    }
 
     /// <summary>Of a group each member is explained, of a clone each instance.</summary>
     private static IEnumerable<PlacementExplanation> Explain(

@@ -1,4 +1,5 @@
 using Microkernel.Core.Attributes;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
 using Microkernel.Driver.V1;
@@ -27,13 +28,18 @@ internal static class ResourceObservations
     {
         var isCurrent = record.Incarnation == member.Incarnation;
         var unfit = ResourceOutcome.WhyUnfit(record);
+        var isKnown = Claims.IsCurrent(snapshot, at, record) && !IsOfOtherDefinition()
+            && !Migrations.LeaveOpen(snapshot, at, record, underWay);
+        // Where only its node is in maintenance, the plan has to leave room for what was stopped there by hand.
+        var isAwaited = record.Kept != KeptClaim.Unspecified && snapshot.HasOwnMaintenance(at.Node);
+        var isGone = isAwaited && record.State == RecordedState.Stopped;
+        var state = !isKnown ? ObservedState.Unknown : isGone ? ObservedState.Failed : StateOf(record);
         return new ResourceObservation
         {
             Resource = at.Resource,
-            State = isCurrent && !Migrations.LeaveOpen(snapshot, at, record, underWay) && !IsOfOtherDefinition() &&
-                !Refreshes.IsDue(snapshot, at, record)
-                ? StateOf(record)
-                : ObservedState.Unknown,
+            State = state,
+            Claimed = state == ObservedState.Unknown && member.State != MemberState.Offline && Claims.IsMade(record)
+                && (record.Agent.Length > 0 || snapshot.DeclarationOf(at.Resource) is not null),
             Digest = record.Digest,
             Reloadable = Reloads.IsDue(snapshot, at, record),
             MustRestart = Restarts.Concerns(snapshot, at, record),
@@ -48,13 +54,13 @@ internal static class ResourceObservations
                 ?? (ActiveState.IsPossible(record) ? null : LocalFiles.WhyUnfit(snapshot, at.Node, at.Resource)),
             DependsOn = record.DependsOn.Count == 0 ? [] : snapshot.Renamed.NamesOf(record.DependsOn),
             MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
-            Doubtful = record.State == RecordedState.Failed &&
-                record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe),
+            Doubtful = isGone || (record.State == RecordedState.Failed
+                && record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe)),
             Utilization = record.Utilization.Count > 0
                 ? new ReportedUtilization(record.UtilizationDigest, record.Utilization)
                 : null,
             PromotionScore = NodeAttributes.PromotionScoreOf(attributes, snapshot.Renamed.InstanceNameOf(at.Resource)),
-            MayBePromoted = record.Promoted,
+            MayBePromoted = isAwaited ? Claims.IncludesRole(record) : record.Promoted,
             MigratedTo = Migrations.Ended(record),
             MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,
             // A cleanup that its node has yet to hear of ends the waiting at once.

@@ -1,4 +1,5 @@
 using Microkernel.Core.Attributes;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
@@ -48,7 +49,9 @@ internal sealed class SchedulerInputs
         {
             Time = now,
             Quorate = quorate,
-            Forming = ClusterFormation.Waits(snapshot),
+            Forming = ClusterFormation.Waits(snapshot) || snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
+                node.Node.Role != NodeRole.Witness
+                && StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
             Configuration = cached.Configuration,
             Nodes =
             [
@@ -69,10 +72,10 @@ internal sealed class SchedulerInputs
     /// Whether something that may be active has not been looked at by this core of the node, or since a refresh. A
     /// group whose first member is not known and whose second is active must not be taken apart for that.
     /// </summary>
-    private static bool IsAnythingInDoubt(ClusterSnapshot snapshot, string node, MemberRecord member) =>
-        snapshot.Resources.NotableOn(node).Any(pair => ActiveState.IsPossible(pair.Value) &&
-            (pair.Value.Incarnation != member.Incarnation || Refreshes.IsDue(snapshot, pair.Key, pair.Value)) &&
-            snapshot.DeclarationOf(pair.Key.Resource) is not null);
+    private static bool IsAnythingInDoubt(ClusterSnapshot snapshot, string node) =>
+        snapshot.Resources.NotableOn(node).Any(pair => Claims.IsMade(pair.Value)
+            && !Claims.IsCurrent(snapshot, pair.Key, pair.Value)
+            && snapshot.DeclarationOf(pair.Key.Resource) is not null);
 
     private NodeObservation NodeOf(
         ClusterSnapshot snapshot, Object node, Dictionary<string, string> told,
@@ -94,7 +97,7 @@ internal sealed class SchedulerInputs
                 // A core that started again is met again, and looks at all that may be active there, before it gets
                 // actions.
                 MemberState.Online =>
-                    report?.Incarnation == member.Incarnation && !IsAnythingInDoubt(snapshot, name, member)
+                    report?.Incarnation == member.Incarnation && !IsAnythingInDoubt(snapshot, name)
                         ? NodeCondition.Online
                         : NodeCondition.Joining,
                 MemberState.Unclean => NodeCondition.Unclean,

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Core.Claiming;
 using Microkernel.Core.Fencing;
 using Microkernel.Core.Resources;
 using Microkernel.Core.State;
@@ -19,7 +20,7 @@ namespace Microkernel.Core.Transitions;
 /// </summary>
 internal sealed partial class TransitionExecutor(
     ActionDispatcher dispatcher, NodeActionLimits limits, CloneNotifier notifier, FencingCoordinator fencing,
-    TransitionPublisher publisher,
+    TransitionPublisher publisher, PlanFaults faults,
     IQuorum quorum, NodeIdentity self, TimeProvider time, ILogger<TransitionExecutor> logger)
 {
     private static readonly Dictionary<string, string> NoLists = [];
@@ -63,7 +64,8 @@ internal sealed partial class TransitionExecutor(
     {
         _planned = plan.Actions;
         var underWay = publisher.UnderWayKeys;
-        var ready = plan.Actions.Where(action => action.IsReady && !dispatched.Contains(ActionKey.Of(action)));
+        var ready = plan.Actions.Where(action => action.IsReady && !dispatched.Contains(ActionKey.Of(action))
+            && !_backOff.Holds(ActionKey.Of(action), snapshot));
         // What is told to all instances of a clone happens to all of them at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
         foreach (var action in Bounded(
@@ -212,15 +214,34 @@ internal sealed partial class TransitionExecutor(
             Peer = action.Peer,
             Notification = { lists.ToDictionary() },
         };
-        // From here on, whatever becomes of the migration, the destination is looked at before it counts as empty.
-        if (action.Kind == ActionKind.MigrateTo)
+        // The destination takes its claim first: whatever becomes of the migration, it is probed before it is empty.
+        var expect = action.Kind == ActionKind.MigrateTo
+            ? new ExecuteRequest(request) { Order = Order.Expect, Peer = action.Node }
+            : null;
+        var check = new ClaimCheck(snapshot, expect is null ? action.Node : action.Peer, expect ?? request);
+        if (check.Judge() is { } refusal)
         {
-            await dispatcher.SendAsync(
-                action.Peer, new(request) { Order = Order.Expect, Peer = action.Node }, snapshot, leader, ct);
+            if (!IsBeingResolved(refusal.By, action))
+            {
+                faults.Refused(ActionKey.Of(action), refusal.Reason);
+            }
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, refusal.Reason));
         }
 
+        await Task.WhenAll(check.ToProbeFirst.Select(at => dispatcher.SendAsync(
+            at.Node, new() { Resource = at.Resource, Order = Order.Probe, Reason = "its node is in maintenance" },
+            snapshot, leader, ct)));
+        if (expect is not null)
+        {
+            await dispatcher.SendAsync(action.Peer, expect, snapshot, leader, ct);
+        }
         await dispatcher.SendAsync(action.Node, request, snapshot, leader, ct);
     }
+
+    /// <summary>Whether the plan itself deals with a claim, so that an action is only early and not wrong.</summary>
+    private bool IsBeingResolved(ResourceOnNode claim, PlannedAction refused) => _planned.Any(action =>
+        action.Node == claim.Node && ActionKey.Of(action) != ActionKey.Of(refused)
+        && (action.Kind == ActionKind.Fence || action.Resource == claim.Resource));
 
     /// <summary>Nothing else may happen meanwhile, so the loop is woken when the wait is over.</summary>
     private void WakeAfter(TimeSpan wait, CancellationToken ct)

@@ -13,12 +13,16 @@ namespace Microkernel.Core.Transitions;
 internal static class WhatIf
 {
     /// <exception cref="RpcException">A name is not known, or the objects would not be accepted.</exception>
-    public static ClusterSnapshot Apply(ClusterSnapshot snapshot, GetPlanRequest request)
+    public static ClusterSnapshot Apply(ClusterSnapshot snapshot, GetPlanRequest request, ObjectMerger merger)
     {
         var (objects, members, moves) = (snapshot.Objects, snapshot.Members, snapshot.Moves);
         foreach (var declared in request.Objects)
         {
-            objects = objects.SetItem(ObjectCodec.Key(declared), InstanceNameChanges.Keep(snapshot, declared));
+            // A preview overwrites nothing, so it does not matter who has changed the object since it was read.
+            var wanted = declared.Clone();
+            wanted.Metadata?.Revision = 0;
+            var next = merger.Merge(snapshot, wanted).Next;
+            objects = objects.SetItem(ObjectCodec.Key(next), next);
         }
 
         foreach (var name in request.StandbyNodes.Concat(request.ActiveNodes))

@@ -71,6 +71,7 @@ public static class PlanInputReader
         MigratingTo = seen.HasMigratingTo ? seen.MigratingTo : null,
         DependsOn = seen.DependsOn,
         MayNotFence = seen.MayNotFence,
+        Claimed = seen.Claimed,
         Reloadable = seen.Reloadable,
         MustRestart = seen.MustRestart,
     };

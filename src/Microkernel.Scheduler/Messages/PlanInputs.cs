@@ -74,6 +74,7 @@ public static class PlanInputs
             Pending = seen.Pending is { } pending ? PlanEnumNames.Write(pending) : PlanEnumNames.None,
             DependsOn = { seen.DependsOn },
             MayNotFence = seen.MayNotFence,
+            Claimed = seen.Claimed,
             Reloadable = seen.Reloadable,
             MustRestart = seen.MustRestart,
         };

@@ -80,6 +80,12 @@ public sealed record ResourceObservation
     /// Gets whether its failure blocks it where it would have the node fenced: it has cost a node already.
     /// </summary>
     public bool MayNotFence { get; init; }
+
+    /// <summary>
+    /// Gets whether its state is unknown, and it may have been active when it was last seen. It is probed there, or
+    /// waits for that node, whatever is declared.
+    /// </summary>
+    public bool Claimed { get; init; }
 }
 
 /// <summary>What a resource needs of a node, as its agent reported.</summary>

@@ -18,7 +18,7 @@ internal static class ClusterStateReader
         if (input.Nodes.Count > NodeSet.Limit)
         {
             throw new ArgumentException(
-                $"There are {input.Nodes.Count} nodes; at most {NodeSet.Limit} are possible.", nameof(input));
+                $"There are {input.Nodes.Count} nodes; at most {NodeSet.Limit} are possible.");
         }
 
         if (input.Nodes.CountBy(node => node.Name).FirstOrDefault(name => name.Value > 1).Key is { } twice)
@@ -77,7 +77,7 @@ internal static class ClusterStateReader
                 {
                     Note(instance, seen, node);
                 }
-                else if (InstanceReader.IsActive(seen))
+                else if (InstanceReader.IsActive(seen) || seen.Claimed)
                 {
                     orphans.Add((seen, node));
                 }

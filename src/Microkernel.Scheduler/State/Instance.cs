@@ -32,6 +32,9 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets the nodes that know whether it is active.</summary>
     public NodeSet Known { get; private set; }
 
+    /// <summary>Gets the nodes that do not know, and may have run it when they last did.</summary>
+    public NodeSet Claimed { get; private set; }
+
     /// <summary>Gets the nodes that said more of it than that it is stopped.</summary>
     public NodeSet Noted { get; private set; }
 
@@ -172,6 +175,10 @@ internal sealed class Instance(Resource resource, string name, int number, int i
         if (seen.State != ObservedState.Unknown)
         {
             Known |= here;
+        }
+        else if (seen.Claimed)
+        {
+            Claimed |= here;
         }
 
         if (seen is

@@ -347,21 +347,18 @@ internal sealed class InstanceReader(ClusterState state)
     /// <summary>Notes where it may be active unseen: on nodes that can be asked, and on those that cannot.</summary>
     private void ReadDoubts(Instance instance)
     {
-        if (instance.Resource.IsOrphan)
-        {
-            return;
-        }
-
-        var looked = _members & Locations.Discovered(state, instance.Declared);
+        var looked = instance.Resource.IsOrphan
+            ? instance.Claimed
+            : instance.Claimed | (_members & Locations.Discovered(state, instance.Declared));
         instance.Unprobed = (looked & state.Reachable) - instance.Known - instance.Active;
-        if (state.Unreachable.IsEmpty || !instance.Declared.NeedsFencing)
+        if (state.Unreachable.IsEmpty || instance.Resource.IsOrphan || !instance.Declared.NeedsFencing)
         {
             return;
         }
 
         var unmet = Cluster.FencingEnabled && (!state.Cluster.HasStartupFencing || state.Cluster.StartupFencing)
             ? _unmet & looked : NodeSet.None;
-        var hidden = state.Unreachable & (instance.Active | (looked - _unmet - instance.Known));
+        var hidden = state.Unreachable & (instance.Active | instance.Claimed | (looked - _unmet - instance.Known));
         if ((unmet.Any ? unmet : hidden) is { Any: true } nodes)
         {
             instance.Hidden = MayRunOn(nodes.First);

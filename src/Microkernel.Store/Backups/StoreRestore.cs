@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microkernel.Consensus;
 
 namespace Microkernel.Store.Backups;
@@ -7,6 +8,17 @@ public static class StoreRestore
 {
     /// <summary>The part of a backup's checksum that is the token where the operator gives none.</summary>
     private const int TokenDigits = 16;
+
+    private const string RevisionFile = "restored-revision";
+
+    /// <summary>Returns the revision of the backup that a member's data directory was made of; 0 for none.</summary>
+    public static long RevisionIn(string dataDirectory)
+    {
+        string path = Path.Combine(dataDirectory, RevisionFile);
+        return !File.Exists(path) ? 0
+            : long.TryParse(File.ReadAllText(path), CultureInfo.InvariantCulture, out long revision) ? revision
+            : throw new IOException($"{path}: expected a number.");
+    }
 
     /// <summary>
     /// Makes a member's data directory. It is done on each member of the new cluster, with the same backup, peers and
@@ -46,7 +58,16 @@ public static class StoreRestore
 
         // Terms rise by elections, of which there has not been one a second since 1970: these are above all old ones.
         ulong term = (ulong)time.GetUtcNow().ToUnixTimeSeconds();
-        RaftSeed.Write(options, term, backup.WriteTo, time);
+        RaftSeed.Write(options, term, WriteState, time);
         return token;
+
+        // The revision is on the disk before the directory can be used.
+        void WriteState(Stream state)
+        {
+            using var file = File.Create(Path.Combine(options.DataDirectory, RevisionFile));
+            file.Write(System.Text.Encoding.ASCII.GetBytes($"{backup.Revision}\n"));
+            file.Flush(flushToDisk: true);
+            backup.WriteTo(state);
+        }
     }
 }

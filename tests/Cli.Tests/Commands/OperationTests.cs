@@ -44,7 +44,8 @@ public class OperationTests
         var run = await cluster.RunAsync("node", command, "vapp1");
 
         Assert.Equal(ExitCodes.Ok, run.ExitCode);
-        Assert.Equal(new SetLeaveRequest { Node = "vapp1", Leave = leave }, Assert.Single(Changes(cluster)));
+        Assert.Equal(
+            new SetLeaveRequest { Node = "vapp1", Leave = leave, Force = false }, Assert.Single(Changes(cluster)));
     }
 
     [Theory]
@@ -68,7 +69,8 @@ public class OperationTests
         var run = await cluster.RunAsync("cluster", command, "--wait");
 
         Assert.Equal((ExitCodes.Ok, 3), (run.ExitCode, looks));
-        Assert.Equal(new SetLeaveRequest { AllNodes = true, Leave = leave }, Assert.Single(
+        Assert.Equal(
+            new SetLeaveRequest { AllNodes = true, Leave = leave, Force = false }, Assert.Single(
             cluster.Requests.OfType<SetLeaveRequest>()));
     }
 
@@ -82,7 +84,8 @@ public class OperationTests
         var run = await cluster.RunAsync("node", "down");
 
         Assert.Equal(ExitCodes.Ok, run.ExitCode);
-        Assert.Equal(new SetLeaveRequest { Node = "vapp2", Leave = true }, Assert.Single(Changes(cluster)));
+        Assert.Equal(
+            new SetLeaveRequest { Node = "vapp2", Leave = true, Force = false }, Assert.Single(Changes(cluster)));
     }
 
     [Fact]
@@ -103,7 +106,8 @@ public class OperationTests
             "node", "down");
 
         Assert.Equal((ExitCodes.Ok, ""), (run.ExitCode, run.Error));
-        Assert.Equal(new SetLeaveRequest { Node = "vapp1", Leave = true }, Assert.Single(Changes(cluster)));
+        Assert.Equal(
+            new SetLeaveRequest { Node = "vapp1", Leave = true, Force = false }, Assert.Single(Changes(cluster)));
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using Microkernel.Core.Resources;
+using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Node.V1;
 

@@ -104,5 +104,6 @@ public sealed class DeletionsTests
         {
             Deleted = { snapshot.Objects.Values.Select(found => found.Reference())
             .Where(one => titles.Contains($"{one.Kind}/{one.Name}")) }
-        });
+        },
+        new ObjectMerger(Snapshots.Vault, TimeProvider.System));
 }

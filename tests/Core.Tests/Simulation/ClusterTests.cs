@@ -23,6 +23,12 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Cores_UnderTheFaultsOfAFewSeeds_RunNothingTwiceAndComeToRest() =>
         Assert.Equal(0, await SimulateAsync("--first", "1001", "--seeds", "3"));
 
+    [Theory]
+    [InlineData("Administration")]
+    [InlineData("Administration,RandomPlanner")]
+    public async Task Administrator_WhoDoesEverything_NeverHasAServiceActiveTwice(string hazards) =>
+        Assert.Equal(0, await SimulateAsync("--hazards", hazards, "--seeds", "100"));
+
     [Fact]
     public async Task MoreCoresThanVoters_UnderFaultsAndPartitions_RunNothingTwiceAndComeToRest() =>
         Assert.Equal(0, await SimulateAsync("--hosts", "10", "--seeds", "20"));
@@ -60,13 +66,14 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Requests")]
     [InlineData("LargeClusters")]
     [InlineData("Traits")]
+    [InlineData("Mistakes")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));
 
     [Fact]
     public async Task Scenario_OfEachKind_EndsAsItShould() => Assert.Equal(0, await SimulateAsync(
         "--seeds", "1", "--scenario", "Actions.Driver_Killed", "TwoNodes.SoleVoter_Returns",
-        "FailingCores.Core_IsCutOffWhile", "Certificates.Two"));
+        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes"));
 
     [Fact]
     public async Task Fields_OfManifests_HaveTheirEffects() =>

@@ -25,7 +25,9 @@ internal sealed class TestState : IAsyncDisposable
     {
         Store = new TestStore().Store;
         Writer = new StateWriter(Store);
-        Tracker = new ClusterTracker(Store, TimeProvider.System, NullLogger<ClusterTracker>.Instance);
+        Tracker = new ClusterTracker(
+            Store, new StoreHistory(Store, new FixedMembers()), TimeProvider.System,
+            NullLogger<ClusterTracker>.Instance);
         // Nobody starts it: there is no journal.
         _drivers = new DriverRegistry(
             new DriverDirectory("/nowhere", TimeProvider.System), new CoreHandshake("test", "a", 1, "1.0", ""),

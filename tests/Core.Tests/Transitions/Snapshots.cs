@@ -48,10 +48,7 @@ internal static class Snapshots
 
     /// <summary>Applies puts and deletions of single keys, as the store would at the next revision.</summary>
     public static ClusterSnapshot Write(this ClusterSnapshot snapshot, IEnumerable<Etcdserverpb.RequestOp> writes) =>
-        writes.Aggregate(
-            snapshot with { Revision = snapshot.Revision + 1 },
-            (next, write) => next.With((write.RequestPut?.Key ?? write.RequestDeleteRange.Key)
-                .ToStringUtf8(), write.RequestPut?.Value, next.Revision));
+        snapshot.With(writes);
 
     public static ClusterSnapshot Member(this ClusterSnapshot snapshot, string node, MemberState state) => snapshot with
     {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Microkernel.Core.Transitions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Simulation.Checks;
@@ -18,8 +19,6 @@ namespace Simulation.Cluster;
 /// </summary>
 internal sealed class ClusterWorld : IDisposable
 {
-    /// <summary>The ticks of consensus, of about the length that the product has.</summary>
-    public const int RaftTickMs = 50;
 
     private const int StoryLinesMax = 4000;
     private readonly ClusterOptions _options;
@@ -58,6 +57,7 @@ internal sealed class ClusterWorld : IDisposable
             && options.Scenario is null
             && !Has(Hazards.Administration);
         Agents = Has(Hazards.Administration) ? new ServiceAgents(this) : null;
+        Planner = Has(Hazards.RandomPlanner) ? new RandomPlanner(this).Plan : Microkernel.Scheduling.Scheduler.Plan;
         HasArbiter = count == 2 && Has(Hazards.Watchdog);
         Hosts = [.. Enumerable.Range(1, count).Select(id => new SimulatedHost(this, (uint)id))];
         Truth = new Truth(this);
@@ -68,6 +68,9 @@ internal sealed class ClusterWorld : IDisposable
         Misreading = new Misreading(options.Mistake);
         Tls = Has(Hazards.Certificates) ? new SimulatedTls(this) : null;
     }
+
+    /// <summary>The ticks of consensus: about as in the product, and longer where commands matter more.</summary>
+    public int RaftTickMs => Has(Hazards.Administration) ? 150 : 50;
 
     public Random Random { get; }
 
@@ -116,6 +119,9 @@ internal sealed class ClusterWorld : IDisposable
     /// <summary>The agents of a generated configuration; otherwise null.</summary>
     public ServiceAgents? Agents { get; }
 
+    /// <summary>What makes the plans of each leader.</summary>
+    public Planner Planner { get; set; }
+
     public Moods Moods { get; }
 
     public SimulatedOperator Operator { get; }
@@ -136,7 +142,9 @@ internal sealed class ClusterWorld : IDisposable
 
     /// <summary>What the cluster is first told to run.</summary>
     public IReadOnlyList<Microkernel.V1.Object> Manifest => field ??=
-        Has(Hazards.Administration) ? GeneratedConfiguration.Draw(HazardRandom, Hosts) : ClusterManifest.Of(this);
+        !Has(Hazards.Administration) ? ClusterManifest.Of(this)
+        : _options.Scenario is null ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
+        : GeneratedConfiguration.Infrastructure(Hosts);
 
     public bool Has(Hazards hazard) => _hazards.HasFlag(hazard);
 
@@ -279,6 +287,16 @@ internal sealed class ClusterWorld : IDisposable
         {
             SafetyOracle.Check(
                 host.Core?.Failure is null, "loops go on", $"on {host.Name} one ended: {host.Core?.Failure}");
+            if (!Has(Hazards.RandomPlanner) && _options is { Mistake: PlantedMistake.None, Scenario: null }
+                && host.Core?.Snapshot.Reports.GetValueOrDefault(host.Name) is { } report)
+            {
+                SafetyOracle.Check(
+                    // The planner does not know that a deleted resource, whose stop has to wait, is the same service.
+                    report.PlannerFailure == "" && report.RefusedActions.Values
+                        .All(why => why.Contains("the deleted", StringComparison.Ordinal)),
+                    "plans respect the claims",
+                    $"{report.PlannerFailure}{report.RefusedActions}");
+            }
         }
     }
 }

@@ -105,7 +105,7 @@ const leave = (node: string): Action => ({
     suppose: () => ({ standbyNodes: [node] }),
   },
   run: async () => {
-    await operations.setLeave({ node, leave: true });
+    await operations.setLeave({ node, leave: true, force: false });
     return `${node} leaves; it may be switched off once it is out of service.`;
   },
 });

@@ -5,12 +5,14 @@ import { capital, plain } from "../components/words";
 
 /** "%" stands for what the problem is about. */
 const headlines: Record<string, string> = {
+  "MK-ACTION-REFUSED": "An action on % was refused",
   "MK-ALERT": "Notifications are not delivered",
   "MK-ARBITER": "Arbiter % is not in use",
   "MK-ARBITER-DISK": "Arbiter % has lost a disk",
   "MK-ARRAY-DEGRADED": "% lacks a leg",
   "MK-BOND-DEGRADED": "% has lost a link",
   "MK-CERTIFICATE": "The certificate of % needs renewal",
+  "MK-CLAIM-KEPT": "% waits for a node in maintenance",
   "MK-CLOCK": "The clock of % is off",
   "MK-CORE-MISSING": "The core of % does not answer",
   "MK-DATA-DIRECTORY": "% has lost its data directory",
@@ -44,6 +46,7 @@ const headlines: Record<string, string> = {
   "MK-NODE-QUARANTINED": "% is in quarantine",
   "MK-NODE-UNCLEAN": "% is lost and not yet fenced",
   "MK-PATHS-MISSING": "% has lost a path",
+  "MK-PLANNER": "The planner fails",
   "MK-QUORUM-LOST": "The quorum is lost",
   "MK-RESOURCE-DOWN": "% is down",
   "MK-RESOURCE-FAILED": "% has failed",

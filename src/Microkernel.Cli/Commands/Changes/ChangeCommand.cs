@@ -35,8 +35,12 @@ internal abstract class ChangeCommand : ClusterCommand
     /// <summary>Gets what the output calls an object that was changed, as "disabled".</summary>
     protected virtual string? Verb => null;
 
-    /// <summary>Adds the option; last, so that the help shows the command's own options first.</summary>
-    protected void AddDryRun() => Add(_dryRun);
+    /// <summary>Adds the options of every change; last, so that the help shows the command's own first.</summary>
+    protected void AddDryRun()
+    {
+        AddForce();
+        Add(_dryRun);
+    }
 
     /// <summary>Has parameters refused that their agent rejects, and adds the option that accepts them.</summary>
     protected void AddAgentCheck() => Add(_force);

@@ -30,6 +30,7 @@ internal sealed class EditCommand : ClusterCommand
     {
         Add(_kind);
         Add(_names);
+        AddForce();
         Add(_dryRun);
     }
 

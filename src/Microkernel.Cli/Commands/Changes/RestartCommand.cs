@@ -27,6 +27,7 @@ internal sealed class RestartCommand : ClusterCommand
         : base("restart", "Stop a resource or group, start it again, and wait until it runs.", environment)
     {
         Add(_names);
+        AddForce();
         Add(_dryRun);
     }
 
@@ -57,7 +58,7 @@ internal sealed class RestartCommand : ClusterCommand
             var answer = await session.CallAsync(
                 doing,
                 (invoker, options) => new OperationService.OperationServiceClient(invoker).RestartAsync(
-                    new RestartRequest { Resources = { names } }, options),
+                    new RestartRequest { Resources = { names }, Force = session.IsForced }, options),
                 cancellation);
             goal = new RestartGoal(doing, names, status, answer.Revision)
             {

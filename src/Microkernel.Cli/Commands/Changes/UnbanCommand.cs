@@ -32,6 +32,7 @@ internal sealed class UnbanCommand : ClusterCommand
         Add(_resource);
         Add(_node);
         _role.AddTo(this);
+        AddForce();
         Add(_dryRun);
     }
 
@@ -61,7 +62,7 @@ internal sealed class UnbanCommand : ClusterCommand
                     : $"A constraint keeps it off: mkctl delete location {string.Join(' ', forbidding.Select(o => o.Name()))}");
         }
 
-        var request = new DeleteRequest { DryRun = session.Value(_dryRun) };
+        var request = new DeleteRequest { DryRun = session.Value(_dryRun), Force = session.IsForced };
         request.Objects.Add(bans.Select(o => o.Reference()));
         var answer = await session.CallAsync(
             $"Removing the bans of {resource}",

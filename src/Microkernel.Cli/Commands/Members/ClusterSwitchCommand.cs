@@ -23,6 +23,7 @@ internal sealed class ClusterSwitchCommand : ClusterCommand
     {
         _stops = stops;
         _goal.AddTo(this, mayRefuse: stops);
+        AddForce();
     }
 
     /// <inheritdoc/>
@@ -50,7 +51,7 @@ internal sealed class ClusterSwitchCommand : ClusterCommand
         var answer = await session.CallAsync(
             doing,
             (invoker, options) => new OperationService.OperationServiceClient(invoker).SetLeaveAsync(
-                new SetLeaveRequest { AllNodes = true, Leave = _stops }, options),
+                new SetLeaveRequest { AllNodes = true, Leave = _stops, Force = session.IsForced }, options),
             cancellation);
         var done = await tracker.FinishAsync(cancellation) is null
             ? $"The cluster {Name}s: follow it with 'mkctl status'."

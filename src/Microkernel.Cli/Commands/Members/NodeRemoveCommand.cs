@@ -30,6 +30,7 @@ internal sealed class NodeRemoveCommand : ClusterCommand
         Add(_node);
         Add(_withReferences);
         Add(_yes);
+        AddForce();
     }
 
     /// <inheritdoc/>
@@ -58,7 +59,12 @@ internal sealed class NodeRemoveCommand : ClusterCommand
             return ExitCodes.Failed;
         }
 
-        var request = new RemoveNodeRequest { Node = node, WithReferences = references.Count > 0 };
+        var request = new RemoveNodeRequest
+        {
+            Node = node,
+            WithReferences = references.Count > 0,
+            Force = session.IsForced,
+        };
         var continues =
             $"the cluster continues: follow it with 'mkctl status', or take it back with 'mkctl cancel {node}'.";
         try

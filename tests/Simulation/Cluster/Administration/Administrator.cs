@@ -50,8 +50,11 @@ internal sealed class Administrator
             _site.World.Tell("step", Take(random));
             _site.Wait(random.Next(random.OneIn(3) ? 3000 : 300));
         }
-        _site.World.Tell("step", "all is set right");
-        SetRight();
+        if (!_site.World.Has(Hazards.RandomPlanner))
+        {
+            _site.World.Tell("step", "all is set right");
+            SetRight();
+        }
     }
 
     private string Take(Random random) => random.Next(40) switch
@@ -99,18 +102,23 @@ internal sealed class Administrator
         foreach (var node in sound.Where(found => found.Node is not null))
         {
             node.Node.Id = 0;
+            // A witness that was made a member may run something by now.
+            if (snapshot.Find(Kind.Node, node.Name()) is { Node.Role: not NodeRole.Witness })
+            {
+                node.Node.Role = NodeRole.Member;
+            }
         }
         var others = snapshot.Objects.Values.ExceptBy(sound.Select(ObjectCodec.Key), ObjectCodec.Key).ToList();
         var apply = new ApplyRequest
         {
             Objects = { sound },
+            Force = true,
             Prune =
             {
                 others.Where(found => found.SpecCase is Kind.Ring or Kind.FencingLevel or Kind.FenceDevice)
                     .Select(found => found.Reference()),
             },
         };
-        ApplyRequest.Descriptor.FindFieldByName("force")?.Accessor.SetValue(apply, true);
         _commands.Call(leader, apply);
         foreach (var node in snapshot.Removals.Keys)
         {

@@ -4,7 +4,9 @@ using Microkernel.V1;
 
 namespace Simulation.Cluster.Administration;
 
-/// <summary>What the simulated administrator draws: every call that changes something, and each of its fields.</summary>
+/// <summary>
+/// What the simulated administrator draws: every call that changes something, and each of its fields.
+/// </summary>
 internal static class ApiSurface
 {
     private const string Credentials = "it changes only who may call; the hazard Certificates plays that";

@@ -21,11 +21,13 @@ internal sealed class Commands(Site site)
         {
             return "";
         }
-        var type = random.OneIn(2) ? ApplyRequest.Descriptor : random.Pick<MethodDescriptor>(ApiSurface.Calls).InputType;
+        var type =
+            random.OneIn(2) ? ApplyRequest.Descriptor : random.Pick<MethodDescriptor>(ApiSurface.Calls).InputType;
         var request = new MessageDrawer(random, core.Snapshot).Draw(type);
         if (request is ApplyRequest apply && random.OneIn(150))
         {
-            apply.Objects.Add(Enumerable.Range(1, Microkernel.Limits.Nodes).SelectMany(number => Stage.Read($"Node blade{number} =")));
+            apply.Objects.Add(Enumerable.Range(1, Microkernel.Limits.Nodes)
+                .SelectMany(number => Stage.Read($"Node blade{number} =")));
         }
         if (request is DeleteRequest delete && random.OneIn(2))
         {
@@ -36,7 +38,8 @@ internal sealed class Commands(Site site)
             return "";
         }
 
-        var consequences = random.OneIn(2) && site.Settle() ? new Consequences(site, request) : null;
+        var isChecked = random.OneIn(2) && !site.World.Has(Faults.Hazards.RandomPlanner) && site.Settle();
+        var consequences = isChecked ? new Consequences(site, request) : null;
         if (Call(core, request))
         {
             consequences?.Check();
@@ -57,6 +60,11 @@ internal sealed class Commands(Site site)
 
     public bool Call(SimulatedCore core, IMessage request)
     {
+        // As mkctl does, which always says whether it is forced.
+        if (request is SetLeaveRequest { HasForce: false } leave)
+        {
+            leave.Force = false;
+        }
         var method = ApiSurface.Calls.Single(call => call.InputType == request.Descriptor);
         object service = method.Service == ObjectService.Descriptor ? core.Create<ObjectServiceImpl>()
             : method.Service == IdentityService.Descriptor ? core.Identity

@@ -10,8 +10,8 @@ using Simulation.Cluster.Scenarios;
 namespace Simulation.Cluster.Administration;
 
 /// <summary>
-/// Checks what one command does to a steady cluster. It excuses only the stops that its preview announced, and unless it
-/// is forced it costs neither the quorum nor a service whose start cannot follow.
+/// Checks what one command does to a steady cluster. It excuses only the stops that its preview announced, and unless
+/// it is forced it costs neither the quorum nor a service whose start cannot follow.
 /// </summary>
 internal sealed class Consequences
 {
@@ -69,16 +69,18 @@ internal sealed class Consequences
         var plan = _site.Plan(new GetPlanRequest());
         var isStuck = _site.World.Moods.Power == PowerMood.Refuses
             && _before.Members.Values.Any(member => member.State == MemberState.Unclean);
-        // No preview knows the score that an agent reports once it has started, or how it takes a new file.
+        // No preview knows the score that an agent reports once it has started, how it takes a new file, or
+        // what the leader makes of a node that it has not met.
         var isComplete = _preview is not null && after.Resources.Values.All(record => record.LastFailure is null)
             && !_preview.Actions.Any(action => action.Operation is "start" or "fence"
                 && (action.Operation == "fence" || after.CloneOf(Outlook.ResourceOf(action.Resource)) is not null))
-            && after.Attributes == _before.Attributes;
+            && after.Attributes == _before.Attributes && after.Members == _before.Members;
         foreach (var copy in _site.Services.Stopped)
         {
             var name = _before.Renamed.NameOf(copy.Instance);
             _site.World.Check(
-                !isComplete || Has(_preview!, "stop", name), "a command stops only what it announced", $"{copy} stopped");
+                !isComplete || Has(_preview!, "stop", name), "a command stops only what it announced",
+                $"{copy} stopped");
             _site.World.Check(
                 IsForced || !isStuck || Has(_idle, "stop", name) || !Has(plan, "fence", "") || !Has(plan, "start", name)
                     || after.Resources.Values.Any(record => record.LastFailure is not null) || !_site.IsSteady,

@@ -27,6 +27,12 @@ internal sealed class Disasters(Site site, Commands commands)
     /// <summary>As the manual has it: the services keep running. One core starts later than the others.</summary>
     public string Restore(Random random)
     {
+        var late = random.Pick(site.Hosts);
+        return Restore(host => random.Next(host == late ? 15_000 : 1000));
+    }
+
+    public string Restore(Func<SimulatedHost, int> startDelayMs)
+    {
         if (_backup is not { } backup || backup.Hosts != site.Hosts.Count())
         {
             return "";
@@ -43,13 +49,12 @@ internal sealed class Disasters(Site site, Commands commands)
         site.World.Tell("operator", "restores the backup");
         site.World.Consensus.Oracle.Restored();
         var term = site.World.Hosts.Max(host => host.Member.Node.Term) + RaftNode.EpochTerms;
-        var late = random.Pick(site.Hosts);
         foreach (var host in site.Hosts)
         {
             host.Member.Restore(members, term, backup.State);
             host.RestoredRevision = backup.Revision;
             host.IsCoreBroken = false;
-            host.After(random.Next(host == late ? 15_000 : 1000), host.StartCore);
+            host.After(startDelayMs(host), host.StartCore);
         }
         foreach (var copy in site.Services.Copies)
         {
@@ -64,11 +69,16 @@ internal sealed class Disasters(Site site, Commands commands)
     public string Recover(Random random)
     {
         if (site.Hosts.OrderBy(_ => random.Next()).ToList() is not [var first, var second] || !site.Settle()
-            || second.Core is null || !commands.Call(second.Core, new FenceRequest { Node = first.Name }))
+            || second.Core is null || !first.HasPower)
         {
             return "";
         }
+        commands.Call(second.Core, new FenceRequest { Node = first.Name });
         site.Settle();
+        if (first.HasPower)
+        {
+            return "";
+        }
         Script.Break(second);
         first.IsBroken = false;
         first.PowerOn();

@@ -60,7 +60,9 @@ internal static class FieldValues
             .Select(found => found.Name()).DefaultIfEmpty("none");
     }
 
-    /// <summary>The same of durations, in seconds; those of the cluster itself are long enough for it to work.</summary>
+    /// <summary>
+    /// The same of durations, in seconds; those of the cluster itself are long enough for it to work.
+    /// </summary>
     public static double[] SecondsOf(FieldDescriptor field) => field.Name switch
     {
         "heartbeat_interval" => [0.25, 0.5],

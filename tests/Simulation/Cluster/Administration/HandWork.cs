@@ -6,7 +6,9 @@ using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Simulation.Cluster.Administration;
 
-/// <summary>Work by hand that the manual allows, in each kind of maintenance. It takes time, and faults strike in it.</summary>
+/// <summary>
+/// Work by hand that the manual allows, in each kind of maintenance. It takes time, and faults strike in it.
+/// </summary>
 internal sealed class HandWork(Site site, Commands commands, Mishaps mishaps)
 {
     public string Draw(Random random)
@@ -41,7 +43,8 @@ internal sealed class HandWork(Site site, Commands commands, Mishaps mishaps)
         var id = $"{random.Next()}";
         if (!site.Settle() || random.PickOrNone(site.Hosts.Where(Serves)) is not { } host
             || random.PickOrNone(site.Leader!.Snapshot.OfKind(Kind.Resource)) is not { } resource
-            || resource.Resource.Parameters.ContainsKey("config") || site.Leader.Snapshot.CloneOf(resource.Name()) is { })
+            || resource.Resource.Parameters.ContainsKey("config")
+            || site.Leader.Snapshot.CloneOf(resource.Name()) is { })
         {
             return "";
         }

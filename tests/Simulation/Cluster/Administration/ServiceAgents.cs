@@ -4,7 +4,9 @@ using Simulation.Cluster.Hosts;
 
 namespace Simulation.Cluster.Administration;
 
-/// <summary>The agent of all <see cref="Services"/>. It knows one by a file's content, or else by a parameter.</summary>
+/// <summary>
+/// The agent of all <see cref="Services"/>. It knows one by a file's content, or else by a parameter.
+/// </summary>
 internal sealed class ServiceAgents(ClusterWorld world)
 {
     public Services Services { get; } = new(world);

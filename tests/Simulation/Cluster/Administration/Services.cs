@@ -19,12 +19,16 @@ internal sealed record Copy(SimulatedHost Host, int Boot, string Instance, strin
     public override string ToString() => $"{Instance}({Id}) on {Host.Name}";
 }
 
-/// <summary>What is really active in an administered world, checked with each change against what is declared.</summary>
+/// <summary>
+/// What is really active in an administered world, checked with each change against what is declared.
+/// </summary>
 internal sealed class Services(ClusterWorld world)
 {
     private readonly List<Copy> _copies = [];
 
-    /// <summary>The most that any declaration has allowed of each resource: an action may follow an earlier one.</summary>
+    /// <summary>
+    /// The most that any declaration has allowed of each resource: an action may follow an earlier one.
+    /// </summary>
     private readonly Dictionary<string, (int Active, int Promoted)> _allowed = [];
 
     /// <summary>Where the cluster was told at some time not to look for a resource, or for any ("").</summary>

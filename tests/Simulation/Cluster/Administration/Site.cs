@@ -34,6 +34,7 @@ internal sealed class Site(Script script)
     public bool IsSteady => World.NowMs - _disturbedMs >= NoticeMs && World.NowMs - World.Truth.LastOrderMs > QuietMs
         && _calls.TrueForAll(call => call.Answer.IsCompleted || !call.Core.Process.IsAlive)
         && Leader is { Snapshot.FenceRequests.IsEmpty: true } leader
+        && leader.Get<TransitionPublisher>().UnderWayKeys.All(action => action.Resource.Length == 0)
         && Hosts.All(host => host.HasPower == IsOnline(leader.Snapshot, host) && host.HasPower == Works(host));
 
     public static bool Works(SimulatedHost host) => host.Core is { Raft.Status.HasQuorum: true };
@@ -82,7 +83,7 @@ internal sealed class Site(Script script)
         {
             return Leader!.Get<PlanQuery>().Read(request);
         }
-        catch (ArgumentException e)
+        catch (Grpc.Core.RpcException e) when (request.CalculateSize() == 0)
         {
             throw new ViolationException(Consequences.Rule, $"the planner fails: {e.Message}");
         }

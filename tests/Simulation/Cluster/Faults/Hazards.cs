@@ -58,4 +58,9 @@ internal enum Hazards
 
     /// <summary>Never drawn: a generated configuration, and an administrator who makes every call of the API.</summary>
     Administration = 1 << 17,
+
+    /// <summary>
+    /// Only with <see cref="Administration"/>: the leader's planner returns random actions, or throws.
+    /// </summary>
+    RandomPlanner = 1 << 18,
 }

@@ -100,7 +100,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
 
     /// <summary>Asks for every host to be fenced, without waiting for one to be off.</summary>
     public void FenceAll() => Ask("fences all hosts", core => Task.WhenAll(world.Hosts.Select(host =>
-        core.Operations.Fence(new FenceRequest { Node = host.Name }, Script.Call))));
+        core.Operations.Fence(new FenceRequest { Node = host.Name, Force = true }, Script.Call))));
 
     /// <summary>
     /// Takes a host out of the cluster in order, switches it off when it has left or patience ends, and brings it back.
@@ -173,7 +173,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
         Ask(
             leave ? $"has {host.Name} leave" : $"has {host.Name} join again",
             core => core.Operations.SetLeave(
-                new SetLeaveRequest { Node = host.Name, Leave = leave }, Script.Call));
+                new SetLeaveRequest { Node = host.Name, Leave = leave, Force = true }, Script.Call));
     }
 
     private async Task ChangeAsync(SimulatedCore core, Object.SpecOneofCase kind, string name, Action<Object> change)
@@ -183,7 +183,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
         change(found);
         found.Metadata.Revision = 0;
         var applied = await core.Get<ObjectWriter>()
-            .ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended);
+            .ApplyAsync(new() { Objects = { found }, Force = true }, audit: null, core.Process.Ended);
         if (applied.Revision > 0)
         {
             _acknowledged[(kind, name)] = _acknowledged.GetValueOrDefault((kind, name)) + 1;

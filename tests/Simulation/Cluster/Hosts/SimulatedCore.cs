@@ -93,12 +93,13 @@ internal sealed class SimulatedCore
                     : 4,
                 time))
             .AddSingleton<IRaftMember>(Raft).AddSingleton(lastContact).AddSingleton<IQuorum, RaftQuorum>()
-            .AddSingleton<IMemberLog>(new RaftMemberLog(Raft)).AddSingleton<MemberDirectory>()
+            .AddSingleton<IMemberLog>(new RaftMemberLog(Raft, host.RestoredRevision)).AddSingleton<MemberDirectory>()
             .AddSingleton(StoreOf(world, log, machine))
             .AddSingleton(new DataKeyRing(options.Insecure ? [] : DataKeyFile.Read(options.Pki.DataKeys)))
             .AddSingleton<SecretVault>().AddSingleton<AuditTrail>()
             .AddSingleton<NodeRemoval>().AddSingleton<RemovalRequests>().AddSingleton<NodeRemovalController>()
             .AddSingleton<ArbitratedTakeover>().AddSingleton<TwoNodeTakeover>().AddSingleton<VoterReconciler>();
+        services.AddSingleton<Planner>(input => world.Planner(input));
         if (world.Tls is { } tls)
         {
             Tls = TlsIdentity.Load(options.TlsFiles, time);

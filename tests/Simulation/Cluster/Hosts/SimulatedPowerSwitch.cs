@@ -38,6 +38,8 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
         var target = world.Hosts.FirstOrDefault(host => host.Name == request.Node);
         switch (request.Action)
         {
+            case FenceAction.Off or FenceAction.On or FenceAction.Status when target is null:
+                return NotVerified("it has no such plug");
             case FenceAction.Off when mood == PowerMood.Late:
                 // The caller is told nothing good, and some time later the power goes all the same.
                 world.Events.Plan(world.Random.Next(5000), () => SwitchOff(target!, "a slow switch"));

@@ -19,7 +19,7 @@ internal sealed class SimulatedRaft : IRaftMember
     public SimulatedRaft(ClusterWorld world, SimulatedMember member, SimulatedProcess process, TimeProvider time)
     {
         (_world, _member, _process, _time) = (world, member, process, time);
-        _reader = new StatusReader(member.Id, TimeSpan.FromMilliseconds(ClusterWorld.RaftTickMs));
+        _reader = new StatusReader(member.Id, TimeSpan.FromMilliseconds(world.RaftTickMs));
         member.RoundEnded = Look;
         Look();
     }

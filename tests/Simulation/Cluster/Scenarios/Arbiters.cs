@@ -260,7 +260,8 @@ internal static class Arbiters
         b.Watchdog.KillsCoreLate = true;
 
         a.Core!.Process.Do(() => _ = a.Core.Operations.Fence(new FenceRequest { Node = b.Name }, Call));
-        script.Within(30, () => b.Core is null);
+        var first = b.Core;
+        script.Within(30, () => b.Core != first);
         b.Watchdog.KillsCoreLate = false;
 
         script.Within(300, () => b.Boots == 2);

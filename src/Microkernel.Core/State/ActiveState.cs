@@ -1,7 +1,6 @@
-using Microkernel.Core.State;
 using Microkernel.Node.V1;
 
-namespace Microkernel.Core.Resources;
+namespace Microkernel.Core.State;
 
 /// <summary>Decides whether a resource may be active on a node. Pure.</summary>
 internal static class ActiveState

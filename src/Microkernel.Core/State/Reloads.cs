@@ -1,9 +1,8 @@
 using System.IO.Enumeration;
-using Microkernel.Core.State;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Configuration;
 
-namespace Microkernel.Core.Transitions;
+namespace Microkernel.Core.State;
 
 /// <summary>Decides which changes of a definition its agent can reload without a restart. Pure.</summary>
 internal static class Reloads

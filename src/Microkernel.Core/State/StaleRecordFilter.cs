@@ -1,7 +1,6 @@
-using Microkernel.Core.State;
 using Microkernel.Node.V1;
 
-namespace Microkernel.Core.Resources;
+namespace Microkernel.Core.State;
 
 /// <summary>Recognizes resource records from before a node's last boot.</summary>
 internal static class StaleRecordFilter
