@@ -27,7 +27,7 @@ internal sealed class LocalFiles(
 
     private readonly Lock _lock = new();
     private readonly ConcurrentDictionary<string, FileReport> _reports = new();
-    
+
     /// <summary>By the name of a File, so that nothing is written while an agent reads an earlier version.</summary>
     private readonly ResourceLocks _turns = new();
 

@@ -302,7 +302,7 @@ internal static class ResourceOutcome
             StartWith(next, definition);
         }
         else if (next.State != RecordedState.Stopped
-            && (next.Agent.Length == 0 
+            && (next.Agent.Length == 0
                 || (kind == Order.Probe && Fingerprints.Of(next.Digest, next.Files) != definition.Fingerprint)))
         {
             // Found active though this cluster never started it here: take it as started by today's declaration.
