@@ -21,7 +21,7 @@ public sealed class AdministrationTests
         }
 
         // A field that has no values makes the drawer throw.
-        var drawer = new MessageDrawer(new Random(1), ClusterSnapshot.Empty);
+        var drawer = new MessageDrawer(new Random(1), new ClusterSnapshot { ObjectsRevision = 1 });
         for (var draws = 0; draws < 1_000_000 && missing.Count > 0; draws++)
         {
             Note(drawer.Draw(draws < 5000

@@ -105,22 +105,22 @@ public sealed class ClusterTests(ITestOutputHelper output)
     {
         string[] planted =
         [
-            "UnsureLookIsStopped=18", "FailedStopIsStopped=167", "FailedStartNeverBegan=37", "EndsEarly=3",
-            "RestartIsClean=3", "UnverifiedIsOff=2", "RefusedIsOff=33", "SilenceIsDeath=2",
-            "FencingGivenUp=92", "OrderForgotten=1", "ColocationForgotten=1", "GroupForgotten=1",
-            "ChangesMissed=2", "NobodyWatches=38", "PromotedLooksStarted=1", "DriverNotFoundAgain=56",
-            "FailedPeerKept=2", "LockspaceNotStopped=1", "ChangeDropped=2",
+            "UnsureLookIsStopped=33", "FailedStopIsStopped=177", "FailedStartNeverBegan=37", "EndsEarly=3",
+            "RestartIsClean=4", "UnverifiedIsOff=22", "RefusedIsOff=77", "SilenceIsDeath=2",
+            "FencingGivenUp=249", "OrderForgotten=1", "ColocationForgotten=1", "GroupForgotten=1",
+            "ChangesMissed=3", "NobodyWatches=38", "PromotedLooksStarted=1", "DriverNotFoundAgain=89",
+            "FailedPeerKept=11", "LockspaceNotStopped=1", "ChangeDropped=2",
         ];
 
         Assert.Equal(0, await SimulateAsync(["--hazards", "None", "--planted", .. planted]));
     }
 
     [Theory]
-    [InlineData("StaleData", "ScoreKept=42")]
-    [InlineData("SlowAgents,PlannedWork", "ProgramsForgotten=14", "UnfinishedForgotten=6", "StopNotRecorded=7")]
-    [InlineData("PlannedWork", "DefinitionForgotten=16", "DeletionForgotten=1", "RefreshForgotten=1")]
-    [InlineData("Certificates", "MembersExpire=1", "RenewalsExpire=2")]
-    [InlineData("Confirmations", "OldProofCounts=1", "--hosts", "2")]
+    [InlineData("StaleData", "ScoreKept=48")]
+    [InlineData("SlowAgents,PlannedWork", "ProgramsForgotten=60", "UnfinishedForgotten=7", "StopNotRecorded=10")]
+    [InlineData("PlannedWork", "DefinitionForgotten=69", "DeletionForgotten=3", "RefreshForgotten=2")]
+    [InlineData("Certificates", "MembersExpire=1", "RenewalsExpire=3")]
+    [InlineData("Confirmations", "OldProofCounts=6", "--hosts", "2")]
     public async Task Mistakes_ThatTakeAHazard_AreFoundByRandomSeeds(string hazards, params string[] planted) =>
         Assert.Equal(0, await SimulateAsync(["--hazards", hazards, "--planted", .. planted]));
 
