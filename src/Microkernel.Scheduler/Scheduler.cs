@@ -2,6 +2,7 @@ using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Placing;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
+using Microkernel.Scheduling.State;
 using Microkernel.Scheduling.Transitions;
 
 namespace Microkernel.Scheduling;
@@ -17,7 +18,7 @@ public static class Scheduler
     /// twice on a node.</exception>
     public static Plan Plan(SchedulerInput input) => Decide(input).Plan;
 
-    /// <summary>Tells why a resource is where the plan puts it.</summary>
+    /// <summary>Explains why a resource is where the plan puts it.</summary>
     /// <param name="input">What the plan depends on.</param>
     /// <param name="resource">A declared resource, or an instance of a clone as "web:1"; for the name of a group or
     /// clone its first part.</param>
@@ -28,28 +29,26 @@ public static class Scheduler
         return new Explainer(target, plan).Explain(resource);
     }
 
-    internal static (Plan Plan, TargetPlacement Layout) Decide(SchedulerInput input)
+    /// <summary>
+    /// Repeats the three steps until the transition contradicts nothing that the placement assumed. Only the
+    /// corrections pass from one round to the next; <see cref="Corrections.RoundsMax"/> says why the rounds end.
+    /// </summary>
+    internal static (Plan Plan, TargetPlacement Target) Decide(SchedulerInput input)
     {
         ArgumentNullException.ThrowIfNull(input);
-        var lastInstances = new LastInstanceGuard();
-        var state = lastInstances.StatusOf(input);
-        while (true)
+        var corrections = Corrections.None;
+        for (var round = 1; ; round++)
         {
+            var state = ClusterStateReader.Read(input, corrections);
             var target = new TargetPlacement(state);
             var transition = new Transition(target);
-            // A placement may count on a resource not being stopped. Where the way there stops it after all, that is
-            // noted in the status, for good, and all is placed again.
-            if (transition.Corrects())
-            {
-                continue;
-            }
-
-            if (!lastInstances.Learn(target, transition))
+            if (CorrectionFinder.Find(corrections, target, transition) is not { } next)
             {
                 return (PlanWriter.Write(target, transition), target);
             }
 
-            state = lastInstances.StatusOf(input);
+            Invariant.Holds(round < Corrections.RoundsMax(state), "each round adds a correction");
+            corrections = next;
         }
     }
 }

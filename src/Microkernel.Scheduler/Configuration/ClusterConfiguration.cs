@@ -40,7 +40,7 @@ public sealed class ClusterConfiguration
         ByName = topLevels.SelectMany(w => w.Members).ToDictionary(r => r.Name, StringComparer.Ordinal);
         new ConstraintExpander(MembersOf).Read(topLevels, bySpec);
 
-        // Orders may run against colocations; then the second sorting has the last word.
+        // Orderings may contradict colocations. The second sort lets the colocations win.
         var sorted = LeadersFirst(topLevels.SelectMany(w => w.Members),
             r => r.Orderings.Length == 0 ? LeadersOf(r) : r.Orderings.SelectMany(o => o.Firsts).Concat(LeadersOf(r)));
         Resources = LeadersFirst(sorted, LeadersOf);
@@ -76,9 +76,10 @@ public sealed class ClusterConfiguration
     private static List<DeclaredResource> LeadersFirst(
         IEnumerable<DeclaredResource> resources, Func<DeclaredResource, IEnumerable<DeclaredResource>> leadersOf)
     {
-        var (sorted, met) = (new List<DeclaredResource>(), new HashSet<DeclaredResource>());
+        var sorted = new List<DeclaredResource>();
+        var visited = new HashSet<DeclaredResource>();
         var path = new Stack<(DeclaredResource Resource, IEnumerator<DeclaredResource> Leaders)>();
-        foreach (var resource in resources.Where(met.Add))
+        foreach (var resource in resources.Where(visited.Add))
         {
             path.Push((resource, leadersOf(resource).GetEnumerator()));
             while (path.TryPeek(out var top))
@@ -87,9 +88,9 @@ public sealed class ClusterConfiguration
                 {
                     sorted.Add(path.Pop().Resource);
                 }
-                else if (top.Leaders.Current is var leader && met.Add(leader))
+                else if (visited.Add(top.Leaders.Current))
                 {
-                    path.Push((leader, leadersOf(leader).GetEnumerator()));
+                    path.Push((top.Leaders.Current, leadersOf(top.Leaders.Current).GetEnumerator()));
                 }
             }
         }

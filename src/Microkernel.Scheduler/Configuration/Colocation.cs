@@ -21,6 +21,10 @@ internal sealed record Colocation(DeclaredResource Follower, DeclaredResource Le
     /// <summary>Gets whether a leader that runs may move for the sake of the follower.</summary>
     public bool Influence { get; init; }
 
+    public bool FollowerIsRole => FollowerRole is Role.Promoted;
+
+    public bool LeaderIsRole => LeaderRole is Role.Promoted;
+
     public bool IsTogether => Score >= Scores.Infinity;
 
     public bool IsApart => Score <= Scores.MinusInfinity;

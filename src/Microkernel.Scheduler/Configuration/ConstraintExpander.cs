@@ -69,11 +69,14 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
     {
         for (var i = 1; i < group.Members.Length; i++)
         {
-            var (before, member, source) = (group.Members[i - 1], group.Members[i], $"group {group.Name}");
-            // No member is promoted without the others, so there even one that is not critical has a say.
-            var together = new Colocation(
-                member, before, Scores.Infinity, source)
-            { Influence = IsCritical(member) || member.IsPromotable };
+            var before = group.Members[i - 1];
+            var member = group.Members[i];
+            var source = $"group {group.Name}";
+            // The members of a promotable group are promoted together, so even a non-critical one has influence.
+            var together = new Colocation(member, before, Scores.Infinity, source)
+            {
+                Influence = IsCritical(member) || member.IsPromotable,
+            };
             var after = new Ordering([before], ActionKind.Start, member, ActionKind.Start, OrderKind.Mandatory, source)
             {
                 IsSymmetrical = true,
@@ -93,7 +96,8 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
     private void ReadColocation(V1.Object declared, string follower, string leader)
     {
         var spec = declared.Colocation;
-        var (followers, leaders) = (Meant(follower, leader), Meant(leader, follower));
+        var followers = Resolve(follower, leader);
+        var leaders = Resolve(leader, follower);
         var followerRole = SetOf(spec.Sets, follower)?.Role ?? spec.ResourceRole;
         var leaderRole = SetOf(spec.Sets, leader)?.Role ?? spec.WithRole;
         if (followers.Count == 0 || leaders.Count == 0 || followers[0].TopLevel == leaders[0].TopLevel
@@ -109,8 +113,8 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
             Attribute = spec.NodeAttribute == "#uname" ? "" : spec.NodeAttribute,
             Influence = spec.HasInfluence ? spec.Influence : IsCritical(followers[0]),
         };
-        // To be with a group is to be with all of it, and to be apart from it is to be with none of it. The first
-        // member does not speak for the others: it may be left alone, and so bound by nothing.
+        // A colocation with a group needs all its members, and an anti-colocation excludes each of them. The first
+        // member cannot stand for the others, because no constraint binds it if it is unmanaged or blocked.
         foreach (var one in link.IsApart || link.IsTogether ? followers : [followers[0]])
         {
             foreach (var other in link.IsApart ? leaders : [link.IsTogether ? leaders[^1] : leaders[0]])
@@ -129,8 +133,8 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
                 : pair.First));
         foreach (var pair in pairs)
         {
-            var firsts = pair.Select(p => Meant(p.First, p.Then)).Where(members => members.Count > 0).ToList();
-            var thens = Meant(pair.Key.Then, pair.First().First);
+            var firsts = pair.Select(p => Resolve(p.First, p.Then)).Where(members => members.Count > 0).ToList();
+            var thens = Resolve(pair.Key.Then, pair.First().First);
             if (firsts.Count == 0 || thens.Count == 0)
             {
                 continue;
@@ -142,7 +146,7 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
             var ordering = new Ordering(
                 [], KindOf(firsts[0][0], first), thens[0], KindOf(thens[0], then), spec.EffectiveKind(), source);
             var oneIsEnough = firsts.Count > 1 || spec is { HasRequireAll: true, RequireAll: false };
-            if (!spec.EffectiveSymmetrical() || ordering.IsRising)
+            if (!spec.EffectiveSymmetrical() || ordering.IsActivation)
             {
                 Add(ordering with { IsSymmetrical = spec.EffectiveSymmetrical() }, firsts, thens, oneIsEnough);
                 continue;
@@ -151,15 +155,15 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
             // Stops that are ordered both ways are an order of starts, read backwards.
             var back = ordering with
             {
-                FirstAction = Undoing(ordering.ThenAction),
-                ThenAction = Undoing(ordering.FirstAction),
+                FirstAction = InverseOf(ordering.ThenAction),
+                ThenAction = InverseOf(ordering.FirstAction),
             };
             foreach (var members in firsts)
             {
-                Add(back with { IsSymmetrical = back.IsRising }, [thens], members, false);
+                Add(back with { IsSymmetrical = back.IsActivation }, [thens], members, false);
             }
 
-            if (!back.IsRising)
+            if (!back.IsActivation)
             {
                 Add(ordering, firsts, thens, oneIsEnough);
             }
@@ -171,7 +175,7 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
         bool oneIsEnough)
     {
         var min = firsts[0][0].TopLevel == thens[0].TopLevel ? 0 : (int)(firsts[0][0].Clone?.Min ?? 0);
-        ordering = ordering with { Enough = ordering.IsRising ? Math.Max(min, oneIsEnough ? 1 : 0) : 0 };
+        ordering = ordering with { Enough = ordering.IsActivation ? Math.Max(min, oneIsEnough ? 1 : 0) : 0 };
         // A group runs when its last member does.
         foreach (var then in thens)
         {
@@ -197,8 +201,8 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
         }
     }
 
-    /// <summary>A member of a cloned group stands for the clone, but among the members themselves.</summary>
-    private IReadOnlyList<DeclaredResource> Meant(string name, string other) =>
+    /// <summary>A member of a cloned group stands for the whole clone, except in constraints between members.</summary>
+    private IReadOnlyList<DeclaredResource> Resolve(string name, string other) =>
         membersOf(name) is [{ Clone: not null } member]
             && (membersOf(other) is not [var peer, ..] || peer.TopLevel != member.TopLevel)
             ? member.TopLevel.Members : membersOf(name);
@@ -208,10 +212,10 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
 
     private static bool IsCritical(DeclaredResource resource) => !resource.Spec.HasCritical || resource.Spec.Critical;
 
-    private static Role RoleOf(DeclaredResource resource, Role said) =>
-        resource.IsPromotable && said is Role.Promoted or Role.Unpromoted ? said : Role.Started;
+    private static Role RoleOf(DeclaredResource resource, Role configured) =>
+        resource.IsPromotable && configured is Role.Promoted or Role.Unpromoted ? configured : Role.Started;
 
-    private static ActionKind KindOf(DeclaredResource resource, OrderAction said) => said switch
+    private static ActionKind KindOf(DeclaredResource resource, OrderAction configured) => configured switch
     {
         OrderAction.Promote when resource.IsPromotable => ActionKind.Promote,
         OrderAction.Demote when resource.IsPromotable => ActionKind.Demote,
@@ -219,7 +223,7 @@ internal sealed class ConstraintExpander(Func<string, IReadOnlyList<DeclaredReso
         _ => ActionKind.Start,
     };
 
-    private static ActionKind Undoing(ActionKind kind) => kind switch
+    private static ActionKind InverseOf(ActionKind kind) => kind switch
     {
         ActionKind.Start => ActionKind.Stop,
         ActionKind.Stop => ActionKind.Start,

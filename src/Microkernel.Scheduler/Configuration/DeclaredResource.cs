@@ -12,7 +12,10 @@ internal sealed class DeclaredResource
 
     public DeclaredResource(V1.Object declared, V1.Object? group, TopLevelResource topLevel, EffectiveCluster cluster)
     {
-        (Object, TopLevel, Name, _cluster) = (declared, topLevel, declared.Name(), cluster);
+        Object = declared;
+        TopLevel = topLevel;
+        Name = declared.Name();
+        _cluster = cluster;
         Managed = Spec.IsManaged(group?.Group, cluster);
         Stickiness = Spec.EffectiveStickiness(group?.Group, cluster);
         Priority = Spec.EffectivePriority(group?.Group);
@@ -72,12 +75,12 @@ internal sealed class DeclaredResource
     /// <summary>Gets or sets the orders in which it comes first.</summary>
     public Ordering[] Successors { get; set; } = [];
 
-    /// <summary>Makes one that stands for what runs and is no longer declared.</summary>
-    public static DeclaredResource Gone(string name, bool managed, EffectiveCluster cluster) => new TopLevelResource(
+    /// <summary>Creates the declaration of an orphan: a resource that runs and is no longer declared.</summary>
+    public static DeclaredResource Orphan(string name, bool managed, EffectiveCluster cluster) => new TopLevelResource(
         null, [new V1.Object { Metadata = new() { Name = name }, Resource = new() { Managed = managed } }],
         cluster).Members[0];
 
-    /// <summary>Tells what a failure leads to.</summary>
+    /// <summary>Returns the on-fail policy of an operation.</summary>
     /// <param name="failed">What failed.</param>
     /// <param name="promoted">Whether it was promoted then.</param>
     public OnFail OnFail(Operation failed, bool promoted)
@@ -86,9 +89,9 @@ internal sealed class DeclaredResource
         {
             // A monitor that is declared for one role says nothing of the others.
             var role = promoted ? Role.Promoted : Role.Unpromoted;
-            var said = Spec.Operations.Where(o => o.Operation == Operation.Monitor && (o.Role == role
+            var configured = Spec.Operations.Where(o => o.Operation == Operation.Monitor && (o.Role == role
                 || o.Role is Role.Unspecified or Role.Started)).MaxBy(o => o.Role == role)?.OnFail;
-            return said is null or V1.OnFail.Unspecified ? V1.OnFail.Restart : said.Value;
+            return configured is null or V1.OnFail.Unspecified ? V1.OnFail.Restart : configured.Value;
         }
 
         return Spec.OnFailOf(failed, _cluster);

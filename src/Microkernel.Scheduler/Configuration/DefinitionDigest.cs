@@ -4,7 +4,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Configuration;
 
-/// <summary>Tells whether a resource runs with the definition that is declared now.</summary>
+/// <summary>Shows whether a resource runs with the definition that is declared now.</summary>
 public static class DefinitionDigest
 {
     /// <summary>

@@ -15,7 +15,7 @@ internal sealed record Ordering(
     OrderKind Kind, string Source)
 {
     /// <summary>
-    /// Gets whether stops and demotions go the other way round; only of orders that are <see cref="IsRising"/>.
+    /// Gets whether stops and demotions go the other way round; only of orders that are <see cref="IsActivation"/>.
     /// </summary>
     public bool IsSymmetrical { get; init; }
 
@@ -24,12 +24,12 @@ internal sealed record Ordering(
 
     /// <summary>Gets whether both actions are starts or promotions. Only then does one resource need the other; any
     /// other order puts actions in sequence and causes none.</summary>
-    public bool IsRising => Kind != OrderKind.Serialize
+    public bool IsActivation => Kind != OrderKind.Serialize
         && FirstAction is ActionKind.Start or ActionKind.Promote
         && ThenAction is ActionKind.Start or ActionKind.Promote;
 
     /// <summary>Gets whether <see cref="Then"/> cannot begin without what goes first.</summary>
-    public bool IsNeed => IsRising && Kind == OrderKind.Mandatory;
+    public bool IsNeed => IsActivation && Kind == OrderKind.Mandatory;
 
     /// <summary>Gets whether <see cref="Then"/> cannot continue without it either.</summary>
     public bool IsDependency => IsNeed && IsSymmetrical;

@@ -22,6 +22,6 @@ internal sealed class TopLevelResource
     /// <summary>Gets the resources, in the group's order.</summary>
     public DeclaredResource[] Members { get; }
 
-    /// <summary>Gets what is declared of its instances; null where there is but one.</summary>
+    /// <summary>Gets its clone settings; null if it is no clone.</summary>
     public CloneSpec? Clone { get; }
 }

@@ -36,10 +36,16 @@ public static class PlanInputs
             },
         };
 
-        PlanInputResource Share(ResourceObservation seen) =>
-            (last.TryGetValue(seen.Resource, out var known) && known.Seen == seen
-                ? known
-                : last[seen.Resource] = (seen, Write(seen))).Written;
+        PlanInputResource Share(ResourceObservation seen)
+        {
+            if (!last.TryGetValue(seen.Resource, out var known) || known.Seen != seen)
+            {
+                known = (seen, Write(seen));
+                last[seen.Resource] = known;
+            }
+
+            return known.Written;
+        }
     }
 
     private static PlanInputNode Write(NodeObservation node, Func<ResourceObservation, PlanInputResource> of) => new()

@@ -9,10 +9,10 @@ public sealed record NodeObservation
     /// <summary>Gets the member number; lower ones win ties, then the name decides.</summary>
     public uint Id { get; init; }
 
-    /// <summary>Gets how it stands.</summary>
+    /// <summary>Gets its state.</summary>
     public required NodeCondition Condition { get; init; }
 
-    /// <summary>Gets why it stands so, for people; empty when nothing is to be said.</summary>
+    /// <summary>Gets the reason for its state, for people; it may be empty.</summary>
     public string Reason { get; init; } = "";
 
     /// <summary>Gets whether it is in standby: it runs nothing.</summary>
@@ -29,14 +29,16 @@ public sealed record NodeObservation
     /// <summary>Gets whether it is a witness: it never runs anything.</summary>
     public bool Witness { get; init; }
 
-    /// <summary>Gets the attributes that rules and constraints look at, declared or told by drivers.</summary>
+    /// <summary>Gets the attributes for rules and constraints, as declared or reported by drivers.</summary>
     public IReadOnlyDictionary<string, string> Attributes { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>Gets what it has for resources to use.</summary>
+    /// <summary>Gets the capacities that it offers to resources.</summary>
     public IReadOnlyDictionary<string, int> Capacity { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Gets whether the fence devices that have to let it in have done so since it booted; until then nothing
-    /// begins there.</summary>
+    /// <summary>
+    /// Gets whether all fence devices that must unfence it have done so since it booted. Until then nothing starts
+    /// there.
+    /// </summary>
     public bool Unfenced { get; init; } = true;
 
     /// <summary>Gets whether a fencing of it is under way.</summary>

@@ -16,8 +16,9 @@ public sealed record ResourceObservation
     /// </summary>
     public string Digest { get; init; } = "";
 
-    /// <summary>Gets the failures there since the last cleanup, of the definition with this <see cref="Digest"/>: who
-    /// starts it with another one starts counting again.</summary>
+    /// <summary>
+    /// Gets the number of failures there since the last cleanup. A start with another <see cref="Digest"/> resets it.
+    /// </summary>
     public int FailureCount { get; init; }
 
     /// <summary>Gets the last failure there; null when there is none.</summary>
@@ -37,10 +38,10 @@ public sealed record ResourceObservation
     /// <summary>Gets whether what failed there had the promoted role and may still have it.</summary>
     public bool MayBePromoted { get; init; }
 
-    /// <summary>Gets the worth of being promoted there, as its agent says; null when it does not.</summary>
+    /// <summary>Gets the promotion score that its agent reported there; null if there is none.</summary>
     public int? PromotionScore { get; init; }
 
-    /// <summary>Gets what it needs of a node, as its agent told there; null when it did not.</summary>
+    /// <summary>Gets the utilization that its agent reported there; null if there is none.</summary>
     public ReportedUtilization? Utilization { get; init; }
 
     /// <summary>Gets the node that it migrated to, as far as this node knows: until it is stopped here it is a
@@ -89,7 +90,7 @@ public sealed record ResourceObservation
 }
 
 /// <summary>What a resource needs of a node, as its agent reported.</summary>
-/// <param name="Digest">Digest of the definition that it was told for.</param>
+/// <param name="Digest">The digest of the definition for which it was reported.</param>
 /// <param name="Amounts">How much, by the names that nodes have capacities of.</param>
 public sealed record ReportedUtilization(string Digest, IReadOnlyDictionary<string, int> Amounts);
 
@@ -102,7 +103,7 @@ public enum ObservedState
     /// <summary>Not active.</summary>
     Stopped,
 
-    /// <summary>Active and well; of a promotable resource: not promoted.</summary>
+    /// <summary>Active and healthy, and not promoted.</summary>
     Started,
 
     /// <summary>Active and promoted.</summary>

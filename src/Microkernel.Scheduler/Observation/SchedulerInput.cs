@@ -21,9 +21,9 @@ public sealed record SchedulerInput
     /// <summary>Gets every node of the cluster with what was seen on it; their order does not matter.</summary>
     public required IReadOnlyList<NodeObservation> Nodes { get; init; }
 
-    /// <summary>Gets the wishes to move that are not fulfilled yet; their order does not matter.</summary>
+    /// <summary>Gets the move requests that are not fulfilled yet; their order does not matter.</summary>
     public IReadOnlyList<RequestedMove> Moves { get; init; } = [];
 
-    /// <summary>Gets the actions that cannot be ordered now; their order does not matter.</summary>
+    /// <summary>Gets the actions that cannot be dispatched now; their order does not matter.</summary>
     public IReadOnlyList<Hold> Holds { get; init; } = [];
 }

@@ -20,19 +20,22 @@ internal sealed class CandidateFinder(ClusterState state)
 
     public CandidateNodes ToRun(Instance instance)
     {
-        var (declared, located, steady) = (instance.Declared, LocatedOf(instance.Resource), instance.Steady);
-        var (bans, precarious) = (NodeReasons.None, NodeSet.None);
-        if (instance.Halt is { } halt)
+        var declared = instance.Declared;
+        var located = LocatedOf(instance.Resource);
+        var steady = instance.Steady;
+        var bans = NodeReasons.None;
+        var cannotRestartOn = NodeSet.None;
+        if (instance.StopReason is { } stopReason)
         {
-            bans = bans.With(NodeSet.All, halt);
+            bans = bans.With(NodeSet.All, stopReason);
         }
 
         bans = bans.With(instance.Frozen, NodeSet.All).With(instance.Bans, NodeSet.All).With(located.Bans, NodeSet.All);
-        // Without a quorum what runs may continue, also on another node, but nothing is added to it.
+        // Without quorum, a running resource may continue or move, but no further resource starts.
         if (!state.MayAct && declared.Spec.Requires != Requires.Nothing
-            && (declared.Clone is not null || instance.Home.IsEmpty))
+            && (declared.Clone is not null || instance.StickyOn.IsEmpty))
         {
-            bans = bans.With(NodeSet.All - instance.Home, new Reason(ReasonKind.NoQuorum));
+            bans = bans.With(NodeSet.All - instance.StickyOn, new Reason(ReasonKind.NoQuorum));
         }
 
         foreach (var node in state.Usable - bans.Nodes)
@@ -42,23 +45,24 @@ internal sealed class CandidateFinder(ClusterState state)
                 continue;
             }
 
-            precarious |= NodeSet.Of(node);
-            if (ScoreOfTopLevel(instance, node) is < 0 and var score)
+            cannotRestartOn |= NodeSet.Of(node);
+            var score = ScoreOfTopLevel(instance, node);
+            if (score < 0)
             {
                 bans = bans.With(node, new Reason(ReasonKind.BelowZero) { Number = score });
             }
         }
 
-        bans = bans.With(instance.Closed, NodeSet.All - steady);
-        precarious |= instance.Closed.Nodes;
-        foreach (var (elsewhere, reason) in AwayFromHeldFollowers(instance, false))
+        bans = bans.With(instance.StartBans, NodeSet.All - steady);
+        cannotRestartOn |= instance.StartBans.Nodes;
+        foreach (var (elsewhere, reason) in AwayFromPinnedFollowers(instance, false))
         {
-            Close(elsewhere, reason);
+            BanStart(elsewhere, reason);
         }
 
         if (instance.StartWaits is { } waits)
         {
-            Close(instance.CanMigrate ? steady : NodeSet.All, waits);
+            BanStart(instance.CanMigrate ? steady : NodeSet.All, waits);
         }
 
         if (steady.Any || declared.Spec.Requires == Requires.Unfencing)
@@ -67,10 +71,16 @@ internal sealed class CandidateFinder(ClusterState state)
         }
 
         Prefer(NodeSet.Of(instance.Destination), ReasonKind.MigratesElsewhere);
-        return new CandidateNodes(state.Usable - bans.Nodes, bans, located.Scores) { Precarious = precarious };
+        return new CandidateNodes(state.Usable - bans.Nodes, bans, located.Scores)
+        {
+            CannotRestartOn = cannotRestartOn,
+        };
 
-        void Close(NodeSet nodes, Reason reason) =>
-            (bans, precarious) = (bans.With(nodes - steady, reason), precarious | nodes);
+        void BanStart(NodeSet nodes, Reason reason)
+        {
+            bans = bans.With(nodes - steady, reason);
+            cannotRestartOn |= nodes;
+        }
 
         void Prefer(NodeSet nodes, ReasonKind others)
         {
@@ -84,9 +94,10 @@ internal sealed class CandidateFinder(ClusterState state)
     /// <summary>The members of a group are promoted together: their scores count as one, for the first.</summary>
     public CandidateNodes ToPromote(Instance instance, CandidateNodes run)
     {
-        var (declared, promoted) = (instance.Declared, instance.SteadyPromoted);
+        var declared = instance.Declared;
+        var promoted = instance.SteadyPromoted;
         var bans = NodeReasons.None.With(instance.Frozen, NodeSet.All)
-            .With(instance.Held - instance.Well, new Reason(ReasonKind.FailedAndHeld));
+            .With(instance.Pinned - instance.HealthyOn, new Reason(ReasonKind.FailedAndPinned));
         if (declared.StaysUnpromoted)
         {
             bans = bans.With(NodeSet.All, new Reason(ReasonKind.StaysUnpromoted));
@@ -104,69 +115,74 @@ internal sealed class CandidateFinder(ClusterState state)
             bans = bans.With(NodeSet.All - promoted, new Reason(ReasonKind.Forming));
         }
 
-        foreach (var hidden in instance.Resource.Instances.Select(sibling => sibling.Hidden).OfType<Reason>())
+        foreach (var hidden in instance.Resource.Instances.Select(sibling => sibling.MayRunUnseen).OfType<Reason>())
         {
             bans = bans.With(NodeSet.All - promoted, hidden);
         }
 
         bans = bans.With(instance.RoleBans, NodeSet.All).With(LocatedOf(instance.Resource).RoleBans, NodeSet.All);
-        foreach (var (elsewhere, reason) in AwayFromHeldFollowers(instance, true))
+        foreach (var (elsewhere, reason) in AwayFromPinnedFollowers(instance, true))
         {
             bans = bans.With(elsewhere - promoted, reason);
         }
 
-        var (scores, reported, precarious) = (new int[state.Nodes.Length], new int[state.Nodes.Length], NodeSet.None);
+        var scores = new int[state.Nodes.Length];
+        var reported = new int[state.Nodes.Length];
+        var cannotRestartOn = NodeSet.None;
         foreach (var node in declared == declared.TopLevel.Members[0] ? state.Usable : NodeSet.None)
         {
-            var (said, located) = ((int?)null, 0);
+            int? agentScore = null;
+            var located = 0;
             foreach (var member in declared.TopLevel.Members.Select(member => state.TiedTo(instance, member)[0]))
             {
                 located = Scores.Add(located, LocatedOf(member.Resource).RoleScores[node]);
-                if (member.Noted.Has(node) && member.On(node).PromotionScore is { } score)
+                if (member.RecordedOn.Has(node) && member.On(node).PromotionScore is { } score)
                 {
-                    said = Scores.Add(said ?? 0, score);
+                    agentScore = Scores.Add(agentScore ?? 0, score);
                 }
             }
 
-            var sum = Scores.Add(said ?? -1, located);
-            if (said is null && sum == -1 && promoted.Has(node) && IsRoleColocated(declared))
+            var sum = Scores.Add(agentScore ?? -1, located);
+            if (agentScore is null && sum == -1 && promoted.Has(node) && IsRoleColocated(declared))
             {
-                precarious |= NodeSet.Of(node);
+                cannotRestartOn |= NodeSet.Of(node);
             }
             else if (sum < 0)
             {
-                bans = bans.With(node, new Reason(
-                    said is null ? ReasonKind.NoPromotionScore : ReasonKind.PromotionBelowZero)
-                { Number = sum });
+                var kind = agentScore is null ? ReasonKind.NoPromotionScore : ReasonKind.PromotionBelowZero;
+                bans = bans.With(node, new Reason(kind) { Number = sum });
             }
 
             // INFINITY for the role outweighs INFINITY for running; among nodes that have only that, the agent decides.
-            (scores[node], reported[node]) =
-                ((sum < Scores.Infinity ? sum : 2 * sum) + run.Scores[node], sum - located);
+            scores[node] = (sum < Scores.Infinity ? sum : 2 * sum) + run.Scores[node];
+            reported[node] = sum - located;
         }
 
-        return new CandidateNodes(((run.Allowed | instance.Held) & state.Usable) - bans.Nodes, bans, scores)
+        return new CandidateNodes(((run.Allowed | instance.Pinned) & state.Usable) - bans.Nodes, bans, scores)
         {
-            Precarious = precarious,
+            CannotRestartOn = cannotRestartOn,
             Reported = reported,
             RoleStickiness = RoleStickiness(declared),
         };
     }
 
-    /// <summary>What is left alone cannot follow, so what it must be with begins only where it is.</summary>
-    private IEnumerable<(NodeSet Elsewhere, Reason Reason)> AwayFromHeldFollowers(Instance instance, bool isRole) =>
+    /// <summary>
+    /// An unmanaged resource cannot move, so a resource that it is colocated with may start only on its node.
+    /// </summary>
+    private IEnumerable<(NodeSet Elsewhere, Reason Reason)> AwayFromPinnedFollowers(Instance instance, bool isRole) =>
         instance.Declared.Followers.Length == 0 || (isRole ? instance.Resource.PromotedMax : instance.Resource.Max) > 1
             ? [] :
         from link in instance.Declared.Followers
-        where link.IsTogether && link.LeaderRole == Role.Promoted == isRole
+        where link.IsTogether && link.LeaderIsRole == isRole
         from follower in state[link.Follower].Instances
-        let held = link.FollowerRole == Role.Promoted ? follower.HeldPromoted : follower.Held
-        where held.Any
-        select (NodeSet.All - state.EquivalenceOf(link).Around(held), new Reason(
-            ReasonKind.HeldFollower, follower.Name, Constraint: link.Source));
+        let pinned = link.FollowerIsRole ? follower.PinnedPromoted : follower.Pinned
+        where pinned.Any
+        select (NodeSet.All - state.EquivalenceOf(link).Around(pinned), new Reason(
+            ReasonKind.PinnedFollower, follower.Name, Constraint: link.Source));
 
     /// <summary>
-    /// A group is below zero only as a whole, with what colocations may add and the stickiness of all that would leave.
+    /// A negative score bans a node only if the total is negative: that of the whole group, its optional colocations,
+    /// and the stickiness of all resources that would have to leave with it.
     /// </summary>
     private int ScoreOfTopLevel(Instance instance, int node)
     {
@@ -179,10 +195,11 @@ internal sealed class CandidateFinder(ClusterState state)
             score = Scores.Add(score, LocationsOf(DependentsOf(instance.Declared), node));
         }
 
-        var (open, met) = (new Queue<Instance>([instance]), new HashSet<Instance>());
+        var open = new Queue<Instance>([instance]);
+        var visited = new HashSet<Instance>();
         while (score < 0 && open.TryDequeue(out var next))
         {
-            if (!next.Steady.Has(node) || (next != instance && next.Leaving.Has(node)) || !met.Add(next))
+            if (!next.Steady.Has(node) || (next != instance && next.Correction.Leaves.Has(node)) || !visited.Add(next))
             {
                 continue;
             }
@@ -198,7 +215,7 @@ internal sealed class CandidateFinder(ClusterState state)
             {
                 foreach (var follower in state.TiedTo(next, link.Follower))
                 {
-                    if (follower.Halt is null
+                    if (follower.StopReason is null
                         && !(follower.Bans.Nodes | LocatedOf(follower.Resource).Bans.Nodes).Has(node))
                     {
                         open.Enqueue(follower);
@@ -221,12 +238,14 @@ internal sealed class CandidateFinder(ClusterState state)
     /// </summary>
     private static List<DeclaredResource> DependentsOf(DeclaredResource declared)
     {
-        var (all, met) = (declared.TopLevel.Members.ToList(), declared.TopLevel.Members.ToHashSet());
+        var all = declared.TopLevel.Members.ToList();
+        var visited = declared.TopLevel.Members.ToHashSet();
         for (var i = 0; i < all.Count; i++)
         {
             foreach (var link in all[i].Followers)
             {
-                if (link is { IsTogether: true, LeaderRole: Role.Started, Influence: true } && met.Add(link.Follower))
+                if (link is { IsTogether: true, LeaderRole: Role.Started, Influence: true }
+                    && visited.Add(link.Follower))
                 {
                     all.Add(link.Follower);
                 }
@@ -240,7 +259,7 @@ internal sealed class CandidateFinder(ClusterState state)
         resources.Aggregate(0, (sum, one) => Scores.Add(sum, Math.Max(0, LocatedOf(state[one]).Scores[node])));
 
     /// <summary>
-    /// The promoted role is as sticky as what depends on its clone, and stays where that prefers to be.
+    /// The promoted role inherits the stickiness and the location preferences of its clone's dependents.
     /// </summary>
     private int[]? RoleStickiness(DeclaredResource declared)
     {
@@ -254,18 +273,25 @@ internal sealed class CandidateFinder(ClusterState state)
         return Array.ConvertAll(state.Nodes, node => Scores.Add(stickiness, LocationsOf(dependents, node.Index)));
     }
 
-    /// <summary>Nodes are worth the same to all resources that say nothing of them.</summary>
-    private Located LocatedOf(Resource resource) =>
-        resource.Declared is { Locations: [], Spec.AllowUnhealthyNodes: false }
-            ? _plain ??= Locate(resource.Declared) : _located[resource.Index] ??= Locate(resource.Declared);
+    /// <summary>Resources without locations share one result.</summary>
+    private Located LocatedOf(Resource resource)
+    {
+        if (resource.Declared is { Locations: [], Spec.AllowUnhealthyNodes: false })
+        {
+            return _plain ??= Locate(resource.Declared);
+        }
+
+        return _located[resource.Index] ??= Locate(resource.Declared);
+    }
 
     private Located Locate(DeclaredResource declared)
     {
         var health = declared.Spec.AllowUnhealthyNodes ? _zeros : _health;
-        var (scores, roleScores) = declared.Locations.Length == 0
-            ? (health, _zeros)
-            : ((int[])health.Clone(), new int[health.Length]);
-        var (bans, roleBans, named) = (NodeReasons.None, NodeReasons.None, NodeSet.None);
+        var scores = declared.Locations.Length == 0 ? health : (int[])health.Clone();
+        var roleScores = declared.Locations.Length == 0 ? _zeros : new int[health.Length];
+        var bans = NodeReasons.None;
+        var roleBans = NodeReasons.None;
+        var named = NodeSet.None;
         foreach (var (location, counts) in declared.Locations)
         {
             foreach (var node in state.Nodes)
@@ -294,9 +320,14 @@ internal sealed class CandidateFinder(ClusterState state)
                     }
 
                     var ban = new Reason(ReasonKind.Location, Constraint: location.Name());
-                    (bans, roleBans) = isForRole
-                        ? (bans, roleBans.With(node.Index, ban))
-                        : (bans.With(node.Index, ban), roleBans);
+                    if (isForRole)
+                    {
+                        roleBans = roleBans.With(node.Index, ban);
+                    }
+                    else
+                    {
+                        bans = bans.With(node.Index, ban);
+                    }
                 }
             }
         }
@@ -305,9 +336,8 @@ internal sealed class CandidateFinder(ClusterState state)
         {
             if (scores[node] <= Scores.MinusInfinity)
             {
-                bans = bans.With(node, new Reason(
-                    health[node] < 0 ? ReasonKind.Unhealthy : ReasonKind.BelowZero)
-                { Number = scores[node] });
+                var kind = health[node] < 0 ? ReasonKind.Unhealthy : ReasonKind.BelowZero;
+                bans = bans.With(node, new Reason(kind) { Number = scores[node] });
             }
         }
 

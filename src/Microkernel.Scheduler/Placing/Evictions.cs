@@ -9,30 +9,32 @@ namespace Microkernel.Scheduling.Placing;
 internal static class Evictions
 {
     /// <summary>
-    /// So many families of a node are tried, and more of a lower priority until they would leave enough room.
+    /// This many placement groups of a node are tried, and more of a lower priority until they would free enough
+    /// capacity.
     /// </summary>
     private const int Neighbours = 6;
 
     /// <summary>Returns whether anything was improved.</summary>
-    /// <param name="optimizer">What searches.</param>
-    /// <param name="placementGroups">All families of a problem, the most urgent first.</param>
-    public static bool MakeRoom(Optimizer optimizer, List<PlacementGroup> placementGroups)
+    /// <param name="optimizer">Runs the searches.</param>
+    /// <param name="groups">All placement groups of a problem, the most urgent first.</param>
+    public static bool MakeRoom(Optimizer optimizer, List<PlacementGroup> groups)
     {
-        var (search, improved) = (optimizer.Board, false);
-        var residents = Enumerable.Reverse(placementGroups).SelectMany(placementGroup => placementGroup.Choices
+        var search = optimizer.State;
+        var improved = false;
+        var residents = Enumerable.Reverse(groups).SelectMany(group => group.Choices
             .Where(choice => choice.Needs is not null && choice.Best >= 0)
-            .Select(choice => (choice.Best, Family: placementGroup)).Distinct())
-            .ToLookup(one => one.Best, one => one.Family);
-        foreach (var placementGroup in placementGroups.Where(
-            placementGroup => placementGroup.Choices.Exists(choice => choice.Needs is not null)))
+            .Select(choice => (choice.Best, Group: group)).Distinct())
+            .ToLookup(one => one.Best, one => one.Group);
+        foreach (var group in groups.Where(
+            group => group.Choices.Exists(choice => choice.Needs is not null)))
         {
-            var wanted = placementGroup.Choices.Where(choice => choice.Best < 0)
+            var wanted = group.Choices.Where(choice => choice.Best < 0)
                 .Aggregate(NodeSet.None, (nodes, choice) => nodes | choice.Allowed);
-            while (wanted.Any && !placementGroup.Goals.TrueForAll(goal => goal.IsMet))
+            while (wanted.Any && !group.Goals.TrueForAll(goal => goal.IsMet))
             {
-                var node = search.BestOf(placementGroup.Choices[0], wanted);
+                var node = search.BestOf(group.Choices[0], wanted);
                 wanted -= NodeSet.Of(node);
-                if (Neighbourhood(optimizer, placementGroup, node, residents[node]) is { Count: > 1 } some)
+                if (Neighbourhood(optimizer, group, node, residents[node]) is { Count: > 1 } some)
                 {
                     improved |= optimizer.Improve(some);
                 }
@@ -43,17 +45,17 @@ internal static class Evictions
     }
 
     private static List<PlacementGroup> Neighbourhood(
-        Optimizer optimizer, PlacementGroup placementGroup, int node, IEnumerable<PlacementGroup> residents)
+        Optimizer optimizer, PlacementGroup group, int node, IEnumerable<PlacementGroup> residents)
     {
-        var needy = placementGroup.Choices.FindAll(choice => choice.Needs is not null);
-        var missing = new int[needy[0].Needs!.Length];
-        Add(needy.Where(choice => choice.Best != node && choice.Allowed.Has(node)), 1);
-        List<PlacementGroup> some = [placementGroup];
-        foreach (var other in residents.Where(other => other != placementGroup))
+        var consumers = group.Choices.FindAll(choice => choice.Needs is not null);
+        var missing = new int[consumers[0].Needs!.Length];
+        Add(consumers.Where(choice => choice.Best != node && choice.Allowed.Has(node)), 1);
+        List<PlacementGroup> some = [group];
+        foreach (var other in residents.Where(other => other != group))
         {
-            var yields = Ranking.PriorityOf(other.Urgency) < Ranking.PriorityOf(placementGroup.Urgency)
-                && optimizer.Board.Lack(missing, node) >= 0;
-            // Priorities hold however much was searched before.
+            var yields = Ranking.PriorityOf(other.Urgency) < Ranking.PriorityOf(group.Urgency)
+                && optimizer.State.Lack(missing, node) >= 0;
+            // Priorities are respected even when the search budget is spent.
             if (!yields && (some.Count > Neighbours || optimizer.IsSpent))
             {
                 break;

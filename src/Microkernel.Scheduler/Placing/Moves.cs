@@ -19,7 +19,7 @@ internal sealed class Moves(TargetPlacement target)
 
     private ClusterState State => target.State;
 
-    /// <summary>Tells whether a granted move takes a party away from a node.</summary>
+    /// <summary>Returns whether a granted move takes a resource or its role away from a node.</summary>
     public bool TakesFrom(ChoiceSet choiceSet, int node) =>
         _granted.TryGetValue(choiceSet, out var wanted) && !wanted.Has(node);
 
@@ -32,13 +32,14 @@ internal sealed class Moves(TargetPlacement target)
             return;
         }
 
-        var (resource, isRole) = (State[first], first.IsPromotable);
+        var resource = State[first];
+        var isRole = first.IsPromotable;
         var wanted = request.To is null ? NodeSet.All - NodeSet.Of(State.NodeNamed(request.AwayFrom)?.Index ?? -1)
             : NodeSet.Of(State.NodeNamed(request.To)?.Index ?? -1);
-        // A copy that has failed still has the promotion score of before; a role that is well is not given up for it.
+        // A failed copy still has its old promotion score, so a healthy promoted copy is not demoted for it.
         var copies = members.SelectMany(member => State[member].Instances)
             .Where(_ => isRole && resource.Instances.Any(instance => instance.SteadyPromoted.Any)).ToList();
-        var fit = copies.Aggregate(wanted, (nodes, instance) => nodes - (instance.Restarts.Nodes - instance.Well));
+        var fit = copies.Aggregate(wanted, (nodes, instance) => nodes - (instance.Restarts.Nodes - instance.HealthyOn));
         var refusal = first.Clone is not null && !isRole ? new Reason(ReasonKind.CloneHasNoPlace)
             : wanted.IsEmpty ? new Reason(ReasonKind.NoSuchNode)
             : fit.IsEmpty ? copies.Select(instance => instance.Restarts.At(State.Nodes[wanted.First]))
@@ -48,7 +49,7 @@ internal sealed class Moves(TargetPlacement target)
             && resource.Instances.Any(instance => Settled(instance, isRole).Meets(wanted))
             && (request.To is not null || resource.Instances.All(
                 instance => ((isRole ? instance.Promoted : instance.Active) - wanted).IsEmpty));
-        // The wish has to last until the last member is there, or that would stay behind or pull the others back.
+        // The request lasts until the last member has arrived, which would else stay behind or pull the others back.
         var haveArrived = members.SelectMany(member => State[member].Instances).All(instance =>
             (target.NodesOf(instance, isRole) - Settled(instance, isRole)).IsEmpty && instance.MigratedFrom < 0);
         if (isThere && (refusal is not null || haveArrived))
@@ -65,15 +66,15 @@ internal sealed class Moves(TargetPlacement target)
         ? instance.SteadyPromoted - instance.Pending(ActionKind.Promote)
         : instance.Steady - instance.Pending(ActionKind.Start) - NodeSet.Of(instance.Destination);
 
-    /// <summary>Places a party on some nodes and leaves it so; or returns why not, and leaves all as it was.</summary>
+    /// <summary>Restricts a choice set to some nodes, or returns why that is refused and changes nothing.</summary>
     private Reason? Try(ChoiceSet choiceSet, bool isRole, NodeSet wanted, bool isAway)
     {
         var problem = target.Model.ProblemOf(choiceSet.Resource);
-        var free = choiceSet.Choices.FindAll(choice => !choice.IsHeld);
+        var free = choiceSet.Choices.FindAll(choice => !choice.IsPinned);
         var bound = isAway ? free : [.. free.Where(choice => choice.Allowed.Meets(wanted))
             .OrderByDescending(choice => target.NodesOf(choice.Instance, false).Meets(wanted)).Take(1)];
-        var (before, counts) =
-            (problem.Save(), problem.Families.SelectMany(f => f.ChoiceSets).ToDictionary(p => p, p => p.PlacedCount));
+        var before = problem.Save();
+        var counts = problem.Groups.SelectMany(f => f.ChoiceSets).ToDictionary(p => p, p => p.PlacedCount);
         Reason? refusal = null;
         problem.Supposing(() =>
         {
@@ -88,10 +89,11 @@ internal sealed class Moves(TargetPlacement target)
             problem.Supposing(() =>
             {
                 problem.Arrive();
-                // Agents give the promoted instance their highest score, so those of today say nothing about then.
+                // Agents give the promoted instance their highest score, so the reported scores will change with the
+                // move.
                 foreach (var choice in free)
                 {
-                    if (target.Model.OptionsOf(choice.Instance, isRole).Reported is { } reported)
+                    if (target.Model.CandidatesOf(choice.Instance, isRole).Reported is { } reported)
                     {
                         choice.NodeScores = [.. choice.NodeScores.Zip(reported, (score, part) => score - part)];
                     }
@@ -101,9 +103,10 @@ internal sealed class Moves(TargetPlacement target)
                 Solve();
                 if (!IsGranted())
                 {
-                    refusal = new Reason(
-                        ReasonKind.WouldGoBack, Node: State.NamesOf(choiceSet.Placed))
-                    { Text = State.NamesOf(placed) };
+                    refusal = new Reason(ReasonKind.WouldGoBack, Node: State.NamesOf(choiceSet.Placed))
+                    {
+                        Text = State.NamesOf(placed),
+                    };
                 }
             });
         }
@@ -114,10 +117,11 @@ internal sealed class Moves(TargetPlacement target)
             return refusal;
         }
 
-        // Later wishes and explanations start from this one.
+        // Later requests and explanations build on this move.
         foreach (var choice in bound)
         {
-            (choice.Allowed, choice.IsUrged) = (choice.Allowed & wanted, bound.Count == 1);
+            choice.Allowed &= wanted;
+            choice.IsRequested = bound.Count == 1;
         }
 
         if (isAway || choiceSet.Max == 1)
@@ -133,7 +137,8 @@ internal sealed class Moves(TargetPlacement target)
         {
             foreach (var choice in bound)
             {
-                (choice.Allowed, choice.IsUrged) = (choice.Allowed & wanted, bound.Count == 1);
+                choice.Allowed &= wanted;
+                choice.IsRequested = bound.Count == 1;
             }
 
             Solve();
@@ -147,14 +152,14 @@ internal sealed class Moves(TargetPlacement target)
     }
 
     /// <summary>
-    /// Returns what would run without the move and not with it: of its own family, or of what runs now.
+    /// Returns a resource that could not run after the move: one of its placement group, or one that runs now.
     /// </summary>
     private Reason? Loss(ChoiceSet moved, Dictionary<ChoiceSet, int> counts)
     {
-        var placementGroup = target.Model.FamilyOf(moved.Resource);
+        var group = target.Model.GroupOf(moved.Resource);
         var lost = counts.Where(count => count.Key.PlacedCount < count.Value).Select(count => count.Key)
-            .Where(choiceSet => placementGroup.ChoiceSets.Contains(choiceSet)
-                || choiceSet.Choices.Exists(choice => choice.Home.Any)).MinBy(choiceSet => choiceSet.Position);
+            .Where(choiceSet => group.ChoiceSets.Contains(choiceSet)
+                || choiceSet.Choices.Exists(choice => choice.StickyOn.Any)).MinBy(choiceSet => choiceSet.Position);
         if (lost?.Choices.Find(choice => choice.Best < 0) is not { } choice)
         {
             return null;

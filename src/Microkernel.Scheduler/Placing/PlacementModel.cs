@@ -5,33 +5,38 @@ using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Placing;
 
-/// <summary>A status as choices, the rules between them, and the separate problems that these make.</summary>
+/// <summary>The cluster's state as choices, the rules between them, and the independent problems they form.</summary>
 internal sealed class PlacementModel
 {
     private readonly ClusterState _state;
     private readonly Optimizer _optimizer;
     private readonly CandidateNodes[] _candidates;
-    private readonly CandidateNodes?[] _roleOptions;
+    private readonly CandidateNodes?[] _roleCandidates;
     private readonly ChoiceSet[] _choiceSets;
     private readonly ChoiceSet?[] _roleChoiceSets;
     private readonly PlacementProblem?[] _problems;
-    private readonly PlacementGroup?[] _placementGroups;
+    private readonly PlacementGroup?[] _groups;
     private int _choices;
 
     public PlacementModel(ClusterState state, Optimizer optimizer)
     {
-        var (candidateFinder, count) = (new CandidateFinder(state), state.Resources.Count);
-        (_state, _optimizer) = (state, optimizer);
-        (_candidates, _roleOptions) =
-            (new CandidateNodes[state.Instances.Count], new CandidateNodes?[state.Instances.Count]);
-        (_choiceSets, _roleChoiceSets, _problems, _placementGroups) =
-            (new ChoiceSet[count], new ChoiceSet?[count], new PlacementProblem?[count], new PlacementGroup?[count]);
+        var candidateFinder = new CandidateFinder(state);
+        var count = state.Resources.Count;
+        _state = state;
+        _optimizer = optimizer;
+        _candidates = new CandidateNodes[state.Instances.Count];
+        _roleCandidates = new CandidateNodes?[state.Instances.Count];
+        _choiceSets = new ChoiceSet[count];
+        _roleChoiceSets = new ChoiceSet?[count];
+        _problems = new PlacementProblem?[count];
+        _groups = new PlacementGroup?[count];
         foreach (var instance in state.Instances)
         {
-            var run = _candidates[instance.Index] = candidateFinder.ToRun(instance);
+            var run = candidateFinder.ToRun(instance);
+            _candidates[instance.Index] = run;
             if (instance.Declared.IsPromotable)
             {
-                _roleOptions[instance.Index] = candidateFinder.ToPromote(instance, run);
+                _roleCandidates[instance.Index] = candidateFinder.ToPromote(instance, run);
             }
         }
 
@@ -65,7 +70,7 @@ internal sealed class PlacementModel
         {
             foreach (var choice in choiceSet.Choices)
             {
-                _optimizer.Board.Place(choice, (choice.Home & choice.Allowed).First);
+                _optimizer.State.Place(choice, (choice.StickyOn & choice.Allowed).First);
             }
         }
 
@@ -74,26 +79,28 @@ internal sealed class PlacementModel
         {
             if (_problems[choiceSet.Resource.Index] is not { } problem)
             {
-                _optimizer.Board.PlaceAlone(choiceSet.Choices[0]);
+                _optimizer.State.PlaceAlone(choiceSet.Choices[0]);
             }
-            else if (problem.Families[0].ChoiceSets[0] == choiceSet)
+            else if (problem.Groups[0].ChoiceSets[0] == choiceSet)
             {
                 problem.Solve();
             }
         }
     }
 
-    public CandidateNodes OptionsOf(Instance instance, bool isRole) =>
-        isRole ? _roleOptions[instance.Index]! : _candidates[instance.Index];
+    public CandidateNodes CandidatesOf(Instance instance, bool isRole) =>
+        isRole ? _roleCandidates[instance.Index]! : _candidates[instance.Index];
 
     public ChoiceSet ChoiceSetOf(Resource resource, bool isRole) =>
         isRole ? _roleChoiceSets[resource.Index]! : _choiceSets[resource.Index];
 
-    public ChoiceSet ChoiceSetOf(Instance instance, bool isRole) =>
-        ChoiceSetOf(instance.Resource, isRole) is var all && instance.Resource.IsUnique
-            ? all.PartOf(instance) : all;
+    public ChoiceSet ChoiceSetOf(Instance instance, bool isRole)
+    {
+        var all = ChoiceSetOf(instance.Resource, isRole);
+        return instance.Resource.IsUnique ? all.PartOf(instance) : all;
+    }
 
-    /// <summary>Returns the party that a constraint on an instance means by a resource in a role.</summary>
+    /// <summary>Returns the choices that a constraint on an instance refers to by a resource and a role.</summary>
     public ChoiceSet ChoiceSetOf(Instance? from, DeclaredResource resource, Role role)
     {
         var own = from is { Resource.IsUnique: true } && from.Declared.TopLevel == resource.TopLevel
@@ -106,7 +113,7 @@ internal sealed class PlacementModel
         ChoiceSet Of(bool isRole) => own is null ? ChoiceSetOf(_state[resource], isRole) : ChoiceSetOf(own, isRole);
     }
 
-    /// <summary>Returns the party that has to be there for what comes second in an order.</summary>
+    /// <summary>Returns the choices on which the second resource of an ordering depends.</summary>
     public ChoiceSet FirstsOf(Instance? from, Ordering ordering)
     {
         var firsts = ordering.Firsts.Select(first =>
@@ -122,14 +129,15 @@ internal sealed class PlacementModel
     {
         if (_problems[resource.Index] is not { } problem)
         {
-            Enter(resource.Index, problem = new PlacementProblem(_optimizer), null, resource.Index);
+            problem = new PlacementProblem(_optimizer);
+            Enter(resource.Index, problem, null, resource.Index);
         }
 
         return problem;
     }
 
-    public PlacementGroup FamilyOf(Resource resource) =>
-        _placementGroups[resource.Index] ?? ProblemOf(resource).Families[0];
+    public PlacementGroup GroupOf(Resource resource) =>
+        _groups[resource.Index] ?? ProblemOf(resource).Groups[0];
 
     private static T Added<T>(List<T> list, T item)
     {
@@ -138,44 +146,46 @@ internal sealed class PlacementModel
     }
 
     /// <summary>
-    /// What is on one node at most is one choice among nodes; any other clone is a yes or no for each node.
+    /// A resource or role with one copy is one choice among nodes. Any other clone has a yes-or-no choice for each
+    /// node.
     /// </summary>
     private ChoiceSet Choose(Resource resource, bool isRole)
     {
         var choiceSet = new ChoiceSet(resource, isRole);
         foreach (var instance in resource.Instances)
         {
-            var (candidates, held) = (OptionsOf(instance, isRole), isRole ? instance.HeldPromoted : instance.Held);
-            var home = isRole ? instance.Promoted & instance.Home : instance.Home;
-            foreach (var node in held)
+            var candidates = CandidatesOf(instance, isRole);
+            var pinned = isRole ? instance.PinnedPromoted : instance.Pinned;
+            var stickyOn = isRole ? instance.Promoted & instance.StickyOn : instance.StickyOn;
+            foreach (var node in pinned)
             {
-                Add(NodeSet.Of(node), NodeSet.Of(node), isHeld: true);
+                Add(NodeSet.Of(node), NodeSet.Of(node), isPinned: true);
             }
 
             if (resource.IsAnonymous && choiceSet.Max > 1)
             {
-                foreach (var node in candidates.Allowed - held)
+                foreach (var node in candidates.Allowed - pinned)
                 {
-                    Add(NodeSet.Of(node), home & NodeSet.Of(node), isHeld: false);
+                    Add(NodeSet.Of(node), stickyOn & NodeSet.Of(node), isPinned: false);
                 }
             }
-            else if (held.IsEmpty && choiceSet.Max > 0 && choiceSet.NodeMax > 0)
+            else if (pinned.IsEmpty && choiceSet.Max > 0 && choiceSet.NodeMax > 0)
             {
-                Add(candidates.Allowed, home, isHeld: false);
+                Add(candidates.Allowed, stickyOn, isPinned: false);
             }
 
-            void Add(NodeSet allowed, NodeSet at, bool isHeld) =>
+            void Add(NodeSet allowed, NodeSet at, bool isPinned) =>
                 choiceSet.Choices.Add(new Choice(_choices++, instance, isRole, choiceSet)
                 {
                     Allowed = allowed,
-                    Home = at,
+                    StickyOn = at,
                     NodeScores = candidates.Scores,
                     RoleStickiness = candidates.RoleStickiness,
-                    IsHeld = isHeld,
+                    IsPinned = isPinned,
                 });
         }
 
-        // An instance that is held on two nodes does not take the place of another.
+        // An instance that is pinned on two nodes does not take the place of another.
         if (resource.IsUnique && !isRole)
         {
             choiceSet.Max = Math.Max(choiceSet.Max, choiceSet.Choices.Count);
@@ -192,16 +202,18 @@ internal sealed class PlacementModel
     private void Separate()
     {
         var count = _state.Resources.Count;
-        var (families, blocks, problems) = (new DisjointSets(count), new DisjointSets(count), new DisjointSets(count));
+        var groups = new DisjointSets(count);
+        var blocks = new DisjointSets(count);
+        var problems = new DisjointSets(count);
         foreach (var resource in _state.Resources)
         {
             foreach (var link in resource.Declared.Colocations)
             {
                 blocks.Join(resource.Index, link.Leader.Index);
                 if (link.Leader.TopLevel == link.Follower.TopLevel || (link is { IsTogether: true, Attribute: "" }
-                    && ChoiceSetOf(_state[link.Leader], link.LeaderRole == Role.Promoted).Max == 1))
+                    && ChoiceSetOf(_state[link.Leader], link.LeaderIsRole).Max == 1))
                 {
-                    families.Join(resource.Index, link.Leader.Index);
+                    groups.Join(resource.Index, link.Leader.Index);
                 }
             }
 
@@ -225,28 +237,30 @@ internal sealed class PlacementModel
 
             // The lowest of a set stands for it, and comes first here.
             var problem = _problems[problems.Find(blocks.Find(i))] ?? Added(Problems, new PlacementProblem(_optimizer));
-            Enter(i, problem, _placementGroups[families.Find(i)], blocks.Find(i));
+            Enter(i, problem, _groups[groups.Find(i)], blocks.Find(i));
         }
     }
 
     /// <summary>
     /// Most resources are one choice that nothing ties to another, and take their best node without a search.
     /// </summary>
-    private bool IsLone(Resource resource) => _choiceSets[resource.Index].Choices is [{ IsHeld: false, Needs: null }]
+    private bool IsLone(Resource resource) => _choiceSets[resource.Index].Choices is [{ IsPinned: false, Needs: null }]
         && resource.Declared is { Clone: null, Colocations: [], Followers: [], Orderings: [], Successors: [] };
 
-    /// <summary>Enters a resource into a family of a problem, or into a new one of a block.</summary>
-    private void Enter(int resource, PlacementProblem problem, PlacementGroup? placementGroup, int block)
+    /// <summary>Adds a resource to a placement group of a problem, or to a new group in a block.</summary>
+    private void Enter(int resource, PlacementProblem problem, PlacementGroup? group, int block)
     {
-        (_problems[resource], _placementGroups[resource]) =
-            (problem, placementGroup ??= Added(problem.Families, new PlacementGroup(block)));
+        group ??= Added(problem.Groups, new PlacementGroup(block));
+        _problems[resource] = problem;
+        _groups[resource] = group;
         foreach (var choiceSet in (ReadOnlySpan<ChoiceSet?>)[_choiceSets[resource], _roleChoiceSets[resource]])
         {
-            foreach (var choice in choiceSet is null ? [] : Added(placementGroup.ChoiceSets, choiceSet).Choices)
+            foreach (var choice in choiceSet is null ? [] : Added(group.ChoiceSets, choiceSet).Choices)
             {
-                if (!choice.IsHeld)
+                if (!choice.IsPinned)
                 {
-                    Added(problem.Choices, Added(placementGroup.Choices, choice));
+                    group.Choices.Add(choice);
+                    problem.Choices.Add(choice);
                 }
             }
         }
@@ -255,14 +269,15 @@ internal sealed class PlacementModel
     private void Tie(Resource resource, PlacementProblem problem)
     {
         var declared = resource.Declared;
-        // Only what runs is promoted, and a group only where all of it does.
+        // Only a running copy is promoted, and a group only where all its members run.
         foreach (var instance in declared.IsPromotable ? resource.Instances : [])
         {
             foreach (var runs in new[] { instance, _state.TiedTo(instance, declared.TopLevel.Members[^1])[0] }
                 .Distinct())
             {
-                problem.Rules.Add(new NeedRule(ChoiceSetOf(instance, true), ChoiceSetOf(
-                    runs, false), NodeEquivalence.SameNode, instance.HeldPromoted));
+                var role = ChoiceSetOf(instance, true);
+                problem.Rules.Add(
+                    new NeedRule(role, ChoiceSetOf(runs, false), NodeEquivalence.SameNode, instance.PinnedPromoted));
             }
         }
 
@@ -270,8 +285,8 @@ internal sealed class PlacementModel
         {
             foreach (var from in link.IsTogether || link.IsApart ? Ends() : [null])
             {
-                Tie(link, ChoiceSetOf(from, declared, link.FollowerRole), ChoiceSetOf(
-                    from, link.Leader, link.LeaderRole), problem);
+                var follower = ChoiceSetOf(from, declared, link.FollowerRole);
+                Tie(link, follower, ChoiceSetOf(from, link.Leader, link.LeaderRole), problem);
             }
         }
 
@@ -280,38 +295,37 @@ internal sealed class PlacementModel
             foreach (var from in ordering.IsNeed ? Ends() : [])
             {
                 var then = ChoiceSetOf(from, declared, ordering.ThenIsRole ? Role.Promoted : Role.Started);
-                // What an order of starts alone has let begin may continue.
-                var exempt = ordering.IsSymmetrical ? then.Held : then.Choices.Select(choice => choice.Instance)
+                // An asymmetrical ordering restricts only starts, so running copies are exempt.
+                var exempt = ordering.IsSymmetrical ? then.Pinned : then.Choices.Select(choice => choice.Instance)
                     .Aggregate(
-                        then.Held, (nodes, one) => nodes | (ordering.ThenIsRole ? one.SteadyPromoted : one.Steady));
+                        then.Pinned, (nodes, one) => nodes | (ordering.ThenIsRole ? one.SteadyPromoted : one.Steady));
                 var equivalence = ordering.IsPerNode ? NodeEquivalence.SameNode : NodeEquivalence.Anywhere;
-                // Else what goes first would be moved from node to node, to have one more instance begin on each.
+                // With influence, the first resource would move from node to node to let an instance start on each.
                 var rule = new NeedRule(
                     then, FirstsOf(from, ordering), equivalence, exempt, Math.Max(1, ordering.Enough))
                 {
-                    IsOfBeginnings = ordering is { IsSymmetrical: false, IsPerNode: true },
+                    IsOnlyForStarts = ordering is { IsSymmetrical: false, IsPerNode: true },
                 };
                 problem.Rules.Add(rule);
-                if (rule.IsOfBeginnings)
+                if (rule.IsOnlyForStarts)
                 {
                     problem.WithoutInfluence.Add(rule);
                 }
             }
         }
 
-        // Of a globally unique clone each instance has its own rule: what excuses one on a node does not excuse
-        // another.
+        // Each instance of a globally unique clone has its own rule, because exemptions are not shared.
         Instance?[] Ends() => resource.IsUnique ? [.. resource.Instances] : [null];
     }
 
     private void Tie(Colocation link, ChoiceSet follower, ChoiceSet leader, PlacementProblem problem)
     {
         var equivalence = _state.EquivalenceOf(link);
-        PlacementRule rule = link.IsTogether ? new NeedRule(follower, leader, equivalence, follower.Held)
+        PlacementRule rule = link.IsTogether ? new NeedRule(follower, leader, equivalence, follower.Pinned)
             : link.IsApart ? new ApartRule(follower, leader, equivalence)
             : new Preference(follower, leader, equivalence, link);
         problem.Rules.Add(rule);
-        // What runs is not moved for a mere preference of another, nor pushed aside by something that has failed.
+        // A running resource is not moved for another's finite score, nor displaced by one that has failed.
         if (!link.Influence || rule is Preference || (link.IsApart
             && link.Follower.TopLevel.Members.Any(
                 member => _state[member].Instances.Any(instance => instance.HasFailures))))

@@ -3,7 +3,9 @@ using Microkernel.Scheduling.State;
 
 namespace Microkernel.Scheduling.Placing;
 
-/// <summary>Families that constraints or capacities connect. Their best placement depends on no others.</summary>
+/// <summary>
+/// Placement groups that constraints or capacities connect. Their best placement depends on no other groups.
+/// </summary>
 internal sealed class PlacementProblem(Optimizer optimizer)
 {
     /// <summary>
@@ -11,7 +13,7 @@ internal sealed class PlacementProblem(Optimizer optimizer)
     /// </summary>
     private const int Rounds = 3;
 
-    public List<PlacementGroup> Families { get; } = [];
+    public List<PlacementGroup> Groups { get; } = [];
 
     /// <summary>Gets the rules between resources, those of leaders first.</summary>
     public List<PlacementRule> Rules { get; } = [];
@@ -19,18 +21,18 @@ internal sealed class PlacementProblem(Optimizer optimizer)
     /// <summary>Gets the rules by which a follower does not move a leader that runs.</summary>
     public List<PlacementRule> WithoutInfluence { get; } = [];
 
-    /// <summary>Gets the choices that are not held.</summary>
+    /// <summary>Gets the choices that are not pinned.</summary>
     public List<Choice> Choices { get; } = [];
 
     public bool IsProven { get; private set; }
 
     public Optimizer Optimizer => optimizer;
 
-    private bool IsAtHome => Choices.TrueForAll(choice => choice.Best < 0
-        ? !choice.Home.Meets(choice.Allowed)
-        : choice.Home.Has(choice.Best));
+    private bool IsUnchanged => Choices.TrueForAll(choice => choice.Best < 0
+        ? !choice.StickyOn.Meets(choice.Allowed)
+        : choice.StickyOn.Has(choice.Best));
 
-    /// <summary>Makes the best placement that of its choices.</summary>
+    /// <summary>Sets each choice to its node in the best placement.</summary>
     public void Solve()
     {
         if (Rules.Count > 0 || Choices is not [{ Needs: null, Rules.Count: 0 } lone])
@@ -39,30 +41,33 @@ internal sealed class PlacementProblem(Optimizer optimizer)
             return;
         }
 
-        optimizer.Board.PlaceAlone(lone);
+        optimizer.State.PlaceAlone(lone);
         IsProven = true;
     }
 
     private void SolveTied()
     {
         SolveInStages();
-        // Who runs changes who gives way to whom. Where that matters, the placement to go to is one that would be kept.
-        if (IsAtHome || (WithoutInfluence.Count == 0
+        // Precedence depends on which resources run. Where that matters, the target must be a fixed point: a placement
+        // that the next plan would keep.
+        if (IsUnchanged || (WithoutInfluence.Count == 0
             && !Rules.Exists(rule => rule is ApartRule || rule.Leader.Except is not null)))
         {
             return;
         }
 
-        var (met, again) = (new List<List<int>> { Save() }, -1);
+        var visited = new List<List<int>> { Save() };
+        var again = -1;
         Supposing(() =>
         {
-            while (again < 0 && met.Count <= 2 * Rounds)
+            while (again < 0 && visited.Count <= 2 * Rounds)
             {
                 Arrive();
                 SolveInStages();
-                if ((again = met.FindIndex(Save().SequenceEqual)) < 0)
+                again = visited.FindIndex(Save().SequenceEqual);
+                if (again < 0)
                 {
-                    met.Add(Save());
+                    visited.Add(Save());
                 }
             }
         });
@@ -72,29 +77,30 @@ internal sealed class PlacementProblem(Optimizer optimizer)
         }
 
         // Of placements that would follow each other without end, the present one is kept, or else the first.
-        foreach (var placement in again < 0 ? [] : met.Skip(again).Reverse())
+        foreach (var placement in again < 0 ? [] : visited.Skip(again).Reverse())
         {
             Restore(placement);
-            if (IsAtHome)
+            if (IsUnchanged)
             {
                 return;
             }
         }
     }
 
-    /// <summary>Runs something that changes what choices are offered, and puts that back.</summary>
+    /// <summary>Runs an action that changes the inputs of the choices, and then restores those inputs.</summary>
     public void Supposing(Action suppose)
     {
-        var before = Choices.ConvertAll(choice => (choice.Home, choice.Allowed, choice.IsUrged, choice.NodeScores));
+        var before = Choices.ConvertAll(
+            choice => (choice.StickyOn, choice.Allowed, choice.IsRequested, choice.NodeScores));
         suppose();
         foreach (var (i, choice) in Choices.Index())
         {
-            (choice.Home, choice.Allowed, choice.IsUrged, choice.NodeScores) = before[i];
+            (choice.StickyOn, choice.Allowed, choice.IsRequested, choice.NodeScores) = before[i];
         }
     }
 
-    /// <summary>Takes the best placement for the present one.</summary>
-    public void Arrive() => Choices.ForEach(choice => choice.Home = NodeSet.Of(choice.Best));
+    /// <summary>Treats the best placement as the current one.</summary>
+    public void Arrive() => Choices.ForEach(choice => choice.StickyOn = NodeSet.Of(choice.Best));
 
     public List<int> Save() => Choices.ConvertAll(choice => choice.Best);
 
@@ -102,7 +108,7 @@ internal sealed class PlacementProblem(Optimizer optimizer)
     {
         foreach (var (i, choice) in Choices.Index())
         {
-            optimizer.Board.Place(choice, saved[i]);
+            optimizer.State.Place(choice, saved[i]);
         }
     }
 
@@ -111,7 +117,7 @@ internal sealed class PlacementProblem(Optimizer optimizer)
     /// </summary>
     private void SolveInStages()
     {
-        var waiting = WithoutInfluence.FindAll(rule => rule.Leader.Choices.Exists(choice => choice.Home.Any));
+        var waiting = WithoutInfluence.FindAll(rule => rule.Leader.Choices.Exists(choice => choice.StickyOn.Any));
         if (waiting.Count == 0)
         {
             Optimize();
@@ -138,14 +144,14 @@ internal sealed class PlacementProblem(Optimizer optimizer)
                 var settled = waiting.Where(rule => !followers.Contains(rule.Leader.Root))
                     .ToLookup(rule => rule.Leader.Root);
                 foreach (var rules in settled.Where(
-                    rules => rules.Key.PlacedCount >= (rules.Any(rule => rule.IsOfBeginnings) ? 1 : rules.Key.Max)))
+                    rules => rules.Key.PlacedCount >= (rules.Any(rule => rule.IsOnlyForStarts) ? 1 : rules.Key.Max)))
                 {
                     // A finite score does not move a leader, but may keep it where it is.
                     var mayStay = rules.All(rule => rule is Preference { Source.Influence: true });
-                    foreach (var choice in rules.Key.Choices.Where(choice => !choice.IsHeld))
+                    foreach (var choice in rules.Key.Choices.Where(choice => !choice.IsPinned))
                     {
-                        choice.Allowed = allowed[choice] &= NodeSet.Of(choice.Best)
-                            | (mayStay ? choice.Home : NodeSet.None);
+                        allowed[choice] &= NodeSet.Of(choice.Best) | (mayStay ? choice.StickyOn : NodeSet.None);
+                        choice.Allowed = allowed[choice];
                     }
                 }
 
@@ -162,9 +168,10 @@ internal sealed class PlacementProblem(Optimizer optimizer)
                 }
                 else
                 {
-                    foreach (var choice in rule.Follower.Choices.Where(choice => !choice.IsHeld))
+                    foreach (var choice in rule.Follower.Choices.Where(choice => !choice.IsPinned))
                     {
-                        choice.Allowed = !isMute ? allowed[choice] : rule.IsOfBeginnings ? choice.Allowed & choice.Home
+                        choice.Allowed = !isMute ? allowed[choice]
+                            : rule.IsOnlyForStarts ? choice.Allowed & choice.StickyOn
                             : NodeSet.None;
                     }
                 }
@@ -172,38 +179,36 @@ internal sealed class PlacementProblem(Optimizer optimizer)
         });
     }
 
-    /// <summary>Starts from where things are, and improves ever more of them at a time.</summary>
+    /// <summary>Starts from the current placement, and improves ever larger parts of it.</summary>
     private void Optimize()
     {
         foreach (var choice in Choices)
         {
-            optimizer.Board.Place(choice, -1);
+            optimizer.State.Place(choice, -1);
         }
 
-        Ranking.Rank(this, choice => choice.Home.Meets(choice.Allowed));
-        var placementGroups = Families.Count == 1
-            ? Families
-            : [.. Families.OrderBy(placementGroup => placementGroup.Urgency)];
-        List<List<PlacementGroup>> blocks = Families.Count == 1
-            ? [Families]
-            : [.. placementGroups.GroupBy(placementGroup => placementGroup.Block).Select(block => block.ToList())];
+        Ranking.Rank(this, choice => choice.StickyOn.Meets(choice.Allowed));
+        var groups = Groups.Count == 1 ? Groups : [.. Groups.OrderBy(group => group.Urgency)];
+        List<List<PlacementGroup>> blocks = Groups.Count == 1
+            ? [Groups]
+            : [.. groups.GroupBy(group => group.Block).Select(block => block.ToList())];
         blocks.ForEach(optimizer.Keep);
-        // What has to leave for lack of room, or with its leader, does not displace what can stay.
-        if (Choices.Exists(choice => choice.Best < 0 && choice.Home.Meets(choice.Allowed)))
+        // A resource that must leave, for lack of capacity or with its leader, displaces none that can stay.
+        if (Choices.Exists(choice => choice.Best < 0 && choice.StickyOn.Meets(choice.Allowed)))
         {
             Ranking.Rank(this, choice => choice.Best >= 0);
         }
 
-        if (Families is [var only])
+        if (Groups is [var only])
         {
-            IsProven = only.IsContent || Improve(Families);
+            IsProven = only.IsOptimal || Improve(Groups);
             return;
         }
 
-        placementGroups = [.. placementGroups.OrderBy(placementGroup => placementGroup.Urgency)];
-        Sweep(placementGroups);
+        groups = [.. groups.OrderBy(group => group.Urgency)];
+        Sweep(groups);
         IsProven = true;
-        foreach (var block in blocks.Where(block => !block.TrueForAll(placementGroup => placementGroup.IsContent)))
+        foreach (var block in blocks.Where(block => !block.TrueForAll(group => group.IsOptimal)))
         {
             IsProven = (block.Count == 1 || Improve(block)) && blocks.Count == 1;
         }
@@ -213,35 +218,36 @@ internal sealed class PlacementProblem(Optimizer optimizer)
             return;
         }
 
-        if (Evictions.MakeRoom(optimizer, placementGroups))
+        if (Evictions.MakeRoom(optimizer, groups))
         {
-            Sweep(placementGroups);
+            Sweep(groups);
         }
 
         if (blocks.Count > 1 && Choices.Count <= Optimizer.Few)
         {
-            IsProven = Improve(placementGroups);
+            IsProven = Improve(groups);
         }
     }
 
-    private void Sweep(List<PlacementGroup> placementGroups)
+    private void Sweep(List<PlacementGroup> groups)
     {
-        for (var (round, improved) = (0, true); improved && round < Rounds; round++)
+        var improved = true;
+        for (var round = 0; improved && round < Rounds; round++)
         {
             improved = false;
-            foreach (var placementGroup in placementGroups)
+            foreach (var group in groups)
             {
-                if (!placementGroup.IsContent)
+                if (!group.IsOptimal)
                 {
-                    improved |= optimizer.Improve([placementGroup]);
+                    improved |= optimizer.Improve([group]);
                 }
             }
         }
     }
 
-    private bool Improve(List<PlacementGroup> placementGroups)
+    private bool Improve(List<PlacementGroup> groups)
     {
-        optimizer.Improve(placementGroups);
+        optimizer.Improve(groups);
         return optimizer.IsProven;
     }
 }

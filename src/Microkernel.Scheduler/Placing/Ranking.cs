@@ -18,7 +18,7 @@ internal static class Ranking
         /// <summary>It would have to give way to its own follower, or is that follower.</summary>
         Leading,
 
-        /// <summary>It keeps a node that is worth INFINITY to it.</summary>
+        /// <summary>It stays on a node where its score is INFINITY.</summary>
         Anchored,
 
         /// <summary>It runs and has to leave.</summary>
@@ -30,22 +30,22 @@ internal static class Ranking
     /// <summary>Returns the priority that a rank stands for.</summary>
     public static long PriorityOf(long rank) => -(rank >> 3);
 
-    /// <summary>Gives the families of a problem their goals.</summary>
+    /// <summary>Sets the goals of a problem's placement groups.</summary>
     /// <param name="problem">The problem.</param>
     /// <param name="stays">Whether a choice can stay where it is.</param>
     public static void Rank(PlacementProblem problem, Func<Choice, bool> stays)
     {
-        foreach (var placementGroup in problem.Families)
+        foreach (var group in problem.Groups)
         {
-            placementGroup.Goals.Clear();
-            foreach (var choiceSet in placementGroup.ChoiceSets)
+            group.Goals.Clear();
+            foreach (var choiceSet in group.ChoiceSets)
             {
-                AddCounts(placementGroup, choiceSet, stays);
+                AddCounts(group, choiceSet, stays);
             }
 
-            foreach (var choice in placementGroup.Choices)
+            foreach (var choice in group.Choices)
             {
-                AddAnchors(placementGroup, choice);
+                AddAnchors(group, choice);
             }
         }
 
@@ -54,21 +54,21 @@ internal static class Ranking
             PutLeadersFirst(problem);
         }
 
-        foreach (var placementGroup in problem.Families)
+        foreach (var group in problem.Groups)
         {
-            foreach (var choice in placementGroup.Choices)
+            foreach (var choice in group.Choices)
             {
-                if (choice is { IsUrged: true, Allowed.Any: true })
+                if (choice is { IsRequested: true, Allowed.Any: true })
                 {
-                    placementGroup.Goals.Add(
-                        new Goal(choice.Set, choice.Set.Urgency = long.MinValue, 0, choice, choice.Allowed));
+                    choice.Set.Urgency = long.MinValue;
+                    group.Goals.Add(new Goal(choice.Set, long.MinValue, 0, choice, choice.Allowed));
                 }
             }
 
-            placementGroup.Urgency = Never;
-            foreach (var choiceSet in placementGroup.ChoiceSets)
+            group.Urgency = Never;
+            foreach (var choiceSet in group.ChoiceSets)
             {
-                placementGroup.Urgency = Math.Min(placementGroup.Urgency, choiceSet.Urgency);
+                group.Urgency = Math.Min(group.Urgency, choiceSet.Urgency);
             }
         }
     }
@@ -76,9 +76,12 @@ internal static class Ranking
     private static long RankOf(ChoiceSet choiceSet, Tier tier) =>
         (-(long)choiceSet.Resource.Declared.Priority * Tiers) + (int)tier;
 
-    private static void AddCounts(PlacementGroup placementGroup, ChoiceSet choiceSet, Func<Choice, bool> stays)
+    private static void AddCounts(PlacementGroup group, ChoiceSet choiceSet, Func<Choice, bool> stays)
     {
-        var (held, staying, running, possible) = (0, 0, 0, 0);
+        var pinned = 0;
+        var staying = 0;
+        var running = 0;
+        var possible = 0;
         foreach (var choice in choiceSet.Choices)
         {
             if (choice.Allowed.IsEmpty)
@@ -87,46 +90,46 @@ internal static class Ranking
             }
 
             possible++;
-            held += choice.IsHeld ? 1 : 0;
+            pinned += choice.IsPinned ? 1 : 0;
             staying += stays(choice) ? 1 : 0;
-            running += choice.Home.Any ? 1 : 0;
+            running += choice.StickyOn.Any ? 1 : 0;
         }
 
         choiceSet.Urgency = Never;
-        for (var count = held + 1; count <= Math.Min(possible, choiceSet.Max); count++)
+        for (var count = pinned + 1; count <= Math.Min(possible, choiceSet.Max); count++)
         {
             var rank = RankOf(choiceSet, count <= staying ? Tier.Staying : count <= running ? Tier.Leaving : Tier.New);
-            placementGroup.Goals.Add(new Goal(choiceSet, rank, count));
+            group.Goals.Add(new Goal(choiceSet, rank, count));
             choiceSet.Urgency = Math.Min(choiceSet.Urgency, rank);
         }
     }
 
-    private static void AddAnchors(PlacementGroup placementGroup, Choice choice)
+    private static void AddAnchors(PlacementGroup group, Choice choice)
     {
-        foreach (var node in choice.IsRole ? NodeSet.None : choice.Home & choice.Allowed)
+        foreach (var node in choice.IsRole ? NodeSet.None : choice.StickyOn & choice.Allowed)
         {
-            if (choice.ScoreOn(node) < Scores.Infinity || IsShunned(placementGroup, choice, node))
+            if (choice.ScoreOn(node) < Scores.Infinity || IsAvoided(group, choice, node))
             {
                 continue;
             }
 
-            placementGroup.Goals.Add(
+            group.Goals.Add(
                 new Goal(choice.Set, RankOf(choice.Set, Tier.Anchored), 0, choice, NodeSet.Of(node)));
-            choice.Set.Urgency = Math.Min(choice.Set.Urgency, placementGroup.Goals[^1].Rank);
+            choice.Set.Urgency = Math.Min(choice.Set.Urgency, group.Goals[^1].Rank);
         }
     }
 
     /// <summary>
-    /// Even INFINITY gives way where a member of the family can run elsewhere, and there not or only for its
-    /// stickiness.
+    /// Even INFINITY does not anchor a resource if another member of its placement group is banned from the node, or
+    /// has a negative score there, and can run elsewhere.
     /// </summary>
-    private static bool IsShunned(PlacementGroup placementGroup, Choice anchored, int node) =>
-        placementGroup.Choices.Exists(choice => choice is { IsRole: false, Set.Max: 1 } && choice != anchored
+    private static bool IsAvoided(PlacementGroup group, Choice anchored, int node) =>
+        group.Choices.Exists(choice => choice is { IsRole: false, Set.Max: 1 } && choice != anchored
             && (choice.Allowed - NodeSet.Of(node)).Any && (!choice.Allowed.Has(node) || choice.NodeScores[node] < 0));
 
     /// <summary>
-    /// A resource never gives way to its own follower. What repels a follower is therefore lifted to the rank of the
-    /// most urgent that depends on that follower, and those are put behind it.
+    /// A resource never yields to its own follower. The leader of an anti-colocation therefore gets the rank of the
+    /// most urgent resource that depends on the follower, and those resources are ranked behind it.
     /// </summary>
     private static void PutLeadersFirst(PlacementProblem problem)
     {
@@ -146,32 +149,43 @@ internal static class Ranking
                 lifts[link.Leader] = Math.Min(rank, lifts.GetValueOrDefault(link.Leader, Never));
             }
 
-            return rank < link.Leader.Urgency && (link.Leader.Urgency = rank) == rank;
+            if (rank >= link.Leader.Urgency)
+            {
+                return false;
+            }
+
+            link.Leader.Urgency = rank;
+            return true;
         });
         if (lifts.Count == 0)
         {
             return;
         }
 
-        Rerank(goal => Math.Min(goal.Rank, lifts.GetValueOrDefault(goal.Party, Never)));
-        var lasts = problem.Families.SelectMany(placementGroup => placementGroup.Goals)
-            .Where(goal => lifts.ContainsKey(goal.Party))
-            .GroupBy(goal => goal.Party).ToDictionary(goals => goals.Key, goals => goals.Max(goal => goal.Rank));
+        Rerank(goal => Math.Min(goal.Rank, lifts.GetValueOrDefault(goal.ChoiceSet, Never)));
+        var lasts = problem.Groups.SelectMany(group => group.Goals)
+            .Where(goal => lifts.ContainsKey(goal.ChoiceSet))
+            .GroupBy(goal => goal.ChoiceSet).ToDictionary(goals => goals.Key, goals => goals.Max(goal => goal.Rank));
         var floors = new Dictionary<ChoiceSet, long>();
         Spread(links, link =>
         {
-            var floor = Math.Max(FloorOf(link.Leader), link.Repels
-                ? lasts.GetValueOrDefault(link.Leader, long.MinValue)
-                : long.MinValue);
-            return floor > FloorOf(link.Follower) && (floors[link.Follower] = floor) == floor;
+            var last = link.Repels ? lasts.GetValueOrDefault(link.Leader, long.MinValue) : long.MinValue;
+            var floor = Math.Max(FloorOf(link.Leader), last);
+            if (floor <= FloorOf(link.Follower))
+            {
+                return false;
+            }
+
+            floors[link.Follower] = floor;
+            return true;
         });
-        Rerank(goal => Math.Max(goal.Rank, FloorOf(goal.Party)));
+        Rerank(goal => Math.Max(goal.Rank, FloorOf(goal.ChoiceSet)));
 
         long FloorOf(ChoiceSet choiceSet) => floors.GetValueOrDefault(choiceSet, long.MinValue);
 
         void Rerank(Func<Goal, long> rankOf)
         {
-            foreach (var goals in problem.Families.Select(placementGroup => placementGroup.Goals))
+            foreach (var goals in problem.Groups.Select(group => group.Goals))
             {
                 for (var i = 0; i < goals.Count; i++)
                 {
@@ -181,6 +195,7 @@ internal static class Ranking
         }
     }
 
+    /// <summary>Repeats until nothing changes. It ends because each change moves a rank in one direction.</summary>
     private static void Spread<T>(IEnumerable<T> links, Func<T, bool> changes)
     {
         for (var isOpen = true; isOpen;)

@@ -15,7 +15,7 @@ public sealed record Plan
     /// <summary>Gets what is held up, and what will surprise.</summary>
     public required IReadOnlyList<Notice> Notices { get; init; }
 
-    /// <summary>Gets the wishes that are fulfilled and shall be forgotten.</summary>
+    /// <summary>Gets the move requests that are fulfilled and can be deleted.</summary>
     public required IReadOnlyList<RequestedMove> FulfilledMoves { get; init; }
 
     /// <summary>Gets when time alone may change the plan, as when a failure expires; null: never.</summary>

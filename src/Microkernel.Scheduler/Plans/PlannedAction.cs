@@ -23,16 +23,13 @@ public sealed record PlannedAction
     /// <see cref="Id"/>.</summary>
     public IReadOnlyList<int> After { get; init; } = [];
 
-    /// <summary>Gets whether it was ordered by an earlier plan: it is not to be ordered again, only waited
-    /// for.</summary>
+    /// <summary>Gets whether an earlier plan dispatched it, so that it is only waited for.</summary>
     public bool UnderWay { get; init; }
 
-    /// <summary>
-    /// Gets what keeps it from being ordered besides <see cref="After"/>, in one sentence; null: nothing.
-    /// </summary>
+    /// <summary>Gets what delays its dispatch besides <see cref="After"/>, in one sentence; null for nothing.</summary>
     public string? HeldBy { get; init; }
 
-    /// <summary>Gets whether it is to be ordered now.</summary>
+    /// <summary>Gets whether it can be dispatched now.</summary>
     public bool IsReady => !UnderWay && After.Count == 0 && HeldBy is null;
 
     /// <summary>Gets the priority of the resource: where not all can begin at once, the highest begins first.</summary>
@@ -45,9 +42,10 @@ public sealed record PlannedAction
 /// <summary>What an action does. Recurring monitors are no actions: a node monitors what it started.</summary>
 public enum ActionKind
 {
-    /// <summary>Looks whether the resource is active. It succeeds when it finds it stopped; anything else makes the
-    /// plan
-    /// void, and the next plan takes what was found into account.</summary>
+    /// <summary>
+    /// Checks whether the resource is active. Any result other than "stopped" invalidates the plan, and the next plan
+    /// takes the result into account.
+    /// </summary>
     Probe,
 
     /// <summary>Makes the resource active.</summary>

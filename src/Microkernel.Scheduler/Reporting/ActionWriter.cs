@@ -47,8 +47,11 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
                 continue;
             }
 
-            var (instance, ids) = (change.Instance, _probeIds[node.Index] ??= new int[state.Instances.Count]);
-            var isUnderWay = instance.Noted.Has(node.Index) && instance.On(node.Index).Pending == ActionKind.Probe;
+            var instance = change.Instance;
+            var id = _actions.Count + 1;
+            _probeIds[node.Index] ??= new int[state.Instances.Count];
+            _probeIds[node.Index]![instance.Index] = id;
+            var isUnderWay = instance.RecordedOn.Has(node.Index) && instance.On(node.Index).Pending == ActionKind.Probe;
             var heldBy = isUnderWay ? null : transition.HoldOn(ActionKind.Probe, node.Name, instance.Name);
             if (heldBy is not null)
             {
@@ -57,7 +60,7 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
 
             _actions.Add(new PlannedAction
             {
-                Id = ids[instance.Index] = _actions.Count + 1,
+                Id = id,
                 Kind = ActionKind.Probe,
                 Node = node.Name,
                 Resource = instance.Name,
@@ -71,7 +74,8 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
 
     private void Add(Step step)
     {
-        var (node, resource) = (state.Nodes[step.Node].Name, step.Instance?.Name ?? "");
+        var node = state.Nodes[step.Node].Name;
+        var resource = step.Instance?.Name ?? "";
         if ((step.Obstacle ?? step.HeldBy) is { } why
             && (step is { Obstacle: not null } or { Waits: null, Probes: null }
                 || why.Kind == ReasonKind.NodeNotUnfenced))
@@ -84,9 +88,10 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
             return;
         }
 
+        step.Id = _actions.Count + 1;
         _actions.Add(new PlannedAction
         {
-            Id = step.Id = _actions.Count + 1,
+            Id = step.Id,
             Kind = step.Kind,
             Node = node,
             Resource = resource,
@@ -113,8 +118,10 @@ internal sealed class ActionWriter(ClusterState state, Transition transition, Li
             }
         }
 
-        foreach (var (before, _) in CollectionsMarshal.AsSpan(step.Waits))
+        foreach (var (before, strength) in CollectionsMarshal.AsSpan(step.Waits))
         {
+            Invariant.Holds(
+                before.Id > 0 || strength == DependencyStrength.Optional, "an action follows all that it requires");
             if (before.Id > 0)
             {
                 _after.Add(before.Id);

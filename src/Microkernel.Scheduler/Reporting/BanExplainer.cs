@@ -9,42 +9,38 @@ namespace Microkernel.Scheduling.Reporting;
 /// </summary>
 internal sealed class BanExplainer(TargetPlacement target)
 {
-    /// <summary>
-    /// So far a chain of resources that wait for each other is followed to see whether it is a circle.
-    /// </summary>
+    /// <summary>A chain of dependencies is followed this far to see whether it is a cycle.</summary>
     private const int ChainMax = 8;
 
     private ClusterState State => target.State;
 
     private PlacementModel Model => target.Model;
 
-    /// <summary>Returns what of its own keeps it from a node; null where nothing does.</summary>
-    public Reason? Own(Instance instance, bool isRole, Node node) => instance.Halt ?? node.Obstacle
-        ?? Model.OptionsOf(instance, isRole).Bans.At(node)
+    /// <summary>Returns why it is banned from a node regardless of other resources; null if it is not.</summary>
+    public Reason? Own(Instance instance, bool isRole, Node node) => instance.StopReason ?? node.Obstacle
+        ?? Model.CandidatesOf(instance, isRole).Bans.At(node)
         ?? (target.Moves?.TakesFrom(Model.ChoiceSetOf(instance.Resource, isRole), node.Index) == true
             ? node.Because(ReasonKind.MovedByOperator)
             : null);
 
-    /// <summary>Returns what keeps it from a node; null where only something better does.</summary>
+    /// <summary>Returns what keeps it from a node; null if another node is merely better.</summary>
     public Reason? At(Instance instance, bool isRole, Node node) => Own(instance, isRole, node)
-        ?? (isRole && State.TiedTo(instance, instance.Declared.TopLevel.Members[^1])[0] is var last
-            && !target.NodesOf(last, false).Has(node.Index)
-            ? new Reason(ReasonKind.DoesNotRunThere, last == instance ? "it" : last.Name, node.Name) : null)
+        ?? (isRole ? OfStoppedMember(instance, node) : null)
         ?? OfLeaders(instance, isRole, node) ?? OfCounts(instance, isRole, node) ?? OfFollowers(instance, isRole, node);
 
     /// <summary>Returns what keeps it from all of some nodes.</summary>
     public Reason Among(Instance instance, bool isRole, NodeSet nodes)
     {
-        if (LeftAlone(instance) is { } leftAlone)
+        if (WhyPinned(instance) is { } pinned)
         {
-            return leftAlone;
+            return pinned;
         }
 
         var each = State.Nodes.Where(node => nodes.Has(node.Index) && !(node.Seen.Witness && nodes.Count > 1))
             .Select(node => At(instance, isRole, node) ?? node.Because(ReasonKind.OthersComeFirst)).ToList();
         if (each.Find(reason => reason.IsOfLeader) is { } ofLeader)
         {
-            return IsCircle(instance, ofLeader) ? ofLeader with { Kind = ReasonKind.NeedEachOther } : ofLeader;
+            return IsCycle(instance, ofLeader) ? ofLeader with { Kind = ReasonKind.NeedEachOther } : ofLeader;
         }
 
         if (each.Find(reason => reason.IsOfAllNodes) is { } ofAll)
@@ -52,7 +48,7 @@ internal sealed class BanExplainer(TargetPlacement target)
             return ofAll;
         }
 
-        return instance.Halt ?? (each is [var one] && nodes.Count == 1 ? one
+        return instance.StopReason ?? (each is [var one] && nodes.Count == 1 ? one
             : new Reason(isRole ? ReasonKind.NoNodeToPromote : ReasonKind.NoNode) { Causes = each });
     }
 
@@ -62,17 +58,17 @@ internal sealed class BanExplainer(TargetPlacement target)
     public Node BestBut(Instance instance, Reason reason) =>
         State.Nodes.Where(node => Own(instance, false, node) == reason).MinBy(node => (
             (OfLeaders(instance, false, node) ?? OfRoom(instance, false, node)) is not null,
-            -Model.OptionsOf(instance, false).Scores[node.Index], target.Search.LoadOf(node.Index)))!;
+            -Model.CandidatesOf(instance, false).Scores[node.Index], target.Search.LoadOf(node.Index)))!;
 
     /// <summary>Returns why nothing at all is done with it; null where something may be.</summary>
-    public Reason? LeftAlone(Instance instance) =>
-        instance.Frozen.Nodes == NodeSet.All || (instance.Held.Any && instance.Resource.Max == 1)
-            ? LeftAlone(instance, Math.Max(0, instance.Held.First)) : null;
+    public Reason? WhyPinned(Instance instance) =>
+        instance.Frozen.Nodes == NodeSet.All || (instance.Pinned.Any && instance.Resource.Max == 1)
+            ? WhyPinned(instance, Math.Max(0, instance.Pinned.First)) : null;
 
-    public Reason? LeftAlone(Instance instance, int node) => node >= State.Nodes.Length ? null
+    public Reason? WhyPinned(Instance instance, int node) => node >= State.Nodes.Length ? null
         : new Reason(ReasonKind.UnmanagedOrBlocked)
         {
-            Cause = instance.Frozen.At(State.Nodes[node]) ?? instance.Carrying.At(State.Nodes[node]),
+            Cause = instance.Frozen.At(State.Nodes[node]) ?? instance.Required.At(State.Nodes[node]),
         };
 
     /// <summary>Returns why it leaves a node, or gives up its role there.</summary>
@@ -80,10 +76,11 @@ internal sealed class BanExplainer(TargetPlacement target)
     {
         if (isRole && !instance.Declared.IsPromotable)
         {
-            return instance.Halt ?? new Reason(ReasonKind.NotPromotable);
+            return instance.StopReason ?? new Reason(ReasonKind.NotPromotable);
         }
 
-        var (choiceSet, own) = (Model.ChoiceSetOf(instance, isRole), Own(instance, isRole, node));
+        var choiceSet = Model.ChoiceSetOf(instance, isRole);
+        var own = Own(instance, isRole, node);
         if (choiceSet.Placed.IsEmpty && !isRole && !instance.Resource.IsAnonymous)
         {
             return Among(instance, false, NodeSet.All);
@@ -94,27 +91,36 @@ internal sealed class BanExplainer(TargetPlacement target)
             return At(instance, isRole, node) ?? node.Because(ReasonKind.OthersComeFirst);
         }
 
-        var (there, here) = (choice.ScoreOn(choice.Best), choice.ScoreOn(node.Index));
+        var there = choice.ScoreOn(choice.Best);
+        var here = choice.ScoreOn(node.Index);
         var cause = own ?? (there > here
             ? new Reason(ReasonKind.ScoreIsHigher, Node: node.Name) { Number = there, Other = here }
             : null)
             ?? OfLeaders(instance, isRole, node) ?? OfFollowers(instance, isRole, node)
             ?? OfRoom(instance, isRole, node)
             ?? new Reason(ReasonKind.BetterForOthers);
-        return new Reason(
-            isRole ? ReasonKind.RoleMoves : ReasonKind.MovesTo, Node: State.NamesOf(arrivals))
-        { Cause = cause };
+        return new Reason(isRole ? ReasonKind.RoleMoves : ReasonKind.MovesTo, Node: State.NamesOf(arrivals))
+        {
+            Cause = cause,
+        };
+    }
+
+    private Reason? OfStoppedMember(Instance instance, Node node)
+    {
+        var last = State.TiedTo(instance, instance.Declared.TopLevel.Members[^1])[0];
+        return target.NodesOf(last, false).Has(node.Index)
+            ? null
+            : new Reason(ReasonKind.DoesNotRunThere, last == instance ? "it" : last.Name, node.Name);
     }
 
     private Reason? OfLeaders(Instance instance, bool isRole, Node node)
     {
-        foreach (var link in instance.Declared.Colocations.Where(link => link.FollowerRole == Role.Promoted == isRole))
+        foreach (var link in instance.Declared.Colocations.Where(link => link.FollowerIsRole == isRole))
         {
-            var (leader, inRole) =
-                (Model.ChoiceSetOf(instance, link.Leader, link.LeaderRole), link.LeaderRole == Role.Promoted);
-            var (placed, reason) = (leader.Placed, new Reason(
-                ReasonKind.Apart, link.Leader.Name, node.Name, link.Source)
-            { InRole = inRole });
+            var leader = Model.ChoiceSetOf(instance, link.Leader, link.LeaderRole);
+            var inRole = link.LeaderIsRole;
+            var placed = leader.Placed;
+            var reason = new Reason(ReasonKind.Apart, link.Leader.Name, node.Name, link.Source) { InRole = inRole };
             var isNear = State.EquivalenceOf(link).Around(placed).Has(node.Index);
             if (link.IsApart && isNear)
             {
@@ -165,51 +171,58 @@ internal sealed class BanExplainer(TargetPlacement target)
             : OfRoom(instance, isRole, node);
     }
 
-    private Reason? OfRoom(Instance instance, bool isRole, Node node) =>
-        isRole || instance.Needs is not { } needs || target.Search.Lack(needs, node.Index) is not (>= 0 and var lack)
-            ? null
-        : node.Because(ReasonKind.NoRoom) with
+    private Reason? OfRoom(Instance instance, bool isRole, Node node)
+    {
+        if (isRole || instance.Needs is not { } needs)
+        {
+            return null;
+        }
+
+        var lack = target.Search.Lack(needs, node.Index);
+        return lack < 0 ? null : node.Because(ReasonKind.NoRoom) with
         {
             Text = State.Capacities[lack],
             Number = needs[lack],
             Other = Math.Max(0, target.Search.RoomOn(node.Index, lack)),
         };
+    }
 
     private Reason? OfFollowers(Instance instance, bool isRole, Node node)
     {
-        foreach (var link in instance.Declared.Followers.Where(link => link.IsApart
-            && link.LeaderRole == Role.Promoted == isRole))
+        foreach (var link in instance.Declared.Followers.Where(link => link.IsApart && link.LeaderIsRole == isRole))
         {
             if (State.EquivalenceOf(link).Around(Model.ChoiceSetOf(instance, link.Follower, link.FollowerRole).Placed)
                 .Has(node.Index))
             {
                 return new Reason(ReasonKind.Apart, link.Follower.Name, node.Name, link.Source)
                 {
-                    InRole = link.FollowerRole == Role.Promoted,
+                    InRole = link.FollowerIsRole,
                 };
             }
         }
 
-        foreach (var kin in Model.FamilyOf(instance.Resource).Choices)
+        foreach (var colocated in Model.GroupOf(instance.Resource).Choices)
         {
-            if (kin.Best >= 0 && kin.Set.Max == 1 && !kin.Allowed.Has(node.Index) && kin.Instance != instance)
+            if (colocated.Best >= 0 && colocated.Set.Max == 1 && !colocated.Allowed.Has(node.Index)
+                && colocated.Instance != instance)
             {
-                return new Reason(
-                    ReasonKind.KinCannot, kin.Instance.Name, node.Name)
-                { Cause = Own(kin.Instance, kin.IsRole, node) };
+                return new Reason(ReasonKind.ColocatedIsBanned, colocated.Instance.Name, node.Name)
+                {
+                    Cause = Own(colocated.Instance, colocated.IsRole, node),
+                };
             }
         }
 
         return null;
     }
 
-    private bool IsCircle(Instance start, Reason reason)
+    private bool IsCycle(Instance start, Reason reason)
     {
         for (var hops = 0; hops < ChainMax && reason.IsOfLeader; hops++)
         {
             if (State.Input.Configuration.ByName.GetValueOrDefault(reason.Resource) is not { } declared
                 || State[declared].Instances is not [var next, ..]
-                || Model.OptionsOf(next, reason.InRole).Allowed is not { Any: true } allowed)
+                || Model.CandidatesOf(next, reason.InRole).Allowed is not { Any: true } allowed)
             {
                 return false;
             }

@@ -8,7 +8,7 @@ using Microkernel.Scheduling.State;
 namespace Microkernel.Scheduling.Reporting;
 
 /// <summary>
-/// Computes the score of each node for a resource, by placing all again with the resource held there: either a rule
+/// Computes the score of each node for a resource, by placing all again with the resource pinned there: either a rule
 /// forbids that, or the scores of the resource and of those that it moves add up to no more than the plan's.
 /// </summary>
 internal sealed class Explainer(TargetPlacement target, Plan plan)
@@ -17,7 +17,8 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
 
     public Explanation Explain(string name)
     {
-        var (bare, placements) = (name.Split(':')[0], plan.Placements);
+        var bare = name.Split(':')[0];
+        var placements = plan.Placements;
         var declared = State.Input.Configuration.MembersOf(bare) is [var first, ..] ? first : null;
         var full = declared?.Name + (declared?.Clone is null || name != bare ? name[bare.Length..] : ":0");
         if (declared is null || placements.FirstOrDefault(one => one.Resource == full) is not { } placement)
@@ -50,7 +51,7 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
         var parts = Array.ConvertAll(State.Nodes, node =>
             OwnParts(instance, node, node.Index != placed && target.NodesOf(instance, false).Has(node.Index)).ToList());
         var problem = target.Model.ProblemOf(instance.Resource);
-        var choice = target.Model.ChoiceSetOf(instance, false).Choices is [{ IsHeld: false } one] ? one : null;
+        var choice = target.Model.ChoiceSetOf(instance, false).Choices is [{ IsPinned: false } one] ? one : null;
         var outcomes = new Dictionary<int, Dictionary<object, ScoreContribution>>();
         if (placed >= 0)
         {
@@ -60,7 +61,7 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
         foreach (var node in State.Nodes.Where(node => node.Index != placed && node.Obstacle is null))
         {
             var obstacle = choice is null || !choice.Allowed.Has(node.Index)
-                ? target.Bans.LeftAlone(instance) ?? target.Bans.At(instance, false, node)
+                ? target.Bans.WhyPinned(instance) ?? target.Bans.At(instance, false, node)
                 : Try(problem, choice, node, outcomes);
             if (obstacle is { Kind: not ReasonKind.Location })
             {
@@ -99,26 +100,28 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
             yield return Part(node.Health, node.Because(ReasonKind.Health));
         }
 
-        if (instance.Home.Has(node.Index) && !isOfSibling && declared.Stickiness > 0)
+        if (instance.StickyOn.Has(node.Index) && !isOfSibling && declared.Stickiness > 0)
         {
             yield return Part(declared.Stickiness, new Reason(ReasonKind.Stickiness));
         }
     }
 
     /// <summary>
-    /// Places all with a choice held on a node. Returns what forbids that, or notes the scores that it leads to.
+    /// Places all with a choice pinned on a node. Returns what forbids that, or notes the scores that it leads to.
     /// </summary>
     private Reason? Try(
         PlacementProblem problem, Choice choice, Node node,
         Dictionary<int, Dictionary<object, ScoreContribution>> outcomes)
     {
-        var (before, named) = (problem.Save(), target.Bans.At(choice.Instance, false, node));
-        var counts = problem.Families.SelectMany(placementGroup => placementGroup.ChoiceSets)
-            .Select(choiceSet => (Party: choiceSet, choiceSet.PlacedCount)).ToList();
+        var before = problem.Save();
+        var named = target.Bans.At(choice.Instance, false, node);
+        var counts = problem.Groups.SelectMany(group => group.ChoiceSets)
+            .Select(choiceSet => (ChoiceSet: choiceSet, choiceSet.PlacedCount)).ToList();
         Reason? obstacle = null;
         problem.Supposing(() =>
         {
-            (choice.Allowed, choice.IsUrged) = (NodeSet.Of(node.Index), true);
+            choice.Allowed = NodeSet.Of(node.Index);
+            choice.IsRequested = true;
             problem.Optimizer.Refill(problem.Choices.Count);
             problem.Solve();
         });
@@ -126,12 +129,13 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
         {
             obstacle = named ?? node.Because(ReasonKind.OthersComeFirst);
         }
-        else if (counts.Find(
-            count => count.Party.PlacedCount < count.PlacedCount).Party?.Choices.Find(c => c.Best < 0) is { } lost)
+        else if (counts.Find(count => count.ChoiceSet.PlacedCount < count.PlacedCount).ChoiceSet
+            ?.Choices.Find(c => c.Best < 0) is { } lost)
         {
-            obstacle = named ?? new Reason(
-                ReasonKind.WouldStop, lost.Instance.Name)
-            { Cause = target.Bans.At(lost.Instance, lost.IsRole, node) };
+            obstacle = named ?? new Reason(ReasonKind.WouldStop, lost.Instance.Name)
+            {
+                Cause = target.Bans.At(lost.Instance, lost.IsRole, node),
+            };
         }
         else
         {

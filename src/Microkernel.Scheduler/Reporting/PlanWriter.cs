@@ -44,7 +44,8 @@ internal sealed class PlanWriter(TargetPlacement target)
         var unpromoted = WhyNonePromoted(resource);
         foreach (var instance in resource.Instances)
         {
-            var (nodes, promoted) = (target.NodesOf(instance, false), target.NodesOf(instance, true));
+            var nodes = target.NodesOf(instance, false);
+            var promoted = target.NodesOf(instance, true);
             if (!resource.IsAnonymous)
             {
                 _placements.Add(At(instance.Name, nodes.First));
@@ -77,15 +78,15 @@ internal sealed class PlanWriter(TargetPlacement target)
     }
 
     private string WhyThere(Instance instance, int node) =>
-        instance.Held.Has(node) ? $"{target.Bans.LeftAlone(instance, node)}"
-            : target.Model.OptionsOf(instance, false).Allowed.Count == 1 ? OnlyNode
+        instance.Pinned.Has(node) ? $"{target.Bans.WhyPinned(instance, node)}"
+            : target.Model.CandidatesOf(instance, false).Allowed.Count == 1 ? OnlyNode
             : instance.Declared.Colocations.FirstOrDefault(
                 link => link is { IsTogether: true, FollowerRole: not V1.Role.Promoted }) is { } link
                 ? $"{new Reason(ReasonKind.Follows, link.Leader.Name, Constraint: link.Source)}"
-            : instance.Home.Has(node) ? Stays : IsBest;
+            : instance.StickyOn.Has(node) ? Stays : IsBest;
 
     /// <summary>
-    /// A notice is for what is wanted and held up itself: not for what waits for another, nor for a spare instance.
+    /// Adds a notice only if the resource itself is blocked: not if it waits for another, nor for a spare instance.
     /// </summary>
     private Reason WhyNowhere(Instance instance)
     {
@@ -112,14 +113,14 @@ internal sealed class PlanWriter(TargetPlacement target)
     {
         if (resource.PromotedMax == 0 || target.Model.ChoiceSetOf(resource, true).PlacedCount > 0
             || Array.Find(resource.Instances, one => target.NodesOf(one, false).Any) is not { } instance
-            || target.Bans.LeftAlone(instance) is not null)
+            || target.Bans.WhyPinned(instance) is not null)
         {
             return null;
         }
 
         var why = target.Bans.Among(instance, true, target.NodesOf(instance, false));
         // Agents report their scores when they have started.
-        if (!resource.Declared.StaysUnpromoted && instance.Well.Any
+        if (!resource.Declared.StaysUnpromoted && instance.HealthyOn.Any
             && resource.Declared == resource.Declared.TopLevel.Members[0])
         {
             _notices.Add(Notices.NonePromoted(resource.Name, why));

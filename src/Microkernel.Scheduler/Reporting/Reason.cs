@@ -47,15 +47,15 @@ internal enum ReasonKind
     Location, BelowZero, Unhealthy, NotOptedIn, NotDiscovered, NoCapacity, Locked, NoPromotionScore, PromotionBelowZero,
 
     // Of failures.
-    Failed, Doubtful, FailureFences, FailureEmpties, FailureStops, FailureBlocks, HasCostANode, FailedAndHeld, Unfit,
-    Threshold,
-    FailedHereForGood, FailedForGood, StartFailureIsFatal, StartRetriedLater, PromotionRetriedLater, ActiveTwice,
-    MigrationBrokeOff,
+    Failed, Doubtful, FailureFences, FailureCausesStandby, FailureStops, FailureBlocks, HasCostANode, FailedAndPinned,
+    Unfit, Threshold,
+    FailedHardOnNode, FailedFatally, StartFailureIsFatal, StartRetriedLater, PromotionRetriedLater, ActiveTwice,
+    MigrationInterrupted,
 
     // Of other resources.
-    UnmanagedOrBlocked, Carries, HeldFollower, NeedsBroken, Apart, LeaderNowhere, LeaderElsewhere, FirstNowhere,
-    FirstNotThere, NeedEachOther,
-    FirstInterrupted, KinCannot, AnotherInstance, TooMany, NoRoom, DoesNotRunThere, OthersComeFirst, NoNode,
+    UnmanagedOrBlocked, RequiredByPinned, PinnedFollower, NeedsBroken, Apart, LeaderNowhere, LeaderElsewhere,
+    FirstNowhere, FirstNotThere, NeedEachOther,
+    FirstInterrupted, ColocatedIsBanned, AnotherInstance, TooMany, NoRoom, DoesNotRunThere, OthersComeFirst, NoNode,
     NoNodeToPromote,
 
     // Of a placement.
@@ -65,7 +65,7 @@ internal enum ReasonKind
 
     // Of an action.
     AlreadyUnderWay, NotKnown, Wanted, Restarted, MovesFrom, RanOnFenced, BestToPromote, MigratesLive, Migrated,
-    WaitsFor, Circle, Held,
+    WaitsFor, Cycle, Held,
 
     // Of a part of a score.
     LocationScore, Health, Stickiness, PromotionScore, PreferenceScore, ScoreOfOther,

@@ -70,7 +70,7 @@ internal static class ReasonText
         ReasonKind.Failed => $"it {r.Text} on {r.Node}",
         ReasonKind.Doubtful => $"a probe on {r.Node} could not find out whether it is active",
         ReasonKind.FailureFences => $"{r.Resource} {r.Text} there, and its on-fail is fence",
-        ReasonKind.FailureEmpties => $"{r.Resource} failed on {r.Node}, and its on-fail is standby",
+        ReasonKind.FailureCausesStandby => $"{r.Resource} failed on {r.Node}, and its on-fail is standby",
         ReasonKind.FailureStops => $"it failed on {r.Node}, and its on-fail is stop",
         ReasonKind.FailureBlocks => $"it {r.Text} on {r.Node}; "
             + (r.Cause is null ? "its on-fail is block" : $"node {r.Node} should be fenced, but {r.Cause}")
@@ -78,12 +78,12 @@ internal static class ReasonText
                 ? $"; when it is fixed: mkctl cleanup {r.Cause.Resource}"
                 : "; clean up when it is fixed"),
         ReasonKind.HasCostANode => $"a failed stop of {r.Resource} has cost one node already",
-        ReasonKind.FailedAndHeld => $"it may have failed on {r.Node}, and is unmanaged or blocked there",
+        ReasonKind.FailedAndPinned => $"it may have failed on {r.Node}, and is unmanaged or blocked there",
         ReasonKind.Unfit => r.Text.Contains(r.Node, StringComparison.Ordinal) ? r.Text : $"on {r.Node}, {r.Text}",
         ReasonKind.Threshold =>
             $"it failed {CountText.Times((int)r.Number)} on {r.Node}, and its migration threshold is {r.Other}",
-        ReasonKind.FailedHereForGood => $"it failed on {r.Node} in a way that retrying will not fix",
-        ReasonKind.FailedForGood =>
+        ReasonKind.FailedHardOnNode => $"it failed on {r.Node} in a way that retrying will not fix",
+        ReasonKind.FailedFatally =>
             $"it failed on {r.Node} in a way that no other node will fix; correct its definition or clean up",
         ReasonKind.StartFailureIsFatal =>
             $"it failed to start on {r.Node}, which startFailureIsFatal bans until a cleanup",
@@ -91,15 +91,15 @@ internal static class ReasonText
         ReasonKind.PromotionRetriedLater =>
             $"it could not be promoted on {r.Node} and is tried there again after {Time(r)}",
         ReasonKind.ActiveTwice => $"it is active on more than one node: {r.Text}",
-        ReasonKind.MigrationBrokeOff => "its live migration was interrupted, so all copies are stopped",
+        ReasonKind.MigrationInterrupted => "its live migration was interrupted, so all copies are stopped",
         _ => null,
     };
 
     private static string? OfOthers(Reason r) => r.Kind switch
     {
         ReasonKind.UnmanagedOrBlocked => $"no action is taken on it: {r.Cause}",
-        ReasonKind.Carries => $"{r.Resource}, which needs it, is unmanaged or blocked ({r.Constraint})",
-        ReasonKind.HeldFollower =>
+        ReasonKind.RequiredByPinned => $"{r.Resource}, which needs it, is unmanaged or blocked ({r.Constraint})",
+        ReasonKind.PinnedFollower =>
             $"{r.Resource} must be with it and is unmanaged or blocked on a node other than {r.Node} ({r.Constraint})",
         ReasonKind.NeedsBroken =>
             $"it cannot start on {r.Node} without {r.Resource}, which may have failed and is unmanaged or blocked ({r.Constraint})",
@@ -118,7 +118,7 @@ internal static class ReasonText
         ReasonKind.NeedEachOther =>
             $"it and {r.Resource} need each other, and there is no place for both ({r.Constraint})",
         ReasonKind.FirstInterrupted => $"it needs {r.Resource}, which {r.Text} ({r.Constraint})",
-        ReasonKind.KinCannot =>
+        ReasonKind.ColocatedIsBanned =>
             $"{r.Resource} must be with it and cannot be on {r.Node}" + (r.Cause is null ? "" : $", as {r.Cause}"),
         ReasonKind.AnotherInstance => $"another instance is on {r.Node}",
         ReasonKind.TooMany => $"the clone allows at most {r.Number}{(r.InRole ? " promoted" : "")}",
@@ -161,7 +161,7 @@ internal static class ReasonText
             $"it moves from {r.Node} to {r.Text} and keeps running" + (r.Cause is null ? "" : $": {r.Cause}"),
         ReasonKind.Migrated => $"it was migrated live to {r.Node}",
         ReasonKind.WaitsFor => $"it waits for {r.Resource}, which is held up: {r.Cause}",
-        ReasonKind.Circle => $"it and {r.Resource} wait for each other; change their order constraints",
+        ReasonKind.Cycle => $"it and {r.Resource} wait for each other; change their order constraints",
         ReasonKind.Held => r.Text,
         ReasonKind.LocationScore => $"location {r.Constraint}",
         ReasonKind.Health => $"the health of {r.Node}",

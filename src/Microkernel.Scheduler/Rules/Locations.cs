@@ -37,7 +37,8 @@ internal static class Locations
     /// <summary>Returns the nodes on which it is looked for.</summary>
     public static NodeSet Discovered(ClusterState state, DeclaredResource resource)
     {
-        var (never, only) = (NodeSet.None, (NodeSet?)null);
+        var never = NodeSet.None;
+        NodeSet? only = null;
         foreach (var (declared, _) in resource.Locations)
         {
             if (declared.Location.Discovery == ResourceDiscovery.Never)

@@ -6,6 +6,6 @@ namespace Microkernel.Scheduling.Rules;
 /// <param name="Node">The node that is judged.</param>
 /// <param name="Resource">The resource that the rule is about; null where it is not declared.</param>
 /// <param name="Now">The time.</param>
-/// <param name="ChangesAt">Told when time alone will make the rule hold, or no longer.</param>
+/// <param name="ChangesAt">Receives each time at which the rule's result changes.</param>
 internal sealed record RuleContext(
     Node Node, V1.Object? Resource, DateTimeOffset Now, Action<DateTimeOffset?> ChangesAt);

@@ -87,7 +87,8 @@ internal static class RuleEvaluator
         {
             var a = i < left.Length ? Number(left[i]) ?? 0 : 0;
             var b = i < right.Length ? Number(right[i]) ?? 0 : 0;
-            if (a.CompareTo(b) is not 0 and var order)
+            var order = a.CompareTo(b);
+            if (order != 0)
             {
                 return order;
             }

@@ -28,7 +28,7 @@ internal sealed class ClusterState(SchedulerInput input, Node[] nodes)
     public NodeSet Reachable { get; set; }
 
     /// <summary>Gets or sets the nodes on which something may be stopped.</summary>
-    public NodeSet Touchable { get; set; }
+    public NodeSet Controllable { get; set; }
 
     /// <summary>Gets or sets the nodes on which something may be placed.</summary>
     public NodeSet Usable { get; set; }
@@ -39,7 +39,7 @@ internal sealed class ClusterState(SchedulerInput input, Node[] nodes)
     /// <summary>Gets or sets the nodes that neither answer nor are fenced.</summary>
     public NodeSet Unreachable { get; set; }
 
-    /// <summary>Gets or sets the names of what nodes have for resources to use.</summary>
+    /// <summary>Gets or sets the names of the capacities that nodes offer, such as memory.</summary>
     public string[] Capacities { get; set; } = [];
 
     public DateTimeOffset? RecheckAt { get; private set; }
@@ -78,7 +78,7 @@ internal sealed class ClusterState(SchedulerInput input, Node[] nodes)
 
     public string NamesOf(NodeSet some) => string.Join(", ", some.Each().Select(node => nodes[node].Name));
 
-    /// <summary>Returns what a node has of a capacity; one that does not say is never full.</summary>
+    /// <summary>Returns a node's amount of a capacity. A node that declares none is never full.</summary>
     public long CapacityOf(int node, int capacity) =>
         nodes[node].Seen.Capacity.TryGetValue(Capacities[capacity], out var has) ? has : long.MaxValue / 2;
 
@@ -92,15 +92,15 @@ internal sealed class ClusterState(SchedulerInput input, Node[] nodes)
 
         if (!_equivalences.TryGetValue(name, out var equivalence))
         {
-            _equivalences[name] = equivalence = new NodeEquivalence([.. nodes.Select(node =>
-                Where(other => string.Equals(
-                    other.Attribute(name), node.Attribute(name), StringComparison.OrdinalIgnoreCase)))]);
+            equivalence = new NodeEquivalence([.. nodes.Select(node => Where(other =>
+                string.Equals(other.Attribute(name), node.Attribute(name), StringComparison.OrdinalIgnoreCase)))]);
+            _equivalences[name] = equivalence;
         }
 
         return equivalence;
     }
 
-    /// <summary>Tells whether a time is still to come; the plan is made again then.</summary>
+    /// <summary>Returns whether a time is in the future, and if so asks for a new plan at that time.</summary>
     public bool IsAhead(DateTimeOffset? time)
     {
         if (time is not { } at || at <= input.Time)
@@ -108,7 +108,7 @@ internal sealed class ClusterState(SchedulerInput input, Node[] nodes)
             return false;
         }
 
-        if (!(RecheckAt <= at))
+        if (RecheckAt is null || at < RecheckAt)
         {
             RecheckAt = at;
         }

@@ -6,14 +6,11 @@ using Microkernel.V1;
 namespace Microkernel.Scheduling.State;
 
 /// <summary>
-/// Makes the status of an input: first of nodes, then of each instance, then of what instances mean for each other.
+/// Derives the cluster's state from an input: first the nodes, then each instance, then the dependencies.
 /// </summary>
 internal static class ClusterStateReader
 {
-    /// <param name="input">What is declared and seen.</param>
-    /// <param name="unrelieved">The clones whose last instance is held where it serves something that is left
-    /// alone.</param>
-    public static ClusterState Read(SchedulerInput input, HashSet<string> unrelieved)
+    public static ClusterState Read(SchedulerInput input, Corrections corrections)
     {
         if (input.Nodes.Count > NodeSet.Limit)
         {
@@ -32,7 +29,7 @@ internal static class ClusterStateReader
         ReadObservations(state);
         foreach (var instance in state.Instances)
         {
-            Failures.JudgeNodes(state, instance);
+            Failures.ApplyToNodes(state, instance);
         }
 
         ReadNodes(state);
@@ -42,12 +39,13 @@ internal static class ClusterStateReader
             reader.Read(instance);
         }
 
-        PinnedDependencies.Hold(state, unrelieved);
+        PinnedDependencies.Pin(state, corrections.PinnedClones);
         foreach (var instance in state.Instances)
         {
-            reader.ReadBeginnings(instance);
+            reader.ReadStartBans(instance);
         }
 
+        corrections.ApplyTo(state);
         return state;
     }
 
@@ -61,7 +59,8 @@ internal static class ClusterStateReader
 
     private static void ReadObservations(ClusterState state)
     {
-        var (configuration, members) = (state.Input.Configuration, state.Nodes.Count(node => !node.Seen.Witness));
+        var configuration = state.Input.Configuration;
+        var members = state.Nodes.Count(node => !node.Seen.Witness);
         foreach (var declared in configuration.Resources)
         {
             Add(declared);
@@ -75,7 +74,7 @@ internal static class ClusterStateReader
             {
                 if (byName.TryGetValue(seen.Resource, out var instance))
                 {
-                    Note(instance, seen, node);
+                    Record(instance, seen, node);
                 }
                 else if (InstanceReader.IsActive(seen) || seen.Claimed)
                 {
@@ -89,24 +88,24 @@ internal static class ClusterStateReader
             // It may be an instance that a clone no longer has.
             var managed = (!state.Cluster.HasStopOrphans || state.Cluster.StopOrphans)
                 && configuration.ByName.GetValueOrDefault(orphan.Key.Split(':')[0]) is not { Managed: false };
-            Add(DeclaredResource.Gone(orphan.Key, managed, configuration.Cluster));
+            Add(DeclaredResource.Orphan(orphan.Key, managed, configuration.Cluster));
             foreach (var (seen, node) in orphan)
             {
-                Note(state.Instances[^1], seen, node);
+                Record(state.Instances[^1], seen, node);
             }
         }
 
         void Add(DeclaredResource declared) =>
             state.Resources.Add(new Resource(declared, state.Resources.Count, members, state.Instances));
 
-        void Note(Instance instance, ResourceObservation seen, Node node)
+        void Record(Instance instance, ResourceObservation seen, Node node)
         {
             if (instance.Reported.Has(node.Index))
             {
                 throw new ArgumentException($"{seen.Resource} was seen twice on {node.Name}.");
             }
 
-            instance.Note(seen, node.Index, state.Nodes.Length);
+            instance.Record(seen, node.Index, state.Nodes.Length);
         }
     }
 
@@ -134,7 +133,7 @@ internal static class ClusterStateReader
             state.Where(node => node.Seen.Condition is NodeCondition.Online or NodeCondition.Joining) - state.Fenced;
         state.Unreachable =
             state.Where(node => node.Seen.Condition != NodeCondition.Offline) - state.Reachable - state.Fenced;
-        state.Touchable =
+        state.Controllable =
             state.Where(node => node.Seen is { Condition: NodeCondition.Online, Maintenance: false }) - state.Fenced;
         state.Usable = state.Where(node => node.Obstacle is null);
         if (state.Cluster.PlacementStrategy != PlacementStrategy.None)

@@ -13,16 +13,17 @@ internal static class Failures
 {
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(15);
 
-    /// <summary>The wait for another try doubles this often: to 16 minutes.</summary>
+    /// <summary>The delay before a retry doubles this many times, up to 16 minutes.</summary>
     private const int Doublings = 6;
 
-    /// <summary>Has nodes fenced or emptied where a failure's policy asks for it.</summary>
-    public static void JudgeNodes(ClusterState state, Instance instance)
+    /// <summary>Marks a node for fencing or standby where the on-fail policy of a failure demands it.</summary>
+    public static void ApplyToNodes(ClusterState state, Instance instance)
     {
-        foreach (var index in instance.Noted)
+        foreach (var index in instance.RecordedOn)
         {
-            var (node, seen) = (state.Nodes[index], instance.On(index));
-            // What a node that joins has recorded may be of an earlier boot.
+            var node = state.Nodes[index];
+            var seen = instance.On(index);
+            // The records of a joining node may date from an earlier boot.
             if (node.Seen.Condition != NodeCondition.Online || !instance.Declared.Managed)
             {
                 continue;
@@ -30,14 +31,15 @@ internal static class Failures
 
             if (Response(state, instance, seen) == OnFail.Fence && AgainstFencing(state, instance, node) is null)
             {
-                node.Fencing ??= new Reason(
-                    ReasonKind.FailureFences, instance.Name)
-                { Text = ReasonText.Of(OperationOf(seen)) };
+                node.Fencing ??= new Reason(ReasonKind.FailureFences, instance.Name)
+                {
+                    Text = ReasonText.Of(OperationOf(seen)),
+                };
             }
             else if (Counted(state, instance, seen) is not null
                 && instance.Declared.OnFail(OperationOf(seen), seen.MayBePromoted) == OnFail.Standby)
             {
-                node.Emptied ??= new Reason(ReasonKind.FailureEmpties, instance.Name, node.Name);
+                node.StandbyReason ??= new Reason(ReasonKind.FailureCausesStandby, instance.Name, node.Name);
             }
         }
     }
@@ -51,11 +53,9 @@ internal static class Failures
             or { Pending: ActionKind.Start or ActionKind.MigrateFrom }
             => OnFail.Unspecified,
         { Pending: ActionKind.Stop } or { Doubtful: true } => OnFail.Restart,
-        { State: ObservedState.StopFailed } => IsExpired(state, instance, seen) ? OnFail.Restart
-            : instance.Declared.OnFail(
-                Operation.Stop, false) is var policy and not (OnFail.Ignore or OnFail.Demote)
-                ? policy : OnFail.Block,
-        // Age ends the count of a failure, not the wish to have it ignored: the monitor may find the same for days.
+        { State: ObservedState.StopFailed } when IsExpired(state, instance, seen) => OnFail.Restart,
+        { State: ObservedState.StopFailed } => PolicyOfFailedStop(instance),
+        // An ignored failure stays ignored after it expires: the monitor may report the same for days.
         { LastFailure: { Operation: Operation.Monitor } last }
             when PolicyOf(instance, seen, last) == OnFail.Ignore && !InstanceReader.IsChanged(instance, seen)
             => OnFail.Ignore,
@@ -70,8 +70,8 @@ internal static class Failures
     public static Operation OperationOf(ResourceObservation seen) => seen.State == ObservedState.StopFailed
         ? Operation.Stop : seen.LastFailure?.Operation ?? Operation.Monitor;
 
-    /// <summary>Notes what the failures on a node forbid until they expire or are cleaned up.</summary>
-    public static void Remember(ClusterState state, Instance instance, Node node)
+    /// <summary>Records the bans that the failures on a node cause until they expire or are cleaned up.</summary>
+    public static void RecordBans(ClusterState state, Instance instance, Node node)
     {
         var seen = instance.On(node.Index);
         if (seen.Unfit is { } unfit)
@@ -104,16 +104,16 @@ internal static class Failures
 
         if (failure.Scope == FailureScope.Node)
         {
-            Ban(new Reason(ReasonKind.FailedHereForGood));
+            Ban(new Reason(ReasonKind.FailedHardOnNode));
         }
 
         if (failure.Scope == FailureScope.Cluster)
         {
-            instance.Halt ??= node.Because(ReasonKind.FailedForGood);
+            instance.StopReason ??= node.Because(ReasonKind.FailedFatally);
         }
         else if (policy == OnFail.Stop)
         {
-            instance.Halt ??= node.Because(ReasonKind.FailureStops);
+            instance.StopReason ??= node.Because(ReasonKind.FailureStops);
         }
 
         var retry = failure.Time + (FirstRetry * (1 << Math.Clamp(seen.FailureCount - 1, 0, Doublings)));
@@ -146,13 +146,20 @@ internal static class Failures
         void Ban(Reason reason) => instance.Bans = instance.Bans.With(node.Index, reason);
     }
 
+    /// <summary>A failed stop cannot be ignored, and a demotion does not repair it.</summary>
+    private static OnFail PolicyOfFailedStop(Instance instance)
+    {
+        var policy = instance.Declared.OnFail(Operation.Stop, promoted: false);
+        return policy is OnFail.Ignore or OnFail.Demote ? OnFail.Block : policy;
+    }
+
     private static OnFail PolicyOf(Instance instance, ResourceObservation seen, FailureRecord failure) =>
         instance.Declared.OnFail(failure.Operation, seen.MayBePromoted);
 
     private static FailureRecord? Counted(ClusterState state, Instance instance, ResourceObservation seen) =>
         seen.LastFailure is { } failure && Counts(state, instance, seen) ? failure : null;
 
-    /// <summary>Failures are those of a definition: a changed one starts with none.</summary>
+    /// <summary>Failures belong to a definition, so a changed definition starts without any.</summary>
     private static bool Counts(ClusterState state, Instance instance, ResourceObservation seen) =>
         !InstanceReader.IsChanged(instance, seen) && !IsExpired(state, instance, seen);
 

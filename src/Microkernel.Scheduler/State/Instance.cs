@@ -6,9 +6,9 @@ using Microkernel.Scheduling.Reporting;
 namespace Microkernel.Scheduling.State;
 
 /// <summary>
-/// What nodes know by one name, and what is true of it where: a resource, an instance of a globally unique clone, or
-/// all instances of any other clone. What it is on one node is a copy. Pending actions count as if they had succeeded,
-/// but a stop or demotion only when it has.
+/// The state of what the nodes know by one name: a resource, an instance of a globally unique clone, or all instances
+/// of any other clone. Its presence on one node is called a copy. A pending action counts as successful, except that a
+/// stop or a demotion counts only when it has finished.
 /// </summary>
 internal sealed class Instance(Resource resource, string name, int number, int index)
 {
@@ -32,11 +32,11 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets the nodes that know whether it is active.</summary>
     public NodeSet Known { get; private set; }
 
-    /// <summary>Gets the nodes that do not know, and may have run it when they last did.</summary>
+    /// <summary>Gets the nodes where its state is unknown and where it may have been active before.</summary>
     public NodeSet Claimed { get; private set; }
 
-    /// <summary>Gets the nodes that said more of it than that it is stopped.</summary>
-    public NodeSet Noted { get; private set; }
+    /// <summary>Gets the nodes that reported more than a clean stop; <see cref="On"/> returns their reports.</summary>
+    public NodeSet RecordedOn { get; private set; }
 
     /// <summary>Gets or sets where it has to be probed.</summary>
     public NodeSet Unprobed { get; set; }
@@ -44,17 +44,17 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets or sets where it is active in whole or in part, or was when the node was lost.</summary>
     public NodeSet Active { get; set; }
 
-    /// <summary>Gets or sets where a fencing ends it.</summary>
-    public NodeSet Doomed { get; set; }
+    /// <summary>Gets or sets the nodes where it is active and that the plan fences.</summary>
+    public NodeSet OnFencedNodes { get; set; }
 
-    /// <summary>Gets or sets where it is active, has not failed, and can be asked.</summary>
-    public NodeSet Well { get; set; }
+    /// <summary>Gets or sets the reachable nodes where it is active and has not failed.</summary>
+    public NodeSet HealthyOn { get; set; }
 
     /// <summary>Gets or sets where it may have the promoted role.</summary>
     public NodeSet Promoted { get; set; }
 
     /// <summary>Gets or sets where its stickiness counts.</summary>
-    public NodeSet Home { get; set; }
+    public NodeSet StickyOn { get; set; }
 
     /// <summary>Gets or sets where it runs with a definition that only a restart changes.</summary>
     public NodeSet Outdated { get; set; }
@@ -68,31 +68,23 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets or sets where it has to be demoted, even if it is promoted there again.</summary>
     public NodeReasons Demotions { get; set; } = NodeReasons.None;
 
-    /// <summary>
-    /// Gets or sets where a placement that was tried would restart it, so that it is placed as if it had to begin.
-    /// </summary>
-    public NodeSet Shaken { get; set; }
+    /// <summary>Gets or sets what earlier rounds of planning found out about it.</summary>
+    public InstanceCorrection Correction { get; set; }
 
-    /// <summary>Gets or sets the same of its promoted role.</summary>
-    public NodeSet ShakenRole { get; set; }
-
-    /// <summary>Gets or sets where nothing is done with it.</summary>
+    /// <summary>Gets or sets where no action is taken on it, because it is unmanaged or blocked there.</summary>
     public NodeReasons Frozen { get; set; } = NodeReasons.None;
 
-    /// <summary>Gets or sets where it is not stopped, as it carries something that is left alone.</summary>
-    public NodeReasons Carrying { get; set; } = NodeReasons.None;
+    /// <summary>Gets or sets where it is not stopped, because an unmanaged or blocked resource depends on it.</summary>
+    public NodeReasons Required { get; set; } = NodeReasons.None;
 
     /// <summary>Gets or sets where it is not demoted, for the same reason.</summary>
-    public NodeSet CarryingPromoted { get; set; }
+    public NodeSet RequiredPromoted { get; set; }
 
-    /// <summary>Gets or sets whether something that is left alone needs one of its copies, whichever.</summary>
-    public bool NeedsRelief { get; set; }
+    /// <summary>Gets or sets whether an unmanaged or blocked resource needs at least one of its copies.</summary>
+    public bool NeedsOneCopy { get; set; }
 
     /// <summary>Gets or sets where its stickiness keeps the score of what it follows from falling below 0.</summary>
     public NodeSet Supporting { get; set; }
-
-    /// <summary>Gets or sets where it was found to leave, so that it supports nothing.</summary>
-    public NodeSet Leaving { get; set; }
 
     /// <summary>Gets or sets where failures or a shutdown lock keep it from running.</summary>
     public NodeReasons Bans { get; set; } = NodeReasons.None;
@@ -100,18 +92,16 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets or sets where failures keep it from being promoted.</summary>
     public NodeReasons RoleBans { get; set; } = NodeReasons.None;
 
-    /// <summary>Gets or sets where it may continue, but not begin.</summary>
-    public NodeReasons Closed { get; set; } = NodeReasons.None;
+    /// <summary>Gets or sets where it may keep running, but may not start.</summary>
+    public NodeReasons StartBans { get; set; } = NodeReasons.None;
 
-    /// <summary>Gets or sets why it shall run nowhere; null where it shall run.</summary>
-    public Reason? Halt { get; set; }
+    /// <summary>Gets or sets why it must be stopped everywhere; null if it should run.</summary>
+    public Reason? StopReason { get; set; }
 
-    /// <summary>Gets or sets the node that may run it and is neither asked nor fenced, as a reason to wait.</summary>
-    public Reason? Hidden { get; set; }
+    /// <summary>Gets or sets the reason to wait for an unreachable, unfenced node that may run it.</summary>
+    public Reason? MayRunUnseen { get; set; }
 
-    /// <summary>
-    /// Gets or sets <see cref="Hidden"/>, where that keeps it from being started and not only from being promoted.
-    /// </summary>
+    /// <summary>Gets or sets <see cref="MayRunUnseen"/>, if that prevents starts and not only promotions.</summary>
     public Reason? StartWaits { get; set; }
 
     /// <summary>Gets or sets whether it has failed anywhere in a way that counts.</summary>
@@ -124,7 +114,7 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// </summary>
     public int MigratedFrom { get; set; } = -1;
 
-    /// <summary>Gets or sets the node that a live migration has set out for and not ended on; or -1.</summary>
+    /// <summary>Gets or sets the target node of an unfinished live migration; or -1.</summary>
     public int Destination { get; set; } = -1;
 
     /// <summary>
@@ -133,31 +123,34 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     public int[]? Needs { get; set; }
 
     /// <summary>Gets or sets where it stays as it is, whatever is placed.</summary>
-    public NodeSet Held { get; set; }
+    public NodeSet Pinned { get; set; }
 
     /// <summary>Gets or sets where it stays promoted, whatever is placed.</summary>
-    public NodeSet HeldPromoted { get; set; }
+    public NodeSet PinnedPromoted { get; set; }
 
-    /// <summary>Gets where it is well and its start has ended.</summary>
-    public NodeSet Running => Well - Pending(ActionKind.Start);
+    /// <summary>Gets where it is healthy and its start has finished.</summary>
+    public NodeSet Running => HealthyOn - Pending(ActionKind.Start);
 
     /// <summary>Gets where it can continue without being started again.</summary>
-    public NodeSet Steady => Well - ((Restarts.Nodes | Shaken) - Held);
+    public NodeSet Steady => HealthyOn - ((Restarts.Nodes | Correction.WouldRestartOn) - Pinned);
 
     /// <summary>Gets whether it can be migrated live as it is now.</summary>
-    public bool CanMigrate => MayMigrate && Steady.Count == 1 && Steady == Active - Doomed && Held.IsEmpty
+    public bool CanMigrate => MayMigrate && !Correction.CannotMigrate
+        && Steady.Count == 1 && Steady == Active - OnFencedNodes && Pinned.IsEmpty
         && On(Steady.First).Pending is null or ActionKind.Start or ActionKind.MigrateTo or ActionKind.Probe;
 
-    public NodeSet SteadyPromoted => (Steady & Promoted) - ((Demotions.Nodes | ShakenRole) - HeldPromoted);
+    /// <summary>Gets where it can stay promoted without being promoted again.</summary>
+    public NodeSet SteadyPromoted =>
+        (Steady & Promoted) - ((Demotions.Nodes | Correction.WouldDemoteOn) - PinnedPromoted);
 
-    /// <summary>Returns what a node of <see cref="Noted"/> said.</summary>
+    /// <summary>Returns the report of a node in <see cref="RecordedOn"/>.</summary>
     public ResourceObservation On(int node) => _seen![node]!;
 
     /// <summary>Returns where an action of a kind is pending.</summary>
     public NodeSet Pending(ActionKind kind)
     {
         var nodes = NodeSet.None;
-        foreach (var node in Noted)
+        foreach (var node in RecordedOn)
         {
             if (On(node).Pending == kind)
             {
@@ -168,7 +161,7 @@ internal sealed class Instance(Resource resource, string name, int number, int i
         return nodes;
     }
 
-    public void Note(ResourceObservation seen, int node, int nodes)
+    public void Record(ResourceObservation seen, int node, int nodes)
     {
         var here = NodeSet.Of(node);
         Reported |= here;
@@ -191,7 +184,8 @@ internal sealed class Instance(Resource resource, string name, int number, int i
             return;
         }
 
-        Noted |= here;
-        (_seen ??= new ResourceObservation?[nodes])[node] = seen;
+        RecordedOn |= here;
+        _seen ??= new ResourceObservation?[nodes];
+        _seen[node] = seen;
     }
 }

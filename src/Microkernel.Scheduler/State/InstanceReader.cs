@@ -28,10 +28,10 @@ internal sealed class InstanceReader(ClusterState state)
     {
         var declared = instance.Declared;
         instance.MayMigrate = declared.Spec.AllowMigrate && declared.Clone is null;
-        instance.Halt = instance.Resource.IsOrphan ? new Reason(ReasonKind.Orphan)
+        instance.StopReason = instance.Resource.IsOrphan ? new Reason(ReasonKind.Orphan)
             : state.Cluster.StopAllResources ? new Reason(ReasonKind.AllStopped)
             : declared.Disabled ?? AgainstQuorum(declared);
-        foreach (var node in instance.Noted)
+        foreach (var node in instance.RecordedOn)
         {
             if (state.Reachable.Has(node))
             {
@@ -43,7 +43,7 @@ internal sealed class InstanceReader(ClusterState state)
             }
         }
 
-        instance.Doomed = instance.Active & state.Fenced;
+        instance.OnFencedNodes = instance.Active & state.Fenced;
         if (!instance.Resource.IsAnonymous)
         {
             ReadMigration(instance);
@@ -52,14 +52,14 @@ internal sealed class InstanceReader(ClusterState state)
                 ReadSurplus(instance);
             }
 
-            // One of two copies that is being stopped counts as before, so that the plan that ordered it holds.
-            if (instance.Well.Any)
+            // A surplus copy stays sticky while it stops, so that the next plan agrees with the one that stopped it.
+            if (instance.HealthyOn.Any)
             {
-                instance.Home = instance.Well | Stopping(instance);
+                instance.StickyOn = instance.HealthyOn | Stopping(instance);
             }
         }
 
-        ReadDoubts(instance);
+        ReadUnknown(instance);
         ReadFrozen(instance);
         if (state.Cluster.ShutdownLock && declared.Clone is null)
         {
@@ -72,27 +72,27 @@ internal sealed class InstanceReader(ClusterState state)
         }
     }
 
-    /// <summary>Notes where it could not begin. Needs to know what is held of all instances.</summary>
-    public void ReadBeginnings(Instance instance)
+    /// <summary>Records where it cannot start. All instances must have been pinned before.</summary>
+    public void ReadStartBans(Instance instance)
     {
         var declared = instance.Declared;
         if (state.Input.Forming)
         {
-            Close(NodeSet.All, new Reason(ReasonKind.Forming));
+            BanStart(NodeSet.All, new Reason(ReasonKind.Forming));
         }
 
-        // Instances that are all the same may be on a lost node as well, as long as they are not too many then.
+        // An anonymous clone may start although a lost node may still run it, if that cannot exceed its maximum.
         var isSpread = instance.Resource.IsAnonymous && instance.Resource.Max >= _members.Count;
-        if (!isSpread || instance.Hidden?.Kind != ReasonKind.MayRunOnLost)
+        if (!isSpread || instance.MayRunUnseen?.Kind != ReasonKind.MayRunOnLost)
         {
-            instance.StartWaits = instance.Hidden;
+            instance.StartWaits = instance.MayRunUnseen;
         }
 
         foreach (var ordering in declared.Orderings)
         {
             if (ordering is { IsNeed: true, ThenIsRole: false, Firsts: [var first] })
             {
-                CloseWithout(first, ordering.IsLocal, ordering.IsLocal, ordering.Source);
+                BanStartWithout(first, ordering.IsLocal, ordering.IsLocal, ordering.Source);
             }
         }
 
@@ -100,7 +100,8 @@ internal sealed class InstanceReader(ClusterState state)
         {
             if (colocation is { IsTogether: true, FollowerRole: Role.Started })
             {
-                CloseWithout(colocation.Leader, colocation.Leader.Clone is not null, isBeside: true, colocation.Source);
+                var isLocal = colocation.Leader.Clone is not null;
+                BanStartWithout(colocation.Leader, isLocal, isBeside: true, colocation.Source);
             }
         }
 
@@ -109,32 +110,31 @@ internal sealed class InstanceReader(ClusterState state)
             var capacity = state.Capacities[i];
             if (needs[i] > 0)
             {
-                Close(state.Where(node =>
-                    !node.Seen.Capacity.ContainsKey(capacity)), new Reason(ReasonKind.NoCapacity) { Text = capacity });
+                var lacking = state.Where(node => !node.Seen.Capacity.ContainsKey(capacity));
+                BanStart(lacking, new Reason(ReasonKind.NoCapacity) { Text = capacity });
             }
         }
 
-        // A new definition waits where the stop for it would be for good.
+        // A changed definition causes no restart where the resource could not start again.
         if (instance.Outdated.Any && instance.StartWaits is null
             && !declared.Orderings.Any(ordering => ordering is { IsNeed: true, Firsts: [{ Disabled: not null }] }))
         {
             instance.Restarts = instance.Restarts.With(
-                instance.Outdated - instance.Closed.Nodes, new Reason(ReasonKind.DefinitionChanged));
+                instance.Outdated - instance.StartBans.Nodes, new Reason(ReasonKind.DefinitionChanged));
         }
 
-        void Close(NodeSet nodes, Reason reason) => instance.Closed = instance.Closed.With(nodes, reason);
+        void BanStart(NodeSet nodes, Reason reason) => instance.StartBans = instance.StartBans.With(nodes, reason);
 
-        void CloseWithout(DeclaredResource needed, bool isLocal, bool isBeside, string source)
+        void BanStartWithout(DeclaredResource needed, bool isLocal, bool isBeside, string source)
         {
             foreach (var other in state.TiedTo(instance, needed))
             {
-                var broken = other.Held - other.Well;
-                var isAllBroken = !isLocal && needed.Clone is null && !other.Held.Meets(other.Well);
+                var broken = other.Pinned - other.HealthyOn;
+                var isAllBroken = !isLocal && needed.Clone is null && !other.Pinned.Meets(other.HealthyOn);
                 if (broken.Any && (isBeside || isAllBroken))
                 {
-                    Close(isAllBroken
-                        ? NodeSet.All
-                        : broken, new Reason(ReasonKind.NeedsBroken, other.Name, Constraint: source));
+                    var reason = new Reason(ReasonKind.NeedsBroken, other.Name, Constraint: source);
+                    BanStart(isAllBroken ? NodeSet.All : broken, reason);
                 }
             }
         }
@@ -147,11 +147,12 @@ internal sealed class InstanceReader(ClusterState state)
 
     private void ReadCopy(Instance instance, Node node)
     {
-        var (seen, here) = (instance.On(node.Index), NodeSet.Of(node.Index));
-        Failures.Remember(state, instance, node);
+        var seen = instance.On(node.Index);
+        var here = NodeSet.Of(node.Index);
+        Failures.RecordBans(state, instance, node);
         if (seen.MustRestart)
         {
-            instance.Home |= here;
+            instance.StickyOn |= here;
         }
 
         if (!IsActive(seen))
@@ -167,7 +168,7 @@ internal sealed class InstanceReader(ClusterState state)
 
         if (!seen.Doubtful)
         {
-            instance.Home |= here;
+            instance.StickyOn |= here;
         }
 
         if (seen.Pending == ActionKind.Demote)
@@ -184,7 +185,7 @@ internal sealed class InstanceReader(ClusterState state)
         var response = Failures.Response(state, instance, seen);
         if (response is OnFail.Unspecified or OnFail.Ignore or OnFail.Demote)
         {
-            instance.Well |= here;
+            instance.HealthyOn |= here;
             if (seen is { MustRestart: true, State: ObservedState.Started or ObservedState.Promoted })
             {
                 instance.Restarts = instance.Restarts.With(here, new Reason(ReasonKind.RestartedByOperator));
@@ -230,7 +231,8 @@ internal sealed class InstanceReader(ClusterState state)
 
     private void ReadLostCopy(Instance instance, Node node)
     {
-        var (seen, here) = (instance.On(node.Index), NodeSet.Of(node.Index));
+        var seen = instance.On(node.Index);
+        var here = NodeSet.Of(node.Index);
         if (!IsActive(seen) || !instance.Declared.NeedsFencing)
         {
             return;
@@ -259,7 +261,7 @@ internal sealed class InstanceReader(ClusterState state)
     private static NodeSet Stopping(Instance instance)
     {
         var nodes = NodeSet.None;
-        foreach (var node in instance.Pending(ActionKind.Stop) & instance.Home)
+        foreach (var node in instance.Pending(ActionKind.Stop) & instance.StickyOn)
         {
             if (instance.On(node)
                 is { State: ObservedState.Started or ObservedState.Promoted, MigratedTo: null, MigratingTo: null })
@@ -275,11 +277,11 @@ internal sealed class InstanceReader(ClusterState state)
         state.Nodes[node].Because(_unmet.Has(node) ? ReasonKind.MayRunOnUnmet : ReasonKind.MayRunOnLost);
 
     /// <summary>
-    /// A migration whose first half is done continues where both ends are well; else all copies are stopped.
+    /// After migrate_to, a migration continues if both ends are healthy. Otherwise all copies are stopped.
     /// </summary>
     private void ReadMigration(Instance instance)
     {
-        foreach (var source in instance.Active & instance.Noted & state.Reachable)
+        foreach (var source in instance.Active & instance.RecordedOn & state.Reachable)
         {
             var seen = instance.On(source);
             if (seen.Pending == ActionKind.MigrateTo)
@@ -293,23 +295,23 @@ internal sealed class InstanceReader(ClusterState state)
             }
 
             var target = NodeSet.Of(state.NodeNamed(seen.MigratedTo)?.Index ?? -1) - NodeSet.Of(source);
-            var goesOn = instance.MayMigrate && instance.Well.Has(source)
+            var continues = instance.MayMigrate && instance.HealthyOn.Has(source)
                 && target.Meets((state.Reachable & instance.Known) - instance.Active);
-            if (!goesOn && !instance.Well.Meets(target))
+            if (!continues && !instance.HealthyOn.Meets(target))
             {
                 instance.Restarts = instance.Restarts.With(
-                    instance.Active & state.Reachable, new Reason(ReasonKind.MigrationBrokeOff));
+                    instance.Active & state.Reachable, new Reason(ReasonKind.MigrationInterrupted));
                 return;
             }
 
-            if (goesOn || instance.Pending(ActionKind.MigrateFrom).Meets(target))
+            if (continues || instance.Pending(ActionKind.MigrateFrom).Meets(target))
             {
                 instance.Destination = target.First;
             }
 
             instance.MigratedFrom = source;
             instance.Active |= target;
-            instance.Well = (instance.Well | target) - NodeSet.Of(source);
+            instance.HealthyOn = (instance.HealthyOn | target) - NodeSet.Of(source);
             instance.Outdated -= NodeSet.Of(source);
             instance.Restarts = instance.Restarts.With(source, new Reason(ReasonKind.Migrated, Node: seen.MigratedTo));
             return;
@@ -318,10 +320,10 @@ internal sealed class InstanceReader(ClusterState state)
 
     private void ReadSurplus(Instance instance)
     {
-        var copies = instance.Well | state.Where(node => (instance.Home - instance.Well).Has(node.Index)
+        var copies = instance.HealthyOn | state.Where(node => (instance.StickyOn - instance.HealthyOn).Has(node.Index)
             && node.Index != instance.MigratedFrom
             && instance.On(node.Index) is { State: ObservedState.Failed, Pending: null });
-        // Stops are ordered one by one: the first must not make the others look right.
+        // Stops are dispatched one by one, and the first stop must not make the remaining copy look legitimate.
         copies |= Stopping(instance);
         if (copies.Count < 2)
         {
@@ -336,7 +338,7 @@ internal sealed class InstanceReader(ClusterState state)
                 state.Notices.Add(Notices.ResourceBlocked("active-twice", instance, null, twice));
                 break;
             case MultipleActive.StopOnly:
-                instance.Halt ??= twice;
+                instance.StopReason ??= twice;
                 break;
             case not MultipleActive.StopUnexpected:
                 instance.Restarts = instance.Restarts.With(copies, twice);
@@ -344,24 +346,24 @@ internal sealed class InstanceReader(ClusterState state)
         }
     }
 
-    /// <summary>Notes where it may be active unseen: on nodes that can be asked, and on those that cannot.</summary>
-    private void ReadDoubts(Instance instance)
+    /// <summary>Records where its state is unknown: on nodes that can be probed, and on unreachable ones.</summary>
+    private void ReadUnknown(Instance instance)
     {
-        var looked = instance.Resource.IsOrphan
+        var discovered = instance.Resource.IsOrphan
             ? instance.Claimed
             : instance.Claimed | (_members & Locations.Discovered(state, instance.Declared));
-        instance.Unprobed = (looked & state.Reachable) - instance.Known - instance.Active;
+        instance.Unprobed = (discovered & state.Reachable) - instance.Known - instance.Active;
         if (state.Unreachable.IsEmpty || instance.Resource.IsOrphan || !instance.Declared.NeedsFencing)
         {
             return;
         }
 
         var unmet = Cluster.FencingEnabled && (!state.Cluster.HasStartupFencing || state.Cluster.StartupFencing)
-            ? _unmet & looked : NodeSet.None;
-        var hidden = state.Unreachable & (instance.Active | instance.Claimed | (looked - _unmet - instance.Known));
+            ? _unmet & discovered : NodeSet.None;
+        var hidden = state.Unreachable & (instance.Active | instance.Claimed | (discovered - _unmet - instance.Known));
         if ((unmet.Any ? unmet : hidden) is { Any: true } nodes)
         {
-            instance.Hidden = MayRunOn(nodes.First);
+            instance.MayRunUnseen = MayRunOn(nodes.First);
         }
     }
 
@@ -373,7 +375,7 @@ internal sealed class InstanceReader(ClusterState state)
                 state.Cluster.Maintenance ? ReasonKind.ClusterInMaintenance : ReasonKind.Unmanaged));
         }
 
-        foreach (var node in (instance.Active & state.Reachable) - state.Touchable)
+        foreach (var node in (instance.Active & state.Reachable) - state.Controllable)
         {
             instance.Frozen = instance.Frozen.With(
                 node,
@@ -383,7 +385,7 @@ internal sealed class InstanceReader(ClusterState state)
 
         var lasting = instance.Active - PinnedDependencies.Ending(state, instance, ActionKind.Stop);
         var stuck = instance.Frozen.Nodes & lasting;
-        // What runs well does not make way for a surplus instance that cannot be stopped.
+        // A healthy copy is not stopped to make up for a surplus copy that cannot be stopped.
         if (stuck.Any && (!instance.Resource.IsAnonymous || lasting.Count > instance.Resource.Max))
         {
             instance.Frozen = instance.Frozen.With(NodeSet.All, instance.Frozen.At(state.Nodes[stuck.First])!);
@@ -393,11 +395,11 @@ internal sealed class InstanceReader(ClusterState state)
     private void ReadLock(Instance instance)
     {
         var limit = state.Cluster.ShutdownLockLimit.ToTimeSpanOrNull() ?? TimeSpan.Zero;
-        foreach (var node in instance.Noted.Each().Select(index => state.Nodes[index]))
+        foreach (var node in instance.RecordedOn.Each().Select(index => state.Nodes[index]))
         {
-            // A node that is back and cannot take it lets it go.
+            // The lock ends when the node is back and cannot run the resource.
             var isAway = node.Seen.Leaving || node.Seen.Condition != NodeCondition.Online;
-            var waits = instance.Active.Any ? node.Seen.Leaving && instance.Well == NodeSet.Of(node.Index)
+            var waits = instance.Active.Any ? node.Seen.Leaving && instance.HealthyOn == NodeSet.Of(node.Index)
                 : instance.On(node.Index).LeftAt is { } left
                     && (isAway || (state.Usable - instance.Bans.Nodes).Has(node.Index))
                     && (limit == TimeSpan.Zero || state.IsAhead(left + limit));
@@ -411,15 +413,15 @@ internal sealed class InstanceReader(ClusterState state)
         }
     }
 
-    /// <summary>What is declared counts over what an agent reported, and a node that runs it knows best.</summary>
+    /// <summary>Declared utilization overrides reported utilization. Reports of active copies are preferred.</summary>
     private void ReadNeeds(Instance instance)
     {
-        var reported = (instance.Noted & instance.Active).Each().Concat(instance.Noted.Each())
+        var reported = (instance.RecordedOn & instance.Active).Each().Concat(instance.RecordedOn.Each())
             .Select(node => instance.On(node).Utilization)
             .FirstOrDefault(one => one?.Digest == instance.Declared.Digest);
-        int[] needs = [.. state.Capacities.Select(name => instance.Declared.Spec.Utilization.TryGetValue(
-            name, out var amount)
-            ? amount : reported?.Amounts.GetValueOrDefault(name) ?? 0)];
+        var declared = instance.Declared.Spec.Utilization;
+        var needs = Array.ConvertAll(state.Capacities, name =>
+            declared.TryGetValue(name, out var amount) ? amount : reported?.Amounts.GetValueOrDefault(name) ?? 0);
         if (Array.Exists(needs, amount => amount > 0))
         {
             instance.Needs = needs;

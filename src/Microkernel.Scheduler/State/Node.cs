@@ -6,7 +6,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Scheduling.State;
 
-/// <summary>A node, and what the plan makes of it.</summary>
+/// <summary>A node as it was observed, and whether the plan may use it or must fence it.</summary>
 internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
 {
     public int Index => index;
@@ -22,7 +22,7 @@ internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
     public Reason? Fencing { get; set; }
 
     /// <summary>Gets or sets the failure that has put it in standby.</summary>
-    public Reason? Emptied { get; set; }
+    public Reason? StandbyReason { get; set; }
 
     /// <summary>Gets why nothing can be placed on it; null where something can.</summary>
     public Reason? Obstacle => seen switch
@@ -36,7 +36,7 @@ internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
         { Maintenance: true } => Because(ReasonKind.NodeInMaintenance),
         { Leaving: true } => Because(ReasonKind.NodeLeaving),
         { Standby: true } => Because(ReasonKind.NodeInStandby),
-        _ => Emptied,
+        _ => StandbyReason,
     };
 
     public string? Attribute(string name) => seen.Attributes.GetValueOrDefault(name) ?? name switch
@@ -49,7 +49,7 @@ internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
 
     public Reason Because(ReasonKind reasonKind) => new(reasonKind, Node: Name);
 
-    /// <summary>Returns what a value of an attribute is worth: it is a score, or a colour of health.</summary>
+    /// <summary>Returns the score of an attribute value, which is a number or a health colour.</summary>
     public int ScoreOf(string text) => ScoreOf(text, cluster);
 
     private static int HealthOf(NodeObservation node, ClusterSpec cluster) =>
@@ -64,13 +64,13 @@ internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
 
     private static int ScoreOf(string text, ClusterSpec cluster)
     {
-        var said = cluster.NodeHealthScores ?? new NodeHealthScores();
+        var configured = cluster.NodeHealthScores ?? new NodeHealthScores();
         var (green, yellow, red) = cluster.NodeHealthStrategy switch
         {
             NodeHealthStrategy.MigrateOnRed => (0, 0, Scores.MinusInfinity),
             NodeHealthStrategy.OnlyGreen => (0, Scores.MinusInfinity, Scores.MinusInfinity),
             NodeHealthStrategy.Progressive or NodeHealthStrategy.Custom =>
-                (said.Green, said.Yellow, said.HasRed ? said.Red : Scores.MinusInfinity),
+                (configured.Green, configured.Yellow, configured.HasRed ? configured.Red : Scores.MinusInfinity),
             _ => (0, 0, 0),
         };
         return text.ToUpperInvariant() switch

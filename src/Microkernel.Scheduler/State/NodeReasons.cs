@@ -8,8 +8,12 @@ internal sealed class NodeReasons
     private readonly NodeReasons? _earlier;
     private readonly Reason? _reason;
 
-    private NodeReasons(NodeReasons? earlier, NodeSet nodes, Reason? reason) =>
-        (_earlier, Nodes, _reason) = (earlier, nodes, reason);
+    private NodeReasons(NodeReasons? earlier, NodeSet nodes, Reason? reason)
+    {
+        _earlier = earlier;
+        Nodes = nodes;
+        _reason = reason;
+    }
 
     public static NodeReasons None { get; } = new(null, NodeSet.None, null);
 
@@ -20,7 +24,7 @@ internal sealed class NodeReasons
 
     public NodeReasons With(int node, Reason reason) => With(NodeSet.Of(node), reason);
 
-    /// <summary>Adds what others found on some of their nodes.</summary>
+    /// <summary>Adds the reasons of another set for the given nodes.</summary>
     public NodeReasons With(NodeReasons others, NodeSet among) =>
         others._earlier is null ? this : With(others._earlier, among).With(others.Nodes & among, others._reason!);
 

@@ -9,26 +9,26 @@ namespace Microkernel.Scheduling.State;
 /// <summary>Pins unmanaged and blocked resources where they are, with all their dependencies.</summary>
 internal static class PinnedDependencies
 {
-    public static void Hold(ClusterState state, HashSet<string> unrelieved)
+    public static void Pin(ClusterState state, IReadOnlySet<string> pinnedClones)
     {
-        // A use passes through a resource that is not active: what is below it may carry what is above it.
+        // Dependencies are transitive, also through a resource that is not active.
         var open = new Queue<(Instance User, NodeSet Nodes, bool IsPromoted)>();
         var undecided = new Queue<(Instance User, Instance Used, NodeSet Nodes, Ordering Order)>();
-        var met = new HashSet<(Instance, NodeSet, bool)>();
+        var visited = new HashSet<(Instance, NodeSet, bool)>();
         foreach (var instance in state.Instances)
         {
             Settle(state, instance);
-            if (instance.Held.Any)
+            if (instance.Pinned.Any)
             {
-                open.Enqueue((instance, instance.Held, false));
+                open.Enqueue((instance, instance.Pinned, false));
             }
 
-            if (instance.HeldPromoted.Any)
+            if (instance.PinnedPromoted.Any)
             {
-                open.Enqueue((instance, instance.HeldPromoted, true));
+                open.Enqueue((instance, instance.PinnedPromoted, true));
             }
 
-            foreach (var node in instance.Held & instance.Noted)
+            foreach (var node in instance.Pinned & instance.RecordedOn)
             {
                 if (instance.On(node) is { State: ObservedState.StopFailed } seen)
                 {
@@ -46,13 +46,11 @@ internal static class PinnedDependencies
         while (open.TryDequeue(out var use))
         {
             var (user, nodes, isPromoted) = use;
-            foreach (var link in user.Declared.Colocations.Where(c => c.IsTogether
-                && c.FollowerRole == Role.Promoted == isPromoted))
+            foreach (var link in user.Declared.Colocations.Where(c => c.IsTogether && c.FollowerIsRole == isPromoted))
             {
                 foreach (var used in state.TiedTo(user, link.Leader))
                 {
-                    Use(user, used, state.EquivalenceOf(link)
-                        .Around(nodes), link.LeaderRole == Role.Promoted, link.Source);
+                    Use(user, used, state.EquivalenceOf(link).Around(nodes), link.LeaderIsRole, link.Source);
                 }
             }
 
@@ -66,30 +64,30 @@ internal static class PinnedDependencies
                     }
                     else
                     {
-                        Use(user, used, ordering.IsLocal
-                            ? nodes
-                            : Nearest(used, nodes, ordering.FirstIsRole), ordering.FirstIsRole, ordering.Source);
+                        var usedOn = ordering.IsLocal ? nodes : Nearest(used, nodes, ordering.FirstIsRole);
+                        Use(user, used, usedOn, ordering.FirstIsRole, ordering.Source);
                     }
                 }
             }
 
-            // Where any copy will do, that is decided last: one that is held already serves best.
+            // A dependency that any copy can satisfy is decided last, to prefer a copy that is pinned already.
             while (open.Count == 0 && undecided.TryDequeue(out var any))
             {
-                Use(any.User, any.Used, Nearest(
-                    any.Used, any.Nodes, any.Order.FirstIsRole), any.Order.FirstIsRole, any.Order.Source);
+                var usedOn = Nearest(any.Used, any.Nodes, any.Order.FirstIsRole);
+                Use(any.User, any.Used, usedOn, any.Order.FirstIsRole, any.Order.Source);
             }
         }
 
-        foreach (var instance in state.Instances.Where(instance => instance.Carrying.Nodes.Any))
+        foreach (var instance in state.Instances.Where(instance => instance.Required.Nodes.Any))
         {
             Settle(state, instance);
         }
 
         void Use(Instance user, Instance used, NodeSet nodes, bool inRole, string source)
         {
-            used.Carrying = used.Carrying.With(nodes, new Reason(ReasonKind.Carries, user.Name, Constraint: source));
-            if (met.Add((used, nodes, false)))
+            var reason = new Reason(ReasonKind.RequiredByPinned, user.Name, Constraint: source);
+            used.Required = used.Required.With(nodes, reason);
+            if (visited.Add((used, nodes, false)))
             {
                 open.Enqueue((used, nodes, false));
             }
@@ -99,37 +97,37 @@ internal static class PinnedDependencies
                 return;
             }
 
-            used.CarryingPromoted |= nodes;
-            if (met.Add((used, nodes, true)))
+            used.RequiredPromoted |= nodes;
+            if (visited.Add((used, nodes, true)))
             {
                 open.Enqueue((used, nodes, true));
             }
         }
 
-        // Of what may be anywhere, the copy on the user's node is enough, or else one that is well. What is held must
-        // not depend on what the plan starts, or the next plan would let go of it.
+        // If any copy satisfies a dependency, the one on the dependent's node is pinned, or else a healthy one. The
+        // choice must not depend on what the plan starts, or the next plan would unpin the copy.
         NodeSet Nearest(Instance used, NodeSet nodes, bool inRole)
         {
             var there = (inRole ? used.Promoted : used.Active) - Ending(state, used, ActionKind.Stop);
             var isSpread = !inRole && used.Resource is { IsAnonymous: true, Max: > 1 };
-            var well = there & (isSpread ? used.Running : used.Well);
-            if (nodes.Any && (nodes - well).IsEmpty)
+            var healthy = there & (isSpread ? used.Running : used.HealthyOn);
+            if (nodes.Any && (nodes - healthy).IsEmpty)
             {
                 return nodes;
             }
 
             if (!isSpread)
             {
-                return well.IsEmpty ? there : (there & nodes)
-                    | NodeSet.Of((well.Meets(used.Carrying.Nodes) ? well & used.Carrying.Nodes : well).First);
+                return healthy.IsEmpty ? there : (there & nodes)
+                    | NodeSet.Of((healthy.Meets(used.Required.Nodes) ? healthy & used.Required.Nodes : healthy).First);
             }
 
-            if (unrelieved.Contains(used.Name))
+            if (pinnedClones.Contains(used.Name))
             {
                 return nodes | NodeSet.Of(used.Running.First);
             }
 
-            used.NeedsRelief = true;
+            used.NeedsOneCopy = true;
             return nodes;
         }
     }
@@ -142,16 +140,16 @@ internal static class PinnedDependencies
 
     private static void Settle(ClusterState state, Instance instance)
     {
-        var carrying = instance.Carrying.Nodes - NodeSet.Of(instance.MigratedFrom);
-        if (!instance.Active.Meets(instance.Frozen.Nodes | carrying))
+        var required = instance.Required.Nodes - NodeSet.Of(instance.MigratedFrom);
+        if (!instance.Active.Meets(instance.Frozen.Nodes | required))
         {
             return;
         }
 
-        instance.Held = (instance.Active & (instance.Frozen.Nodes | carrying)) - Ending(
-            state, instance, ActionKind.Stop);
-        instance.HeldPromoted = (instance.Held & instance.Promoted & (instance.Frozen.Nodes
-            | instance.CarryingPromoted))
+        instance.Pinned =
+            (instance.Active & (instance.Frozen.Nodes | required)) - Ending(state, instance, ActionKind.Stop);
+        instance.PinnedPromoted =
+            (instance.Pinned & instance.Promoted & (instance.Frozen.Nodes | instance.RequiredPromoted))
             - Ending(state, instance, ActionKind.Demote);
     }
 }

@@ -2,7 +2,7 @@ using Microkernel.Scheduling.Configuration;
 
 namespace Microkernel.Scheduling.State;
 
-/// <summary>A resource with the counts that hold among today's nodes, and its instances.</summary>
+/// <summary>A resource with its instances, and its clone limits for the current number of nodes.</summary>
 internal sealed class Resource
 {
     /// <param name="declared">What is declared.</param>
@@ -11,16 +11,18 @@ internal sealed class Resource
     /// <param name="instances">All instances so far; its own are added.</param>
     public Resource(DeclaredResource declared, int index, int members, List<Instance> instances)
     {
-        (Declared, Index) = (declared, index);
+        Declared = declared;
+        Index = index;
         var clone = declared.Clone;
         Max = clone is null ? 1 : clone.HasMax ? (int)clone.Max : members;
         NodeMax = clone is { HasNodeMax: true } ? (int)clone.NodeMax : 1;
         PromotedMax = clone?.Promotable is not { } roles ? 0 : roles.HasMax ? (int)roles.Max : 1;
-        PromotedNodeMax = clone?.Promotable is { HasNodeMax: true } said ? (int)said.NodeMax : 1;
+        PromotedNodeMax = clone?.Promotable is { HasNodeMax: true } configured ? (int)configured.NodeMax : 1;
         Instances = new Instance[IsUnique ? Max : 1];
         for (var i = 0; i < Instances.Length; i++)
         {
-            instances.Add(Instances[i] = new Instance(this, IsUnique ? $"{Name}:{i}" : Name, i, instances.Count));
+            Instances[i] = new Instance(this, IsUnique ? $"{Name}:{i}" : Name, i, instances.Count);
+            instances.Add(Instances[i]);
         }
     }
 

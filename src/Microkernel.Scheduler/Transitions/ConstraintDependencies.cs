@@ -10,11 +10,12 @@ namespace Microkernel.Scheduling.Transitions;
 internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[] changes)
 {
     /// <summary>
-    /// A start looks past so many inactive dependents. It only wishes to wait, and a chain of them costs its square.
+    /// A start looks past at most this many inactive dependents. Its wait is optional, and a chain of dependents has
+    /// quadratic cost.
     /// </summary>
     private const int PassedMax = 8;
 
-    /// <summary>Has a step wait for what is ordered before its action on a node.</summary>
+    /// <summary>Makes a step wait for the actions that orderings put before its action on a node.</summary>
     public void AwaitFirsts(Step step, ActionKind action, int node)
     {
         foreach (var ordering in step.Instance!.Declared.Orderings)
@@ -27,7 +28,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             var scope = ordering.IsPerNode ? NodeSet.Of(node) : NodeSet.All;
             var strength = ordering.Kind == OrderKind.Mandatory && !ordering.IsNeed
                 ? DependencyStrength.Order
-                : DependencyStrength.Request;
+                : DependencyStrength.Optional;
             foreach (var first in ordering.Firsts)
             {
                 foreach (var instance in ordering.Enough > 0 ? [] : state.TiedTo(step.Instance, first))
@@ -40,7 +41,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
                         }
 
                         step.Await(copy.After(ordering.FirstAction), strength);
-                        step.Await(copy.Busy, DependencyStrength.Request);
+                        step.Await(copy.Busy, DependencyStrength.Optional);
                     }
                 }
             }
@@ -53,7 +54,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
     }
 
     /// <summary>
-    /// Has a step wait until what it must not be with has left the node, and what it must be with all others.
+    /// Makes a step wait until anti-colocated resources have left its node, and colocated ones all other nodes.
     /// </summary>
     public void AwaitPartners(Step step, bool isRole, int node)
     {
@@ -70,7 +71,8 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
 
         void Await(Colocation link, Role own, DeclaredResource other, Role role)
         {
-            if (own == Role.Promoted != isRole)
+            var isForRole = own == Role.Promoted;
+            if (isForRole != isRole)
             {
                 return;
             }
@@ -79,14 +81,14 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             var scope = link.IsApart ? near : link.IsTogether && IsSingle(declared, own) && IsSingle(other, role)
                 ? NodeSet.All - near
                 : NodeSet.None;
-            var strength = own == Role.Unpromoted || role == Role.Unpromoted ? DependencyStrength.Request
+            var strength = own == Role.Unpromoted || role == Role.Unpromoted ? DependencyStrength.Optional
                 : link.IsTogether && (declared.Clone ?? other.Clone) is not null ? DependencyStrength.Order
                 : DependencyStrength.Safety;
             foreach (var instance in scope.IsEmpty ? [] : state.TiedTo(step.Instance, other))
             {
                 var partner = changes[instance.Index];
                 step.AwaitProbes(partner, scope);
-                // Two that migrate live cannot arrive at the same instant.
+                // Two resources that migrate live cannot arrive at the same instant.
                 if (link.IsTogether && step.Kind == ActionKind.MigrateTo && IsMigrating(partner))
                 {
                     continue;
@@ -96,7 +98,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
                 {
                     if (scope.Has(copy.Node))
                     {
-                        step.Await(role == Role.Promoted ? copy.Demoted : copy.Ended, strength);
+                        step.Await(role == Role.Promoted ? copy.Demoted : copy.Stopped, strength);
                     }
                 }
             }
@@ -104,15 +106,15 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
     }
 
     /// <summary>
-    /// Has a step wait until what was started after its resource, or after its role, has ended or is known not to run.
+    /// Makes a step wait until the dependents of its resource or role have stopped, or are known not to run.
     /// </summary>
     public void AwaitDependents(Step step, bool isRole, Reach reach)
     {
         var declared = step.Instance!.Declared;
-        var isRise = step.Kind is ActionKind.Start or ActionKind.Promote;
+        var activates = step.Kind is ActionKind.Start or ActionKind.Promote;
         foreach (var link in declared.Followers)
         {
-            foreach (var follower in link.IsTogether && !isRise && (!isRole || link.LeaderRole == Role.Promoted)
+            foreach (var follower in link.IsTogether && !activates && (!isRole || link.LeaderIsRole)
                 ? state.TiedTo(step.Instance, link.Follower)
                 : [])
             {
@@ -125,14 +127,15 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             return;
         }
 
-        // A dependent that is not active does not stand between a resource and those above it.
+        // The search continues through an inactive dependent to the resources that depend on it.
         var open = new Stack<(Instance First, bool IsRole, bool IsLocal)>([(step.Instance, isRole, true)]);
-        var met = new HashSet<Instance>();
+        var visited = new HashSet<Instance>();
         while (open.TryPop(out var below))
         {
             foreach (var ordering in below.First.Declared.Successors)
             {
-                if (!ordering.IsRising || (below.IsRole && !ordering.FirstIsRole) || (isRise && !ordering.IsDependency))
+                if (!ordering.IsActivation || (below.IsRole && !ordering.FirstIsRole)
+                    || (activates && !ordering.IsDependency))
                 {
                     continue;
                 }
@@ -145,9 +148,9 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
                 var isLocal = reach == Reach.Local || (below.IsLocal && ordering.IsPerNode);
                 foreach (var then in state.TiedTo(below.First, ordering.Then))
                 {
-                    if (!AwaitDependent(
-                        step, ordering, changes[then.Index], isLocal ? NodeSet.Of(step.Node) : NodeSet.All, isRise)
-                        && ordering.IsDependency && (!isRise || met.Count < PassedMax) && met.Add(then))
+                    var scope = isLocal ? NodeSet.Of(step.Node) : NodeSet.All;
+                    if (!AwaitDependent(step, ordering, changes[then.Index], scope, activates)
+                        && ordering.IsDependency && (!activates || visited.Count < PassedMax) && visited.Add(then))
                     {
                         open.Push((then, ordering.ThenIsRole, isLocal));
                     }
@@ -159,10 +162,10 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
     private static bool IsMigrating(InstanceChange change) =>
         change.IsLive || (change.Instance.MigratedFrom >= 0 && change.Kept(false).Any);
 
-    /// <summary>Returns whether the dependent is there to be waited for, or stays.</summary>
-    private static bool AwaitDependent(Step step, Ordering ordering, InstanceChange then, NodeSet scope, bool isRise)
+    /// <summary>Makes a step wait for one dependent. Returns whether that covers the indirect dependents too.</summary>
+    private static bool AwaitDependent(Step step, Ordering ordering, InstanceChange then, NodeSet scope, bool activates)
     {
-        if (!isRise)
+        if (!activates)
         {
             AwaitBusy(step, then, scope);
         }
@@ -172,25 +175,25 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             return true;
         }
 
-        if (!isRise)
+        if (!activates)
         {
             step.AwaitProbes(then, scope);
         }
 
-        // One that migrates too comes after this one, and finds it on the other node.
-        if (IsMigrating(then) && (isRise || step.Kind == ActionKind.MigrateTo))
+        // A dependent that also migrates does so afterwards, and finds this resource on the target node.
+        if (IsMigrating(then) && (activates || step.Kind == ActionKind.MigrateTo))
         {
             return true;
         }
 
-        var strength = ordering.Kind == OrderKind.Mandatory && !isRise
+        var strength = ordering.Kind == OrderKind.Mandatory && !activates
             ? DependencyStrength.Order
-            : DependencyStrength.Request;
+            : DependencyStrength.Optional;
         foreach (var copy in then.Copies)
         {
             if (scope.Has(copy.Node))
             {
-                step.Await(ordering.ThenIsRole ? copy.Demoted : copy.Ended, strength);
+                step.Await(ordering.ThenIsRole ? copy.Demoted : copy.Stopped, strength);
             }
         }
 
@@ -199,7 +202,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
         return there.Meets(scope) && then.Copies.TrueForAll(copy => !scope.Has(copy.Node)
             || (ordering.ThenIsRole
                 ? copy.Demoted
-                : copy.Ended) is not ({ Kind: ActionKind.Fence } or { IsUnderWay: true }));
+                : copy.Stopped) is not ({ Kind: ActionKind.Fence } or { IsUnderWay: true }));
     }
 
     private static void AwaitBusy(Step step, InstanceChange other, NodeSet scope)
@@ -216,23 +219,25 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
     private bool IsSingle(DeclaredResource resource, Role role) =>
         (role == Role.Promoted ? state[resource].PromotedMax : state[resource].Max) == 1;
 
-    /// <summary>Has a step wait until as many of what it needs are there as it needs.</summary>
+    /// <summary>Makes a step wait until enough instances of its dependency are active.</summary>
     private void AwaitEnough(Step step, Ordering ordering, int node)
     {
         var scope = ordering.IsLocal && ordering.Enough <= 1 ? NodeSet.Of(node) : NodeSet.All;
-        var (missing, coming) = (Math.Max(1, ordering.Enough), new List<Step>());
+        var missing = Math.Max(1, ordering.Enough);
+        var coming = new List<Step>();
         foreach (var declared in ordering.Firsts)
         {
             foreach (var instance in state.TiedTo(step.Instance!, declared))
             {
-                var (first, isRole) = (changes[instance.Index], ordering.FirstIsRole && declared.IsPromotable);
+                var first = changes[instance.Index];
+                var isRole = ordering.FirstIsRole && declared.IsPromotable;
                 foreach (var at in (isRole ? first.TargetRole : first.Target) & scope)
                 {
-                    if (first.Find(at)?.After(isRole ? ActionKind.Promote : ActionKind.Start) is { } rise)
+                    if (first.Find(at)?.After(isRole ? ActionKind.Promote : ActionKind.Start) is { } activation)
                     {
-                        coming.Insert(at == node ? 0 : coming.Count, rise);
+                        coming.Insert(at == node ? 0 : coming.Count, activation);
                     }
-                    else if (instance.Well.Has(at))
+                    else if (instance.HealthyOn.Has(at))
                     {
                         missing--;
                     }
@@ -240,9 +245,9 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             }
         }
 
-        foreach (var rise in coming.Take(missing))
+        foreach (var activation in coming.Take(missing))
         {
-            step.Await(rise, DependencyStrength.Safety);
+            step.Await(activation, DependencyStrength.Safety);
         }
 
         if (coming.Count < missing)

@@ -42,16 +42,23 @@ internal static class DependentStops
 
     private static void Follow(ClusterState state, InstanceChange[] changes, InstanceChange then, Ordering ordering)
     {
-        var (kept, keptCount, again, well, isForced) = (NodeSet.None, 0, NodeSet.None, NodeSet.None, false);
+        var kept = NodeSet.None;
+        var keptCount = 0;
+        var again = NodeSet.None;
+        var healthy = NodeSet.None;
+        var isForced = false;
         foreach (var declared in ordering.Firsts)
         {
             foreach (var instance in state.TiedTo(then.Instance, declared))
             {
-                var (first, isRole) = (changes[instance.Index], ordering.FirstIsRole && declared.IsPromotable);
+                var first = changes[instance.Index];
+                var isRole = ordering.FirstIsRole && declared.IsPromotable;
                 var nodes = first.Kept(isRole);
-                (kept, keptCount, isForced) = (kept | nodes, keptCount + nodes.Count, isForced || first.IsForced);
+                kept |= nodes;
+                keptCount += nodes.Count;
+                isForced = isForced || first.IsForced;
                 again |= isRole ? first.Demotes & first.Promotes : first.Stops & first.Starts;
-                well |= isRole ? instance.Well & instance.Promoted : instance.Well;
+                healthy |= isRole ? instance.HealthyOn & instance.Promoted : instance.HealthyOn;
             }
         }
 
@@ -59,16 +66,16 @@ internal static class DependentStops
         var needsAll = ordering.Enough == 0 && !ordering.IsPerNode && ordering.Then.Clone is not null;
         var cut = keptCount < Math.Max(1, ordering.Enough) || (needsAll && again.Any) ? NodeSet.All
             : ordering.IsLocal ? NodeSet.All - kept : ordering.Enough == 0 ? again : NodeSet.None;
-        // What migrates live needs the instance that it leaves only until it has left.
+        // A resource that migrates live needs the instance on its source node only until it has left.
         if (then.IsLive && ordering.IsLocal)
         {
-            cut = NodeSet.All - well;
+            cut = NodeSet.All - healthy;
         }
 
         var user = then.Instance;
         cut &= state.Reachable & (ordering.ThenIsRole
-            ? user.Promoted - user.HeldPromoted
-            : user.Active - user.Held - NodeSet.Of(user.MigratedFrom));
+            ? user.Promoted - user.PinnedPromoted
+            : user.Active - user.Pinned - NodeSet.Of(user.MigratedFrom));
         if (cut.IsEmpty)
         {
             return;
@@ -76,7 +83,10 @@ internal static class DependentStops
 
         var reason = new Reason(ReasonKind.FirstInterrupted, ordering.Firsts[0].Name, Constraint: ordering.Source)
         {
-            Text = ordering.FirstIsRole ? "is promoted again" : again.Any ? "restarts" : well.Any ? "moves" : "starts",
+            Text = ordering.FirstIsRole ? "is promoted again"
+                : again.Any ? "restarts"
+                : healthy.Any ? "moves"
+                : "starts",
         };
         then.IsForced |= isForced;
         if (ordering.ThenIsRole)
@@ -85,7 +95,8 @@ internal static class DependentStops
         }
         else
         {
-            (then.Restarts, then.IsLive) = (then.Restarts.With(cut, reason), false);
+            then.Restarts = then.Restarts.With(cut, reason);
+            then.IsLive = false;
         }
     }
 }

@@ -12,14 +12,17 @@ internal sealed class InstanceChange
     public InstanceChange(Instance instance, TargetPlacement target)
     {
         var state = target.State;
-        (Instance, Target, TargetRole) = (instance, target.NodesOf(instance, false), target.NodesOf(instance, true));
-        (Restarts, Demotions) = (instance.Restarts, instance.Demotions);
-        Present = (instance.Active & state.Reachable) - instance.Held;
-        PresentRole = (instance.Promoted & state.Reachable) - instance.HeldPromoted;
+        Instance = instance;
+        Target = target.NodesOf(instance, false);
+        TargetRole = target.NodesOf(instance, true);
+        Restarts = instance.Restarts;
+        Demotions = instance.Demotions;
+        Present = (instance.Active & state.Reachable) - instance.Pinned;
+        PresentRole = (instance.Promoted & state.Reachable) - instance.PinnedPromoted;
         Probes = instance.Unprobed | (instance.Pending(ActionKind.Probe) & state.Reachable);
         IsLive = instance.CanMigrate && Target.Any && Target != instance.Steady;
-        var allowed = target.Model.OptionsOf(instance, false).Allowed;
-        IsForced = instance.Unprobed.IsEmpty && (instance.Active - instance.Held - (instance.Steady & allowed)).Any;
+        var allowed = target.Model.CandidatesOf(instance, false).Allowed;
+        IsForced = instance.Unprobed.IsEmpty && (instance.Active - instance.Pinned - (instance.Steady & allowed)).Any;
     }
 
     public Instance Instance { get; }
@@ -29,7 +32,7 @@ internal sealed class InstanceChange
     public NodeSet TargetRole { get; }
 
     /// <summary>
-    /// Gets or sets where it is stopped even if it shall run there: for its own sake, or for what it needs.
+    /// Gets or sets where it is stopped even if it is placed there, for its own sake or that of a dependency.
     /// </summary>
     public NodeReasons Restarts { get; set; }
 
@@ -43,13 +46,13 @@ internal sealed class InstanceChange
 
     public NodeSet Stops => (Present - Target) | (Present & Restarts.Nodes);
 
-    public NodeSet Starts => Target - Instance.Held - (Present - Stops);
+    public NodeSet Starts => Target - Instance.Pinned - (Present - Stops);
 
     public NodeSet Demotes => (PresentRole - TargetRole) | (PresentRole & (Stops | Demotions.Nodes));
 
-    public NodeSet Promotes => TargetRole - Instance.HeldPromoted - (PresentRole - Demotes);
+    public NodeSet Promotes => TargetRole - Instance.PinnedPromoted - (PresentRole - Demotes);
 
-    /// <summary>Gets what happens to it on each node where something does.</summary>
+    /// <summary>Gets its steps, for each node that has any.</summary>
     public List<Copy> Copies { get; } = [];
 
     /// <summary>
@@ -83,7 +86,8 @@ internal sealed class InstanceChange
     {
         if (Find(node) is not { } copy)
         {
-            Copies.Add(copy = new Copy(node));
+            copy = new Copy(node);
+            Copies.Add(copy);
         }
 
         return copy;
@@ -102,23 +106,21 @@ internal sealed class Copy(int node)
     public Step? Demoted { get; set; }
 
     /// <summary>Gets or sets the step after which it is surely not active: a stop or a fencing.</summary>
-    public Step? Ended { get; set; }
+    public Step? Stopped { get; set; }
 
-    /// <summary>
-    /// Gets or sets the step with which it begins to take room: a start, or the first half of a migration.
-    /// </summary>
+    /// <summary>Gets or sets the step from which it uses capacity: a start, or the first half of a migration.</summary>
     public Step? Entering { get; set; }
 
     /// <summary>Gets or sets the step after which it runs there and nowhere that it should not.</summary>
-    public Step? Begun { get; set; }
+    public Step? Started { get; set; }
 
     public Step? Promoted { get; set; }
 
-    /// <summary>Returns the step that completes what an order speaks of.</summary>
+    /// <summary>Returns the step that completes the action that an ordering names.</summary>
     public Step? After(ActionKind action) => action switch
     {
-        ActionKind.Start => Begun,
-        ActionKind.Stop => Ended,
+        ActionKind.Start => Started,
+        ActionKind.Stop => Stopped,
         ActionKind.Promote => Promoted,
         _ => Demoted,
     };

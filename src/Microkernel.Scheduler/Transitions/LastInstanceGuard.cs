@@ -1,5 +1,3 @@
-using Microkernel.Scheduling.Observation;
-using Microkernel.Scheduling.Placing;
 using Microkernel.Scheduling.State;
 
 namespace Microkernel.Scheduling.Transitions;
@@ -8,12 +6,12 @@ namespace Microkernel.Scheduling.Transitions;
 /// Keeps the last instance of a clone running until another one runs, while an unmanaged or blocked resource needs the
 /// clone.
 /// </summary>
-internal sealed class LastInstanceGuard
+internal static class LastInstanceGuard
 {
-    private readonly HashSet<string> _held = [];
-    private readonly Dictionary<string, NodeSet> _expected = [];
-
-    /// <summary>Has the last instance wait where none is kept. Returns false where no other begins.</summary>
+    /// <summary>
+    /// If no instance keeps running, makes the stop of the last one wait for the start of a replacement. Returns false
+    /// if no replacement starts.
+    /// </summary>
     public static bool Arrange(ClusterState state, InstanceChange change)
     {
         var running = change.Instance.Running;
@@ -22,57 +20,21 @@ internal sealed class LastInstanceGuard
             return true;
         }
 
-        var others = change.Copies.FindAll(copy => copy.Begun is not null && copy.Node != running.First);
-        if (others.MinBy(copy => (RankOf(state, change.Instance.Resource, copy.Node), copy.Node)) is not { } relief)
+        var others = change.Copies.FindAll(copy => copy.Started is not null && copy.Node != running.First);
+        var replacement = others.MinBy(copy => (RankOf(state, change.Instance.Resource, copy.Node), copy.Node));
+        if (replacement is null)
         {
             return false;
         }
 
-        change.On(running.First).Ended!.Await(relief.Begun, DependencyStrength.Relief);
+        change.On(running.First).Stopped!.Await(replacement.Started, DependencyStrength.Replacement);
         return true;
     }
 
     /// <summary>
-    /// Returns how many members are still to come on a node; each may have to wait for the place of the last instance.
+    /// Returns how many group members have yet to start on a node. Each may need the last instance to stop first.
     /// </summary>
     public static int RankOf(ClusterState state, Resource resource, int node) =>
         resource.Declared.TopLevel.Members.Reverse()
             .TakeWhile(member => !state[member].Instances[0].Active.Has(node)).Count();
-
-    /// <summary>Reads the status with what was learnt so far.</summary>
-    public ClusterState StatusOf(SchedulerInput input)
-    {
-        var state = ClusterStateReader.Read(input, _held);
-        foreach (var (name, nodes) in _expected)
-        {
-            state.InstancesOf(name).Single().Home |= nodes;
-        }
-
-        return state;
-    }
-
-    /// <summary>
-    /// Has a last instance held that found no relief. Where another begins only because of that, it is let go once
-    /// more, and the other counts as at home. Returns whether the status has to be read again.
-    /// </summary>
-    public bool Learn(TargetPlacement target, Transition transition)
-    {
-        _held.UnionWith(transition.Unrelieved.Select(instance => instance.Name));
-        if (transition.Unrelieved.Count > 0)
-        {
-            return true;
-        }
-
-        foreach (var instance in target.State.Instances)
-        {
-            if (_held.Contains(instance.Name)
-                && target.NodesOf(instance, false) - instance.Active is { Any: true } begun
-                && _expected.TryAdd(instance.Name, begun))
-            {
-                return _held.Remove(instance.Name);
-            }
-        }
-
-        return false;
-    }
 }

@@ -9,13 +9,13 @@ internal sealed class Sequencer
 {
     private readonly List<(Step Step, int Next)> _path = [];
 
-    /// <summary>Gets the instances that are in a circle as long as they migrate live.</summary>
+    /// <summary>Gets the instances whose live migration causes a cycle.</summary>
     public List<Instance> CannotMigrate { get; } = [];
 
     /// <summary>Gets the clones whose last instance cannot wait for another.</summary>
-    public List<Instance> Unrelieved { get; } = [];
+    public List<Instance> Unreplaced { get; } = [];
 
-    /// <summary>Returns the steps in that order; one that waits for an obstacle has it too.</summary>
+    /// <summary>Returns the sorted steps. A step that waits for a blocked step is blocked too.</summary>
     public List<Step> Order(List<Step> steps)
     {
         var ordered = new List<Step>(steps.Count);
@@ -48,7 +48,7 @@ internal sealed class Sequencer
                 }
                 else
                 {
-                    if (strength != DependencyStrength.Request && before.Obstacle is { } obstacle)
+                    if (strength != DependencyStrength.Optional && before.Obstacle is { } obstacle)
                     {
                         step.Obstacle ??= before.Instance == step.Instance || obstacle.Kind == ReasonKind.WaitsFor
                             ? obstacle
@@ -60,6 +60,7 @@ internal sealed class Sequencer
             }
         }
 
+        Invariant.Holds(ordered.Count == steps.Count, "each step is sorted exactly once");
         return ordered;
     }
 
@@ -70,29 +71,30 @@ internal sealed class Sequencer
     }
 
     /// <summary>
-    /// A wish gives first, then a live migration, then the weakest order. Else none of the circle is planned.
+    /// Drops an optional dependency, or else a live migration, or else the weakest ordering. If safety requires all
+    /// dependencies of the cycle, none of its steps is planned.
     /// </summary>
     private void Break(Step again)
     {
         var from = _path.FindLastIndex(one => one.Step == again);
-        var circle = Enumerable.Range(from, _path.Count - from).ToList();
-        var weakest = circle.MinBy(at => (BondAt(at), _path[at].Step.Kind != ActionKind.MigrateTo));
-        var migrations = circle.FindAll(at => _path[at].Step.Kind == ActionKind.MigrateTo);
-        if (BondAt(weakest) != DependencyStrength.Request && migrations.Count > 0)
+        var cycle = Enumerable.Range(from, _path.Count - from).ToList();
+        var weakest = cycle.MinBy(at => (StrengthAt(at), _path[at].Step.Kind != ActionKind.MigrateTo));
+        var migrations = cycle.FindAll(at => _path[at].Step.Kind == ActionKind.MigrateTo);
+        if (StrengthAt(weakest) != DependencyStrength.Optional && migrations.Count > 0)
         {
             weakest = migrations.MinBy(at => _path[at].Step.Instance!.Declared.Priority);
             CannotMigrate.Add(_path[weakest].Step.Instance!);
         }
 
         var (step, next) = _path[weakest];
-        if (BondAt(weakest) == DependencyStrength.Safety)
+        if (StrengthAt(weakest) == DependencyStrength.Safety)
         {
-            step.Obstacle ??= new Reason(ReasonKind.Circle, step.Waits![next].Step.Instance!.Name);
+            step.Obstacle ??= new Reason(ReasonKind.Cycle, step.Waits![next].Step.Instance!.Name);
         }
 
-        if (BondAt(weakest) == DependencyStrength.Relief)
+        if (StrengthAt(weakest) == DependencyStrength.Replacement)
         {
-            Unrelieved.Add(step.Instance!);
+            Unreplaced.Add(step.Instance!);
         }
 
         step.Waits!.RemoveAt(next);
@@ -103,6 +105,6 @@ internal sealed class Sequencer
 
         _path.RemoveRange(weakest + 1, _path.Count - weakest - 1);
 
-        DependencyStrength BondAt(int at) => _path[at].Step.Waits![_path[at].Next].Bond;
+        DependencyStrength StrengthAt(int at) => _path[at].Step.Waits![_path[at].Next].Strength;
     }
 }

@@ -51,7 +51,7 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
         }
     }
 
-    /// <summary>Lets each that comes wait for as many that go as it takes for it to fit.</summary>
+    /// <summary>Makes each arriving copy wait for as many departing copies as it needs to fit.</summary>
     /// <param name="free">What is free before any of them.</param>
     /// <param name="copies">For each copy: how much it takes, the step that frees that, and the step that takes
     /// it.</param>
@@ -65,7 +65,7 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
         foreach (var (amount, frees, takes) in all.Where(copy => copy.Takes is not null)
             .OrderBy(copy => (copy.Frees is null, !copy.Takes!.IsUnderWay)))
         {
-            // What is restarted keeps its room.
+            // A copy that restarts keeps its share.
             if (frees is null)
             {
                 free -= amount;
@@ -83,7 +83,7 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
         }
     }
 
-    /// <summary>One after the other, what is under way first.</summary>
+    /// <summary>Runs the steps one after the other, beginning with those that are under way.</summary>
     private static void Chain(IEnumerable<Step?> steps)
     {
         var line = steps.OfType<Step>().OrderBy(step => !step.IsUnderWay).ToList();
@@ -91,7 +91,7 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
         {
             foreach (var before in line.Take(i).Where((step, at) => step.IsUnderWay || at == i - 1))
             {
-                line[i].Await(before, DependencyStrength.Request);
+                line[i].Await(before, DependencyStrength.Optional);
             }
         }
     }
@@ -99,15 +99,15 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
     private static void LimitMigrations(InstanceChange[] moving, int limit)
     {
         var migrations = moving.Where(change => change.IsLive || change.Instance.Destination >= 0)
-            .SelectMany(change => change.Copies.Where(copy => copy.Begun is not null))
-            .Select(copy => (Begins: copy.Entering, Ends: copy.Begun!, To: copy.Node))
+            .SelectMany(change => change.Copies.Where(copy => copy.Started is not null))
+            .Select(copy => (Begins: copy.Entering, Ends: copy.Started!, To: copy.Node))
             .OrderBy(one => one.Begins is { IsUnderWay: false });
         foreach (var line in migrations.SelectMany(one => new[] { (Node: one.To, One: one), (one.Ends.Node, One: one) })
             .GroupBy(end => end.Node, end => end.One).Select(ends => ends.ToList()))
         {
             for (var i = limit; i < line.Count; i++)
             {
-                line[i].Begins?.Await(line[i - limit].Ends, DependencyStrength.Request);
+                line[i].Begins?.Await(line[i - limit].Ends, DependencyStrength.Optional);
             }
         }
     }
@@ -127,16 +127,16 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
             .SelectMany(change => change.Copies.Select(
                 copy => (Copy: copy, Amount: (long)change.Instance.Needs![capacity]))).GroupBy(one => one.Copy.Node))
         {
-            Share(state.CapacityOf(copies.Key, capacity) - used[copies.Key], copies.Select(
-                one => (one.Amount, one.Copy.Ended, one.Copy.Entering)));
+            var free = state.CapacityOf(copies.Key, capacity) - used[copies.Key];
+            Share(free, copies.Select(one => (one.Amount, one.Copy.Stopped, one.Copy.Entering)));
         }
     }
 
     private void ShareCounts(Resource resource)
     {
-        // An instance that waits for its relief is the last to make way, and the relief the first to come.
+        // An instance that waits for its replacement stops last, and the replacement starts first.
         var last = resource.Declared.TopLevel.Members.SelectMany(member => state[member].Instances)
-            .LastOrDefault(one => one.NeedsRelief)?.Running.First;
+            .LastOrDefault(one => one.NeedsOneCopy)?.Running.First;
         var copies = resource.Instances.SelectMany(instance => changes[instance.Index].Copies)
             .OrderBy(copy => (copy.Node == last, last is null
                 ? 0
@@ -158,64 +158,64 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
             return;
         }
 
-        Chain(copies.Select(copy => copy.Begun));
+        Chain(copies.Select(copy => copy.Started));
         Chain(copies.Select(copy => copy.Promoted));
-        Chain(Enumerable.Reverse(copies).Select(copy => copy.Ended).Where(step => step?.Kind == ActionKind.Stop));
+        Chain(Enumerable.Reverse(copies).Select(copy => copy.Stopped).Where(step => step?.Kind == ActionKind.Stop));
 
         void Count(int max, NodeSet nodes, bool isRole) => Share(
             max - resource.Instances.Sum(instance => ((isRole ? instance.Promoted : instance.Active) & nodes).Count),
             copies.Where(copy => nodes.Has(copy.Node)).Select(copy => isRole
                 ? (1L, copy.Demoted, copy.Promoted is { IsUnderWay: false } promotion ? promotion : null)
-                : (1L, copy.Ended, copy.Entering)));
+                : (1L, copy.Stopped, copy.Entering)));
     }
 
     /// <summary>
-    /// Of each two steps one waits for the other. Where that closes a circle, the circle keeps them apart.
+    /// Makes one step of each pair wait for the other. If that closes a cycle, the two are ordered already.
     /// </summary>
     private void Serialize(Ordering ordering)
     {
-        foreach (var (first, firstRises) in StepsOf(ordering.Firsts[0]))
+        foreach (var (first, firstActivates) in StepsOf(ordering.Firsts[0]))
         {
-            foreach (var (then, thenRises) in StepsOf(ordering.Then))
+            foreach (var (then, thenActivates) in StepsOf(ordering.Then))
             {
-                if (then.IsUnderWay || (firstRises && !thenRises && !first.IsUnderWay))
+                if (then.IsUnderWay || (firstActivates && !thenActivates && !first.IsUnderWay))
                 {
-                    first.Await(then, DependencyStrength.Request);
+                    first.Await(then, DependencyStrength.Optional);
                 }
                 else
                 {
-                    then.Await(first, DependencyStrength.Request);
+                    then.Await(first, DependencyStrength.Optional);
                 }
             }
         }
 
-        IEnumerable<(Step Step, bool Rises)> StepsOf(DeclaredResource resource) => state[resource].Instances
+        IEnumerable<(Step Step, bool Activates)> StepsOf(DeclaredResource resource) => state[resource].Instances
             .SelectMany(instance => changes[instance.Index].Copies)
-            .SelectMany(copy => new[] { copy.Busy, copy.Demoted, copy.Ended, copy.Entering, copy.Promoted })
+            .SelectMany(copy => new[] { copy.Busy, copy.Demoted, copy.Stopped, copy.Entering, copy.Promoted })
             .OfType<Step>()
             .Where(step => step.Kind != ActionKind.Fence).Distinct()
             .Select(step => (step, step.Kind is ActionKind.Start or ActionKind.Promote));
     }
 
-    /// <summary>What a copy was started after ends after it, whatever is declared now.</summary>
+    /// <summary>Stops copies in the reverse of the order in which they started, whatever is declared now.</summary>
     private void FollowHistory(InstanceChange change)
     {
-        foreach (var copy in change.Copies.Where(copy => copy.Ended is { Kind: ActionKind.Stop }
-            && change.Instance.Noted.Has(copy.Node)))
+        foreach (var copy in change.Copies.Where(copy => copy.Stopped is { Kind: ActionKind.Stop }
+            && change.Instance.RecordedOn.Has(copy.Node)))
         {
             foreach (var name in change.Instance.On(copy.Node).DependsOn)
             {
                 foreach (var instance in state.InstancesOf(name))
                 {
-                    // One that migrates live has left first.
+                    // A dependency that migrates live leaves first.
                     if (changes[instance.Index].IsLive || changes[instance.Index].Find(copy.Node) is not { } below)
                     {
                         continue;
                     }
 
-                    foreach (var step in (ReadOnlySpan<Step?>)[below.Demoted, below.Ended])
+                    foreach (var step in (ReadOnlySpan<Step?>)[below.Demoted, below.Stopped])
                     {
-                        step?.Await(copy.Ended, DependencyStrength.History);
+                        step?.Await(copy.Stopped, DependencyStrength.History);
                     }
                 }
             }

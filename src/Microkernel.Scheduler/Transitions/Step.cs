@@ -22,15 +22,15 @@ internal sealed class Step(ActionKind kind, Instance? instance, int node, Reason
     public bool IsUnderWay { get; init; }
 
     /// <summary>Gets the steps that it waits for; null: none.</summary>
-    public List<(Step Step, DependencyStrength Bond)>? Waits { get; private set; }
+    public List<(Step Step, DependencyStrength Strength)>? Waits { get; private set; }
 
     /// <summary>Gets the probes that it waits for; null: none.</summary>
     public List<(Instance Instance, NodeSet Nodes)>? Probes { get; private set; }
 
-    /// <summary>Gets or sets what no step of this plan clears, so that it is not planned.</summary>
+    /// <summary>Gets or sets why it is left out of the plan: no step of this plan removes the obstacle.</summary>
     public Reason? Obstacle { get; set; }
 
-    /// <summary>Gets or sets what will pass by itself, so that it is planned and not ordered yet.</summary>
+    /// <summary>Gets or sets a temporary obstacle, with which it is planned but not dispatched yet.</summary>
     public Reason? HeldBy { get; set; }
 
     public Visit Visit { get; set; }
@@ -38,21 +38,23 @@ internal sealed class Step(ActionKind kind, Instance? instance, int node, Reason
     /// <summary>Gets or sets its number in the plan; 0 while it has none.</summary>
     public int Id { get; set; }
 
-    /// <summary>Has it wait for another step, if there is one. What is under way waits for nothing.</summary>
+    /// <summary>Makes it wait for another step, if there is one. A step that is under way waits for nothing.</summary>
     public void Await(Step? other, DependencyStrength strength)
     {
         if (other is not null && other != this && !IsUnderWay)
         {
-            (Waits ??= []).Add((other, strength));
+            Waits ??= [];
+            Waits.Add((other, strength));
         }
     }
 
-    /// <summary>Has it wait for the probes of an instance on some nodes.</summary>
+    /// <summary>Makes it wait for the probes of an instance on some nodes.</summary>
     public void AwaitProbes(InstanceChange of, NodeSet scope)
     {
         if (of.Probes.Meets(scope) && !IsUnderWay)
         {
-            (Probes ??= new(1)).Add((of.Instance, of.Probes & scope));
+            Probes ??= new(1);
+            Probes.Add((of.Instance, of.Probes & scope));
         }
     }
 }
@@ -61,10 +63,10 @@ internal sealed class Step(ActionKind kind, Instance? instance, int node, Reason
 internal enum DependencyStrength
 {
     /// <summary>Only if the other happens: an optional order, or the usual sequence.</summary>
-    Request,
+    Optional,
 
-    /// <summary>The last instance of a clone waits for another; where this gives, it is held.</summary>
-    Relief,
+    /// <summary>The last instance of a clone waits for another. If this is dropped, the instance is pinned.</summary>
+    Replacement,
 
     /// <summary>A mandatory order that involves a stop or a demotion.</summary>
     Order,
@@ -72,7 +74,7 @@ internal enum DependencyStrength
     /// <summary>The order in which things were started.</summary>
     History,
 
-    /// <summary>It never gives.</summary>
+    /// <summary>It is never dropped.</summary>
     Safety,
 }
 

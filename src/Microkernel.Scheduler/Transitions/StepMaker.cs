@@ -14,12 +14,12 @@ internal sealed class StepMaker(TargetPlacement placement)
     private static readonly Reason Wanted = new(ReasonKind.Wanted);
 
     private readonly ClusterState _state = placement.State;
-    private readonly List<Step> _falls = [];
-    private readonly List<Step> _rises = [];
+    private readonly List<Step> _deactivations = [];
+    private readonly List<Step> _activations = [];
 
     public List<Step> Fencings { get; } = [];
 
-    /// <summary>Returns all steps: fencings first, then what ends, then what begins.</summary>
+    /// <summary>Returns all steps: fencings first, then deactivations, then activations.</summary>
     public List<Step> Make(InstanceChange[] changes)
     {
         foreach (var node in _state.Fenced.Each().Select(node => _state.Nodes[node]))
@@ -33,7 +33,7 @@ internal sealed class StepMaker(TargetPlacement placement)
             Make(change);
         }
 
-        return [.. Fencings, .. _falls, .. _rises];
+        return [.. Fencings, .. _deactivations, .. _activations];
     }
 
     private void Make(InstanceChange change)
@@ -42,14 +42,14 @@ internal sealed class StepMaker(TargetPlacement placement)
         foreach (var node in instance.Active & _state.Fenced)
         {
             var copy = change.On(node);
-            copy.Ended = Fencings.Find(fencing => fencing.Node == node);
+            copy.Stopped = Fencings.Find(fencing => fencing.Node == node);
             if (instance.Promoted.Has(node))
             {
-                copy.Demoted = copy.Ended;
+                copy.Demoted = copy.Stopped;
             }
         }
 
-        foreach (var node in instance.Noted & _state.Reachable)
+        foreach (var node in instance.RecordedOn & _state.Reachable)
         {
             if (instance.On(node).Pending is { } pending and not ActionKind.Probe)
             {
@@ -74,19 +74,20 @@ internal sealed class StepMaker(TargetPlacement placement)
         foreach (var node in change.Stops)
         {
             var copy = change.On(node);
-            copy.Ended ??= Add(change, ActionKind.Stop, node, WhyEnds(change, false, node));
+            copy.Stopped ??= Add(change, ActionKind.Stop, node, WhyEnds(change, false, node));
             if (instance.Promoted.Has(node))
             {
-                copy.Demoted ??= copy.Ended;
+                copy.Demoted ??= copy.Stopped;
             }
 
-            copy.Begun = null;
+            copy.Started = null;
         }
 
         foreach (var node in change.IsLive ? NodeSet.None : change.Starts)
         {
-            change.On(node).Entering = change.On(node).Begun = Add(
-                change, ActionKind.Start, node, WhyStarts(change, node));
+            var start = Add(change, ActionKind.Start, node, WhyStarts(change, node));
+            change.On(node).Entering = start;
+            change.On(node).Started = start;
         }
 
         foreach (var node in change.Promotes)
@@ -102,13 +103,15 @@ internal sealed class StepMaker(TargetPlacement placement)
 
     private void Continue(InstanceChange change, int node, ActionKind pending)
     {
-        var (instance, copy) = (change.Instance, change.On(node));
+        var instance = change.Instance;
+        var copy = change.On(node);
         var peer = pending == ActionKind.MigrateFrom ? instance.MigratedFrom : pending != ActionKind.MigrateTo ? -1
             : instance.Destination < 0 && change.IsLive ? change.Target.First : instance.Destination;
-        _falls.Add(copy.Busy = new Step(pending, instance, node, AlreadyUnderWay) { IsUnderWay = true, Peer = peer });
+        copy.Busy = new Step(pending, instance, node, AlreadyUnderWay) { IsUnderWay = true, Peer = peer };
+        _deactivations.Add(copy.Busy);
         if (pending == ActionKind.Stop)
         {
-            copy.Ended = copy.Busy;
+            copy.Stopped = copy.Busy;
         }
 
         if (pending == ActionKind.Demote)
@@ -118,7 +121,7 @@ internal sealed class StepMaker(TargetPlacement placement)
 
         if (pending is ActionKind.Start or ActionKind.MigrateFrom)
         {
-            copy.Begun = copy.Busy;
+            copy.Started = copy.Busy;
         }
 
         if (pending == ActionKind.Promote)
@@ -127,13 +130,15 @@ internal sealed class StepMaker(TargetPlacement placement)
         }
     }
 
-    /// <summary>Takes a live migration from where it stands to the stop of its remainder.</summary>
+    /// <summary>Adds the remaining steps of a live migration, up to the stop on its source node.</summary>
     private void Migrate(InstanceChange change, int from, int to)
     {
-        var (source, target) = (change.On(from), change.On(to));
-        var reason = new Reason(
-            ReasonKind.MigratesLive, Node: _state.Nodes[from].Name)
-        { Text = _state.Nodes[to].Name };
+        var source = change.On(from);
+        var target = change.On(to);
+        var reason = new Reason(ReasonKind.MigratesLive, Node: _state.Nodes[from].Name)
+        {
+            Text = _state.Nodes[to].Name,
+        };
         if (change.IsLive)
         {
             target.Entering = source.Busy is { Kind: ActionKind.MigrateTo }
@@ -151,20 +156,21 @@ internal sealed class StepMaker(TargetPlacement placement)
         }
 
         arrival?.Await(target.Entering, DependencyStrength.Safety);
-        source.Ended ??= Add(change, ActionKind.Stop, from, _state.Nodes[to].Because(ReasonKind.Migrated));
-        source.Ended.Await(arrival, DependencyStrength.Safety);
+        source.Stopped ??= Add(change, ActionKind.Stop, from, _state.Nodes[to].Because(ReasonKind.Migrated));
+        source.Stopped.Await(arrival, DependencyStrength.Safety);
         // Both are waited for, also where the stop is under way already.
-        target.Begun = source.Ended.IsUnderWay && arrival is not null ? arrival : source.Ended;
+        target.Started = source.Stopped.IsUnderWay && arrival is not null ? arrival : source.Stopped;
     }
 
     private void Demote(InstanceChange change, int node)
     {
-        var (copy, seen) = (change.On(node), change.Instance.On(node));
+        var copy = change.On(node);
+        var seen = change.Instance.On(node);
         copy.Promoted = null;
-        // A stop ends it whatever its role, where another demotion would fail again.
-        var isInVain = change.Stops.Has(node)
+        // Another demotion would fail again, and a stop works in either role.
+        var demoteAlreadyFailed = change.Stops.Has(node)
             && seen is { State: ObservedState.Failed, LastFailure.Operation: Operation.Demote };
-        if (copy.Ended is null && !isInVain)
+        if (copy.Stopped is null && !demoteAlreadyFailed)
         {
             copy.Demoted ??= Add(change, ActionKind.Demote, node, WhyEnds(change, !change.Stops.Has(node), node));
         }
@@ -172,8 +178,10 @@ internal sealed class StepMaker(TargetPlacement placement)
 
     private Step Add(InstanceChange change, ActionKind kind, int node, Reason reason, int peer = -1)
     {
-        var (step, copy) = (new Step(kind, change.Instance, node, reason) { Peer = peer }, change.On(node));
-        foreach (var before in (ReadOnlySpan<Step?>)[copy.Busy, copy.Demoted, copy.Ended, copy.Begun])
+        Invariant.Holds(_state.Reachable.Has(node), "resources are acted on only on reachable nodes");
+        var step = new Step(kind, change.Instance, node, reason) { Peer = peer };
+        var copy = change.On(node);
+        foreach (var before in (ReadOnlySpan<Step?>)[copy.Busy, copy.Demoted, copy.Stopped, copy.Started])
         {
             step.Await(before, DependencyStrength.Safety);
         }
@@ -183,13 +191,14 @@ internal sealed class StepMaker(TargetPlacement placement)
             step.AwaitProbes(change, NodeSet.Of(node));
         }
 
-        (kind is ActionKind.Start or ActionKind.Promote or ActionKind.Reload ? _rises : _falls).Add(step);
+        (kind is ActionKind.Start or ActionKind.Promote or ActionKind.Reload ? _activations : _deactivations).Add(step);
         return step;
     }
 
     private Reason WhyEnds(InstanceChange change, bool isRole, int index)
     {
-        var (instance, node) = (change.Instance, _state.Nodes[index]);
+        var instance = change.Instance;
+        var node = _state.Nodes[index];
         if ((isRole ? change.TargetRole : change.Target).Has(index))
         {
             return (isRole ? change.Demotions : change.Restarts).At(node)!;
@@ -203,7 +212,7 @@ internal sealed class StepMaker(TargetPlacement placement)
 
     private Reason WhyStarts(InstanceChange change, int node)
     {
-        if (change.Stops.Has(node) && change.Instance.Home.Has(node))
+        if (change.Stops.Has(node) && change.Instance.StickyOn.Has(node))
         {
             return new Reason(ReasonKind.Restarted);
         }

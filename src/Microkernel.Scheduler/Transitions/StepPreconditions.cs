@@ -29,16 +29,16 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
                 Promote(step, change);
                 break;
             case ActionKind.MigrateTo:
-                Fall(step, change);
-                Rise(step, change, step.Peer);
+                GuardDeactivation(step, change);
+                GuardActivation(step, change, step.Peer);
                 break;
             case ActionKind.MigrateFrom:
-                LetIn(step, step.Node);
+                RequireUnfenced(step, step.Node);
                 break;
-            // The remainder of a migration carries nothing any more.
+            // Nothing depends on what a migration leaves on its source node.
             case ActionKind.Demote or ActionKind.Stop when step.Reason.Kind != ReasonKind.Migrated
                 || change.Kept(false).IsEmpty:
-                Fall(step, change);
+                GuardDeactivation(step, change);
                 break;
         }
     }
@@ -50,33 +50,33 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         {
             foreach (var copy in change.Copies)
             {
-                step.Await(copy.Ended, DependencyStrength.Safety);
+                step.Await(copy.Stopped, DependencyStrength.Safety);
             }
         }
 
-        Rise(step, change, step.Node);
-        AwaitSiblings(step, copy => copy.Ended);
+        GuardActivation(step, change, step.Node);
+        AwaitSiblings(step, copy => copy.Stopped);
     }
 
     private void Promote(Step step, InstanceChange change)
     {
         foreach (var sibling in change.Instance.Resource.Instances)
         {
-            step.Obstacle ??= sibling.Hidden;
+            step.Obstacle ??= sibling.MayRunUnseen;
             if (sibling != change.Instance)
             {
                 step.AwaitProbes(changes[sibling.Index], NodeSet.All);
             }
         }
 
-        Rise(step, change, step.Node);
+        GuardActivation(step, change, step.Node);
         AwaitSiblings(step, copy => copy.Demoted);
-        AwaitSiblings(step, copy => copy.Ended);
-        AwaitSiblings(step, copy => copy.Begun);
+        AwaitSiblings(step, copy => copy.Stopped);
+        AwaitSiblings(step, copy => copy.Started);
     }
 
-    /// <summary>What all have in common that makes a node run more.</summary>
-    private void Rise(Step step, InstanceChange change, int node)
+    /// <summary>Adds the preconditions that starts, promotions and incoming migrations share.</summary>
+    private void GuardActivation(Step step, InstanceChange change, int node)
     {
         step.AwaitProbes(change, NodeSet.All);
         if (change.Instance.Declared.NeedsFencing)
@@ -87,20 +87,21 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
             }
         }
 
-        LetIn(step, node);
+        RequireUnfenced(step, node);
         var isRole = step.Kind == ActionKind.Promote;
         _constraints.AwaitFirsts(step, isRole ? ActionKind.Promote : ActionKind.Start, node);
         _constraints.AwaitPartners(step, isRole, node);
-        // What still runs without it is stopped first, or the next plan would not know that it has to be.
+        // Dependents that run without it stop first, or the next plan would not know that they need a restart.
         if (step.Kind != ActionKind.MigrateTo)
         {
             _constraints.AwaitDependents(step, isRole, change.Kept(isRole).IsEmpty ? Reach.All : Reach.Local);
         }
     }
 
-    private void Fall(Step step, InstanceChange change)
+    private void GuardDeactivation(Step step, InstanceChange change)
     {
-        var (instance, isRole) = (change.Instance, step.Kind == ActionKind.Demote);
+        var instance = change.Instance;
+        var isRole = step.Kind == ActionKind.Demote;
         _constraints.AwaitDependents(step, isRole, Reach.All);
         _constraints.AwaitFirsts(step, isRole ? ActionKind.Demote : ActionKind.Stop, step.Node);
         if (step.Kind == ActionKind.Stop)
@@ -108,7 +109,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
             AwaitSiblings(step, copy => copy.Demoted);
         }
 
-        // The placement takes what was not probed for stopped. Nothing that is well ends on that guess.
+        // The placement assumes that unprobed resources are stopped. Nothing healthy stops on that assumption.
         if (!change.IsForced)
         {
             foreach (var other in ProbedAround(instance))
@@ -116,13 +117,13 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
                 step.AwaitProbes(other, NodeSet.All);
             }
         }
-        else if (instance.Restarts.At(_state.Nodes[step.Node])?.Kind == ReasonKind.MigrationBrokeOff)
+        else if (instance.Restarts.At(_state.Nodes[step.Node])?.Kind == ReasonKind.MigrationInterrupted)
         {
             step.AwaitProbes(change, NodeSet.All);
         }
     }
 
-    private void LetIn(Step step, int node)
+    private void RequireUnfenced(Step step, int node)
     {
         if (!_state.Nodes[node].Seen.Unfenced)
         {
@@ -130,9 +131,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         }
     }
 
-    /// <summary>
-    /// Instances that have roles, or hear of each other, act in phases: demote, stop, start, promote.
-    /// </summary>
+    /// <summary>Instances of a clone with roles or notifications act in phases: demote, stop, start, promote.</summary>
     private void AwaitSiblings(Step step, Func<Copy, Step?> phase)
     {
         if (step.Instance!.Declared.Clone is not ({ Notify: true } or { Promotable: not null }))
@@ -146,7 +145,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
             {
                 if (phase(copy) is { } before && (step.Kind != ActionKind.Stop || before.Kind == ActionKind.Demote))
                 {
-                    step.Await(before, DependencyStrength.Request);
+                    step.Await(before, DependencyStrength.Optional);
                 }
             }
         }
@@ -157,10 +156,11 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         var problem = target.Model.ProblemOf(instance.Resource);
         if (!_probed.TryGetValue(problem, out var probed))
         {
-            _probed[problem] = probed = [.. problem.Families.SelectMany(placementGroup => placementGroup.ChoiceSets)
+            probed = [.. problem.Groups.SelectMany(group => group.ChoiceSets)
                 .Select(choiceSet => choiceSet.Resource).Distinct()
                 .SelectMany(resource => resource.Instances).Select(one => changes[one.Index])
                 .Where(change => change.Probes.Any)];
+            _probed[problem] = probed;
         }
 
         return probed;

@@ -66,8 +66,7 @@ public class GrowthTests
             var bytes = GC.GetAllocatedBytesForCurrentThread();
             var plan = Scheduler.Plan(input);
             bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
-            costs.Add((new Microkernel.Scheduling.Placing.TargetPlacement(
-                Microkernel.Scheduling.State.ClusterStateReader.Read(input, [])).Search.Steps, bytes));
+            costs.Add((Scheduler.Decide(input).Target.Search.Steps, bytes));
             Assert.DoesNotContain(plan.Notices, notice => notice.Code == "no-node");
             foreach (var action in plan.Actions)
             {

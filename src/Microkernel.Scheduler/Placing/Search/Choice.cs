@@ -18,13 +18,13 @@ internal sealed class Choice(int id, Instance instance, bool isRole, ChoiceSet c
     /// <summary>Gets all choices of its resource and role.</summary>
     public ChoiceSet Set => choiceSet;
 
-    /// <summary>Gets whether it is decided already, as it is left alone.</summary>
-    public bool IsHeld { get; init; }
+    /// <summary>Gets whether its node is fixed, because it or a dependent is unmanaged or blocked.</summary>
+    public bool IsPinned { get; init; }
 
     public NodeSet Allowed { get; set; }
 
     /// <summary>Gets or sets where it is now.</summary>
-    public NodeSet Home { get; set; }
+    public NodeSet StickyOn { get; set; }
 
     public required int[] NodeScores { get; set; }
 
@@ -33,7 +33,7 @@ internal sealed class Choice(int id, Instance instance, bool isRole, ChoiceSet c
     /// <summary>
     /// Gets or sets whether placing it comes before all else, as for a move that an operator asked for.
     /// </summary>
-    public bool IsUrged { get; set; }
+    public bool IsRequested { get; set; }
 
     public List<PlacementRule> Rules { get; } = [];
 
@@ -45,27 +45,27 @@ internal sealed class Choice(int id, Instance instance, bool isRole, ChoiceSet c
     /// <summary>Gets or sets the nodes that are still possible at this point of the search.</summary>
     public NodeSet Domain { get; set; }
 
-    /// <summary>Gets or sets whether no node is still possible too.</summary>
-    public bool MayRest { get; set; } = true;
+    /// <summary>Gets or sets whether it may still end up on no node.</summary>
+    public bool IsOptional { get; set; } = true;
 
     /// <summary>Gets or sets the highest value that is still possible.</summary>
-    public long Top { get; set; }
+    public long UpperBound { get; set; }
 
-    public bool IsFixed => MayRest ? Domain.IsEmpty : Domain.Count == 1;
+    public bool IsFixed => IsOptional ? Domain.IsEmpty : Domain.Count == 1;
 
     /// <summary>Gets its node where that is certain at this point of the search; else -1.</summary>
-    public int Node => !MayRest && Domain.Count == 1 ? Domain.First : -1;
+    public int Node => !IsOptional && Domain.Count == 1 ? Domain.First : -1;
 
-    public int ScoreOn(int node) => node < 0 ? 0 : !Home.Has(node) ? NodeScores[node]
+    public int ScoreOn(int node) => node < 0 ? 0 : !StickyOn.Has(node) ? NodeScores[node]
         : isRole ? NodeScores[node] + (RoleStickiness?[node] ?? 0)
         : Scores.Add(NodeScores[node], Math.Max(0, instance.Declared.Stickiness));
 
     /// <summary>Returns what the search maximizes: the score, and below it whether no move is needed.</summary>
-    public long ValueOn(int node) => (ScoreOn(node) * Point) + (Home.Has(node) ? 1 : 0);
+    public long ValueOn(int node) => (ScoreOn(node) * Point) + (StickyOn.Has(node) ? 1 : 0);
 
-    public long TopOf(NodeSet nodes, bool mayRest)
+    public long UpperBoundOf(NodeSet nodes, bool isOptional)
     {
-        var top = mayRest ? 0 : long.MinValue;
+        var top = isOptional ? 0 : long.MinValue;
         foreach (var node in nodes)
         {
             top = Math.Max(top, ValueOn(node));

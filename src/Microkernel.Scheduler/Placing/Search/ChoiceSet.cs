@@ -7,17 +7,26 @@ namespace Microkernel.Scheduling.Placing.Search;
 /// </summary>
 internal sealed class ChoiceSet
 {
-    /// <summary>Creates the party of a resource, to run or to be promoted.</summary>
+    /// <summary>Creates the set that decides where a resource runs, or where it is promoted.</summary>
     public ChoiceSet(Resource resource, bool isRole)
     {
-        (Resource, Root, Choices) = (resource, this, []);
+        Resource = resource;
+        Root = this;
+        Choices = [];
         Position = (2 * resource.Index) + (isRole ? 1 : 0);
-        (Max, NodeMax) = isRole ? (resource.PromotedMax, resource.PromotedNodeMax) : (resource.Max, resource.NodeMax);
+        Max = isRole ? resource.PromotedMax : resource.Max;
+        NodeMax = isRole ? resource.PromotedNodeMax : resource.NodeMax;
     }
 
-    /// <summary>Creates another view of choices that have a party.</summary>
-    public ChoiceSet(ChoiceSet root, List<Choice> choices, ChoiceSet? except = null) =>
-        (Resource, Root, Choices, Except, Max) = (root.Resource, root, choices, except, root.Max);
+    /// <summary>Creates a view of choices that belong to other sets.</summary>
+    public ChoiceSet(ChoiceSet root, List<Choice> choices, ChoiceSet? except = null)
+    {
+        Resource = root.Resource;
+        Root = root;
+        Choices = choices;
+        Except = except;
+        Max = root.Max;
+    }
 
     public Resource Resource { get; }
 
@@ -25,17 +34,17 @@ internal sealed class ChoiceSet
 
     public List<Choice> Choices { get; }
 
-    /// <summary>Gets the party whose nodes do not count: the promoted ones, where the unpromoted are meant.</summary>
+    /// <summary>Gets the set whose nodes are excluded: the promoted ones, in a view of the unpromoted role.</summary>
     public ChoiceSet? Except { get; }
 
-    /// <summary>Gets what decides between equals: leaders come before their followers, else names.</summary>
+    /// <summary>Gets the tie-breaker: leaders come before their followers, and then names decide.</summary>
     public int Position { get; }
 
     public int Max { get; set; }
 
     public int NodeMax { get; }
 
-    /// <summary>Gets or sets the rule that counts its choices; null where there is but one.</summary>
+    /// <summary>Gets or sets the rule that counts its choices; null if it has only one.</summary>
     public CountRule? Count { get; set; }
 
     /// <summary>Gets or sets the best rank of its goals and of those that depend on it.</summary>
@@ -88,8 +97,8 @@ internal sealed class ChoiceSet
 
     public int PlacedCount => Choices.Count(choice => choice.Best >= 0);
 
-    public NodeSet Held =>
-        Choices.Aggregate(NodeSet.None, (nodes, choice) => choice.IsHeld ? nodes | choice.Allowed : nodes);
+    public NodeSet Pinned =>
+        Choices.Aggregate(NodeSet.None, (nodes, choice) => choice.IsPinned ? nodes | choice.Allowed : nodes);
 
     /// <summary>Returns the view of the choices of one instance.</summary>
     public ChoiceSet PartOf(Instance instance) => new(this, Choices.FindAll(choice => choice.Instance == instance));
@@ -110,7 +119,7 @@ internal sealed class ChoiceSet
     }
 
     /// <summary>
-    /// Has it be on one of some nodes, as far as that decides anything yet; false where it cannot be.
+    /// Requires it to be on one of some nodes, narrowing a choice if only one can be. Returns false if none can.
     /// </summary>
     public bool Require(SearchState search, NodeSet nodes)
     {

@@ -11,29 +11,38 @@ internal sealed class CountRule : PlacementRule
     private readonly int _max;
 
     public CountRule(ChoiceSet choiceSet)
-        : base(choiceSet, choiceSet) =>
-            Most = _max = Math.Max(choiceSet.Max, choiceSet.Choices.Count(choice => choice.IsHeld));
+        : base(choiceSet, choiceSet)
+    {
+        _max = Math.Max(choiceSet.Max, choiceSet.Choices.Count(choice => choice.IsPinned));
+        Reset();
+    }
 
-    /// <summary>Gets or sets how many the search under way has settled on at least.</summary>
+    /// <summary>Gets or sets the lower bound of the count in the current search.</summary>
     public int Least { get; set; }
 
-    /// <summary>Gets or sets how many it has found to be possible at most.</summary>
+    /// <summary>Gets or sets the upper bound of the count in the current search.</summary>
     public int Most { get; set; }
 
-    public void Reset() => (Least, Most) = (0, _max);
+    public void Reset()
+    {
+        Least = 0;
+        Most = _max;
+    }
 
-    public override bool Enforce(SearchState board)
+    public override bool Enforce(SearchState search)
     {
         var room = int.MaxValue;
-        if (Leader.Resource.IsUnique && !EnforceNodeMax(board, out room))
+        if (Leader.Resource.IsUnique && !EnforceNodeMax(search, out room))
         {
             return false;
         }
 
-        var (must, may) = (0, 0);
+        var must = 0;
+        var may = 0;
         foreach (var choice in Choices)
         {
-            (must, may) = (must + (choice.MayRest ? 0 : 1), may + (choice.Domain.Any ? 1 : 0));
+            must += choice.IsOptional ? 0 : 1;
+            may += choice.Domain.Any ? 1 : 0;
         }
 
         if (must > Math.Min(Most, room) || Math.Min(may, room) < Least)
@@ -48,8 +57,8 @@ internal sealed class CountRule : PlacementRule
 
         foreach (var choice in Choices)
         {
-            if (choice.MayRest && choice.Domain.Any
-                && !board.Narrow(choice, must == Most ? NodeSet.None : NodeSet.All, must == Most))
+            if (choice.IsOptional && choice.Domain.Any
+                && !search.Narrow(choice, must == Most ? NodeSet.None : NodeSet.All, must == Most))
             {
                 return false;
             }
@@ -84,7 +93,7 @@ internal sealed class CountRule : PlacementRule
         {
             if (choice.Node < 0
                 ? !search.Narrow(choice, NodeSet.All - full, true)
-                : !choice.IsHeld && placed[choice.Node] > Leader.NodeMax)
+                : !choice.IsPinned && placed[choice.Node] > Leader.NodeMax)
             {
                 return false;
             }

@@ -5,7 +5,7 @@ namespace Microkernel.Scheduling.Placing.Search;
 /// <summary>Depth-first search through the open choices, within a number of steps.</summary>
 internal sealed class DepthFirstSearch(SearchState search)
 {
-    /// <summary>Steps for each choice that one way down may always take, however few are left.</summary>
+    /// <summary>The steps for each choice that one descent may take, even when the budget is spent.</summary>
     private const int StepsPerChoice = 40;
 
     private readonly List<Branch> _path = [];
@@ -28,10 +28,12 @@ internal sealed class DepthFirstSearch(SearchState search)
 
     private bool Run(List<Choice> choices, long steps, Func<long>? bound, long toBeat)
     {
-        var (mark, end, found) = (search.Mark, search.Steps + steps, false);
-        var (cursor, deadline) = (0, long.MaxValue);
-        // The choice that last had no way on is decided first until it has one, so that the search backs up to the
-        // cause.
+        var mark = search.Mark;
+        var end = search.Steps + steps;
+        var found = false;
+        var cursor = 0;
+        var deadline = long.MaxValue;
+        // The choice of the last conflict is decided first, so that the search backtracks to the conflict's cause.
         Choice? stuck = null;
         _path.Clear();
         do
@@ -44,7 +46,7 @@ internal sealed class DepthFirstSearch(SearchState search)
             if (cursor < choices.Count)
             {
                 var next = stuck is { IsFixed: false } ? stuck : choices[cursor];
-                _path.Add(new Branch(next, next.Domain, next.MayRest, search.Mark, cursor));
+                _path.Add(new Branch(next, next.Domain, next.IsOptional, search.Mark, cursor));
                 continue;
             }
 
@@ -53,7 +55,8 @@ internal sealed class DepthFirstSearch(SearchState search)
                 choice.Best = choice.Node;
             }
 
-            (found, toBeat) = (true, bound?.Invoke() ?? toBeat);
+            found = true;
+            toBeat = bound?.Invoke() ?? toBeat;
             if (bound is null)
             {
                 break;
@@ -63,14 +66,14 @@ internal sealed class DepthFirstSearch(SearchState search)
         search.Undo(mark);
         return found;
 
-        // Takes the next way that is open, backing up as far as it must; false where there is none.
+        // Takes the next untried branch, backtracking as far as necessary. Returns false if there is none.
         bool Advance()
         {
             while (_path.Count > 0)
             {
                 var branch = _path[^1];
                 search.Undo(branch.Mark);
-                var isOver = (branch.Nodes.IsEmpty && !branch.MayRest) || bound?.Invoke() <= toBeat;
+                var isOver = (branch.Nodes.IsEmpty && !branch.IsOptional) || bound?.Invoke() <= toBeat;
                 if (isOver || (_path.Count > 1 && branch.IsTried && search.Steps > deadline))
                 {
                     WasCutShort |= !isOver;
@@ -78,7 +81,7 @@ internal sealed class DepthFirstSearch(SearchState search)
                     continue;
                 }
 
-                // Each way from the first choice gets its share, so that one without hope does not take all.
+                // Each branch of the first choice gets a share of the budget, so that a hopeless one cannot use it all.
                 if (_path.Count == 1)
                 {
                     deadline = search.Steps + Math.Max(
@@ -92,7 +95,7 @@ internal sealed class DepthFirstSearch(SearchState search)
                 _path[^1] = branch with
                 {
                     Nodes = branch.Nodes - NodeSet.Of(node),
-                    MayRest = branch.MayRest && node >= 0,
+                    IsOptional = branch.IsOptional && node >= 0,
                     IsTried = true,
                 };
                 if (!search.Narrow(choice, NodeSet.Of(node), node < 0) || !search.Propagate())
@@ -101,9 +104,10 @@ internal sealed class DepthFirstSearch(SearchState search)
                     // Failing at once costs little, and the next node may do.
                     _path[^1] = _path[^1] with { IsTried = branch.IsTried };
                 }
-                else if (!(bound?.Invoke() <= toBeat))
+                else if (bound is null || bound() > toBeat)
                 {
-                    (cursor, stuck) = (branch.Cursor, stuck == choice ? null : stuck);
+                    cursor = branch.Cursor;
+                    stuck = stuck == choice ? null : stuck;
                     return true;
                 }
             }
@@ -114,5 +118,5 @@ internal sealed class DepthFirstSearch(SearchState search)
 
     /// <summary>A choice on the path, what is left to try of it, and how the search stood before it.</summary>
     private readonly record struct Branch(
-        Choice Choice, NodeSet Nodes, bool MayRest, int Mark, int Cursor, bool IsTried = false);
+        Choice Choice, NodeSet Nodes, bool IsOptional, int Mark, int Cursor, bool IsTried = false);
 }

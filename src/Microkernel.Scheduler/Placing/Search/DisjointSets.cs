@@ -17,7 +17,8 @@ internal sealed class DisjointSets(int count)
 
     public void Join(int a, int b)
     {
-        (a, b) = (Find(a), Find(b));
+        a = Find(a);
+        b = Find(b);
         _parents[Math.Max(a, b)] = Math.Min(a, b);
     }
 
@@ -26,7 +27,12 @@ internal sealed class DisjointSets(int count)
         var first = -1;
         foreach (var number in numbers)
         {
-            Join(first < 0 ? first = number : first, number);
+            if (first < 0)
+            {
+                first = number;
+            }
+
+            Join(first, number);
         }
     }
 }

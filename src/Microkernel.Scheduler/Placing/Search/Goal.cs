@@ -3,22 +3,24 @@ using Microkernel.Scheduling.State;
 namespace Microkernel.Scheduling.Placing.Search;
 
 /// <summary>
-/// That so many of a party are placed, or that one choice is on some nodes. Goals come before all scores.
+/// The aim to place a number of a set's choices, or one choice on certain nodes. Goals outrank all scores.
 /// </summary>
-/// <param name="Party">The party.</param>
+/// <param name="ChoiceSet">The set.</param>
 /// <param name="Rank">The lowest comes first.</param>
 /// <param name="Count">How many; 0 where it is about one choice.</param>
 /// <param name="Choice">That choice.</param>
 /// <param name="Nodes">Its nodes.</param>
-internal sealed record Goal(ChoiceSet Party, long Rank, int Count, Choice? Choice = null, NodeSet Nodes = default)
+internal sealed record Goal(ChoiceSet ChoiceSet, long Rank, int Count, Choice? Choice = null, NodeSet Nodes = default)
 {
-    public bool IsMet => Choice is null ? Party.PlacedCount >= Count : Nodes.Has(Choice.Best);
+    public bool IsMet => Choice is null ? ChoiceSet.PlacedCount >= Count : Nodes.Has(Choice.Best);
 
     public static int Compare(Goal a, Goal b) =>
-        (a.Rank, a.Party.Position, a.Count, a.Choice?.Id ?? 0)
-            .CompareTo((b.Rank, b.Party.Position, b.Count, b.Choice?.Id ?? 0));
+        (a.Rank, a.ChoiceSet.Position, a.Count, a.Choice?.Id ?? 0)
+            .CompareTo((b.Rank, b.ChoiceSet.Position, b.Count, b.Choice?.Id ?? 0));
 
-    /// <summary>Leaves only placements that meet it; false where it is plain that there is none.</summary>
+    /// <summary>
+    /// Restricts the search to placements that meet it. Returns false if propagation finds a conflict.
+    /// </summary>
     public bool Demand(SearchState search)
     {
         if (Choice is not null)
@@ -26,9 +28,9 @@ internal sealed record Goal(ChoiceSet Party, long Rank, int Count, Choice? Choic
             return search.Narrow(Choice, Nodes, false) && search.Propagate();
         }
 
-        if (Party.Count is not { } rule)
+        if (ChoiceSet.Count is not { } rule)
         {
-            return search.Narrow(Party.Choices[0], NodeSet.All, false) && search.Propagate();
+            return search.Narrow(ChoiceSet.Choices[0], NodeSet.All, false) && search.Propagate();
         }
 
         if (Count > rule.Most)
@@ -41,7 +43,7 @@ internal sealed record Goal(ChoiceSet Party, long Rank, int Count, Choice? Choic
         return search.Propagate();
     }
 
-    /// <summary>Gives it up after a demand, so that no later search hopes for it.</summary>
+    /// <summary>Excludes it after a failed demand, so that later searches do not try it again.</summary>
     public void Abandon(SearchState search)
     {
         if (Choice is not null)
@@ -49,13 +51,14 @@ internal sealed record Goal(ChoiceSet Party, long Rank, int Count, Choice? Choic
             return;
         }
 
-        if (Party.Count is not { } rule)
+        if (ChoiceSet.Count is not { } rule)
         {
-            search.Narrow(Party.Choices[0], NodeSet.None, true);
+            search.Narrow(ChoiceSet.Choices[0], NodeSet.None, true);
         }
         else if (Count <= rule.Most)
         {
-            (rule.Least, rule.Most) = (Count - 1, Count - 1);
+            rule.Least = Count - 1;
+            rule.Most = Count - 1;
             search.Wake(rule);
         }
 

@@ -1,23 +1,23 @@
 namespace Microkernel.Scheduling.Placing.Search;
 
 /// <summary>
-/// Finds the best placement of some families while all others stay where they are: it meets goal after goal, and then
-/// maximizes the value. A placement is left only for a better one.
+/// Finds the best placement of some placement groups while all others stay where they are. It meets the goals in order,
+/// and then maximizes the value. It replaces a placement only by a better one.
 /// </summary>
 internal sealed class Optimizer(SearchState search)
 {
-    /// <summary>Steps that a plan may spend on backing up; after them each search goes straight down.</summary>
+    /// <summary>The steps that a plan may spend on backtracking. After them, each search is greedy.</summary>
     private const long StepsPerPlan = 1_000_000;
 
     private const long StepsPerSearch = 100_000;
 
-    /// <summary>So many choices are few enough to be searched as often as it takes.</summary>
+    /// <summary>Up to this many choices are searched for every goal, even when the budget is spent.</summary>
     public const int Few = 64;
 
     private readonly DepthFirstSearch _depthFirst = new(search);
     private long _spentAt = StepsPerPlan;
 
-    public SearchState Board => search;
+    public SearchState State => search;
 
     public bool IsSpent => search.Steps > _spentAt;
 
@@ -30,30 +30,29 @@ internal sealed class Optimizer(SearchState search)
     public void Refill(int choices) => _spentAt = search.Steps + StepsPerPlan + (50L * choices);
 
     /// <summary>Places as much as the rules allow where it is now. The choices must be placed nowhere.</summary>
-    public void Keep(IReadOnlyList<PlacementGroup> placementGroups)
+    public void Keep(IReadOnlyList<PlacementGroup> groups)
     {
-        var choices = ChoicesOf(placementGroups);
-        if (!choices.Exists(choice => choice.Home.Meets(choice.Allowed)))
+        var choices = ChoicesOf(groups);
+        if (!choices.Exists(choice => choice.StickyOn.Meets(choice.Allowed)))
         {
             return;
         }
 
-        Open(choices, onlyAtHome: true);
+        Open(choices, onlyCurrentNodes: true);
         _depthFirst.FindAny(choices, Steps);
         search.Close();
     }
 
     /// <summary>Returns whether it found a better placement.</summary>
-    public bool Improve(IReadOnlyList<PlacementGroup> placementGroups)
+    public bool Improve(IReadOnlyList<PlacementGroup> groups)
     {
-        var choices = ChoicesOf(placementGroups);
-        var goals = placementGroups is [var one]
-            ? one.Goals
-            : [.. placementGroups.SelectMany(placementGroup => placementGroup.Goals)];
+        var choices = ChoicesOf(groups);
+        var goals = groups is [var one] ? one.Goals : [.. groups.SelectMany(group => group.Goals)];
         goals.Sort(Goal.Compare);
         _depthFirst.WasCutShort = false;
-        Open(choices, onlyAtHome: false);
-        var (improved, searches) = (false, 0);
+        Open(choices, onlyCurrentNodes: false);
+        var improved = false;
+        var searches = 0;
         foreach (var goal in goals)
         {
             var mark = search.Mark;
@@ -63,13 +62,13 @@ internal sealed class Optimizer(SearchState search)
                 continue;
             }
 
-            var isTooDear = IsSpent && choices.Count > Few && searches > 0;
-            _depthFirst.WasCutShort |= isPossible && isTooDear;
-            if (isPossible && !isTooDear)
+            var isOverBudget = IsSpent && choices.Count > Few && searches > 0;
+            _depthFirst.WasCutShort |= isPossible && isOverBudget;
+            if (isPossible && !isOverBudget)
             {
                 searches++;
-                // Beginning with what is in question shows soonest where it cannot be.
-                if (_depthFirst.FindAny([.. goal.Party.Choices.Where(c => !c.IsHeld)
+                // Deciding the goal's own choices first reveals a conflict soonest.
+                if (_depthFirst.FindAny([.. goal.ChoiceSet.Choices.Where(c => !c.IsPinned)
                     .Order(Comparer<Choice>.Create(Compare)), .. choices], Steps))
                 {
                     improved = true;
@@ -90,10 +89,8 @@ internal sealed class Optimizer(SearchState search)
         return improved;
     }
 
-    private static List<Choice> ChoicesOf(IReadOnlyList<PlacementGroup> placementGroups) =>
-        placementGroups is [var one]
-            ? one.Choices
-            : [.. placementGroups.SelectMany(placementGroup => placementGroup.Choices)];
+    private static List<Choice> ChoicesOf(IReadOnlyList<PlacementGroup> groups) =>
+        groups is [var one] ? one.Choices : [.. groups.SelectMany(group => group.Choices)];
 
     /// <summary>Splits the choices that are still open into parts that do not bear on each other.</summary>
     private static List<List<Choice>> Parts(List<Choice> choices)
@@ -104,8 +101,8 @@ internal sealed class Optimizer(SearchState search)
             return open.Count == 0 ? [] : [open];
         }
 
-        var (sets, numbers) =
-            (new DisjointSets(open.Count), open.Index().ToDictionary(one => one.Item, one => one.Index));
+        var sets = new DisjointSets(open.Count);
+        var numbers = open.Index().ToDictionary(one => one.Item, one => one.Index);
         foreach (var rule in open.SelectMany(choice => choice.Rules).Distinct().Where(rule => !rule.IsSettled))
         {
             sets.Join(rule.Choices.Where(choice => !choice.IsFixed).Select(choice => numbers[choice]));
@@ -115,19 +112,20 @@ internal sealed class Optimizer(SearchState search)
         return [.. open.GroupBy(choice => sets.Find(numbers[choice])).Select(part => part.ToList())];
     }
 
-    private void Open(List<Choice> choices, bool onlyAtHome)
+    private void Open(List<Choice> choices, bool onlyCurrentNodes)
     {
-        search.Open(choices, onlyAtHome);
+        search.Open(choices, onlyCurrentNodes);
         if (choices.Count > 1)
         {
             choices.Sort(Compare);
         }
     }
 
-    /// <summary>What is urgent is decided first, and of a clone the instance on the best node.</summary>
+    /// <summary>Urgent choices are decided first, and within a clone the one on the best node.</summary>
     private int Compare(Choice a, Choice b)
     {
-        var order = (a.Set.Urgency, a.Set.Position, b.Top).CompareTo((b.Set.Urgency, b.Set.Position, a.Top));
+        var order = (a.Set.Urgency, a.Set.Position, b.UpperBound)
+            .CompareTo((b.Set.Urgency, b.Set.Position, a.UpperBound));
         if (order == 0 && a.Instance.Resource.IsAnonymous && a.Allowed.Any && b.Allowed.Any)
         {
             order = search.LoadOf(a.Allowed.First).CompareTo(search.LoadOf(b.Allowed.First));
@@ -140,17 +138,17 @@ internal sealed class Optimizer(SearchState search)
     {
         var preferences = part.SelectMany(choice => choice.Rules).OfType<Preference>().Where(p => p.Counts)
             .Distinct().ToList();
-        var value = search.Top + part.Sum(choice => choice.ValueOn(choice.Best) - choice.Top)
+        var value = search.UpperBound + part.Sum(choice => choice.ValueOn(choice.Best) - choice.UpperBound)
             + preferences.Sum(preference => preference.Score * Choice.Point);
         return _depthFirst.FindBetter(part, Steps, Bound, value);
 
         long Bound()
         {
-            var bound = search.Top;
+            var bound = search.UpperBound;
             search.Steps += preferences.Count;
             foreach (var preference in preferences)
             {
-                bound += preference.Top * Choice.Point;
+                bound += preference.UpperBound * Choice.Point;
             }
 
             return bound;

@@ -3,12 +3,13 @@ using Microkernel.Scheduling.State;
 
 namespace Microkernel.Scheduling.Placing.Search;
 
-/// <summary>Something that ties choices to each other.</summary>
+/// <summary>A constraint between choices.</summary>
 internal abstract class PlacementRule
 {
     protected PlacementRule(ChoiceSet follower, ChoiceSet leader)
     {
-        (Follower, Leader) = (follower, leader);
+        Follower = follower;
+        Leader = leader;
         Choices = follower == leader ? [.. follower.Choices]
             : [.. follower.Choices, .. follower.Except?.Choices ?? [], .. leader.Choices, .. leader.Except?.Choices
                 ?? []];
@@ -25,16 +26,18 @@ internal abstract class PlacementRule
     public Choice[] Choices { get; }
 
     /// <summary>Gets whether it only says on which nodes instances of the follower may begin.</summary>
-    public bool IsOfBeginnings { get; init; }
+    public bool IsOnlyForStarts { get; init; }
 
     public bool IsQueued { get; set; }
 
     /// <summary>Gets whether it holds whatever is still to be decided.</summary>
     public virtual bool IsSettled => false;
 
-    /// <summary>Takes from its choices what would break it; false where it is broken. It must notice that at the latest
-    /// when all are fixed.</summary>
-    public abstract bool Enforce(SearchState board);
+    /// <summary>
+    /// Removes the nodes that would violate it from its choices. Returns false if it is violated, at the latest when
+    /// all choices are fixed.
+    /// </summary>
+    public abstract bool Enforce(SearchState search);
 }
 
 /// <summary>
@@ -46,27 +49,28 @@ internal sealed class NeedRule(
     : PlacementRule(follower, leader)
 {
     public override bool IsSettled => equivalence == NodeEquivalence.Anywhere
-        && Math.Max(Leader.Count?.Least ?? 0, Leader.Choices.Count(choice => !choice.MayRest)) >= enough;
+        && Math.Max(Leader.Count?.Least ?? 0, Leader.Choices.Count(choice => !choice.IsOptional)) >= enough;
 
-    public override bool Enforce(SearchState board)
+    public override bool Enforce(SearchState search)
     {
         var possible = enough > 1 && Math.Min(Leader.Max, Leader.Choices.Count(choice => choice.Domain.Any)) < enough
             ? NodeSet.None : Leader.Possible;
-        if (!Follower.Forbid(board, NodeSet.All - equivalence.Around(possible) - exempt))
+        if (!Follower.Forbid(search, NodeSet.All - equivalence.Around(possible) - exempt))
         {
             return false;
         }
 
-        var (certain, unbound) = (Leader.Certain, exempt | (Follower.Except?.Possible ?? NodeSet.None));
+        var certain = Leader.Certain;
+        var unbound = exempt | (Follower.Except?.Possible ?? NodeSet.None);
         foreach (var choice in Follower.Choices)
         {
-            if (choice.MayRest || choice.Domain.Meets(unbound))
+            if (choice.IsOptional || choice.Domain.Meets(unbound))
             {
                 continue;
             }
 
             var around = equivalence.Around(choice.Domain);
-            if (!certain.Meets(around) && !Leader.Require(board, around))
+            if (!certain.Meets(around) && !Leader.Require(search, around))
             {
                 return false;
             }
@@ -83,12 +87,12 @@ internal sealed class NeedRule(
 internal sealed class ApartRule(ChoiceSet follower, ChoiceSet leader, NodeEquivalence equivalence)
     : PlacementRule(follower, leader)
 {
-    private readonly NodeSet _exempt = follower.Held & equivalence.Around(
-        leader.Choices.Aggregate(leader.Held, (nodes, choice) => nodes | (choice.Home & choice.Instance.Steady)));
+    private readonly NodeSet _exempt = follower.Pinned & equivalence.Around(
+        leader.Choices.Aggregate(leader.Pinned, (nodes, choice) => nodes | (choice.StickyOn & choice.Instance.Steady)));
 
-    public override bool Enforce(SearchState board) =>
-        Follower.Forbid(board, equivalence.Around(Leader.Certain) - _exempt)
-            && Leader.Forbid(board, equivalence.Around(Follower.Certain - _exempt));
+    public override bool Enforce(SearchState search) =>
+        Follower.Forbid(search, equivalence.Around(Leader.Certain) - _exempt)
+            && Leader.Forbid(search, equivalence.Around(Follower.Certain - _exempt));
 }
 
 /// <summary>A score for each node on which the follower is in the vicinity of the leader. It forbids nothing.</summary>
@@ -105,10 +109,10 @@ internal sealed class Preference(ChoiceSet follower, ChoiceSet leader, NodeEquiv
     public long Score => ScoreOf(Follower.Placed, Leader.Placed);
 
     /// <summary>Gets the highest score that is still possible.</summary>
-    public long Top =>
+    public long UpperBound =>
         source.Score > 0 ? ScoreOf(Follower.Possible, Leader.Possible) : ScoreOf(Follower.Certain, Leader.Certain);
 
-    public override bool Enforce(SearchState board) => true;
+    public override bool Enforce(SearchState search) => true;
 
     private long ScoreOf(NodeSet followers, NodeSet leaders) =>
         (long)source.Score * Math.Min(Follower.Max, (followers & equivalence.Around(leaders)).Count);

@@ -9,7 +9,7 @@ namespace Microkernel.Scheduling.Placing.Search;
 /// </summary>
 internal sealed class SearchState(ClusterState state)
 {
-    /// <summary>Of more open choices than this, room is checked when one is placed, and not ahead for all.</summary>
+    /// <summary>With more open choices than this, capacity is checked only when a choice is placed.</summary>
     private const int LookAheadMax = 64;
 
     private readonly long[][] _room = [.. state.Nodes.Select(node =>
@@ -17,13 +17,13 @@ internal sealed class SearchState(ClusterState state)
             .Select(capacity => state.CapacityOf(node.Index, capacity)).ToArray())];
 
     private readonly int[] _load = new int[state.Nodes.Length];
-    private readonly Stack<(Choice Choice, NodeSet Domain, bool MayRest)> _trail = new();
+    private readonly Stack<(Choice Choice, NodeSet Domain, bool IsOptional)> _trail = new();
     private readonly Queue<PlacementRule> _queue = new();
     private List<Choice> _open = [];
     private NodeSet _filled;
 
     /// <summary>Gets the sum of the highest values that are still possible.</summary>
-    public long Top { get; private set; }
+    public long UpperBound { get; private set; }
 
     /// <summary>Gets or sets how much work was done; it takes the place of time.</summary>
     public long Steps { get; set; }
@@ -36,7 +36,11 @@ internal sealed class SearchState(ClusterState state)
     public long RoomOn(int node, int capacity) => _room[node][capacity];
 
     /// <summary>Makes a node, or -1, the best of a choice, outside of a search.</summary>
-    public void Place(Choice choice, int node) => Set(choice, NodeSet.Of(choice.Best = node), node < 0);
+    public void Place(Choice choice, int node)
+    {
+        choice.Best = node;
+        Set(choice, NodeSet.Of(node), node < 0);
+    }
 
     /// <summary>Places a choice that depends on nothing on its best node.</summary>
     public void PlaceAlone(Choice choice)
@@ -46,12 +50,12 @@ internal sealed class SearchState(ClusterState state)
     }
 
     /// <summary>Begins a search in which some choices are open; their best placement stays possible.</summary>
-    public void Open(List<Choice> choices, bool onlyAtHome)
+    public void Open(List<Choice> choices, bool onlyCurrentNodes)
     {
         _open = choices;
         foreach (var choice in choices)
         {
-            Set(choice, onlyAtHome ? choice.Allowed & choice.Home : choice.Allowed, true);
+            Set(choice, onlyCurrentNodes ? choice.Allowed & choice.StickyOn : choice.Allowed, true);
         }
 
         foreach (var choice in choices)
@@ -76,21 +80,22 @@ internal sealed class SearchState(ClusterState state)
         }
     }
 
-    /// <summary>Leaves a choice only some of what is possible; false where nothing is left.</summary>
-    public bool Narrow(Choice choice, NodeSet nodes, bool mayRest)
+    /// <summary>Narrows the domain of a choice. Returns false if it would become empty.</summary>
+    public bool Narrow(Choice choice, NodeSet nodes, bool isOptional)
     {
-        (nodes, mayRest) = (nodes & choice.Domain, mayRest && choice.MayRest);
-        if (nodes == choice.Domain && mayRest == choice.MayRest)
+        nodes &= choice.Domain;
+        isOptional = isOptional && choice.IsOptional;
+        if (nodes == choice.Domain && isOptional == choice.IsOptional)
         {
             return true;
         }
 
-        if (nodes.IsEmpty && !mayRest)
+        if (nodes.IsEmpty && !isOptional)
         {
             return false;
         }
 
-        if (choice.Needs is not null && !mayRest && nodes.Count == 1)
+        if (choice.Needs is not null && !isOptional && nodes.Count == 1)
         {
             if (Lack(choice.Needs, nodes.First) >= 0)
             {
@@ -100,8 +105,8 @@ internal sealed class SearchState(ClusterState state)
             _filled |= nodes;
         }
 
-        _trail.Push((choice, choice.Domain, choice.MayRest));
-        Set(choice, nodes, mayRest);
+        _trail.Push((choice, choice.Domain, choice.IsOptional));
+        Set(choice, nodes, isOptional);
         Wake(choice);
         return true;
     }
@@ -116,7 +121,10 @@ internal sealed class SearchState(ClusterState state)
         rule.IsQueued = true;
     }
 
-    /// <summary>Enforces rules until none changes anything; false where one is broken.</summary>
+    /// <summary>
+    /// Enforces rules until none changes anything, and returns false if one is violated. It ends because domains only
+    /// shrink.
+    /// </summary>
     public bool Propagate()
     {
         while (true)
@@ -159,8 +167,8 @@ internal sealed class SearchState(ClusterState state)
         _filled = NodeSet.None;
         while (_trail.Count > mark)
         {
-            var (choice, domain, mayRest) = _trail.Pop();
-            Set(choice, domain, mayRest);
+            var (choice, domain, isOptional) = _trail.Pop();
+            Set(choice, domain, isOptional);
         }
     }
 
@@ -178,9 +186,7 @@ internal sealed class SearchState(ClusterState state)
         return -1;
     }
 
-    /// <summary>
-    /// Returns the node of some that is worth most to a choice; among equals the placement strategy decides.
-    /// </summary>
+    /// <summary>Returns the node with the highest value for a choice. The placement strategy breaks ties.</summary>
     public int BestOf(Choice choice, NodeSet nodes)
     {
         var best = nodes.First;
@@ -250,19 +256,22 @@ internal sealed class SearchState(ClusterState state)
         return Narrow(choice, NodeSet.All - full, true);
     }
 
-    private void Set(Choice choice, NodeSet domain, bool mayRest)
+    private void Set(Choice choice, NodeSet domain, bool isOptional)
     {
         Steps++;
         Occupy(choice, -1);
-        (choice.Domain, choice.MayRest) = (domain, mayRest);
+        choice.Domain = domain;
+        choice.IsOptional = isOptional;
         Occupy(choice, 1);
-        Top -= choice.Top;
-        Top += choice.Top = choice.TopOf(domain, mayRest);
+        UpperBound -= choice.UpperBound;
+        choice.UpperBound = choice.UpperBoundOf(domain, isOptional);
+        UpperBound += choice.UpperBound;
     }
 
     private void Occupy(Choice choice, int sign)
     {
-        if (choice.IsRole || choice.Node is not (>= 0 and var node))
+        var node = choice.Node;
+        if (choice.IsRole || node < 0)
         {
             return;
         }
