@@ -129,6 +129,13 @@ internal sealed class CandidateFinder(ClusterState state)
         var scores = new int[state.Nodes.Length];
         var reported = new int[state.Nodes.Length];
         var cannotRestartOn = NodeSet.None;
+        if (instance.Resource.ToleratedPromotions() > 0)
+        {
+            var tooMany = new Reason(ReasonKind.TooMany) { Number = instance.Resource.PromotedMax, InRole = true };
+            bans = bans.With(NodeSet.All - promoted, tooMany);
+            cannotRestartOn = NodeSet.All;
+        }
+
         foreach (var node in declared == declared.TopLevel.Members[0] ? state.Usable : NodeSet.None)
         {
             int? agentScore = null;

@@ -152,6 +152,7 @@ internal sealed class PlacementModel
     private ChoiceSet Choose(Resource resource, bool isRole)
     {
         var choiceSet = new ChoiceSet(resource, isRole);
+        choiceSet.Max += isRole ? resource.ToleratedPromotions() : 0;
         foreach (var instance in resource.Instances)
         {
             var candidates = CandidatesOf(instance, isRole);

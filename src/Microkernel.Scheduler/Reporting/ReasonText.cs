@@ -32,7 +32,7 @@ internal static class ReasonText
         ReasonKind.NodeToBeFenced => $"{r.Node} is to be fenced",
         ReasonKind.NodeLost => $"{r.Node} is lost",
         ReasonKind.NodeNotMet => $"{r.Node} has not been seen since the cluster formed",
-        ReasonKind.NodeJoining => $"{r.Node} has not joined yet",
+        ReasonKind.NodeJoining => $"{r.Node} has yet to be probed",
         ReasonKind.NodeInMaintenance => $"{r.Node} is in maintenance",
         ReasonKind.NodeLeaving => $"{r.Node} is leaving",
         ReasonKind.NodeInStandby => $"{r.Node} is in standby",

@@ -50,4 +50,16 @@ internal sealed class Resource
     public int PromotedNodeMax { get; }
 
     public Instance[] Instances { get; }
+
+    /// <summary>
+    /// Returns by how many copies <see cref="PromotedMax"/> is raised, so that no healthy copy is demoted to make up
+    /// for a pinned one that counts as promoted only because its probe failed. Nothing is promoted meanwhile.
+    /// </summary>
+    public int ToleratedPromotions()
+    {
+        var promoted = Instances.Sum(one => (one.PinnedPromoted | one.SteadyPromoted).Count);
+        return promoted <= PromotedMax
+            ? 0
+            : Instances.Sum(one => one.PinnedPromoted.Each().Count(node => one.On(node).Doubtful));
+    }
 }

@@ -221,7 +221,8 @@ internal static class WorldGenerator
                     : Observation(world, tape, resource);
                 world.Seen[(node, resource)] = clone is not { Promotable: not null } || !tape.OneIn(3) ? seen
                     : seen.State == ObservedState.Started ? seen with { State = ObservedState.Promoted }
-                    : seen with { MayBePromoted = seen.State == ObservedState.Failed };
+                    : seen.State != ObservedState.Failed ? seen
+                    : seen with { MayBePromoted = true, Doubtful = seen.LastFailure?.Operation == Operation.Monitor };
             }
 
             for (var scores = clone is { Promotable: not null } ? 1 + tape.Below(3) : 0; scores > 0; scores--)
