@@ -1,6 +1,6 @@
 using Microkernel.Consensus;
-using Microkernel.Core.Configuration;
-using Microkernel.Core.State;
+using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Tests;
 

@@ -17,12 +17,12 @@ public sealed class ProjectReferenceTests
             .ToDictionary(row => row.name, row => string.Join(", ", row.References.Order()));
 
         Assert.Empty(
-            from project in Directory.GetDirectories(Sources).Concat(Directory.GetDirectories($"{Sources}/Drivers"))
+            from project in Directory.GetDirectories(Sources).SelectMany(Directory.GetDirectories)
                 .SelectMany(folder => Directory.GetFiles(folder, "*.csproj"))
-            let name = NameOf(project)
+            let name = Path.GetRelativePath(Sources, Path.GetDirectoryName(project)!)
             let actual = string.Join(", ", ReferencesOf(project).Select(NameOf).Order())
             let allowed = table.GetValueOrDefault(name)
-                ?? (name.StartsWith("Drivers/", StringComparison.Ordinal) ? table["Drivers/*"] : "(no row)")
+                ?? table.GetValueOrDefault($"{Path.GetDirectoryName(name)}/*", "(no row)")
             where actual != allowed
             select $"{name} references [{actual}], the table says [{allowed}]");
     }
@@ -30,10 +30,10 @@ public sealed class ProjectReferenceTests
     [Fact]
     public void Core_AlsoThroughOthers_HasNeitherSdkNorJournalNorReaders()
     {
-        var projects = WithReferences(Path.Combine(Sources, "Microkernel.Core", "Microkernel.Core.csproj")).ToList();
+        var projects = WithReferences(Path.Combine(Sources, "Core", "Host", "Microkernel.Core.csproj")).ToList();
 
         Assert.Equal(
-            ["Consensus", "Core", "Linux", "Model", "Protos", "Rpc", "Scheduler", "Security", "Store"],
+            ["Api", "Consensus", "Host", "Kernel", "Linux", "Model", "Protos", "Rpc", "Scheduler", "Security", "Store"],
             projects.Select(NameOf).Distinct().Order());
         Assert.DoesNotContain(
             projects.SelectMany(project => Items(project, "PackageReference")),
@@ -50,8 +50,7 @@ public sealed class ProjectReferenceTests
     private static IEnumerable<string> Items(string project, string kind) =>
         XDocument.Load(project).Descendants(kind).Select(item => item.Attribute("Include")?.Value).OfType<string>();
 
-    private static string NameOf(string project) => Path.GetRelativePath(Sources, Path.GetDirectoryName(project)!)
-        .Replace("Microkernel.", "", StringComparison.Ordinal);
+    private static string NameOf(string project) => Path.GetFileName(Path.GetDirectoryName(project)!);
 
     private static string[] Words(string cell) => cell.Split([',', ' ', '`'], StringSplitOptions.RemoveEmptyEntries);
 }

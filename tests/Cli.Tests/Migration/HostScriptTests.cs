@@ -54,7 +54,7 @@ public sealed class HostScriptTests : IDisposable
             --quiet) exit 1 ;;
             esac
             """);
-        var script = File.ReadAllText(Path.Combine(Repository.Root, "src/Microkernel.Cli/Migration/pacemaker.sh"));
+        var script = File.ReadAllText(Path.Combine(Repository.Root, "src/Cli/Mkctl/Migration/pacemaker.sh"));
         script = Regex.Replace(script, "/(etc|run)/", _host.Path + "$0")
             .Replace("PATH=", $"PATH={_host.Path}:", StringComparison.Ordinal);
         return Subprocess.Run("sh", "-ec", $"cd {_host.Path}\n{Tools}\n{before}\n{script}", "sh", "-", verb)

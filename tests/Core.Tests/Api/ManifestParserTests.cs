@@ -1,6 +1,6 @@
 using Grpc.Core;
-using Microkernel.Core.Api;
-using Microkernel.Core.Configuration;
+using Microkernel.Api.Services;
+using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Api;
 

@@ -1,5 +1,5 @@
-using Microkernel.Core.Attributes;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Attributes;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Attributes;

@@ -1,7 +1,7 @@
-using Microkernel.Core.Attributes;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Drivers;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Attributes;

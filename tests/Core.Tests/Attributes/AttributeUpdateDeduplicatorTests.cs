@@ -1,7 +1,7 @@
-using Microkernel.Core.Attributes;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Tests.Attributes;
 

@@ -1,6 +1,6 @@
-using Microkernel.Core.Attributes;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Attributes;

@@ -1,4 +1,4 @@
-using Microkernel.Core.Audit;
+using Microkernel.Api.Audit;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

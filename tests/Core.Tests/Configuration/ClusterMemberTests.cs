@@ -1,4 +1,4 @@
-using Microkernel.Core.Configuration;
+using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Configuration;
 

@@ -1,4 +1,5 @@
 using Microkernel.Core.Configuration;
+using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Configuration;
 

@@ -2,6 +2,7 @@ using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Supervision;
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Microkernel.Core.Tests.Drivers;

@@ -3,6 +3,7 @@ using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
 using Microsoft.Extensions.Logging.Abstractions;
 using DriverState = Microkernel.V1.DriverState;
 

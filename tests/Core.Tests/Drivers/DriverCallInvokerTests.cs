@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Grpc.Net.Client;
-using Microkernel.Core.Drivers;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
 
 namespace Microkernel.Core.Tests.Drivers;
 

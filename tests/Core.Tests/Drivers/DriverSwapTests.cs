@@ -132,7 +132,7 @@ public sealed class DriverSwapTests
     }
 
     /// <summary>The old instance is the active one and takes operations; nothing waits any more.</summary>
-    private static async Task AssertOldActsAsync(DriverBench bench, Core.Drivers.DriverConnection old,
+    private static async Task AssertOldActsAsync(DriverBench bench, Kernel.Drivers.DriverConnection old,
         SwapResult result)
     {
         Assert.False(result.Swapped);

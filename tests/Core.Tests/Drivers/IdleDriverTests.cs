@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Grpc.Core;
-using Microkernel.Core.Drivers;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
 using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Core.Tests.Drivers;

@@ -1,4 +1,4 @@
-using Microkernel.Core.Drivers;
+using Microkernel.Kernel.Drivers;
 
 namespace Microkernel.Core.Tests.Drivers;
 

@@ -1,7 +1,7 @@
-using Microkernel.Core.Fencing;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Membership;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using FenceResponse = Microkernel.Driver.V1.FenceResponse;
 using Object = Microkernel.V1.Object;

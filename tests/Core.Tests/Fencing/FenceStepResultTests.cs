@@ -1,5 +1,5 @@
-using Microkernel.Core.Fencing;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Fencing;
 using Microkernel.V1;
 using FenceResponse = Microkernel.Driver.V1.FenceResponse;
 

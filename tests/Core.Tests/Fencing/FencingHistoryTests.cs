@@ -1,6 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Fencing;
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.Fencing;
 using Microkernel.V1;
 using Microsoft.Extensions.Logging.Abstractions;
 

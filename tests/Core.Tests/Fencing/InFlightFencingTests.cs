@@ -1,5 +1,5 @@
-using Microkernel.Core.Fencing;
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.Fencing;
 
 namespace Microkernel.Core.Tests.Fencing;
 

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
-using Microkernel.Core.Drivers;
-using Microkernel.Core.Fencing;
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Drivers;
 using Microkernel.Core.Tests.Membership;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.V1;
 

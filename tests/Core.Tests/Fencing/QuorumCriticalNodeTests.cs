@@ -1,4 +1,4 @@
-using Microkernel.Core.Fencing;
+using Microkernel.Kernel.Fencing;
 
 namespace Microkernel.Core.Tests.Fencing;
 

@@ -1,6 +1,6 @@
-using Microkernel.Core.Fencing;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Membership;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -49,7 +49,7 @@ public class UnfencingPolicyTests
         Assert.Empty(NotLetIn(LetIn(Declared("fence_scsi"))));
 
         static IEnumerable<string> NotLetIn(ClusterSnapshot snapshot) =>
-            new Microkernel.Core.Transitions.SchedulerInputs()
+            new Microkernel.Kernel.Transitions.SchedulerInputs()
                 .Build(
                     snapshot.Declared(new Object { Metadata = new() { Name = "b" }, Node = new() }), quorate: true, [],
                     DateTimeOffset.UnixEpoch)

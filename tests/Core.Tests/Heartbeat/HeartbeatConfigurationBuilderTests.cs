@@ -1,9 +1,9 @@
 using Google.Protobuf;
-using Microkernel.Core.Drivers;
-using Microkernel.Core.Heartbeat;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Membership;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

@@ -1,12 +1,11 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.Drivers;
-using Microkernel.Core.Drivers.Swapping;
-using Microkernel.Core.Heartbeat;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Drivers;
 using Microkernel.Core.Tests.State;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Security.Sealing;

@@ -1,8 +1,8 @@
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Heartbeat;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Membership;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

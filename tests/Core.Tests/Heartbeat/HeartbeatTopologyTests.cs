@@ -1,6 +1,6 @@
-using Microkernel.Core.Heartbeat;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

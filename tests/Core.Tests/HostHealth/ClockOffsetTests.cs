@@ -1,4 +1,4 @@
-using Microkernel.Core.HostHealth;
+using Microkernel.Kernel.HostHealth;
 
 namespace Microkernel.Core.Tests.HostHealth;
 

@@ -1,8 +1,8 @@
 using System.Reflection;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
-using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
+using Microkernel.Kernel.Configuration;
 using Microkernel.Raft.V1;
 
 namespace Microkernel.Core.Tests.Hosting;

@@ -1,7 +1,7 @@
 using Google.Protobuf;
-using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
-using Microkernel.Core.State;
+using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Mvccpb;
 

@@ -1,6 +1,6 @@
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Hosting;
-using Microkernel.Core.StatusReporting;
-using Microkernel.Core.Threading;
+using Microkernel.Kernel.Threading;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;

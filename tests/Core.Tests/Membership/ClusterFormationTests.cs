@@ -1,4 +1,4 @@
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

@@ -1,7 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Membership;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;

@@ -1,6 +1,6 @@
-using Microkernel.Core.Membership;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,8 +1,8 @@
 using Google.Protobuf;
 using Microkernel.Consensus;
-using Microkernel.Core.Fencing;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Model;
 

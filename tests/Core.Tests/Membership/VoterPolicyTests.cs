@@ -1,4 +1,4 @@
-using Microkernel.Core.Membership;
+using Microkernel.Kernel.Membership;
 
 namespace Microkernel.Core.Tests.Membership;
 

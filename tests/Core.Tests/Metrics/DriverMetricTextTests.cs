@@ -1,4 +1,4 @@
-using Microkernel.Core.Metrics;
+using Microkernel.Api.Metrics;
 using Microkernel.Driver.V1;
 using Prometheus;
 using Histogram = Microkernel.Driver.V1.Histogram;

@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using Microkernel.Core.Metrics;
+using Microkernel.Api.Metrics;
 using Microkernel.Core.Tests.Drivers;
 using Prometheus;
 

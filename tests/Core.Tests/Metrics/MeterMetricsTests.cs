@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Text;
-using Microkernel.Core.Metrics;
+using Microkernel.Api.Metrics;
 
 namespace Microkernel.Core.Tests.Metrics;
 

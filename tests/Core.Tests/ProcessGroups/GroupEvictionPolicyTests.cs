@@ -1,5 +1,5 @@
-using Microkernel.Core.ProcessGroups;
-using Microkernel.Core.State;
+using Microkernel.Kernel.ProcessGroups;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.ProcessGroups;

@@ -1,10 +1,11 @@
 using System.Globalization;
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.ProcessGroups;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.State;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.ProcessGroups;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.ProcessGroups;

@@ -1,8 +1,8 @@
+using Microkernel.Api.StatusReporting;
 using Microkernel.Consensus;
-using Microkernel.Core.Membership;
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using NodeState = Microkernel.V1.NodeState;

@@ -1,4 +1,4 @@
-using Microkernel.Core.Resources;
+using Microkernel.Kernel.Resources;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 

@@ -1,6 +1,6 @@
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Resources;

@@ -1,6 +1,6 @@
-using Microkernel.Core.Resources;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Resources;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Resources;

@@ -1,7 +1,7 @@
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
-using Microkernel.Core.Transitions;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling;

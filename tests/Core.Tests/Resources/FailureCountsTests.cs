@@ -1,5 +1,6 @@
-using Microkernel.Core.Resources;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Resources;
 using Microkernel.Node.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Order = Microkernel.Node.V1.Order;

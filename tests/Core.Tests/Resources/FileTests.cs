@@ -1,9 +1,10 @@
 using Grpc.Core;
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
-using Microkernel.Core.Transitions;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Observation;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;

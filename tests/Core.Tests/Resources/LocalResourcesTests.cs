@@ -1,5 +1,5 @@
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Resources;

@@ -1,7 +1,7 @@
 using Grpc.Core;
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Membership;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

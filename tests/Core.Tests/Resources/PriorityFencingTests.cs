@@ -1,6 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;

@@ -1,4 +1,4 @@
-using Microkernel.Core.Resources;
+using Microkernel.Kernel.Resources;
 
 namespace Microkernel.Core.Tests.Resources;
 

@@ -1,5 +1,5 @@
-using Microkernel.Core.Resources;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.Resources;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

@@ -1,5 +1,5 @@
-using Microkernel.Core.Resources;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Resources;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;

@@ -1,7 +1,7 @@
 using Grpc.Core;
-using Microkernel.Core.Drivers;
-using Microkernel.Core.Resources;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Resources;
 using Order = Microkernel.Node.V1.Order;
 
 namespace Microkernel.Core.Tests.Resources;

@@ -1,4 +1,4 @@
-using Microkernel.Core.SelfFencing;
+using Microkernel.Kernel.SelfFencing;
 
 namespace Microkernel.Core.Tests.SelfFencing;
 

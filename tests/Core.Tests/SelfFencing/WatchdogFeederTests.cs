@@ -1,8 +1,8 @@
-using Microkernel.Core.Arbitration;
-using Microkernel.Core.Resources;
-using Microkernel.Core.SelfFencing;
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.SelfFencing;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;

@@ -1,6 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Arbitration;
-using Microkernel.Core.Fencing;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.SelfFencing;

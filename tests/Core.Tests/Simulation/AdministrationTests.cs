@@ -1,7 +1,7 @@
 using System.Collections;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Simulation.Cluster.Administration;
 
 namespace Simulation.Tests;

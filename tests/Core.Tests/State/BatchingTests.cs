@@ -1,5 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Tests.State;
 

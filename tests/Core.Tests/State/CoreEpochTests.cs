@@ -1,4 +1,4 @@
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Tests.State;
 

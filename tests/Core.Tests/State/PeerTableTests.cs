@@ -1,5 +1,5 @@
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Tests.State;
 

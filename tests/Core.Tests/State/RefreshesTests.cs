@@ -1,6 +1,6 @@
-using Microkernel.Core.State;
 using Microkernel.Core.Tests.Transitions;
-using Microkernel.Core.Transitions;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling;
 using Microkernel.Scheduling.Plans;

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Model;
 

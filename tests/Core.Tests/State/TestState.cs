@@ -1,9 +1,11 @@
-using Microkernel.Core.Configuration;
+using Microkernel.Api.History;
 using Microkernel.Core.Drivers;
-using Microkernel.Core.Events;
-using Microkernel.Core.History;
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Store;
 using Microkernel.Store.Tests;

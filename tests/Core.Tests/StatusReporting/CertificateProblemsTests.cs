@@ -1,5 +1,5 @@
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.State;
 using Microkernel.Security.Tests;
 using Microkernel.V1;
 

@@ -1,7 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

@@ -1,5 +1,5 @@
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

@@ -1,4 +1,4 @@
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.StatusReporting;

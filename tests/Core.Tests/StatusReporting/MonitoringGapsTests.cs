@@ -1,10 +1,10 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
-using Microkernel.Core.Transitions;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;

@@ -1,7 +1,7 @@
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
-using Microkernel.Core.Transitions;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

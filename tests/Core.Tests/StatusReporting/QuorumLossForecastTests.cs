@@ -1,6 +1,7 @@
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.StatusReporting;

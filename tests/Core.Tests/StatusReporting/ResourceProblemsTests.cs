@@ -1,6 +1,6 @@
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 

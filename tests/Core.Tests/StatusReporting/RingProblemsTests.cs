@@ -1,5 +1,5 @@
-using Microkernel.Core.State;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.StatusReporting;

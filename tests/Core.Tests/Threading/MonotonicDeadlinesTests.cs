@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Grpc.Core.Interceptors;
-using Microkernel.Core.Threading;
+using Microkernel.Kernel.Threading;
 
 namespace Microkernel.Core.Tests.Threading;
 

@@ -1,4 +1,4 @@
-using Microkernel.Core.Throttling;
+using Microkernel.Kernel.Throttling;
 
 namespace Microkernel.Core.Tests.Throttling;
 

@@ -1,4 +1,4 @@
-using Microkernel.Core.Throttling;
+using Microkernel.Kernel.Throttling;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Throttling;

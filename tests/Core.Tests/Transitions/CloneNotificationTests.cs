@@ -1,4 +1,4 @@
-using Microkernel.Core.Transitions.Notifications;
+using Microkernel.Kernel.Transitions.Notifications;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;

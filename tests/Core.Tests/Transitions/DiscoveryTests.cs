@@ -1,4 +1,4 @@
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Transitions;

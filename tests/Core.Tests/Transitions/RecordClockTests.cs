@@ -1,6 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Transitions;

@@ -1,5 +1,5 @@
-using Microkernel.Core.Resources;
-using Microkernel.Core.State;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Model;
 using Microkernel.Node.V1;

@@ -1,8 +1,8 @@
 using System.Text;
-using Microkernel.Core.Audit;
-using Microkernel.Core.Configuration;
-using Microkernel.Core.Security;
-using Microkernel.Core.WebConsole;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
+using Microkernel.Api.WebConsole;
+using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Identities;
 using Microsoft.AspNetCore.Http;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Microkernel.Core.Transitions;
+using Microkernel.Kernel.Transitions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Simulation.Checks;

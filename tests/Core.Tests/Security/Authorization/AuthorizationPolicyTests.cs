@@ -1,5 +1,5 @@
 using Google.Protobuf.Reflection;
-using Microkernel.Core.Security;
+using Microkernel.Api.Security;
 using Microkernel.Security.Identities;
 
 namespace Microkernel.Security.Tests.Authorization;

@@ -1,5 +1,5 @@
-using Microkernel.Core.Audit;
-using Microkernel.Core.Security;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
 using Microkernel.Security.Identities;
 
 namespace Microkernel.Security.Tests.Authorization;

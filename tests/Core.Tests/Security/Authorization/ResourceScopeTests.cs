@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.Security;
+using Microkernel.Api.Security;
 using Microkernel.Manifests;
 using Microkernel.Model;
 using Microkernel.V1;

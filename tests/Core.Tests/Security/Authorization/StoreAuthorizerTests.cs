@@ -1,8 +1,8 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.Audit;
-using Microkernel.Core.Security;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
 using Microkernel.Security.Identities;
 using Microsoft.AspNetCore.Http;
 

@@ -1,6 +1,6 @@
 using System.Net;
-using Microkernel.Core.Audit;
-using Microkernel.Core.Security;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
 using Microkernel.Security.Identities;
 using Microsoft.AspNetCore.Http;
 

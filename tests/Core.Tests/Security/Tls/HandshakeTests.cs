@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using Microkernel.Core.Configuration;
-using Microkernel.Core.Security;
+using Microkernel.Api.Security;
+using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Identities;
 using Microkernel.Security.Tls;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text;
-using Microkernel.Core.Security;
+using Microkernel.Api.Security;
 
 namespace Microkernel.Security.Tests.Tls;
 

@@ -1,9 +1,9 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Core.Security;
-using Microkernel.Core.State;
+using Microkernel.Api.Security;
 using Microkernel.Core.Tests;
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microsoft.Extensions.Logging.Abstractions;
 

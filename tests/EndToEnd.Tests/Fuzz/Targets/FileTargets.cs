@@ -2,6 +2,7 @@ using System.Text;
 using Microkernel.Core.Configuration;
 using Microkernel.Driver;
 using Microkernel.Import;
+using Microkernel.Kernel.Configuration;
 using Microkernel.Manifests;
 
 namespace Microkernel.Fuzz.Targets;

@@ -15,15 +15,15 @@ internal static class SettingNames
             {
                 $"microkerneld.yaml {setting.Name}", $"microkerneld --{setting.Name}", setting.EnvironmentVariable,
             }),
-        .. Flags("microkerneld", "Microkernel.Core"),
-        .. Flags("every driver", "Microkernel.Driver"),
+        .. Flags("microkerneld", "Core"),
+        .. Flags("every driver", "Sdk/Driver"),
         .. Directory.EnumerateDirectories(Path.Combine(Repository.Root, "src", "Drivers"))
             .Select(Path.GetFileName).SelectMany(driver => Flags($"driver {driver}", $"Drivers/{driver}")),
-        .. SourceNames.Find("Microkernel.Core/Drivers/Supervision", @"^\s*\[""([a-z-]+)""\] = \(m, n\)")
+        .. SourceNames.Find("Core/Host/Drivers/Supervision", @"^\s*\[""([a-z-]+)""\] = \(m, n\)")
             .Select(field => $"drivers.d {field}"),
-        .. SourceNames.Find("Microkernel.Cli/Contexts/ContextFile.cs", @"case ""([a-z]+)""")
+        .. SourceNames.Find("Cli/Mkctl/Contexts/ContextFile.cs", @"case ""([a-z]+)""")
             .Select(field => $"mkctl/config.yaml {field}"),
-        .. SourceNames.Find("Microkernel.Cli", @"""(MKCTL_[A-Z]+)"""),
+        .. SourceNames.Find("Cli/Mkctl", @"""(MKCTL_[A-Z]+)"""),
     ];
 
     private static IEnumerable<string> Flags(string program, string sources) =>

@@ -14,8 +14,8 @@ internal static class SourceNames
     /// <summary>Codes of problems, and of events with how bad they are.</summary>
     public static IEnumerable<string> Codes() =>
     [
-        .. Find("Microkernel.Core/StatusReporting", @"""(MK-[A-Z-]+)"""),
-        .. Find("Microkernel.Core", @"""([A-Z]\w+)"",\s+(?:V1\.)?Severity\.\w+").Select(code => $"event {code}"),
+        .. Find("Core", @"""(MK-[A-Z-]+)"""),
+        .. Find("Core", @"""([A-Z]\w+)"",\s+(?:V1\.)?Severity\.\w+").Select(code => $"event {code}"),
     ];
 
     /// <summary>

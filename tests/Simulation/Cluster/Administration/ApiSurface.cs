@@ -1,5 +1,5 @@
 using Google.Protobuf.Reflection;
-using Microkernel.Core.Security;
+using Microkernel.Api.Security;
 using Microkernel.V1;
 
 namespace Simulation.Cluster.Administration;

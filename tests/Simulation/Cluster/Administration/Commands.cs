@@ -1,7 +1,7 @@
 using System.Reflection;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
-using Microkernel.Core.Api;
+using Microkernel.Api.Services;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Fields;

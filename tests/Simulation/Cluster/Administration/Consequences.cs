@@ -1,6 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;

@@ -1,5 +1,5 @@
 using Google.Protobuf.Reflection;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 

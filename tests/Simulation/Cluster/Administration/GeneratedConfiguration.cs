@@ -1,4 +1,4 @@
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
 using Simulation.Cluster.Fields;

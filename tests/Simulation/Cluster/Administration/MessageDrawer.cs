@@ -2,7 +2,7 @@ using System.Collections;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;

@@ -1,4 +1,4 @@
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Hosts;

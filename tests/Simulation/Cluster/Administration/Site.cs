@@ -1,5 +1,5 @@
-using Microkernel.Core.State;
-using Microkernel.Core.Transitions;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 using Simulation.Checks;
 using Simulation.Cluster.Hosts;

@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.Audit;
+using Microkernel.Api.Audit;
 using Microkernel.Security.Identities;
 using Microsoft.AspNetCore.Http;
 

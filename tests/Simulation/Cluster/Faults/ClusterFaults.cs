@@ -1,6 +1,6 @@
-using Microkernel.Core.Heartbeat;
-using Microkernel.Core.State;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
 using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 

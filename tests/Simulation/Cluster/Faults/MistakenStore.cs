@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Etcdserverpb;
 using Google.Protobuf;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Store;
 

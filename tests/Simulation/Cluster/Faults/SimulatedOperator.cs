@@ -1,8 +1,8 @@
 using Grpc.Core;
-using Microkernel.Core.Api;
-using Microkernel.Core.Audit;
-using Microkernel.Core.Membership;
-using Microkernel.Core.Security;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
+using Microkernel.Api.Services;
+using Microkernel.Kernel.Membership;
 using Microkernel.V1;
 using Simulation.Checks;
 using Simulation.Cluster.Hosts;

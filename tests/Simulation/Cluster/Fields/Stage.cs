@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Microkernel.Core.Api;
+using Microkernel.Api.Services;
 using Microkernel.Driver.V1;
 using Microkernel.Manifests;
 using Microkernel.Model;
@@ -129,7 +129,7 @@ internal sealed class Stage
     {
         if (Script.Leader != this[node])
         {
-            Script.Insist($"lets {node} lead", core => core.Get<Microkernel.Core.State.IQuorum>()
+            Script.Insist($"lets {node} lead", core => core.Get<Microkernel.Kernel.State.IQuorum>()
                 .HandOverAsync(node, core.Process.Ended));
         }
 

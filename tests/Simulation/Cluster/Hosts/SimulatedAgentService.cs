@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.Drivers;
+using Microkernel.Kernel.Drivers;
 using Microkernel.V1;
 
 namespace Simulation.Cluster.Hosts;

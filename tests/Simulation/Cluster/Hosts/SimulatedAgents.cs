@@ -1,8 +1,8 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Core.Threading;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Threading;
 using Simulation.Cluster.Faults;
 
 namespace Simulation.Cluster.Hosts;

@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.State;
+using Microkernel.Kernel.State;
 using Simulation.Cluster.Calls;
 
 namespace Simulation.Cluster.Hosts;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Microkernel.Core.Drivers;
+using Microkernel.Kernel.Drivers;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Faults;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
-using Microkernel.Core.Fencing;
-using Microkernel.Core.Heartbeat;
-using Microkernel.Core.State;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;

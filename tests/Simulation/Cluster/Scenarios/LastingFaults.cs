@@ -1,5 +1,5 @@
-using Microkernel.Core.Api;
-using Microkernel.Core.Security;
+using Microkernel.Api.Security;
+using Microkernel.Api.Services;
 using Microkernel.Driver.V1;
 using Microkernel.Model;
 using Microkernel.V1;

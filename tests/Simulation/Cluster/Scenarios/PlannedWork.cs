@@ -1,4 +1,4 @@
-using Microkernel.Core.Api;
+using Microkernel.Api.Services;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;

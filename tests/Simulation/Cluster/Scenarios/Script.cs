@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
-using Microkernel.Core.Api;
-using Microkernel.Core.StatusReporting;
+using Microkernel.Api.Services;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Checks;

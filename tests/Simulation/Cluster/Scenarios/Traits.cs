@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Core.Api;
+using Microkernel.Api.Services;
 using Microkernel.Driver.V1;
 using Microkernel.Manifests;
 using Microkernel.V1;

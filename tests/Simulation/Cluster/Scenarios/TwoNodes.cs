@@ -1,4 +1,4 @@
-using Microkernel.Core.Fencing;
+using Microkernel.Kernel.Fencing;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;

@@ -1,5 +1,5 @@
-using Microkernel.Core.SelfFencing;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.SelfFencing;
 using Microkernel.Node.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;

@@ -11,7 +11,7 @@ public sealed class PlantingTests
     public void Defect_InTheSources_IsNamedOnlyInCallsThatTheCompilerLeavesOut()
     {
         var lines = Directory.GetFiles(
-            Path.Combine(Root(), "src/Microkernel.Consensus"), "*.cs", SearchOption.AllDirectories)
+            Path.Combine(Root(), "src/Core/Consensus"), "*.cs", SearchOption.AllDirectories)
             .SelectMany(File.ReadLines).ToList();
 
         Assert.All(Enum.GetValues<PlantedDefects>().Except([PlantedDefects.None]), defect =>

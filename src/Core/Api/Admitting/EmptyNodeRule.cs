@@ -1,0 +1,43 @@
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Api.Admitting;
+
+/// <summary>
+/// A node is deleted or made a witness only when it is known to be empty: the cluster neither stops anything there
+/// afterwards, nor fences it. Pure.
+/// </summary>
+internal static class EmptyNodeRule
+{
+    private const int NamedMax = 5;
+
+    public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) =>
+        before.Members.Keys.Where(node => RunsResources(before, node) && !RunsResources(after, node))
+            .Select(node => Against(before, node)).OfType<Objection>().MinBy(objection => objection.IsRisk);
+
+    private static Objection? Against(ClusterSnapshot snapshot, string node)
+    {
+        var member = snapshot.Members[node];
+        if (string.Join(", ", Claims.On(snapshot, node).Take(NamedMax)) is { Length: > 0 } claimed)
+        {
+            var remedy = member.State == MemberState.Online
+                ? $"Empty it first: mkctl standby {node} --wait"
+                : $"Fence it first, or if you know that it is off: mkctl fence confirm {node}";
+            return new Objection($"{node} may still run {claimed}. {remedy}", IsRisk: false);
+        }
+
+        // A request for its removal has had it probed.
+        return member is { State: not MemberState.Offline, Incarnation.Length: > 0 }
+            && !snapshot.Removals.ContainsKey(node)
+            && snapshot.OfKind(Kind.Resource).FirstOrDefault(one => !snapshot.IsManagedOn(one, node)) is { } unmanaged
+            ? new Objection(
+                $"{unmanaged.Name()} is not managed on {node}, and may have been started there by hand. Run 'mkctl node down {node} --wait' first")
+            : null;
+    }
+
+    private static bool RunsResources(ClusterSnapshot snapshot, string node) =>
+        snapshot.Find(Kind.Node, node) is { Node.Role: not V1.NodeRole.Witness };
+}

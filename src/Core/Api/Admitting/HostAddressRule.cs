@@ -1,0 +1,48 @@
+using System.Net;
+using Microkernel.Kernel;
+using Microkernel.Kernel.HostHealth;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Agents;
+using Microkernel.Node.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Admitting;
+
+/// <summary>No resource takes an address that a host has for itself: its first stop would cut that host off.</summary>
+internal sealed class HostAddressRule(NodeSurvey survey, NodeIdentity self)
+{
+    public async Task<Objection?> CheckAsync(ClusterSnapshot before, ClusterSnapshot after, CancellationToken ct)
+    {
+        var added = AddressesIn(after).ExceptBy(AddressesIn(before).Select(use => use.Address), use => use.Address)
+            .ToList();
+        if (added.Count == 0)
+        {
+            return null;
+        }
+
+        var declared = after.OfKind(Kind.Ring).SelectMany(ring => ring.Ring.Addresses)
+            .Select(one => (one.Node, one.Address))
+            .Concat(after.OfKind(Kind.Node).SelectMany(node => node.Node.Addresses.Select(one => (node.Name(), one))));
+        var answers = await survey.AskAsync(before, new CheckRequest { WithAddresses = true }, ct);
+        var found = answers.SelectMany(answer => answer.Value.HostAddresses.Select(one => (answer.Key, one)))
+            .Concat(HostAddresses.Read().Select(one => (self.Node, one))).ToList();
+
+        // A service address can be the only one of its interface. Such a service is adopted while it is not managed.
+        return (
+            from use in added
+            from own in after.IsManaged(use.Resource) ? declared.Concat(found) : declared
+            where IPAddress.TryParse(own.Item2, out var address) && $"{address}" == use.Address
+            select new Objection(
+                $"{use.Resource.Title()}: {use.Address} is the address of the host {own.Item1}, which would lose it when the resource stops or moves. Choose a free address"))
+            .FirstOrDefault();
+    }
+
+    private static IEnumerable<(Object Resource, string Address)> AddressesIn(ClusterSnapshot snapshot) =>
+        from resource in snapshot.Planned
+        where resource.Resource is not null
+        from use in ExclusiveUses.Of(resource, snapshot.Agents)
+        where use.Kind == "address"
+        select (resource, use.Name);
+}

@@ -1,0 +1,38 @@
+using Grpc.Core;
+using Microkernel.Kernel;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Node.V1;
+
+namespace Microkernel.Api.Admitting;
+
+/// <summary>Asks the other cores directly. The store learns only after a timeout that a node is gone.</summary>
+internal sealed class NodeSurvey(INodeClients nodes, MemberDirectory members, NodeIdentity self, TimeProvider time)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>The answers by node. A node that is known to be lost is not waited for.</summary>
+    public async Task<Dictionary<string, CheckResponse>> AskAsync(
+        ClusterSnapshot snapshot, CheckRequest request, CancellationToken ct)
+    {
+        var asked = members.All.Select(member => member.Name).Where(node => node != self.Node
+            && (snapshot.Members.GetValueOrDefault(node)?.State is null or MemberState.Online
+                || snapshot.Reports.GetValueOrDefault(node) is { Left: true })).ToList();
+        var answers = await Task.WhenAll(asked.Select(node => AskAsync(node, request, ct)));
+        return asked.Zip(answers).Where(one => one.Second is not null)
+            .ToDictionary(one => one.First, one => one.Second!);
+    }
+
+    private async Task<CheckResponse?> AskAsync(string node, CheckRequest request, CancellationToken ct)
+    {
+        try
+        {
+            return await nodes.For(node)
+                .CheckAsync(request, deadline: time.DeadlineAfter(Timeout), cancellationToken: ct);
+        }
+        catch (Exception e) when (e is RpcException or KeyNotFoundException)
+        {
+            return e is RpcException { StatusCode: StatusCode.Unimplemented } ? new CheckResponse() : null;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using Google.Protobuf.Collections;
+using Grpc.Core;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Notify.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Alerts;
+
+/// <summary>Passes Alerts to the notify driver, with their secrets decrypted.</summary>
+internal sealed class AlertReceivers(
+    ClusterTracker tracker, SecretVault vault, DriverRegistry drivers, NodeIdentity self)
+{
+    public IEnumerable<Receiver> All(ClusterSnapshot snapshot) =>
+        snapshot.OfKind(Object.SpecOneofCase.Alert).Select(alert => Of(snapshot, alert));
+
+    /// <summary>Has this node's driver send a test message.</summary>
+    /// <exception cref="RpcException">NOT_FOUND: there is no such Alert. FAILED_PRECONDITION: this node has no such
+    /// driver.</exception>
+    public async Task<AlertTest> TestAsync(string name, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        var alert = snapshot.Find(Object.SpecOneofCase.Alert, name)
+            ?? throw new RpcException(new Status(StatusCode.NotFound, $"no Alert is named '{name}'"));
+        var driver = drivers.Active(Capability.Notify) ?? throw new RpcException(
+            new Status(StatusCode.FailedPrecondition, $"microkernel-notify does not run on {self.Node}"));
+        var answer = await driver.Notify.TestAsync(
+            new TestRequest { Receiver = Of(snapshot, alert) }, cancellationToken: ct);
+        return new AlertTest { Alert = name, Node = self.Node, Failure = answer.Failure, Answer = answer.Answer };
+    }
+
+    private Receiver Of(ClusterSnapshot snapshot, Object alert)
+    {
+        var spec = alert.Alert;
+        var references = new MapField<string, SecretReference>();
+        if (spec.Script is { } script)
+        {
+            references.Add(script.SecretParameters);
+        }
+
+        if (spec.Mail?.Password is { } password)
+        {
+            references["password"] = password;
+        }
+
+        if (spec.Webhook?.SecretUrl is { } url)
+        {
+            references["secretUrl"] = url;
+        }
+
+        if (spec.Webhook?.Token is { } token)
+        {
+            references["token"] = token;
+        }
+
+        if (spec.Snmp?.Community is { } community)
+        {
+            references["community"] = community;
+        }
+
+        return new Receiver { Name = alert.Name(), Spec = spec, Secrets = { vault.Resolve(snapshot, references) } };
+    }
+}

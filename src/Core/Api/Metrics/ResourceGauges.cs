@@ -1,0 +1,59 @@
+using System.Diagnostics.Metrics;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Metrics;
+
+/// <summary>
+/// Gauges of the resources' states. Only the leader exports them: there may be thousands, and each node would repeat
+/// them.
+/// </summary>
+internal static class ResourceGauges
+{
+    public static void AddTo(Meter meter, ClusterTracker tracker, ScrapedStatus status)
+    {
+        Add("microkernel_resource_state",
+            "Always 1; the label is the resource's state: started, stopped, starting, stopping, failed or unclean.",
+            resource => [new Measurement<int>(
+                1, Name(resource), new("state", resource.State.ToString().ToLowerInvariant()))]);
+        Add("microkernel_resource_active", "1 for each node that a resource is active on.",
+            resource => resource.Nodes.Select(node => new Measurement<int>(1, Name(resource), new("node", node))));
+        Add(
+            "microkernel_resource_up",
+            "1 for a resource with an instance that is started, 0 where each has failed, is lost or is not there.",
+            resource => [new Measurement<int>(resource.Instances.Any(IsUp) ? 1 : 0, Name(resource))]);
+        Add(
+            "microkernel_resource_wanted",
+            "1 for a resource that is declared to run, 0 for one declared to be stopped, or optional and stopped.",
+            resource => [new Measurement<int>(IsWanted(tracker.Current, resource) ? 1 : 0, Name(resource))]);
+        Add("microkernel_resource_managed", "1 for a resource that the cluster acts on, 0 where it only watches.",
+            resource => [new Measurement<int>(resource.Managed ? 1 : 0, Name(resource))]);
+        Add("microkernel_resource_failures", "Failures of a resource on a node that count.",
+            resource => resource.Failures.Select(failure =>
+                new Measurement<int>((int)failure.Count, Name(resource), new("node", failure.Node))));
+        Add("microkernel_resource_migration_threshold",
+            "Failures on a node after which a resource moves away; 0: never for that reason.",
+            resource => [new Measurement<int>(
+                (int)(tracker.Current.Find(Object.SpecOneofCase.Resource, resource.Name)?.Resource.MigrationThreshold
+                    ?? 0),
+                Name(resource))]);
+
+        void Add(string name, string description, Func<ResourceStatus, IEnumerable<Measurement<int>>> read) =>
+            meter.CreateObservableGauge(name, () => IsLeader(status.Current)
+                ? status.Current.Resources.SelectMany(read)
+                : [], description: description);
+    }
+
+    private static bool IsLeader(GetStatusResponse status) => status.Quorate && status.Leader == status.Node;
+
+    private static bool IsUp(InstanceStatus instance) =>
+        instance.State is RunState.Started or RunState.Migrating or RunState.Promoting or RunState.Demoting;
+
+    private static bool IsWanted(ClusterSnapshot snapshot, ResourceStatus resource) =>
+        !(resource.State == RunState.Stopped && snapshot.IsOptional(resource.Name)) &&
+        snapshot.Find(Object.SpecOneofCase.Resource, resource.Name)?.Resource.TargetRole != TargetRole.Stopped &&
+        snapshot.Find(Object.SpecOneofCase.Group, resource.Group)?.Group.TargetRole != TargetRole.Stopped;
+
+    private static KeyValuePair<string, object?> Name(ResourceStatus resource) => new("resource", resource.Name);
+}

@@ -1,0 +1,239 @@
+using Etcdserverpb;
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Admitting;
+using Microkernel.Consensus;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Validation;
+using Microkernel.Node.V1;
+using Microkernel.Security.Bootstrap;
+using Microkernel.Security.Identities;
+using Microkernel.Store;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+using Role = Microkernel.Security.Identities.Role;
+
+namespace Microkernel.Api.Security;
+
+/// <summary>
+/// On the leader, removes a node from the cluster: first from Raft's members, then from the configuration. Called again
+/// after a failure in between, it does the rest.
+/// </summary>
+internal sealed class NodeRemoval(
+    ClusterTracker tracker, StateWriter writer, MemberDirectory members, IMemberLog log, IQuorum quorum,
+    EventRecorder events, Admission admission, NodeIdentity self, TimeProvider time)
+{
+    /// <summary>Takes a node out, and deletes in the same transaction objects that name it.</summary>
+    public async Task LeaveAsync(string node, IReadOnlyList<Object> dependents, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        if (members.Find(node) is null && snapshot.Find(Object.SpecOneofCase.Node, node) is null)
+        {
+            throw SecurityErrors.NotFound($"there is no node {node}");
+        }
+
+        CheckIdle(snapshot, node);
+        var with = dependents.Count > 0
+            ? $", with {string.Join(", ", dependents.Select(dependent => dependent.Title()))}"
+            : "";
+        await RemoveAsync(
+            snapshot, node, Undeclare(snapshot, node, dependents), $"{node} was taken out of the cluster{with}", ct);
+    }
+
+    /// <summary>Refuses a node that could not be taken out even when nothing runs there.</summary>
+    public void CheckCanLeave(ClusterSnapshot snapshot, string node, IReadOnlyList<Object> dependents)
+    {
+        CheckNotLost(snapshot, node);
+        if (members.Find(node) is not null)
+        {
+            CheckNotLast(node);
+        }
+
+        Undeclare(snapshot, node, dependents);
+    }
+
+    /// <summary>Takes a node's machine out, and keeps its place for the next that joins.</summary>
+    public async Task<ReplaceNodeResponse> ReplaceAsync(ReplaceNodeRequest request, CancellationToken ct)
+    {
+        var (snapshot, node) = (tracker.Current, request.Node);
+        // It was done, and the answer got lost.
+        if (snapshot.Find(Object.SpecOneofCase.Node, node) is null && NewNode.Is(snapshot, request.NewName) &&
+            snapshot.Find(Object.SpecOneofCase.Node, request.NewName) is { Node.Id: 0 } done)
+        {
+            return new ReplaceNodeResponse { Witness = done.Node.Role == NodeRole.Witness };
+        }
+
+        var place = NodePlaceholder.Of(snapshot, node, request.NewName, time);
+        if (request.DryRun)
+        {
+            await admission.AdmitAsync(
+                snapshot, [StateWriter.Delete(StateKeys.Report(node))], force: true, ct);
+            return place.Answer;
+        }
+
+        if (snapshot.Members.GetValueOrDefault(node)?.State != MemberState.Offline)
+        {
+            throw SecurityErrors.Precondition(
+                $"{node} is not offline: take it down with 'mkctl node down {node} --wait', or fence it with 'mkctl fence {node}'");
+        }
+
+        CheckIdle(snapshot, node);
+        await RemoveAsync(
+            snapshot, node, place.Writes,
+            $"the machine of {node} was taken out of the cluster; its place waits for {place.Name}", ct);
+        return place.Answer;
+    }
+
+    private async Task RemoveAsync(
+        ClusterSnapshot snapshot, string node, IEnumerable<RequestOp> objects, string told, CancellationToken ct)
+    {
+        var changes = await admission.AdmitAsync(snapshot, [.. objects, .. Forget(snapshot, node)], force: true, ct);
+        if (members.Find(node) is { } member)
+        {
+            CheckNotLast(node);
+            if (node == self.Node)
+            {
+                await HandOverAsync(node, ct);
+            }
+
+            try
+            {
+                // From here on it is finished, also when the caller goes away.
+                await log.ChangeAsync(new MembershipChange().Remove(member.Id), CancellationToken.None);
+            }
+            catch (RaftUnavailableException e)
+            {
+                throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
+            }
+            catch (InvalidMembershipChangeException e)
+            {
+                throw SecurityErrors.Precondition(e.Message);
+            }
+        }
+
+        var revision = await writer.TryAsync(
+            [StateWriter.AtRevision(StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision)], changes,
+            CancellationToken.None)
+            ?? throw new RpcException(
+                new Status(StatusCode.Unavailable, "objects were changed at the same time: try again"));
+        events.Record(EventFactory.About("Node", node, "NodeRemoved", Severity.Info, told));
+        await tracker.WaitForAsync(revision, ct);
+    }
+
+    private void CheckNotLast(string node)
+    {
+        if (!members.All.Any(other => !other.IsWitness && !other.NeverVotes && other.Name != node))
+        {
+            throw SecurityErrors.Precondition($"{node} is the last member that can lead");
+        }
+    }
+
+    private static void CheckNotLost(ClusterSnapshot snapshot, string node)
+    {
+        if (snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean)
+        {
+            throw SecurityErrors.Precondition($"{node} is lost and not fenced: it may run anything");
+        }
+    }
+
+    private static void CheckIdle(ClusterSnapshot snapshot, string node)
+    {
+        CheckNotLost(snapshot, node);
+        if (ActiveState.On(snapshot, node).ToList() is { Count: > 0 } running)
+        {
+            throw SecurityErrors.Precondition(
+                $"{node} runs {string.Join(", ", running)}: set it standby and wait until nothing runs there");
+        }
+
+        if (GracefulLeave.GroupsOf(snapshot, node).FirstOrDefault() is { } group)
+        {
+            throw SecurityErrors.Precondition(
+                $"{node} belongs to the group {group}: take it down with 'mkctl node down {node} --wait' first");
+        }
+    }
+
+    private static List<RequestOp> Undeclare(ClusterSnapshot snapshot, string node, IReadOnlyList<Object> dependents)
+    {
+        var after = snapshot.Objects.ToBuilder();
+        after.RemoveRange(dependents.Select(ObjectCodec.Key));
+        var changes = dependents.Select(dependent => StateWriter.Delete(ObjectCodec.Key(dependent))).ToList();
+        foreach (var ring in RingAddressAllocator.WithoutMember(snapshot, node))
+        {
+            after[ObjectCodec.Key(ring)] = ring;
+            changes.Add(StateWriter.Put(ObjectCodec.Key(ring), ring));
+        }
+        var key = ObjectCodec.Key(Kinds.Get(Object.SpecOneofCase.Node), node);
+        after.Remove(key);
+        var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
+        if (problems.Count > 0)
+        {
+            throw SecurityErrors.Precondition($"something else refers to {node}: {problems[0]}");
+        }
+
+        return [.. changes, StateWriter.Delete(key), StateWriter.Delete(StateKeys.Member(node))];
+    }
+
+    /// <summary>What the store holds of a node's machine, and what trusts it.</summary>
+    private List<RequestOp> Forget(ClusterSnapshot snapshot, string node)
+    {
+        List<RequestOp> changes = [MemberList.Write(members.All.Where(member => member.Name != node))];
+        if (snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.Id is { } id && id > snapshot.HighestRemovedId)
+        {
+            changes.Add(StateWriter.Put(StateKeys.HighestRemovedId, new UInt32Value { Value = id }));
+        }
+
+        changes.Add(StateWriter.Delete(StateKeys.Report(node)));
+        changes.Add(StateWriter.Delete(StateKeys.Removal(node)));
+        changes.Add(StateWriter.Delete(StateKeys.FenceRequest(node)));
+        changes.Add(StateWriter.Delete(StateKeys.FenceResult(node)));
+        changes.Add(StateWriter.Delete(StateKeys.TrustOf(node)));
+        changes.Add(DeleteAll($"{StateKeys.Resources}{node}/"));
+        changes.Add(DeleteAll($"{StateKeys.Cleanups}{node}/"));
+        changes.Add(DeleteAll($"{StateKeys.Attributes}{node}/"));
+        changes.AddRange(Revocations(snapshot, node, $"{node} has left", time));
+        changes.Add(StateWriter.Put(StateKeys.ObjectsGuard, new Empty()));
+        return changes;
+    }
+
+    /// <summary>The writes that revoke all certificates of a node.</summary>
+    public static IEnumerable<RequestOp> Revocations(
+        ClusterSnapshot snapshot, string node, string reason, TimeProvider time)
+    {
+        var certificates = snapshot.Issued
+            .Where(pair => pair.Value.Name == node && pair.Value.Role == Role.Node.Text()).ToDictionary();
+        // A founding node's first certificate was issued before there was a store to note it in.
+        if (snapshot.Trust.GetValueOrDefault(node) is { Serial.Length: > 0 } trust)
+        {
+            certificates.TryAdd(trust.Serial, new IssuedRecord
+            {
+                NotAfter = (time.GetUtcNow() + ClusterBootstrap.NodeLifetime).ToTimestamp(),
+            });
+        }
+
+        return CertificateIssuer.Revocations(
+            certificates.Where(pair => !snapshot.Revoked.ContainsKey(pair.Key)), reason);
+    }
+
+    /// <summary>A leader cannot take itself out.</summary>
+    /// <exception cref="RpcException">Always; UNAVAILABLE when another node leads now.</exception>
+    public async Task HandOverAsync(string node, CancellationToken ct)
+    {
+        var successor = LeadershipTransfer.Candidates(tracker.Current, node, quorum).FirstOrDefault()
+            ?? throw SecurityErrors.Precondition(
+                $"{node} leads, and no other node that can lead is online: start one first");
+        await quorum.HandOverAsync(successor.Metadata.Name, ct);
+        throw new RpcException(new Status(StatusCode.Unavailable, $"{node} led; it has handed over: ask again"));
+    }
+
+    private static RequestOp DeleteAll(string prefix)
+    {
+        var key = ByteString.CopyFromUtf8(prefix);
+        return StateWriter.DeleteRange(key, KeyPrefix.EndOf(key));
+    }
+}

@@ -1,0 +1,113 @@
+using Grpc.Core;
+using Microkernel.Api.Audit;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+using Role = Microkernel.Security.Identities.Role;
+
+namespace Microkernel.Api.Security;
+
+/// <summary>
+/// What a resource-operator may do: restart, disable and enable the resources and groups that have certain labels.
+/// </summary>
+/// <param name="name">The caller.</param>
+/// <param name="selector">The labels; none are on record for a certificate of the operator's own PKI, which may then
+/// change nothing.</param>
+/// <param name="declared">All objects.</param>
+internal sealed class ResourceScope(string name, string selector, IEnumerable<Object> declared)
+{
+    private const int SelectorMax = 1000;
+
+    private readonly LabelSelector? _selector = LabelSelector.Parse(selector);
+    private readonly Dictionary<string, Object> _resources = declared
+        .Where(item => item.Resource is not null || item.Group is not null)
+        .DistinctBy(item => item.Name()).ToDictionary(item => item.Name());
+
+    /// <summary>Returns the scope of a caller; null for the roles that have none.</summary>
+    public static ResourceScope? Of(Caller caller, ClusterSnapshot snapshot) =>
+        caller.Role == Role.ResourceOperator
+            ? new(caller.Name, SelectorOf(caller, snapshot), snapshot.Objects.Values)
+            : null;
+
+    /// <summary>Returns the labels that a caller's token or certificate was issued for.</summary>
+    public static string SelectorOf(Caller caller, ClusterSnapshot snapshot) =>
+        caller.Serial.Length > 0 ? snapshot.Issued.GetValueOrDefault(caller.Serial)?.Selector ?? "" : caller.Selector;
+
+    /// <summary>Checks the labels of a token or certificate that is asked for.</summary>
+    /// <exception cref="RpcException">The role needs some and has none, or the other way round.</exception>
+    public static void CheckSelector(Role role, string selector)
+    {
+        if (role != Role.ResourceOperator && selector.Length > 0)
+        {
+            throw SecurityErrors.Invalid("selector", selector, "none: labels limit only the role resource-operator");
+        }
+
+        if (role == Role.ResourceOperator
+            && (selector.Length > SelectorMax || LabelSelector.Parse(selector) is not { NeedsLabel: true }))
+        {
+            throw SecurityErrors.Invalid("selector", selector,
+                $"the labels of its resources, as team=shop, in at most {SelectorMax} characters");
+        }
+    }
+
+    /// <summary>Returns a resource or group that has the labels, by itself or by its group.</summary>
+    /// <exception cref="RpcException">There is none of that name.</exception>
+    public Object Require(string resource) =>
+        _selector is not null && _resources.GetValueOrDefault(resource) is { } found && (_selector.Matches(found) ||
+            _resources.Values.Any(group => group.Group?.Members.Contains(resource) == true && _selector.Matches(group)))
+            ? found
+            : throw Denied(_selector is null ? "no labels are on record for this certificate"
+                : $"{resource} is no resource or group with {_selector}");
+
+    /// <summary>
+    /// Checks that an apply only disables or enables, and ties it to the revisions that were checked.
+    /// </summary>
+    /// <exception cref="RpcException">It does more, or an object has changed since the caller read it.</exception>
+    public void Confine(ApplyRequest request)
+    {
+        if (request.Prune.Count > 0)
+        {
+            throw Denied("it deletes nothing");
+        }
+
+        foreach (var wanted in request.Objects)
+        {
+            var found = Require(wanted.Name());
+            if (wanted.Metadata.Revision > 0 && wanted.Metadata.Revision != found.Metadata.Revision)
+            {
+                throw new RpcException(new Status(StatusCode.Aborted,
+                    $"{found.Title()} was changed at {found.Metadata.Revision}"));
+            }
+
+            if (!Switchless(wanted).SaysTheSameAs(Switchless(found)))
+            {
+                throw Denied($"of {found.Title()} it only disables and enables");
+            }
+
+            wanted.Metadata.Revision = found.Metadata.Revision;
+        }
+    }
+
+    // Unpromoted and Promoted stay: they are an administrator's word on the role, which a disable and an enable would
+    // take away.
+    private static Object Switchless(Object item)
+    {
+        var copy = item.Clone();
+        (copy.Metadata.Revision, copy.Metadata.Generation, copy.Metadata.Created) = (0, 0, null);
+        if (copy.Resource is { TargetRole: TargetRole.Started or TargetRole.Stopped })
+        {
+            copy.Resource.TargetRole = TargetRole.Unspecified;
+        }
+
+        if (copy.Group is { TargetRole: TargetRole.Started or TargetRole.Stopped })
+        {
+            copy.Group.TargetRole = TargetRole.Unspecified;
+        }
+
+        return copy;
+    }
+
+    private RpcException Denied(string why) =>
+        new(new Status(StatusCode.PermissionDenied, $"{name} is resource-operator: {why}"));
+}

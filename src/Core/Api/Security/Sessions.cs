@@ -1,0 +1,219 @@
+using System.Collections.Concurrent;
+using Etcdserverpb;
+using Grpc.Core;
+using Microkernel.Kernel;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Node.V1;
+
+namespace Microkernel.Api.Security;
+
+/// <summary>
+/// Keeps the tokens of people who have signed in. They are in the store like all tokens. Without a quorum this node
+/// holds those that it opens in memory, shares them with the nodes that it reaches, and stores them when the quorum is
+/// back.
+/// </summary>
+internal sealed partial class Sessions(
+    ClusterTracker tracker, StateWriter writer, IQuorum quorum, MemberDirectory members, INodeClients nodes,
+    NodeIdentity self,
+    TimeProvider time, ILogger<Sessions> logger) : RetryingService(time, Interval)
+{
+    /// <summary>Beyond these, a sign-in ends the oldest session of its name and role.</summary>
+    public const int PerNameMax = 20;
+
+    private const int SessionsMax = 1000;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1), CallTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>How long another node has to store its sessions once the quorum is back.</summary>
+    private static readonly TimeSpan StoreGrace = TimeSpan.FromSeconds(15);
+
+    private readonly ConcurrentDictionary<string, TokenRecord> _unstored = new();
+    private readonly ConcurrentDictionary<string, (IDictionary<string, TokenRecord> Sessions, long Received)> _copies =
+        new();
+
+    private readonly Signal _added = new();
+
+    /// <summary>Finds a token of any kind by its number; null when there is none.</summary>
+    public TokenRecord? FindToken(string id)
+    {
+        // Memory first: a session leaves it only after the snapshot has it.
+        if (_unstored.TryGetValue(id, out var record))
+        {
+            return record;
+        }
+
+        foreach (var (_, copies) in _copies)
+        {
+            if (copies.Sessions.TryGetValue(id, out record))
+            {
+                return record;
+            }
+        }
+
+        return tracker.Current.Tokens.GetValueOrDefault(id);
+    }
+
+    /// <summary>Makes a session good on every node that this one reaches.</summary>
+    /// <exception cref="RpcException">There are too many.</exception>
+    public async Task OpenAsync(string id, TokenRecord session, CancellationToken ct)
+    {
+        if (_unstored.Count + tracker.Current.Tokens.Values.Count(token => token.IsSession) >= SessionsMax)
+        {
+            throw new RpcException(new Status(
+                StatusCode.ResourceExhausted, $"{SessionsMax} sessions are open: end some with 'mkctl token delete'"));
+        }
+
+        if (quorum.HasQuorum && await TryStoreAsync(id, session, ct))
+        {
+            return;
+        }
+
+        foreach (var oldest in Surplus(_unstored, session))
+        {
+            _unstored.TryRemove(oldest, out _);
+        }
+
+        _unstored[id] = session;
+        _added.Set();
+        await ShareAsync(ct);
+    }
+
+    /// <summary>Ends a session; other tokens stay.</summary>
+    /// <exception cref="RpcException">It takes a quorum, and there is none.</exception>
+    public async Task EndAsync(string id, CancellationToken ct)
+    {
+        if (_unstored.TryRemove(id, out _))
+        {
+            await ShareAsync(ct);
+        }
+
+        if (FindToken(id) is not { IsSession: true })
+        {
+            return;
+        }
+
+        if (!quorum.HasQuorum)
+        {
+            throw new RpcException(new Status(StatusCode.Unavailable, "the session stays good"));
+        }
+
+        if (await writer.TryAsync([], [StateWriter.Delete(StateKeys.Token(id))], ct) is { } revision)
+        {
+            await tracker.WaitForAsync(revision, ct);
+        }
+
+        foreach (var (node, copies) in _copies)
+        {
+            if (copies.Sessions.ContainsKey(id))
+            {
+                _copies.TryRemove(node, out _);
+            }
+        }
+    }
+
+    /// <summary>Accepts another node's unstored sessions. With a quorum only the store says who may call.</summary>
+    public void TakeCopies(string node, IDictionary<string, TokenRecord> sessions)
+    {
+        if (!quorum.HasQuorum && sessions.Values.All(session => session is { IsSession: true, NotAfter: not null }))
+        {
+            _copies[node] = (sessions, Time.GetTimestamp());
+            _added.Set();
+        }
+    }
+
+    /// <summary>Drops what is over, and stores or shares what is not in the store.</summary>
+    public async Task SettleAsync(CancellationToken ct)
+    {
+        foreach (var (node, copies) in _copies)
+        {
+            if (copies.Sessions.Keys.All(tracker.Current.Tokens.ContainsKey) ||
+                quorum.HasQuorum && Time.GetElapsedTime(copies.Received) > StoreGrace)
+            {
+                _copies.TryRemove(node, out _);
+            }
+        }
+
+        foreach (var (id, session) in _unstored)
+        {
+            if (session.NotAfter.ToDateTimeOffset() <= Time.GetUtcNow() || tracker.Current.Tokens.ContainsKey(id) ||
+                quorum.HasQuorum && await TryStoreAsync(id, session, ct))
+            {
+                _unstored.TryRemove(id, out _);
+            }
+        }
+
+        if (!_unstored.IsEmpty)
+        {
+            await ShareAsync(ct);
+        }
+    }
+
+    protected override async Task TurnAsync(CancellationToken ct)
+    {
+        if (_unstored.IsEmpty && _copies.IsEmpty)
+        {
+            await _added.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
+        }
+
+        await Task.Delay(Interval, Time, ct);
+        await SettleAsync(ct);
+    }
+
+    protected override void Report(Exception failure) => LogFailed(logger, failure.Message);
+
+    /// <summary>The oldest sessions of the same person, which make room for one more.</summary>
+    private static List<string> Surplus(IEnumerable<KeyValuePair<string, TokenRecord>> tokens, TokenRecord session) =>
+    [
+        .. tokens.Where(other => other.Value.IsSession && other.Value.Name == session.Name
+            && other.Value.Role == session.Role)
+            .OrderByDescending(other => other.Value.NotAfter).Skip(PerNameMax - 1).Select(other => other.Key),
+    ];
+
+    private async Task<bool> TryStoreAsync(string id, TokenRecord session, CancellationToken ct)
+    {
+        using var timeout = new CancellationTokenSource(CallTimeout, Time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
+        RequestOp[] changes =
+        [
+            StateWriter.Put(StateKeys.Token(id), session),
+            .. Surplus(tracker.Current.Tokens.Remove(id), session)
+                .Select(oldest => StateWriter.Delete(StateKeys.Token(oldest))),
+        ];
+        try
+        {
+            if (await writer.TryAsync([], changes, limit.Token) is not { } revision)
+            {
+                return false;
+            }
+
+            await tracker.WaitForAsync(revision, limit.Token);
+            return true;
+        }
+        catch (Exception e) when (e is RpcException or OperationCanceledException or Store.StoreException)
+        {
+            return false;
+        }
+    }
+
+    private Task ShareAsync(CancellationToken ct)
+    {
+        var request = new PutSessionsRequest { Sessions = { _unstored } };
+        return Task.WhenAll(members.All.Where(member => member.Name != self.Node).Select(async member =>
+        {
+            try
+            {
+                await new TrustService.TrustServiceClient(nodes.To(member.Name)).PutSessionsAsync(
+                    request, deadline: Time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+            }
+            catch (RpcException)
+            {
+                // Without a quorum most nodes are out of reach. The next turn tries again.
+            }
+        }));
+    }
+
+    [LoggerMessage(
+        1, LogLevel.Warning, "Sessions could not be stored or shared: {Reason}", EventName = "SessionsNotSettled")]
+    private static partial void LogFailed(ILogger logger, string reason);
+}

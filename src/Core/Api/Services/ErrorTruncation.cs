@@ -1,0 +1,52 @@
+using Grpc.Core;
+using Grpc.Core.Interceptors;
+
+namespace Microkernel.Api.Services;
+
+/// <summary>
+/// Truncates the messages of failed calls. gRPC's C core, on which the clients for Python, Ruby, PHP and C++ are built,
+/// accepts 8 KiB of metadata with a response; with more it reports RESOURCE_EXHAUSTED, and the real error is lost.
+/// </summary>
+internal sealed class ErrorTruncation : Interceptor
+{
+    /// <summary>Bytes of a message when it is encoded.</summary>
+    public const int MessageMax = 1024;
+
+    /// <summary>
+    /// Bytes of a google.rpc.Status. In base64, with the message and the usual headers, that is 8 KiB.
+    /// </summary>
+    public const int DetailsMax = 5000;
+
+    /// <summary>Most bytes that one character of a text can take.</summary>
+    private const int CharacterMax = 9;
+
+    public override async Task<TResponse> UnaryServerHandler<TRequest, TResponse>(
+        TRequest request, ServerCallContext context, UnaryServerMethod<TRequest, TResponse> continuation)
+    {
+        try
+        {
+            return await continuation(request, context);
+        }
+        catch (RpcException e) when (e.Status.Detail.Length > MessageMax / CharacterMax)
+        {
+            throw Shorten(e);
+        }
+    }
+
+    public override async Task ServerStreamingServerHandler<TRequest, TResponse>(
+        TRequest request, IServerStreamWriter<TResponse> responseStream, ServerCallContext context,
+        ServerStreamingServerMethod<TRequest, TResponse> continuation)
+    {
+        try
+        {
+            await continuation(request, responseStream, context);
+        }
+        catch (RpcException e) when (e.Status.Detail.Length > MessageMax / CharacterMax)
+        {
+            throw Shorten(e);
+        }
+    }
+
+    private static RpcException Shorten(RpcException e) =>
+        new(new Status(e.StatusCode, StatusMessage.Shorten(e.Status.Detail, MessageMax), e), e.Trailers);
+}

@@ -1,0 +1,88 @@
+using Grpc.Core;
+using Microkernel.Api.Audit;
+using Microkernel.Api.History;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+using Role = Microkernel.Security.Identities.Role;
+
+namespace Microkernel.Api.Services;
+
+/// <summary>Serves the history from the journals of all nodes.</summary>
+internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory members)
+    : HistoryService.HistoryServiceBase
+{
+    public override Task<ListJournalsResponse> ListJournals(ListJournalsRequest request, ServerCallContext context) =>
+        Task.FromResult(new ListJournalsResponse { Nodes = { members.All.Select(member => member.Name) } });
+
+    public override async Task ListHistory(
+        ListHistoryRequest request, IServerStreamWriter<ListHistoryResponse> responseStream, ServerCallContext context)
+    {
+        Check(request);
+        var ct = context.CancellationToken;
+        var mayReadTrail = (Caller.Of(context).Role & (Role.Admin | Role.Node)) != 0;
+        if (request.OwnJournal)
+        {
+            await foreach (var record in sources.ReadOwnAsync(request, ct))
+            {
+                await WriteAsync(new ListHistoryResponse { Record = record });
+            }
+
+            return;
+        }
+        var journals = sources.All(request, ct);
+        var missing = new List<ListHistoryResponse>();
+        await foreach (var answer in HistoryMerge.ReadAsync(journals, request.NewestFirst, request.Limit, ct))
+        {
+            if (answer.Record is null)
+            {
+                missing.Add(answer);
+            }
+            else
+            {
+                await WriteAsync(answer);
+            }
+        }
+
+        if (missing.Count == journals.Count)
+        {
+            throw new RpcException(
+                new Status(StatusCode.Unavailable, string.Join("; ", missing.Select(answer => answer.Missing))));
+        }
+
+        foreach (var answer in missing)
+        {
+            await WriteAsync(answer);
+        }
+
+        Task WriteAsync(ListHistoryResponse answer)
+        {
+            if (!mayReadTrail && answer.Record?.Change is { } change)
+            {
+                (change.Who, change.Role, change.Serial, change.Origin) = ("", "", "", "");
+            }
+
+            return responseStream.SendAsync(answer, ct);
+        }
+    }
+
+    private void Check(ListHistoryRequest request)
+    {
+        if (request.JournalOf.Length > 0 && members.Find(request.JournalOf) is null)
+        {
+            throw new RpcException(new Status(
+                StatusCode.NotFound, $"journal_of: got '{request.JournalOf}', expected a member of this cluster"));
+        }
+
+        if (!Enum.IsDefined(request.Kind))
+        {
+            throw new RpcException(new Status(
+                StatusCode.InvalidArgument, $"kind: got {request.Kind}, expected event, operation, change or plan"));
+        }
+
+        if (request is { Since: { } since, Until: { } until } && until.ToDateTimeOffset() < since.ToDateTimeOffset())
+        {
+            throw new RpcException(
+                new Status(StatusCode.InvalidArgument, $"until: got {until}, which is before since, {since}"));
+        }
+    }
+}

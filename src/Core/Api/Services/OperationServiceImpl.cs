@@ -1,0 +1,305 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Admitting;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using static Microkernel.Kernel.State.RequestedNames;
+using FenceRequest = Microkernel.V1.FenceRequest;
+using FenceResponse = Microkernel.V1.FenceResponse;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Services;
+
+/// <summary>Serves operators' requests: each is written to the store, where the leader finds it.</summary>
+internal sealed class OperationServiceImpl(
+    ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
+    FencingHistory history, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
+    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, TwoNodeTakeover? takeover = null)
+    : OperationService.OperationServiceBase
+{
+    public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
+        resources.MoveAsync(request, context.CancellationToken);
+
+    public override Task<RestartResponse> Restart(RestartRequest request, ServerCallContext context)
+    {
+        if (ResourceScope.Of(Caller.Of(context), tracker.Current) is { } scope)
+        {
+            foreach (var name in request.Resources)
+            {
+                scope.Require(name);
+            }
+        }
+
+        return resources.RestartAsync(request, context.CancellationToken);
+    }
+
+    public override Task<CancelResponse> Cancel(CancelRequest request, ServerCallContext context) =>
+        resources.CancelAsync(
+            request.Name, (Caller.Of(context).Role & Microkernel.Security.Identities.Role.Admin) != 0,
+            context.CancellationToken);
+
+    public override async Task<SetStandbyResponse> SetStandby(SetStandbyRequest request, ServerCallContext context)
+    {
+        var node = NodeOf(tracker.Current, request.Node).Clone();
+        if (node.Node.Standby == request.Standby)
+        {
+            return new SetStandbyResponse();
+        }
+
+        node.Node.Standby = request.Standby;
+        await ChangeAsync(node, request.Standby ? "standby" : "unstandby", request.Force, context);
+        events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
+            request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
+        return new SetStandbyResponse();
+    }
+
+    public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        await leaves.SetAsync(
+            request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
+            request.Leave, request.HasForce ? request.Force : request.Node == self.Node, context);
+        return new SetLeaveResponse();
+    }
+
+    public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
+    {
+        var ct = context.CancellationToken;
+        var snapshot = tracker.Current;
+        // Nobody would act on it: a witness runs nothing, so nothing waits for its end.
+        if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand"));
+        }
+
+        if (request.UnlessStopped.Length > 0 && snapshot.Members.GetValueOrDefault(request.Node)?.Proof is null &&
+            await StoreErrors.TranslateAsync(() => FenceExemption.HoldsAsync(
+                tracker, writer, request.Node, request.UnlessStopped, ct)))
+        {
+            return new FenceResponse { Spared = true };
+        }
+
+        if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"no FencingLevel is declared for {request.Node}: declare a FenceDevice and a FencingLevel for it, "
+                + $"or switch it off by hand and say: mkctl fence confirm {request.Node}"));
+        }
+
+        var wish = new FenceRequestRecord
+        {
+            Id = Guid.NewGuid().ToString("N"),
+            Reason = request.Reason.Length > 0 ? request.Reason : "an operator asked for it",
+            Time = time.GetUtcNow().ToTimestamp(),
+        };
+        if (takeover is not null)
+        {
+            await takeover.FenceAsync(request.Node, wish.Reason, ct);
+        }
+
+        snapshot = tracker.Current;
+        while (true)
+        {
+            // It is off already: a wish would wait for it to come back. DRBD asks so, of the peer whose loss it has
+            // just seen.
+            if (snapshot.Members.GetValueOrDefault(request.Node) is { State: MemberState.Offline, Proof: { } off })
+            {
+                return new FenceResponse { Device = off.Device, Duration = off.Duration };
+            }
+
+            wish.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
+            var written = await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+                snapshot,
+                [StateWriter.AtRevision(
+                    StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node))],
+                [StateWriter.Put(StateKeys.FenceRequest(request.Node), wish)],
+                // A driver that asks to protect its data has no choice.
+                force: request.Force || request.UnlessStopped.Length > 0, ct));
+            if (written is { } revision)
+            {
+                return await FencedAsync(request.Node, wish.Id, revision, ct);
+            }
+
+            snapshot = await tracker.WaitForAsync(snapshot.Revision + 1, ct);
+        }
+    }
+
+    private async Task<FenceResponse> FencedAsync(string node, string requestId, long asked, CancellationToken ct)
+    {
+        var result = await WaitForResultAsync(node, requestId, asked, ct);
+        if (result.Proof is not { } proof)
+        {
+            throw new RpcException(
+                new Status(StatusCode.Aborted, $"{node} could not be verified off: {result.Reason}"));
+        }
+
+        return new FenceResponse { Device = proof.Device, Duration = proof.Duration };
+    }
+
+    public override async Task<ConfirmFencedResponse> ConfirmFenced(
+        ConfirmFencedRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        NodeOf(snapshot, request.Node);
+        if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard
+            || await inquiry.IsHeardElsewhereAsync(snapshot, request.Node, context.CancellationToken))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"heartbeats of {request.Node} arrive: it is not off"));
+        }
+
+        if (takeover?.CanContinueWithout(request.Node) == true)
+        {
+            await takeover.RecoverAsync();
+            return new ConfirmFencedResponse();
+        }
+        if (takeover?.Waiting is var (other, reason) && other == request.Node)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{self.Node} may lack changes, as {reason}. To continue without them: mkctl recover --i-know-the-others-are-off"));
+        }
+
+        var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
+        if (state is MemberState.Online or MemberState.Offline)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{request.Node} is {state.ToString().ToLowerInvariant()}: only a node that is lost can be confirmed off"));
+        }
+
+        var now = time.GetUtcNow().ToTimestamp();
+        var record = new MemberRecord
+        {
+            State = MemberState.Offline,
+            Since = now,
+            Reason = "an operator confirmed that it is off",
+            Incarnation = snapshot.Members.GetValueOrDefault(request.Node)?.Incarnation ?? "",
+            Proof = new FenceProof { Time = now, ConfirmedByHand = true },
+        };
+        var unchanged = StateWriter.AtRevision(
+            StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node));
+        var written = await StoreErrors.TranslateAsync(() => admission.CommitAsync(snapshot, [unchanged],
+        [
+            StateWriter.Put(StateKeys.Member(request.Node), record),
+            StateWriter.Delete(StateKeys.FenceRequest(request.Node)),
+            StateWriter.Delete(StateKeys.FenceResult(request.Node)),
+        ], force: true, context.CancellationToken));
+        if (written is null)
+        {
+            throw new RpcException(new Status(StatusCode.Aborted,
+                $"{request.Node} has just changed: see 'mkctl status', then confirm again if it is still off"));
+        }
+
+        events.Record(MembershipEvents.FencingConfirmed(request.Node, "an operator"));
+        await history.AddAsync(
+            new FencingRecord
+            {
+                Node = request.Node,
+                Reason = snapshot.Members.GetValueOrDefault(request.Node)?.Reason ?? "",
+                Leader = snapshot.Leader?.Node ?? "",
+                Began = now,
+                VerifiedOff = true,
+                ConfirmedByHand = true,
+            },
+            context.CancellationToken);
+        return new ConfirmFencedResponse();
+    }
+
+    public override Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context) =>
+        takeover?.RecoverAsync() ?? throw new RpcException(new Status(StatusCode.FailedPrecondition,
+            "the cluster's state is kept in an external etcd: recover that one"));
+
+    public override Task<CleanupResponse> Cleanup(CleanupRequest request, ServerCallContext context) =>
+        resources.CleanupAsync(request);
+
+    public override async Task<RefreshResponse> Refresh(RefreshRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        if (request.Node.Length > 0)
+        {
+            NodeOf(snapshot, request.Node);
+        }
+
+        var resources = request.Resource.Length > 0 ? MembersOf(snapshot, request.Resource) : [""];
+        await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+            snapshot, [],
+            [.. Refreshes.Writes([.. resources.Select(resource => new ResourceOnNode(request.Node, resource))])],
+            force: true,
+            context.CancellationToken));
+        return new RefreshResponse();
+    }
+
+    public override async Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context)
+    {
+        var before = tracker.Current;
+        var plan = plans.Read(request);
+
+        // This is the only dry run that moves, standby and leaving have.
+        if (request.LostNodes.Count == 0 && (request.Objects.Any(found => found.Node is not null)
+            || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0))
+        {
+            try
+            {
+                await admission.CheckAsync(
+                    before, plans.Suppose(before, request), force: false, context.CancellationToken);
+            }
+            catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
+            {
+                plan.Notices.Add(
+                    new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
+            }
+        }
+        return plan;
+    }
+
+    private async Task<FenceResultRecord> WaitForResultAsync(
+        string node, string requestId, long asked, CancellationToken ct)
+    {
+        var changed = new Signal();
+        tracker.Changed += changed.Set;
+        try
+        {
+            while (true)
+            {
+                var snapshot = tracker.Current;
+                if (snapshot.FenceResults.TryGetValue(node, out var result) && result.RequestId == requestId)
+                {
+                    return result;
+                }
+
+                // The fence action may have begun before it was asked for, or for somebody else: the node is off all
+                // the same.
+                if (snapshot.Members.GetValueOrDefault(node) is { State: MemberState.Offline, Proof: { } proof } &&
+                    snapshot.MemberRevisions.GetValueOrDefault(node) > asked)
+                {
+                    return new FenceResultRecord { RequestId = requestId, Proof = proof };
+                }
+
+                await changed.WaitAsync(Timeout.InfiniteTimeSpan, time, ct);
+            }
+        }
+        finally
+        {
+            tracker.Changed -= changed.Set;
+        }
+    }
+
+    /// <summary>Changes a node's declaration; what changed stands in the audit trail.</summary>
+    private async Task ChangeAsync(Object node, string detail, bool force, ServerCallContext context)
+    {
+        var audit = trail.Begin(context, node.Title(), detail);
+        await StoreErrors.TranslateAsync(() => objects.ApplyAsync(
+            new() { Objects = { node }, Force = force }, audit, context.CancellationToken));
+        AuditInterceptor.MarkWritten(context);
+    }
+}

@@ -1,0 +1,147 @@
+using Etcdserverpb;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Admitting;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Validation;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Services;
+
+/// <summary>
+/// Renames a resource or group in one transaction. What nodes recorded of it stays where it is (ADR 0027).
+/// </summary>
+internal sealed class ResourceRenamer(ClusterTracker tracker, Admission admission, ObjectWriter writer)
+{
+    private const int TriesMax = 10;
+
+    public async Task<RenameResponse> RenameAsync(RenameRequest request, AuditRecord? audit, CancellationToken ct)
+    {
+        var (from, to) = (request.Name, request.NewName);
+        for (var attempt = 0; attempt < TriesMax; attempt++)
+        {
+            var snapshot = tracker.Current;
+            var subject = Find(snapshot, from)
+                ?? throw Refused(StatusCode.NotFound, $"there is no resource or group '{from}'");
+            Check(snapshot, subject, to);
+            var renaming = Renaming.OfResource(snapshot.Objects.Values, subject, to);
+            if (ObjectValidator.ValidateChange(snapshot.Objects.Values, renaming.Objects, [], snapshot.Agents)
+                .FirstOrDefault(IsNew) is { } problem)
+            {
+                throw ValidationErrors.Exception([problem]);
+            }
+
+            var renamed = renaming.Changes.Single(change => change.Old == subject).New;
+            var response = new RenameResponse
+            {
+                Object = renamed.Reference(),
+                References =
+                {
+                    renaming.Changes.Where(change => change.Old != subject).Select(change => change.New.Reference()),
+                },
+                InstanceName = renamed.Resource?.InstanceName ?? "",
+            };
+            var writes = await admission.AdmitAsync(
+                snapshot, [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)], force: true, ct);
+            if (request.DryRun)
+            {
+                return response;
+            }
+
+            if (await writer.CommitAsync(
+                snapshot, writes, audit,
+                [.. renaming.Changes.Select(change => new AuditChange { Old = change.Old, New = change.New })],
+                ct) is not { } revision)
+            {
+                continue;
+            }
+
+            response.Revision = revision;
+            return response;
+
+            // What an earlier version accepted is no reason to keep a name.
+            bool IsNew(FieldProblem found) => found.Path is "metadata.name" or "spec.instanceName";
+        }
+        throw Refused(StatusCode.Aborted, "the objects are changed all the time: try again");
+    }
+
+    private static Object? Find(ClusterSnapshot snapshot, string name) =>
+        snapshot.Find(Object.SpecOneofCase.Resource, name) ?? snapshot.Find(Object.SpecOneofCase.Group, name);
+
+    private static void Check(ClusterSnapshot snapshot, Object subject, string to)
+    {
+        if (!ObjectNames.IsValid(to))
+        {
+            throw Refused(StatusCode.InvalidArgument, $"new_name: '{to}': expected {ObjectNames.Expected}");
+        }
+
+        if (Find(snapshot, to) is { } other)
+        {
+            throw Refused(StatusCode.InvalidArgument, $"new_name: '{to}': {other.Title()} has this name");
+        }
+
+        if (InstanceNameChanges.MayBeActive(snapshot, to))
+        {
+            throw Refused(
+                StatusCode.FailedPrecondition,
+                $"the deleted resource {to} may still be active: wait until it has stopped");
+        }
+
+        if (snapshot.Restarts.Values.Any(restart => restart.Resource == subject.Name() ||
+            restart.Copies.Any(copy => InstanceNames.ResourceOf(copy.Instance) == subject.Name())))
+        {
+            throw Refused(
+                StatusCode.FailedPrecondition, $"a restart of {subject.Name()} is pending: repeat when it has ended");
+        }
+
+        if (subject.Resource is null)
+        {
+            return;
+        }
+
+        InstanceNameChanges.RequireUpgradedCores(snapshot);
+        // The second half of a migration, and the notifications that follow an action, would be dispatched under the
+        // old name.
+        if (ActiveState.Anywhere(snapshot)
+            .FirstOrDefault(pair => InstanceNames.ResourceOf(pair.Key.Resource) == subject.Name() &&
+            pair.Value is not { Pending: PendingOrder.Unspecified, MigratedTo: "", ExpectedFrom: "" })
+                is { Value: not null } busy)
+        {
+            throw Refused(
+                StatusCode.FailedPrecondition,
+                $"an action on {subject.Name()} is under way on {busy.Key.Node}: repeat when it has ended");
+        }
+    }
+
+    /// <summary>
+    /// What operators have asked for continues under the new name; what the leader has dispatched under the old one
+    /// does not begin.
+    /// </summary>
+    private static IEnumerable<RequestOp> Requests(ClusterSnapshot snapshot, string from, string to)
+    {
+        yield return StateWriter.Put(StateKeys.Rename(from), new Empty());
+        if (snapshot.Moves.TryGetValue(from, out var move))
+        {
+            yield return StateWriter.Delete(StateKeys.Move(from));
+            yield return StateWriter.Put(StateKeys.Move(to), move);
+        }
+        foreach (var (at, cleanup) in snapshot.Cleanups.Where(
+            pair => InstanceNames.ResourceOf(pair.Key.Resource) == from))
+        {
+            yield return StateWriter.Delete(StateKeys.Cleanup(at.Node, at.Resource));
+            yield return StateWriter.Put(StateKeys.Cleanup(at.Node, to + at.Resource[from.Length..]), cleanup);
+        }
+        var due = snapshot.Resources.Where(pair => InstanceNames.ResourceOf(pair.Key.Resource) == from
+            && Refreshes.IsDue(snapshot, pair.Key, pair.Value));
+        foreach (var write in Refreshes.Writes([.. due.Select(pair => pair.Key with { Resource = to }).Distinct()]))
+        {
+            yield return write;
+        }
+    }
+
+    private static RpcException Refused(StatusCode code, string reason) => new(new Status(code, reason));
+}

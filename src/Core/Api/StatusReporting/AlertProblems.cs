@@ -1,0 +1,47 @@
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using DriverState = Microkernel.V1.DriverState;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.StatusReporting;
+
+/// <summary>The problems that keep notifications from people.</summary>
+internal static class AlertProblems
+{
+    /// <summary>The online nodes with an active notify driver, by name.</summary>
+    public static IEnumerable<string> Senders(ClusterSnapshot snapshot) => snapshot.Reports
+        .Where(report => IsOnline(snapshot, report.Key) && report.Value.Drivers.Any(driver =>
+            driver.State == (int)DriverState.Active && driver.Capabilities.Contains((int)Capability.Notify)))
+        .Select(report => report.Key).Order(StringComparer.Ordinal);
+
+    public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
+    {
+        if (!snapshot.OfKind(Object.SpecOneofCase.Alert).Any())
+        {
+            return;
+        }
+
+        if (!Senders(snapshot).Any())
+        {
+            problems.Add(ProblemFinder.Make(ProblemKind.Alert, "Cluster", "cluster",
+                "Alerts are declared, but microkernel-notify runs on no node: nobody is notified.",
+                "Install and start it on every node, then: mkctl notify test"));
+        }
+
+        foreach (var failure in snapshot.Notifications?.Failures ?? [])
+        {
+            if (IsOnline(snapshot, failure.Node)
+                && snapshot.Find(Object.SpecOneofCase.Alert, failure.Alert) is not null)
+            {
+                problems.Add(ProblemFinder.Make(ProblemKind.Alert, "Alert", failure.Alert,
+                    $"Alert {failure.Alert} is not delivered from {failure.Node}: {failure.Reason}",
+                    $"Fix the cause, then: mkctl notify test {failure.Alert}"));
+            }
+        }
+    }
+
+    private static bool IsOnline(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online;
+}

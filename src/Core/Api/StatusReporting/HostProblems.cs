@@ -1,0 +1,80 @@
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.StatusReporting;
+
+/// <summary>The problems of hosts: disks, clocks, what they start at boot, and what their drivers report.</summary>
+internal static class HostProblems
+{
+    private const int MessagesMax = 3;
+
+    /// <summary>Adds what online nodes report.</summary>
+    public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
+    {
+        List<(string Node, Problem Problem)> reported = [];
+        foreach (var (node, report) in snapshot.Reports.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+        {
+            if (snapshot.Members.GetValueOrDefault(node) is not { State: MemberState.Online })
+            {
+                continue;
+            }
+
+            if (report.DiskFull)
+            {
+                problems.Add(ProblemFinder.Make(ProblemKind.DiskFull, "Node", node,
+                    $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",
+                    "Free space there; 'mkctl doctor' on that node shows the directory and what is left."));
+            }
+
+            foreach (var resource in snapshot.OfKind(Object.SpecOneofCase.Resource).Select(each => each.Name()))
+            {
+                if (NodeAttributes.BootRemedyAt(snapshot, new ResourceOnNode(node, resource)) is { } command)
+                {
+                    problems.Add(ProblemFinder.Make(ProblemKind.StartsAtBoot, "Resource", resource,
+                        $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",
+                        $"On {node}: {command}"));
+                }
+
+                if (NodeAttributes.ProblemAt(snapshot, new ResourceOnNode(node, resource)) is { } problem)
+                {
+                    reported.Add((node, problem));
+                }
+            }
+
+            // Of a node that no longer leads the comparison is old.
+            if (snapshot.Leader?.Node != node)
+            {
+                continue;
+            }
+
+            foreach (var (other, seconds) in report.ClockOffsets.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+            {
+                problems.Add(ProblemFinder.Make(ProblemKind.Clock, "Node", other,
+                    $"The clock of {other} is {DurationText.Format(TimeSpan.FromSeconds(Math.Abs(seconds)))} "
+                    + $"{(seconds > 0 ? "ahead of" : "behind")} that of {node}.",
+                    "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend on it."));
+            }
+        }
+
+        problems.AddRange(reported.GroupBy(one => (one.Problem.Code, one.Problem.About.Name)).Select(Merge));
+    }
+
+    /// <summary>Makes one problem of what several nodes report of a resource with one code, the worst first.</summary>
+    private static Problem Merge(IEnumerable<(string Node, Problem Problem)> reports)
+    {
+        var alike = reports.OrderByDescending(one => one.Problem.Severity).ThenBy(one => one.Node, NameOrder.Instance)
+            .GroupBy(one => one.Problem.Message).ToList();
+        var merged = alike[0].First().Problem.Clone();
+        var further = alike.Skip(MessagesMax).SelectMany(same => same).ToList();
+        merged.Message = string.Join(' ', alike.Take(MessagesMax).Select(same => $"On {Nodes(same)}: {same.Key}"))
+            + (further.Count > 0 ? $" Also on {Nodes(further)}." : "");
+        return merged;
+
+        static string Nodes(IEnumerable<(string Node, Problem Problem)> some) =>
+            string.Join(", ", some.Select(one => one.Node));
+    }
+}

@@ -1,0 +1,88 @@
+using Microkernel.V1;
+
+namespace Microkernel.Api.StatusReporting;
+
+/// <summary>
+/// The catalogue of problems that can need an operator. Status, logs, metrics and alerts name a problem by its code,
+/// and the operator's guide has a run-book for each.
+/// </summary>
+/// <param name="Code">Never changes its meaning.</param>
+/// <param name="Severity">How bad it is.</param>
+internal sealed record ProblemKind(string Code, Severity Severity)
+{
+    public static readonly ProblemKind
+        QuorumLost = new("MK-QUORUM-LOST", Severity.Critical),
+        TwoNodes = new("MK-TWO-NODES", Severity.Critical),
+        Certificate = new("MK-CERTIFICATE", Severity.Critical),
+        DataDirectory = new("MK-DATA-DIRECTORY", Severity.Critical),
+        Store = new("MK-STORE", Severity.Critical),
+        WaitingForAll = new("MK-WAITING-FOR-ALL", Severity.Critical),
+        NodeUnclean = new("MK-NODE-UNCLEAN", Severity.Critical),
+        FenceDevice = new("MK-FENCE-DEVICE", Severity.Critical),
+        FenceTarget = new("MK-FENCE-TARGET", Severity.Critical),
+        DriverMissing = new("MK-DRIVER-MISSING", Severity.Critical),
+        DriverUnreachable = new("MK-DRIVER-UNREACHABLE", Severity.Critical),
+        ResourceFailed = new("MK-RESOURCE-FAILED", Severity.Critical),
+        ResourceDown = new("MK-RESOURCE-DOWN", Severity.Critical),
+        ResourceMultiple = new("MK-RESOURCE-MULTIPLE", Severity.Critical),
+        Planner = new("MK-PLANNER", Severity.Critical),
+        ActionRefused = new("MK-ACTION-REFUSED", Severity.Critical),
+        ClaimKept = new("MK-CLAIM-KEPT", Severity.Warning),
+        SharedIdentity = new("MK-SHARED-IDENTITY", Severity.Critical),
+        NoLeader = new("MK-NO-LEADER", Severity.Warning),
+        NodeOffline = new("MK-NODE-OFFLINE", Severity.Warning),
+        WitnessLost = new("MK-WITNESS-LOST", Severity.Warning),
+        Maintenance = new("MK-MAINTENANCE", Severity.Warning),
+        FencingDisabled = new("MK-FENCING-DISABLED", Severity.Warning),
+        Arbiter = new("MK-ARBITER", Severity.Warning),
+        ArbiterDisk = new("MK-ARBITER-DISK", Severity.Warning),
+        NoFencing = new("MK-NO-FENCING", Severity.Warning),
+        CoreMissing = new("MK-CORE-MISSING", Severity.Warning),
+        FenceDeviceSlow = new("MK-FENCE-DEVICE-SLOW", Severity.Warning),
+        ResourceFailures = new("MK-RESOURCE-FAILURES", Severity.Warning),
+        RingFault = new("MK-RING-FAULT", Severity.Warning),
+        Heartbeat = new("MK-HEARTBEAT", Severity.Warning),
+        DiskFull = new("MK-DISK-FULL", Severity.Critical),
+        StartsAtBoot = new("MK-STARTS-AT-BOOT", Severity.Warning),
+        Drill = new("MK-DRILL", Severity.Warning),
+        DrillWarning = new("MK-DRILL-WARNING", Severity.Warning),
+        DrillUnknown = new("MK-DRILL-UNKNOWN", Severity.Warning),
+        NodeQuarantined = new("MK-NODE-QUARANTINED", Severity.Warning),
+        Clock = new("MK-CLOCK", Severity.Warning),
+        Alert = new("MK-ALERT", Severity.Warning),
+        File = new("MK-FILE", Severity.Warning),
+        FileReplaced = new("MK-FILE-REPLACED", Severity.Info),
+        KeyRotation = new("MK-KEY-ROTATION", Severity.Info),
+        NodeLeft = new("MK-NODE-LEFT", Severity.Info);
+
+    /// <summary>Every kind that a status can tell.</summary>
+    public static IReadOnlyList<ProblemKind> All { get; } =
+    [
+        QuorumLost, Store, WaitingForAll, NodeUnclean, FenceDevice, DriverMissing, DriverUnreachable, ResourceFailed,
+        ResourceDown, ResourceMultiple, SharedIdentity, NoLeader, NodeOffline, WitnessLost, Maintenance,
+        FencingDisabled, NoFencing, CoreMissing, FenceDeviceSlow, ResourceFailures, RingFault, Heartbeat, DiskFull,
+        Drill, DrillWarning, DrillUnknown, NodeQuarantined,
+        Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate, DataDirectory, StartsAtBoot,
+        Alert,
+        Arbiter, ArbiterDisk, File, FileReplaced,
+        Planner, ActionRefused, ClaimKept,
+    ];
+
+    /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>
+    public static IReadOnlyList<ProblemKind> KnownWithoutQuorum { get; } = [QuorumLost, TwoNodes, Store, Certificate];
+
+    /// <summary>Takes the problems out of a status that may be over without its node knowing.</summary>
+    public static GetStatusResponse OnlyKnown(GetStatusResponse status)
+    {
+        if (status.Quorate)
+        {
+            return status;
+        }
+
+        var known =
+            status.Problems.Where(problem => KnownWithoutQuorum.Any(kind => kind.Code == problem.Code)).ToList();
+        status.Problems.Clear();
+        status.Problems.Add(known);
+        return status;
+    }
+}

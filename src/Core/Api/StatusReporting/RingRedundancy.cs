@@ -1,0 +1,26 @@
+using Microkernel.V1;
+
+namespace Microkernel.Api.StatusReporting;
+
+/// <summary>Reports which rings still carry the heartbeats that another ring has lost.</summary>
+internal static class RingRedundancy
+{
+    /// <summary>Says so for nodes that are not heard on a ring.</summary>
+    /// <param name="status">The status, with what is heard on each ring.</param>
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="without">The ring that fails; empty where none is known to.</param>
+    public static string Of(GetStatusResponse status, IReadOnlyCollection<string> nodes, string without = "")
+    {
+        var heardOn = nodes.Where(node => status.Rings.Any(ring => ring.Peers.Any(peer => peer.Node == node)))
+            .ToDictionary(node => node, node => status.Rings
+            .Where(ring => ring.Name != without && ring.Peers.Any(peer => peer.Node == node && peer.Heard))
+            .Select(ring => ring.Name).ToList());
+        var cut = heardOn.Where(heard => heard.Value.Count == 0).Select(heard => heard.Key).ToList();
+        return cut.Count > 0
+            ? $"No ring carries heartbeats of {string.Join(" and ", cut)} now."
+            : heardOn.Count == 0
+                ? ""
+                : $"Meanwhile ring {string.Join(" and ", heardOn.Values.SelectMany(rings => rings).Distinct())} carries "
+                    + "heartbeats.";
+    }
+}

@@ -1,0 +1,256 @@
+using Google.Protobuf.WellKnownTypes;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.HostHealth;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.Security.Tls;
+using Microkernel.V1;
+using NodeState = Microkernel.V1.NodeState;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.StatusReporting;
+
+/// <summary>Builds the cluster's status from what this node knows.</summary>
+internal sealed class StatusBuilder(
+    ClusterTracker tracker, IQuorum quorum, PeerTable peers, TransitionPublisher publisher, PlanQuery plans,
+    LocalStatus localStatus, CoreHealthMonitor cores, FencingCoordinator fencing, MemberDirectory members,
+    NodeIdentity self, TimeProvider time,
+    TwoNodeTakeover? takeover = null, TlsOptionsFactory? tls = null)
+{
+    private readonly QuorumLoss _loss = new(quorum, time);
+    private volatile IReadOnlySet<string>? _wereDown;
+
+    /// <summary>How long this node has had no quorum; null while it has one.</summary>
+    public TimeSpan? WithoutQuorum => _loss.Duration;
+
+    public GetStatusResponse Build()
+    {
+        var lost = _loss.Since;
+        var snapshot = lost is null ? tracker.Current : localStatus.AddTo(tracker.Current);
+        var response = new GetStatusResponse
+        {
+            Cluster = self.Cluster,
+            Node = self.Node,
+            Quorate = lost is null,
+            QuorumLost = lost?.ToTimestamp(),
+            QuorumLossOutlook = lost is null ? "" : localStatus.Outlook(_loss.Duration ?? TimeSpan.Zero),
+            Leader = quorum.Leader,
+            Term = quorum.Term,
+            Revision = snapshot.Revision,
+            Voters = (uint)quorum.Voters,
+            Quorum = (uint)(quorum.Voters / 2 + 1),
+            Maintenance = snapshot.Cluster.Maintenance,
+            Time = time.GetUtcNow().ToTimestamp(),
+            Transition = quorum.IsLeader || lost is not null ? publisher.Current : RecordedTransition.Of(snapshot),
+        };
+        response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).OrderBy(node => node.Name(), NameOrder.Instance)
+            .Select(node => NodeOf(snapshot, node)));
+        foreach (var (name, why) in NeededNodes.Of(snapshot))
+        {
+            response.Nodes.First(node => node.Name == name).Needed = why;
+        }
+
+        response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(snapshot, ring)));
+        var heldUp = plans.ReadHeldUp();
+        var gaps = new MonitoringGaps(snapshot, self.Node, lost, CoreGone);
+        response.Resources.Add(ResourceStatuses.Of(gaps, publisher, heldUp, time.GetUtcNow()));
+        response.Pending.Add(new PendingRequests(snapshot, response, heldUp).All());
+        response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice)
+            .OrderBy(device => device.Name(), NameOrder.Instance).Select(device => DeviceOf(snapshot, device)));
+        if (quorum.Problem is { } problem)
+        {
+            response.Problems.Add(problem);
+        }
+
+        if (takeover?.Waiting is var (other, reason))
+        {
+            response.Problems.Add(ProblemFinder.Make(ProblemKind.TwoNodes, "Node", other,
+                $"{self.Node} does not continue without {other}: {reason}.",
+                takeover.ContinuesByItself
+                    ? "Nothing: it continues by itself."
+                    : (peers.Find(other)?.Change.State == PeerState.Heard
+                        ? $"{other} is on: look at its status. If that waits too, switch off the node whose changes may be dropped, then on the other"
+                        : $"Bring {other} back. If it is broken, see that it is off, then on {self.Node}")
+                    + ": mkctl recover --i-know-the-others-are-off"));
+        }
+
+        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore, _wereDown)
+            .Concat(gaps.Problems(response))
+            .Concat(ArbiterProblems.Of(self.Node, snapshot, quorum.Pair))
+            .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))
+            .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow()))
+            .OrderByDescending(found => found.Severity));
+        _wereDown = response.Problems.Where(found => found.Code == ProblemKind.ResourceDown.Code)
+            .Select(found => found.About.Name).ToHashSet();
+        DrillSummary.AddTo(response, snapshot, quorum);
+        return response;
+    }
+
+    private DateTimeOffset? CoreGone(string node) =>
+        MissingCore(node) is { } missing && missing > HeartbeatProblems.CoreReturnTime ? time.GetUtcNow() - missing
+        : cores.Failing.TryGetValue(node, out var failing) ? failing.Since.ToDateTimeOffset()
+        : null;
+
+    private TimeSpan? MissingCore(string node) =>
+        peers.Find(node)?.CoreDetachedSince is { } since ? time.GetElapsedTime(since) : null;
+
+    private NodeStatus NodeOf(ClusterSnapshot snapshot, Object node)
+    {
+        var name = node.Metadata.Name;
+        var member = snapshot.Members.GetValueOrDefault(name);
+        var report = snapshot.Reports.GetValueOrDefault(name);
+        IReadOnlyList<string> unprobed = member?.State == MemberState.Online
+            ? [.. Discovery.Unprobed(snapshot, name)]
+            : [];
+        var status = new NodeStatus
+        {
+            Name = name,
+            Id = node.Node.Id,
+            State = StateOf(member, report, unprobed),
+            Since = member?.Since,
+            Leader = quorum.Leader == name,
+            Voter = quorum.Votes(name),
+            Witness = node.Node.EffectiveRole() == NodeRole.Witness,
+            Standby = node.Node.Standby,
+            Maintenance = node.Node.Maintenance,
+            Reason = ReasonOf(snapshot, name, member, report, unprobed),
+            Fencing = fencing.IsBeingFenced(name) || quorum.HasQuorum && member?.State == MemberState.Unclean &&
+                snapshot.InFlightFencings.GetValueOrDefault(name)?.LeaderRevision == snapshot.LeaderRevision,
+            Version = report?.Version ?? "",
+            CoreEpoch = report?.CoreEpoch ?? 0,
+            MayPowerOff = _loss.Duration is { } alone
+                ? name == self.Node && localStatus.MayPowerOff(alone)
+                : PowerOffReadiness.IsHarmless(snapshot, name, quorum),
+        };
+        foreach (var (attribute, value) in NodeAttributes.Of(snapshot, node))
+        {
+            status.Attributes[attribute] = value;
+        }
+
+        status.Addresses.Add(RingAddresses.AddTo(name, members.Find(name)?.Addresses ?? [], snapshot));
+        status.Groups.Add(GracefulLeave.GroupsOf(snapshot, name));
+        if (report is not null && status.State is NodeState.Online or NodeState.Joining)
+        {
+            status.Drivers.Add(report!.Drivers.Select(DriverOf));
+        }
+
+        return status;
+    }
+
+    private static NodeState StateOf(MemberRecord? member, NodeReport? report, IReadOnlyList<string> unprobed) =>
+        member?.State switch
+        {
+            MemberState.Online => report?.Incarnation == member.Incarnation && unprobed.Count == 0
+                ? NodeState.Online
+                : NodeState.Joining,
+            MemberState.Unclean => NodeState.Unclean,
+            MemberState.Offline => NodeState.Offline,
+            _ => NodeState.Unknown,
+        };
+
+    private string ReasonOf(
+        ClusterSnapshot snapshot, string name, MemberRecord? member, NodeReport? report, IReadOnlyList<string> unprobed)
+    {
+        if (UnfencingPolicy.MustReboot(snapshot, name))
+        {
+            return "it was cut from its storage and still runs: reboot it, then it is unfenced and joins again";
+        }
+
+        if (report is { Left: false }
+            && string.Join(", ", UnfencingPolicy.Missing(snapshot, name)) is { Length: > 0 } missing)
+        {
+            return $"it waits to be unfenced by {missing}";
+        }
+
+        if (member is not { State: MemberState.Online })
+        {
+            var reason = member?.Reason ?? "it has not been seen yet";
+            // What comes from it and cannot be heard says more than silence does, as the versions of both.
+            return peers.Find(name)?.Change.Obstacle is { Length: > 0 } obstacle ? $"{reason}; {obstacle}" : reason;
+        }
+        if (report?.Incarnation != member.Incarnation)
+        {
+            return "its core has restarted and joins again";
+        }
+
+        return unprobed.Count == 0 ? "" : $"not yet known whether active there: {Some(unprobed)}";
+    }
+
+    private static string Some(IReadOnlyList<string> names)
+    {
+        const int NamedMax = 10;
+        return string.Join(", ", names.Take(NamedMax))
+            + (names.Count > NamedMax ? $" and {names.Count - NamedMax} more" : "");
+    }
+
+    private static DriverStatus DriverOf(DriverReport driver)
+    {
+        var status = new DriverStatus
+        {
+            Name = driver.Name,
+            Version = driver.Version,
+            InstanceId = driver.InstanceId,
+            State = (Microkernel.V1.DriverState)driver.State,
+            Reason = driver.Reason,
+            Since = driver.Since,
+            Pid = driver.Pid,
+            Generation = driver.Generation,
+            Idle = driver.Idle,
+        };
+        status.Capabilities.Add(driver.Capabilities.Select(
+            capability => ((Capability)capability).ToString().ToLowerInvariant()));
+        return status;
+    }
+
+    private RingStatus RingOf(ClusterSnapshot snapshot, Object ring)
+    {
+        var status = new RingStatus { Name = ring.Metadata.Name };
+        // A node that is not on a ring does not miss anybody there.
+        if (ring.Ring.Addresses.All(address => address.Node != self.Node))
+        {
+            return status;
+        }
+
+        foreach (var address in ring.Ring.Addresses.OrderBy(address => address.Node, NameOrder.Instance))
+        {
+            if (address.Node == self.Node || !peers.Expects(address.Node, 2 * snapshot.Cluster.HeartbeatTimeout))
+            {
+                continue;
+            }
+
+            var heard = peers.Find(address.Node)?.Change.Rings.FirstOrDefault(peer => peer.Ring == ring.Metadata.Name);
+            status.Peers.Add(new RingPeerStatus
+            {
+                Node = address.Node,
+                Address = address.Address,
+                Heard = heard?.Heard ?? false,
+                LossRatio = heard?.LossRatio ?? 0,
+                RoundTrip = heard?.RoundTrip,
+                Jitter = heard?.Jitter,
+                Silence = heard?.Silence,
+                Deaf = heard?.Deaf ?? false,
+            });
+        }
+        return status;
+    }
+
+    private static FenceDeviceStatus DeviceOf(ClusterSnapshot snapshot, Object device)
+    {
+        var check = snapshot.DeviceChecks.GetValueOrDefault(device.Metadata.Name);
+        return new FenceDeviceStatus
+        {
+            Name = device.Metadata.Name,
+            Agent = device.FenceDevice.Agent,
+            LastAnswer = check?.LastAnswer,
+            Reason = check?.Reason ?? "not checked yet",
+            Took = check?.Took,
+        };
+    }
+}

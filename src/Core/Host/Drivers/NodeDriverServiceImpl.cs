@@ -1,0 +1,110 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Alerts;
+using Microkernel.Api.Services;
+using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Throttling;
+using Microkernel.V1;
+
+namespace Microkernel.Core.Drivers;
+
+/// <summary>Serves what concerns one node's drivers and core, on that node or by passing it there.</summary>
+internal sealed class NodeDriverServiceImpl(
+    NodeForwarder forwarder, DriverDetails details, NodeAgentCatalogue agents, SwapTargets targets,
+    DriverSwapper swapper, CoreUpgrade upgrade,
+    AgentCommandRunner commandRunner, AlertReceivers alerts)
+    : NodeDriverService.NodeDriverServiceBase
+{
+    private static readonly TimeSpan DrainMin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DrainMax = TimeSpan.FromHours(1);
+
+    public override Task<GetDriverResponse> GetDriver(GetDriverRequest request, ServerCallContext context) =>
+        forwarder.Other(request.Node) is { } other
+            ? NodeForwarder.PassAsync(request.Node, options => other.GetDriverAsync(request, options), context)
+            : details.DescribeAsync(request.Driver, context.CancellationToken);
+
+    public override Task<GetAgentResponse> GetAgent(GetAgentRequest request, ServerCallContext context) =>
+        forwarder.Other(request.Node) is { } other
+            ? NodeForwarder.PassAsync(request.Node, options => other.GetAgentAsync(request, options), context)
+            : agents.DescribeAsync(request.Agent, context.CancellationToken);
+
+    public override Task<GetHostLoadResponse> GetHostLoad(GetHostLoadRequest request, ServerCallContext context) =>
+        forwarder.Other(request.Node) is { } other
+            ? NodeForwarder.PassAsync(request.Node, options => other.GetHostLoadAsync(request, options), context)
+            : Task.FromResult(HostLoad.Read());
+
+    public override async Task<TestAlertResponse> TestAlert(TestAlertRequest request, ServerCallContext context) =>
+        forwarder.Other(request.Node) is { } other
+            ? await NodeForwarder.PassAsync(request.Node, options => other.TestAlertAsync(request, options), context)
+            : new TestAlertResponse { Tests = { await alerts.TestAsync(request.Alert, context.CancellationToken) } };
+
+    public override async Task<SwapDriverResponse> SwapDriver(SwapDriverRequest request, ServerCallContext context)
+    {
+        if (forwarder.Other(request.Node) is { } other)
+        {
+            return await NodeForwarder.PassAsync(
+                request.Node, options => other.SwapDriverAsync(request, options), context);
+        }
+
+        var drain = request.DrainTimeout?.ToTimeSpan();
+        if (drain is { } given && (given < DrainMin || given > DrainMax))
+        {
+            throw new RpcException(new Status(
+                StatusCode.InvalidArgument, $"drain_timeout: got {given.TotalSeconds} s, expected 1 s to 1 h"));
+        }
+
+        var (target, manifest) = targets.Find(request.Driver, request.Target);
+        var result = await swapper.SwapAsync(
+            request.Driver, target, manifest, onlyNewer: false, drain, context.CancellationToken);
+        var response = new SwapDriverResponse { Swapped = result.Swapped, Reason = result.Reason };
+        response.Steps.Add(result.Steps.Select(step => new SwapDriverStep
+        {
+            Name = step.Name,
+            Detail = step.Detail,
+            Duration = step.Duration.ToDuration(),
+        }));
+        if (result.Swapped)
+        {
+            response.Remarks.Add(SwapTargets.Remarks(request.Driver, target, manifest));
+        }
+
+        return response;
+    }
+
+    public override Task<UpgradeCoreResponse> UpgradeCore(UpgradeCoreRequest request, ServerCallContext context) =>
+        forwarder.Other(request.Node) is { } other
+            ? NodeForwarder.PassAsync(request.Node, options => other.UpgradeCoreAsync(request, options), context)
+            : upgrade.BeginAsync(request.Program, context.CancellationToken);
+
+    public override async Task<InstructResourceResponse> InstructResource(
+        InstructResourceRequest request, ServerCallContext context)
+    {
+        if (request.NextNodes.Count == 0)
+        {
+            return await InstructAsync(request, context.CancellationToken);
+        }
+
+        List<string> nodes = [request.Node, .. request.NextNodes];
+        // A wrong name is refused before any node has acted.
+        nodes.ForEach(node => forwarder.Other(node));
+        for (var index = 0; ; index++)
+        {
+            var one = new InstructResourceRequest(request) { Node = nodes[index] };
+            one.NextNodes.Clear();
+            var response = await InstructAsync(one, CancellationToken.None);
+            response.NextNodesInstructed = (uint)index;
+            if (!response.Succeeded || index == nodes.Count - 1)
+            {
+                return response;
+            }
+        }
+    }
+
+    private Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken ct) =>
+        forwarder.Other(request.Node) is { } other
+            ? NodeForwarder.PassAsync(request.Node, options => other.InstructResourceAsync(
+                request, options), new CallOptions(cancellationToken: ct))
+            : commandRunner.InstructAsync(request);
+}

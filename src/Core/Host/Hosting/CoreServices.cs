@@ -1,0 +1,227 @@
+using System.Diagnostics.CodeAnalysis;
+using Microkernel.Api.Admitting;
+using Microkernel.Api.Alerts;
+using Microkernel.Api.Audit;
+using Microkernel.Api.History;
+using Microkernel.Api.Metrics;
+using Microkernel.Api.Security;
+using Microkernel.Api.Services;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Api.WebConsole;
+using Microkernel.Core.Drivers;
+using Microkernel.Core.Drivers.Supervision;
+using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.HostHealth;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.ProcessGroups;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.SelfFencing;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Throttling;
+using Microkernel.Kernel.Transitions;
+using Microkernel.Kernel.Transitions.Notifications;
+using Microkernel.Model;
+using Microkernel.Store;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Microkernel.Core.Hosting;
+
+/// <summary>Registers the core's services, apart from its store and its listeners.</summary>
+internal static class CoreServices
+{
+    public static void Add(IServiceCollection services, CoreOptions options, NodeIdentity self, TimeProvider time)
+    {
+        services.AddSingleton(time);
+        services.AddSingleton(Random.Shared);
+        services.AddSingleton(options);
+        services.AddSingleton(self);
+        services.AddSingleton(new CoreHandshake(self.Cluster, self.Node, self.CoreEpoch, self.Version, options.Socket));
+        services.AddSingleton(provider => new StateWriter(provider.GetRequiredService<IKeyValueStore>())
+        {
+            RequestBytes = options.ExternalStore is null ? Limits.StoreRequestBytes : Limits.EtcdRequestBytes,
+        });
+        services.AddSingleton<PeerTable>().AddSingleton<PeerInquiry>().AddSingleton<SilenceChecker>();
+        services.AddSingleton<FenceDeviceClient>();
+        services.AddSingleton<WatchdogFence>();
+        services.AddSingleton<FenceDeviceDispatcher>();
+        services.AddSingleton<FencingLevels>();
+        services.AddSingleton<InFlightFencing>();
+        services.AddSingleton<FencingHistory>();
+        services.AddSingleton<IFencingAudit>(provider => provider.GetRequiredService<AuditTrail>());
+        services.AddSingleton<FencingMetrics>();
+        services.AddSingleton<FencingCoordinator>();
+        services.AddSingleton<FenceAgentMetadataStore>();
+        services.AddSingleton<UnfencedDevices>();
+        services.AddSingleton<Unfencer>();
+        services.AddSingleton<INodeClients, NodeClients>();
+        services.AddSingleton<TransitionPublisher>();
+        services.AddSingleton<NodeActionLimits>();
+        services.AddSingleton<ActionDispatcher>();
+        services.AddSingleton<CloneNotifier>();
+        services.AddSingleton<TransitionExecutor>();
+        services.AddSingleton<PlanQuery>().AddSingleton<StoreHistory>();
+        services.AddSingleton<Planner>(Scheduling.Scheduler.Plan).AddSingleton<LeaderPlanner>();
+        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<MajorityRule>()
+            .AddSingleton<StartFollowsRule>().AddSingleton<HostAddressRule>();
+        services.AddSingleton(provider => GateOf(provider.GetRequiredService<ClusterTracker>(), time));
+        services.AddSingleton<AgentCaller>();
+        services.AddSingleton<ResourceAgentMetadata>();
+        services.AddSingleton<DriverGracePeriod>().AddSingleton<UnansweredActionPolicy>();
+        services.AddSingleton<ResourceLocks>().AddSingleton<ResourceRunner>().AddSingleton<MonitorRunner>();
+        services.AddSingleton<AgentCommandRunner>();
+        services.AddSingleton<LocalNode>();
+        services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>();
+        services.AddSingleton<RemoteAgentLookup>();
+        services.AddSingleton<AgentTraitsLookup>();
+        services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
+        services.AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>().AddSingleton<ResourceRequests>();
+        services.AddSingleton<WaitingHosts>()
+            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<WaitingHosts>());
+        services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>();
+        AddHosted<StatusFeed>(services);
+        services.AddSingleton<ConsoleFiles>();
+        services.AddSingleton<CoreMetrics>();
+        services.AddSingleton<ScrapedStatus>();
+        services.AddSingleton<MetricsPage>();
+        services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>()
+            .AddSingleton<AlertReceivers>();
+        AddHosted<ProblemLog>(services);
+        services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));
+        services.AddSingleton<IDriverSockets>(new DriverDirectory(options.DriverDirectory, time));
+        AddHosted<DriverRegistry>(services);
+        AddHosted<ClusterTracker>(services);
+        AddHistory(services);
+        AddHosted<EventRecorder>(services);
+        services.AddSingleton<EventTrimmer>();
+        AddHosted<LocalResources>(services);
+        AddHosted<AttributeWriter>(services);
+        services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, "self-fencing"), time));
+        services.AddSingleton<Func<IWatchdogDevice>>(() => LinuxWatchdog.Open(
+            options.Watchdog, options.WatchdogTimeout));
+        AddHosted<HeartbeatConfigurator>(services);
+        AddHosted<GracefulLeave>(services);
+        services.AddSingleton<PendingLeave>();
+        AddHosted<LeaveRequests>(services);
+        AddHosted<LeadershipTransferGuard>(services);
+        AddHosted<LeaderHousekeeping>(services);
+        AddHosted<GrantRenewer>(services);
+        AddArbitration(services);
+        AddReportSources(services);
+        AddHosted<RecurringMonitors>(services);
+        services.AddSingleton<AsyncMonitorTrigger>();
+        AddHosted<FailureCleaner>(services);
+        services.AddSingleton<ReprobeOnDriverStart>();
+        AddHosted<FileReconciler>(services);
+        AddHosted<QuorumGuard>(services);
+        AddHosted<StorageFencedGuard>(services);
+        AddHosted<FenceDeviceMonitor>(services);
+        AddHosted<LeaderController>(services);
+        services.AddSingleton<GroupStore>().AddSingleton<GroupMembers>();
+        AddHosted<GroupMemberEvictor>(services);
+        AddDriverCare(services, options);
+        // These stop first to last from here: the report must be able to say that the watchdog is gone.
+        AddHosted<NodeReporter>(services);
+        AddHosted<WatchdogFeeder>(services);
+    }
+
+    /// <summary>Makes what has no loop of its own, and only listens to others.</summary>
+    public static void Listen(IServiceProvider services)
+    {
+        services.GetRequiredService<AsyncMonitorTrigger>().Listen();
+        services.GetRequiredService<ReprobeOnDriverStart>().Listen();
+        services.GetRequiredService<DriverEventReporter>().Listen();
+    }
+
+    private static void AddArbitration(IServiceCollection services)
+    {
+        services.AddSingleton<ArbiterClient>();
+        AddHosted<ArbiterLease>(services);
+        services.AddSingleton<ILeaseHolder>(provider => provider.GetRequiredService<ArbiterLease>());
+        AddHosted<ArbiterMonitor>(services);
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<ArbiterMonitor>());
+        AddHosted<ArbiterController>(services);
+    }
+
+    private static void AddHistory(IServiceCollection services)
+    {
+        services.AddSingleton<HistoryMetrics>();
+        services.AddSingleton<OperationRecorder>();
+        services.AddSingleton<PlanHistory>();
+        services.AddSingleton<HistorySources>();
+        AddHosted<HistoryRecorder>(services);
+        services.AddSingleton<IHistory>(provider => provider.GetRequiredService<HistoryRecorder>());
+    }
+
+    private static ActionThrottle GateOf(ClusterTracker tracker, TimeProvider time)
+    {
+        var pressure = new HostPressure(time);
+        return new ActionThrottle(
+            () => ActionBudget.Of(
+                Environment.ProcessorCount, pressure.Processors, tracker.Current.Cluster.NodeActionLimit),
+            time);
+    }
+
+    private static void AddDriverCare(IServiceCollection services, CoreOptions options)
+    {
+        services.AddSingleton<DriverMetrics>();
+        services.AddSingleton(provider => new ControlGroups(provider.GetRequiredService<ILogger<ControlGroups>>()));
+        services.AddSingleton<DriverLauncher>();
+        services.AddSingleton<DriverMetricsReader>();
+        services.AddSingleton<DriverDetails>();
+        services.AddSingleton<NodeAgentCatalogue>();
+        services.AddSingleton<SwapTargets>();
+        services.AddSingleton<NodeForwarder>();
+        services.AddSingleton<CoreUpgrade>();
+        services.AddSingleton<IResourceInventory, ResourceInventory>();
+        services.AddSingleton<IHeartbeatHandover>(provider => provider.GetRequiredService<HeartbeatConfigurator>());
+        services.AddSingleton(new SwapPolicy(options.SwapsDriversByItself));
+        services.AddSingleton<DriverSwapper>();
+        services.AddSingleton<SupervisedDriverFactory>();
+        services.AddSingleton(new SupervisorOptions(options.DriverManifests, SupervisorOptions.LookIntervalDefault));
+        services.AddSingleton<DriverEventReporter>();
+        AddHosted<DriverSupervisor>(services);
+        AddHosted<IdleDrivers>(services);
+    }
+
+    /// <summary>What puts its part into this node's report.</summary>
+    private static void AddReportSources(IServiceCollection services)
+    {
+        services.AddSingleton<IReportSource, DriverReports>();
+        services.AddSingleton<PlanFaults>()
+            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<PlanFaults>());
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<HeartbeatConfigurator>());
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<GracefulLeave>());
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<WatchdogFeeder>());
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<UnfencedDevices>());
+        services.AddSingleton<LocalFiles>()
+            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<LocalFiles>());
+        AddHosted<CoreHealthMonitor>(services);
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<CoreHealthMonitor>());
+        AddHosted<HostHealthMonitor>(services);
+        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<HostHealthMonitor>());
+    }
+
+    public static void AddHosted<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T>(
+        IServiceCollection services, Func<IServiceProvider, T>? create = null)
+        where T : class, IHostedService
+    {
+        if (create is null)
+        {
+            services.AddSingleton<T>();
+        }
+        else
+        {
+            services.AddSingleton(create);
+        }
+
+        services.AddHostedService(provider => provider.GetRequiredService<T>());
+    }
+}

@@ -1,0 +1,87 @@
+using System.CommandLine;
+using Microkernel.Core.Configuration;
+using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.State;
+using Microkernel.Store.Backups;
+
+namespace Microkernel.Core.Hosting;
+
+/// <summary>
+/// <c>microkerneld restore</c>: makes this node's data directory from a backup. The daemon must not run.
+/// </summary>
+internal static class RestoreCommand
+{
+    /// <summary>Creates the command.</summary>
+    /// <param name="load">Reads the daemon's settings from the command line, as for running it.</param>
+    public static Command Create(Func<ParseResult, CoreOptions> load)
+    {
+        var file = new Argument<string>("FILE") { Description = "The backup: what mkctl backup wrote." };
+        var token = new Option<string?>("--token")
+        {
+            Description = "What distinguishes the new cluster from the old one, the same on each node. "
+                + "Default: from the backup's checksum; needed when the same backup is restored again.",
+        };
+        var members = new Option<string[]>("--member")
+        {
+            Description = "A member of the new cluster, as in initial-cluster; once for each, the same on each node. "
+                + "Default: those of the backup where nodes have joined or were removed, else initial-cluster.",
+        };
+        var command = new Command(
+            "restore", "Begin a new cluster with what a backup holds: on each node, then start the daemons.")
+        {
+            file, token, members,
+        };
+        command.SetAction(parsed => Run(
+            () => load(parsed), parsed.GetRequiredValue(file), parsed.GetValue(token), parsed.GetValue(members) ?? []));
+        return command;
+    }
+
+    private static int Run(Func<CoreOptions> load, string file, string? token, string[] given)
+    {
+        try
+        {
+            var options = load();
+            if (options.InitialCluster.Count == 0)
+            {
+                throw new CoreOptionsException("this host has not joined yet: give --node and --initial-cluster");
+            }
+
+            var backup = BackupFile.Check(file);
+            var stored = backup.Read(StateKeys.MemberList, RestoredMembers.Nodes);
+            if (RestoredMembers.Of(options, [.. given.Select(ClusterMember.Parse)], stored) is { } members)
+            {
+                options.InitialCluster = RestoredMembers.Renewed(members);
+                token ??= RestoredMembers.Token(backup.Sha256, options.InitialCluster);
+            }
+
+            options.InitialCluster = RestoredMembers.Renewed(options.InitialCluster);
+            Directory.CreateDirectory(options.DataDirectory);
+            var raft = RaftOptionsFactory.Options(options);
+            raft.ClusterId = options.Cluster;
+            var used = StoreRestore.Write(backup, raft, options.DataDirectory, token, TimeProvider.System);
+            if (options.BootTokenFile.Length > 0 || File.Exists(MemberFile.PathIn(options.DataDirectory)))
+            {
+                MemberFile.Write(
+                    options.DataDirectory, options.Node, options.InitialCluster.Select(member => $"{member}"), used);
+            }
+
+            Console.WriteLine(
+                $"{options.DataDirectory}: node {options.Node} of the new cluster {options.Cluster}#{used}, "
+                + $"revision {backup.Revision}, {backup.Keys} keys.");
+            Console.WriteLine(
+                $"Its members: {string.Join(", ", options.InitialCluster.Select(member => member.Name))}.");
+            return 0;
+        }
+        catch (CoreOptionsException e)
+        {
+            Console.Error.WriteLine($"microkerneld: {e.Message}");
+            return 2;
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException
+            or ArgumentException or FormatException)
+        {
+            Console.Error.WriteLine($"microkerneld: nothing was restored: {e.Message}");
+            return 1;
+        }
+    }
+}

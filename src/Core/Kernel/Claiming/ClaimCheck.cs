@@ -1,0 +1,183 @@
+using Etcdserverpb;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Agents;
+using Microkernel.Node.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Kernel.Claiming;
+
+/// <summary>Why an action must not begin.</summary>
+/// <param name="By">The record that is in the way.</param>
+/// <param name="Reason">For people.</param>
+internal sealed record Refusal(ResourceOnNode By, string Reason);
+
+/// <summary>
+/// Decides from the <see cref="Claims"/> whether an action may begin, whatever was planned. The transaction that
+/// records its beginning has the <see cref="Conditions"/>, so of two actions that exclude each other only one begins.
+/// Pure.
+/// </summary>
+internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteRequest action)
+{
+    private readonly ResourceOnNode _at = new(node, action.Resource);
+    private readonly ResourceOnNode _peer = new(action.Peer, action.Resource);
+    private readonly string _resource = InstanceNames.ResourceOf(action.Resource);
+
+    /// <summary>What must still be as in the snapshot when the beginning is recorded.</summary>
+    public IEnumerable<Compare> Conditions =>
+    [
+        StateWriter.NotAfter(StateKeys.ObjectsGuard, snapshot.Revision),
+        StateWriter.NotAfter(StateKeys.Member(node), snapshot.Revision),
+        .. Nodes.Where(other => Limit is not null || other == Own.ExpectedFrom).Select(Unchanged),
+    ];
+
+    /// <summary>
+    /// The records on nodes in maintenance that decide it. A person may have changed those at any time.
+    /// </summary>
+    public IEnumerable<ResourceOnNode> ToProbeFirst => action.Order is Order.Start or Order.Promote && Limit is not null
+        ? Nodes.Where(other => snapshot.HasOwnMaintenance(other) && IsOnline(other)).SelectMany(RivalsOn)
+            .Where(rival => Claims.IsLookedFor(snapshot, rival))
+        : [];
+
+    private ResourceRecord Own => RecordOf(_at);
+
+    private IEnumerable<string> Nodes =>
+        snapshot.OfKind(Kind.Node).Select(found => found.Name()).Union(snapshot.Members.Keys);
+
+    private bool Activates =>
+        action.Order is Order.Start or Order.Promote or Order.Expect or Order.MigrateTo or Order.MigrateFrom;
+
+    /// <summary>How many may have what the action claims; null where any number may, or it claims nothing.</summary>
+    private long? Limit => snapshot.CloneOf(_resource) switch
+    {
+        _ when !Activates => null,
+        var clone when action.Order == Order.Promote =>
+            clone?.Promotable is not { } roles ? 0 : roles.HasMax ? roles.Max : 1,
+        { GloballyUnique: false } clone => clone.HasMax && clone.Max < snapshot.HostCount ? clone.Max : null,
+        _ => 1,
+    };
+
+    /// <summary>Returns why the action must not begin; null where it may.</summary>
+    public Refusal? Judge() => AgainstRelease() ?? AgainstAction() ?? AgainstClaim() ?? AgainstPredecessor();
+
+    /// <summary>What is known of the other nodes holds only for a start with the definition of this snapshot.</summary>
+    public Refusal? AgainstDefinition(ResourceRecord begun) => action.Order == Order.Start
+        && (snapshot.Find(Kind.Resource, _resource) is not { } declared
+            || snapshot.FingerprintOf(declared) != Fingerprints.Of(begun.Digest, begun.Files))
+        ? new Refusal(_at, "its definition has just changed")
+        : null;
+
+    /// <summary>What is on its way to this node may arrive after an agent here has found nothing.</summary>
+    private Refusal? AgainstRelease()
+    {
+        var source = _at with { Node = Own.ExpectedFrom };
+        return RecordOf(source).Unfinished?.Order == PendingOrder.MigrateTo && Claims.IsHeld(snapshot, source)
+            ? new Refusal(source, $"its migration from {source.Node} has not ended")
+            : null;
+    }
+
+    /// <summary>An action that does not fit the records would overwrite a claim, or the definition in it.</summary>
+    private Refusal? AgainstAction()
+    {
+        var reason = action.Order switch
+        {
+            Order.Probe => null,
+            _ when !snapshot.IsManagedOn(action.Resource, node) => "it is not managed there",
+            _ when Activates && !IsOnline(node) => $"{node} is not online",
+            _ when Activates && !IsDeclared() => "it is not declared to run there",
+            Order.Start or Order.Expect when Claims.IsHeld(snapshot, _at) && !IsExpectedOnly(Own, action.Peer) =>
+                "it may be active there already",
+            Order.Expect when !Claims.IsHeld(snapshot, _peer) || RecordOf(_peer).MigratedTo.Length > 0 =>
+                $"it is not active on {action.Peer}",
+            Order.MigrateTo when !IsExpectedOnly(RecordOf(_peer), node) || !IsOnline(action.Peer) =>
+                $"{action.Peer} does not expect it",
+            Order.MigrateFrom when RecordOf(_peer).MigratedTo != node => $"{action.Peer} has not sent it",
+            Order.Promote or Order.MigrateTo when !Claims.IsHeld(snapshot, _at) => "it is not active there",
+            Order.Reload when !Reloads.IsDue(snapshot, _at, Own) => "its change cannot be reloaded",
+            _ => null,
+        };
+        return reason is null ? null : new Refusal(_at, reason);
+    }
+
+    private Refusal? AgainstClaim()
+    {
+        if (Limit is not { } limit)
+        {
+            return null;
+        }
+        var needsFencing =
+            snapshot.DeclarationOf(_resource)?.Resource.Requires is not (V1.Requires.Quorum or V1.Requires.Nothing);
+        var isMigration = action.Order is not (Order.Start or Order.Promote);
+        var rivals = Nodes.Where(other => needsFencing || IsOnline(other)).SelectMany(RivalsOn)
+            .Where(rival => rival != _at && !(isMigration && rival == _peer))
+            .Select(Against).OfType<Refusal>().ToList();
+        return rivals.Count < limit ? null : rivals.FirstOrDefault(new Refusal(_at, "its clone allows none"));
+    }
+
+    /// <summary>A deleted resource that has yet to stop can be the same service under another name.</summary>
+    private Refusal? AgainstPredecessor()
+    {
+        if (action.Order != Order.Start || snapshot.Find(Kind.Resource, _resource) is not { } own)
+        {
+            return null;
+        }
+        return (
+            from deleted in snapshot.Deleted
+            where deleted.Resource is not null && (UsesOf(deleted).Intersect(UsesOf(own)).Any()
+                || (own.Resource.Parameters.Count > 0 && snapshot.DigestOf(deleted) == snapshot.DigestOf(own)))
+            from at in snapshot.Resources.Notable.Select(pair => pair.Key)
+            where InstanceNames.ResourceOf(at.Resource) == deleted.Name() && Claims.IsHeld(snapshot, at)
+            select new Refusal(at, $"the deleted {at.Resource} is the same service, and may be active on {at.Node}"))
+            .FirstOrDefault();
+
+        IEnumerable<(string, string)> UsesOf(V1.Object resource) =>
+            ExclusiveUses.Of(resource, snapshot.Agents).Select(use => (use.Kind, use.Name));
+    }
+
+    private Refusal? Against(ResourceOnNode rival)
+    {
+        var record = RecordOf(rival);
+        var isRole = action.Order == Order.Promote;
+        if (Claims.IsHeld(snapshot, rival) && (!isRole || Claims.IncludesRole(record)
+            || record.State == RecordedState.Unspecified || !Claims.IsCurrent(snapshot, rival, record)))
+        {
+            return new Refusal(rival, $"{rival.Resource} may be {(isRole ? "promoted" : "active")} on {rival.Node}");
+        }
+
+        // A migration makes no further copy.
+        return action.Order is Order.Start or Order.Promote && Claims.IsUnknown(snapshot, rival)
+            ? new Refusal(rival, $"the state of {rival.Resource} on {rival.Node} is unknown")
+            : null;
+    }
+
+    /// <summary>
+    /// The instances that count against this one: itself, for a role all of its clone, and what was started before the
+    /// resource became a globally unique clone or ceased to be one.
+    /// </summary>
+    private IEnumerable<ResourceOnNode> RivalsOn(string other)
+    {
+        var isRole = action.Order == Order.Promote;
+        var declared = isRole ? snapshot.InstancesOf(_resource) : [action.Resource];
+        var claimed = snapshot.Resources.NotableOn(other).Select(pair => pair.Key).Where(rival =>
+            InstanceNames.ResourceOf(rival.Resource) == _resource && Claims.IsHeld(snapshot, rival)
+            && (isRole || rival.Resource == _resource || action.Resource == _resource));
+        return declared.Select(instance => new ResourceOnNode(other, instance)).Union(claimed);
+    }
+
+    private Compare Unchanged(string other) => action.Order == Order.Promote && action.Resource != _resource
+        ? StateWriter.NoneAfter(KeyOf(other, _resource) + ":", snapshot.Revision)
+        : StateWriter.NotAfter(KeyOf(other, action.Resource), snapshot.Revision);
+
+    private string KeyOf(string other, string instance) =>
+        StateKeys.Resource(other, snapshot.Renamed.InstanceNameOf(instance));
+
+    private ResourceRecord RecordOf(ResourceOnNode at) => snapshot.Resources.GetValueOrDefault(at) ?? new();
+
+    private bool IsOnline(string other) => snapshot.Members.GetValueOrDefault(other)?.State == MemberState.Online;
+
+    private bool IsDeclared() => snapshot.Find(Kind.Node, node) is { Node.Role: not V1.NodeRole.Witness }
+        && snapshot.InstancesOf(_resource).Contains(action.Resource);
+
+    private static bool IsExpectedOnly(ResourceRecord record, string source) =>
+        source.Length > 0 && record.ExpectedFrom == source && record.Unfinished is null;
+}

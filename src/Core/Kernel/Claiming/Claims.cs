@@ -1,0 +1,114 @@
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Kernel.Claiming;
+
+/// <summary>
+/// A claim says that an instance may be active on a node, in one boot of it. It is part of the node's record of the
+/// instance, so it is written in the same transaction, and the records of earlier versions are claims too. Nothing that
+/// is declared releases one (ADR 0043). Pure.
+/// </summary>
+internal static class Claims
+{
+    /// <summary>Whether a record makes a claim, provided that its boot has not ended.</summary>
+    public static bool IsMade(ResourceRecord record) =>
+        ActiveState.IsPossible(record) || record.Kept != KeptClaim.Unspecified;
+
+    /// <summary>Whether the claim of a record includes the promoted role.</summary>
+    public static bool IncludesRole(ResourceRecord record) => record.Promoted || record.Kept == KeptClaim.Promoted;
+
+    /// <summary>Whether a node holds a claim now.</summary>
+    public static bool IsHeld(ClusterSnapshot snapshot, ResourceOnNode at)
+    {
+        var report = snapshot.Reports.GetValueOrDefault(at.Node);
+        if (snapshot.Resources.GetValueOrDefault(at) is not { } record || !IsMade(record)
+            || StaleRecordFilter.IsOfOtherBoot(record, report?.BootId ?? ""))
+        {
+            return false;
+        }
+
+        // A node is also offline when it is silent and declared a witness, which proves nothing.
+        return snapshot.Members.GetValueOrDefault(at.Node) is not { State: MemberState.Offline } member
+            || (member.Proof is null && report is not { Left: true } && ActiveState.IsPossible(record));
+    }
+
+    /// <summary>
+    /// What stays claimed after a probe or a monitor outside of management, whatever it saw: a person may be in the
+    /// middle of a restart.
+    /// </summary>
+    public static KeptClaim Kept(ResourceRecord before, ResourceRecord seen, string bootId) =>
+        before.Agent.Length == 0 || StaleRecordFilter.IsOfOtherBoot(before, bootId) ? KeptClaim.Unspecified
+        : IncludesRole(before) && !seen.Promoted ? KeptClaim.Promoted
+        : IsMade(before) && seen.State == RecordedState.Stopped ? KeptClaim.Active
+        : KeptClaim.Unspecified;
+
+    /// <summary>
+    /// Whether a record describes the present. It is knowledge about one run of one core, about one definition with its
+    /// Files, and about unbroken management.
+    /// </summary>
+    public static bool IsCurrent(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record)
+    {
+        var member = snapshot.Members.GetValueOrDefault(at.Node);
+        if (record.Incarnation != member?.Incarnation || Refreshes.IsDue(snapshot, at, record))
+        {
+            return false;
+        }
+        if (record is not { Pending: PendingOrder.Unspecified, ExpectedFrom: "" } || !KeepsClaims(snapshot, at.Node))
+        {
+            return true;
+        }
+        if (record.Kept != KeptClaim.Unspecified)
+        {
+            return !snapshot.IsManagedOn(at.Resource, at.Node);
+        }
+        if (record.State != RecordedState.Stopped
+            || snapshot.Find(Kind.Resource, InstanceNames.ResourceOf(at.Resource)) is not { } declared)
+        {
+            return true;
+        }
+
+        // A node in maintenance is probed before each start elsewhere, which takes a node that answers.
+        return (record.StoppedAs == 0 || record.StoppedAs == snapshot.FingerprintOf(declared))
+            && (member.State == MemberState.Online || !snapshot.HasOwnMaintenance(at.Node));
+    }
+
+    /// <summary>Whether an instance may be active on a node without a record that says so.</summary>
+    public static bool IsUnknown(ClusterSnapshot snapshot, ResourceOnNode at)
+    {
+        // A leader of an earlier version would not order the probe.
+        if (!IsLookedFor(snapshot, at) || !KeepsClaims(snapshot, snapshot.Leader?.Node ?? ""))
+        {
+            return false;
+        }
+        var member = snapshot.Members.GetValueOrDefault(at.Node);
+        return member?.State switch
+        {
+            MemberState.Offline => false,
+            null or MemberState.Unspecified =>
+                snapshot.Cluster is { FencingEnabled: true, StartupFencing: true } || StoreHistory.IsUnmet(member),
+            _ => snapshot.Resources.GetValueOrDefault(at) is not { } record || !IsCurrent(snapshot, at, record),
+        };
+    }
+
+    /// <summary>Whether the configuration has a node probed for an instance that it has no claim on.</summary>
+    public static bool IsLookedFor(ClusterSnapshot snapshot, ResourceOnNode at) =>
+        snapshot.Find(Kind.Node, at.Node) is { Node.Role: not V1.NodeRole.Witness }
+        && !snapshot.NotProbedOn(at.Node).Contains(InstanceNames.ResourceOf(at.Resource));
+
+    /// <summary>The instances that keep a node from counting as empty.</summary>
+    public static IEnumerable<string> On(ClusterSnapshot snapshot, string node) =>
+        snapshot.Resources.NotableOn(node).Where(pair => IsHeld(snapshot, pair.Key)).Select(pair => pair.Key.Resource)
+            .Union(UnknownOn(snapshot, node));
+
+    /// <summary>The instances that a node has to be probed for; none where it has never had a core.</summary>
+    public static IEnumerable<string> UnknownOn(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node) is { Incarnation.Length: > 0 }
+            ? snapshot.OfKind(Kind.Resource).SelectMany(resource => snapshot.InstancesOf(resource.Name()))
+                .Where(instance => IsUnknown(snapshot, new ResourceOnNode(node, instance)))
+            : [];
+
+    private static bool KeepsClaims(ClusterSnapshot snapshot, string node) =>
+        snapshot.Reports.GetValueOrDefault(node) is not { KeepsClaims: false };
+}

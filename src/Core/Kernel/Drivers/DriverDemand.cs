@@ -1,0 +1,34 @@
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Kernel.Drivers;
+
+/// <summary>
+/// Says which drivers a node needs. It goes by what is declared, wherever that runs: no probe, failover or fencing
+/// waits for a driver to start. Pure.
+/// </summary>
+internal static class DriverDemand
+{
+    public static bool IsNeeded(HandshakeResponse driver, ClusterSnapshot snapshot, string node) =>
+        driver.Capabilities.Any(capability => capability switch
+        {
+            Capability.Resources => AgentsOn(snapshot, node).Any(
+                agent => driver.AgentClasses.Contains(agent.Split(':')[0])),
+            Capability.Fencing => snapshot.OfKind(Kind.FenceDevice).Any(
+                device => !BuiltInDevices.Has(device.FenceDevice.Agent)),
+            Capability.Arbiter => snapshot.OfKind(Kind.FenceDevice).Any(
+                device => device.FenceDevice.Agent == BuiltInDevices.Arbiter),
+            Capability.Files => snapshot.OfKind(Kind.File).Any(),
+            Capability.Notify => snapshot.OfKind(Kind.Alert).Any(),
+            _ => true,
+        });
+
+    /// <summary>What was deleted has yet to be stopped.</summary>
+    private static IEnumerable<string> AgentsOn(ClusterSnapshot snapshot, string node) =>
+        snapshot.OfKind(Kind.Resource).Select(resource => resource.Resource.Agent).Concat(
+            snapshot.Resources.NotableOn(node).Where(record => record.Value.State != RecordedState.Stopped)
+                .Select(record => record.Value.Agent));
+}

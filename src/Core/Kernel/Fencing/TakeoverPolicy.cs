@@ -1,0 +1,137 @@
+using Microkernel.Consensus;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Fencing;
+
+/// <summary>What a node knows when it decides whether to take over.</summary>
+/// <param name="Status">What consensus says.</param>
+/// <param name="Snapshot">The store, as both last had it.</param>
+/// <param name="Self">This node.</param>
+/// <param name="Other">The other of the two.</param>
+/// <param name="Peer">What the rings say of the other; null when nothing.</param>
+/// <param name="Listening">How long this node's heartbeat driver has listened; null when it does not.</param>
+/// <param name="SinceAnswer">How long ago the other's core last answered; null when it never has.</param>
+/// <param name="Apart">How long the two cores have not worked together; zero while they do.</param>
+internal sealed record TakeoverInput(
+    RaftStatus Status, ClusterSnapshot Snapshot, string Self, string Other, PeerChange? Peer, TimeSpan? Listening,
+    TimeSpan? SinceAnswer, TimeSpan Apart)
+{
+    /// <summary>Where this node stands with the arbiter.</summary>
+    public TwoNodeState Standing { get; init; }
+
+    /// <summary>Why it did not get the arbiter's lease; empty where it has not been refused.</summary>
+    public string LeaseRefusal { get; init; } = "";
+
+    /// <summary>Whether it holds the lease, and the other knows that it needs it.</summary>
+    public bool MayOutlastWatchdog => Standing == TwoNodeState.HoldsLease && Snapshot.Arbiter.Use == ArbiterUse.InUse;
+}
+
+/// <summary>
+/// Decides whether one of two voters may fence the other in order to continue alone, by the rules that a leader
+/// follows. Pure. It is the only case in which a node fences without being a leader that a quorum elected.
+/// </summary>
+internal static class TakeoverPolicy
+{
+    /// <summary>
+    /// The other of two members without which this one has no quorum: a voter, or for a sole voter the member that it
+    /// waits for. Null where more vote, or nobody is needed.
+    /// </summary>
+    public static ulong? Other(RaftStatus status)
+    {
+        var voters = status.Voters.Union(status.OutgoingVoters).Where(id => id != status.Id).ToList();
+        return voters.Count == 1 ? voters[0]
+            : voters.Count == 0 && status.IsWaitingForOthers ? status.EligibleLearners.First()
+            : null;
+    }
+
+    /// <summary>
+    /// Whether this member has all that the two committed, so that nothing is lost if it continues alone.
+    /// </summary>
+    public static bool HasAll(RaftStatus status) => status.MayTakeOver && IsInEveryMajority(status);
+
+    /// <summary>Says why this node cannot take over even when an operator asks for it; null when it can.</summary>
+    public static string? Obstacle(TakeoverInput input)
+    {
+        var status = input.Status;
+        if (status.IsWaitingForOthers)
+        {
+            return $"it was off, and {input.Other} may have been recovered meanwhile";
+        }
+
+        if (!status.MayTakeOver && !input.MayOutlastWatchdog)
+        {
+            return LeaseRefusal(input)
+                ?? $"it has not met {input.Other} since it started, which may have continued alone";
+        }
+
+        if (!IsInEveryMajority(status))
+        {
+            return $"it has no vote, and {input.Other} may have continued alone";
+        }
+
+        if (status.IsDiskStalled)
+        {
+            return "its own disk does not answer";
+        }
+
+        return status.Members.FirstOrDefault(member => member.IsWitness
+            && status.Voters.Contains(member.Id)) is { } witness
+            ? $"{witness.Name} is a witness, which neither fences nor is fenced"
+            : null;
+    }
+
+    /// <summary>
+    /// Says why this node does not take over by itself, though the other may be lost; null when it does.
+    /// </summary>
+    public static string? Objection(TakeoverInput input) => Obstacle(input) ?? Restraint(input) ??
+        (input.Status.MayTakeOver && input.Snapshot.Find(Object.SpecOneofCase.Node, input.Self) is { Node.Leave: true }
+            ? "it is being shut down itself"
+            : !input.Status.MayTakeOver && input.Snapshot.Cluster.WaitForAll
+                ? "after a start it waits for all nodes (waitForAll)"
+            : input.Standing == TwoNodeState.NeedsLease ? LeaseRefusal(input) ?? "it asks the arbiter for its lease"
+            : null);
+
+    /// <summary>Says what an operator has done so that no node continues alone by itself; null where nothing.</summary>
+    public static string? Restraint(TakeoverInput input) =>
+        !input.Snapshot.Cluster.FencingEnabled ? "fencing is switched off"
+            : FencingHold.HoldsFencing(input.Snapshot, input.Other) ? "maintenance holds the fencing back"
+            : null;
+
+    /// <summary>Says why the other is lost; null while it is not.</summary>
+    public static string? Loss(TakeoverInput input)
+    {
+        var cluster = input.Snapshot.Cluster;
+        if (!input.Status.HasQuorum && IsSilent(input) && !(input.SinceAnswer < cluster.HeartbeatTimeout))
+        {
+            return "it is lost, and with it the quorum of two";
+        }
+
+        // Two cores that live count the same time, and would power each other off.
+        var mayShootBack = input.Standing != TwoNodeState.HoldsLease
+            && input.Peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });
+        var yields = mayShootBack && PriorityFencing.Yields(input.Snapshot, input.Self, input.Other);
+        return input.Apart >= cluster.CoreTimeout * (yields ? 1.5 : 1)
+            ? $"its core has not worked with this one for {input.Apart.TotalSeconds:F0} s"
+            : null;
+    }
+
+    private static bool IsInEveryMajority(RaftStatus status) =>
+        status.Voters.Contains(status.Id)
+        && (status.OutgoingVoters.Count == 0 || status.OutgoingVoters.Contains(status.Id));
+
+    private static string? LeaseRefusal(TakeoverInput input) =>
+        input is { Standing: TwoNodeState.NeedsLease, LeaseRefusal.Length: > 0 } ? input.LeaseRefusal : null;
+
+    /// <summary>A driver that just began to listen has heard nobody yet.</summary>
+    private static bool IsSilent(TakeoverInput input) => input.Listening is { } listening && input.Peer?.State switch
+    {
+        PeerState.Silent => true,
+        PeerState.Heard or PeerState.Left => false,
+        _ => listening >= input.Snapshot.Cluster.HeartbeatTimeout * 2,
+    };
+}

@@ -1,0 +1,313 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Consensus;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.HostHealth;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Throttling;
+using FenceProof = Microkernel.Raft.V1.FenceProof;
+using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
+using RecoverResponse = Microkernel.V1.RecoverResponse;
+
+namespace Microkernel.Kernel.Fencing;
+
+/// <summary>
+/// Lets one of two voters continue alone: when the other is lost, and with it the quorum, a fence device has to verify
+/// it off, or an arbiter has to show that its watchdog has fired; only then does this node become the only voter.
+/// Silence is no proof.
+/// </summary>
+internal sealed partial class TwoNodeTakeover(
+    IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers,
+    ClusterTracker tracker,
+    CoreHealthMonitor cores, FencingCoordinator fencing, ArbiterLease lease, ArbitratedTakeover arbitrated,
+    EventRecorder events, TimeProvider time,
+    ILogger<TwoNodeTakeover> logger)
+    : BackgroundService
+{
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>With a quorum, all that is looked for is a core that has not worked for long.</summary>
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
+
+    private long _apartTicks;
+    private volatile Failure? _failure;
+
+    /// <summary>
+    /// The other of two nodes while this one has no quorum without it, and why it does not continue alone.
+    /// </summary>
+    public (string Other, string Reason)? Waiting =>
+        Look() is not { Status.HasQuorum: false } input ? null
+        : input.Status.IsWaitingForOthers && _failure is { } unresumed ? (input.Other, unresumed.Problem)
+        : TakeoverPolicy.Objection(input) is { } objection ? (input.Other, objection)
+        : input.MayOutlastWatchdog && arbitrated.TimeLeft is { Ticks: > 0 } left
+            ? (input.Other,
+                $"it holds the arbiter's lease, and waits {Math.Ceiling(left.TotalSeconds)} s more for the watchdog of {input.Other}")
+        : _failure is { } failure ? (input.Other, $"fencing failed: {failure.Problem}")
+        : null;
+
+    /// <summary>Whether this node only waits for the other's watchdog, so that nobody has anything to do.</summary>
+    public bool ContinuesByItself =>
+        Look() is { MayOutlastWatchdog: true } input && TakeoverPolicy.Objection(input) is null;
+
+    /// <summary>
+    /// Whether the quorum is lost with a node, and this one could continue without it and lose nothing.
+    /// </summary>
+    public bool CanContinueWithout(string node) =>
+        Look() is { Status.HasQuorum: false } input && input.Other == node && TakeoverPolicy.Obstacle(input) is null;
+
+    /// <summary>Fences the other of two because it is asked for, unless there is a quorum that can do so.</summary>
+    /// <exception cref="RpcException">ABORTED: it was not verified off.</exception>
+    public async Task FenceAsync(string node, string reason, CancellationToken ct)
+    {
+        while (CanContinueWithout(node)
+            && (fencing.IsBeingFenced(node) || lease is { Standing: TwoNodeState.NeedsLease, Refusal: "" }))
+        {
+            await Task.Delay(LookInterval, time, ct);
+        }
+
+        if (!CanContinueWithout(node))
+        {
+            return;
+        }
+
+        if (lease is { Standing: TwoNodeState.NeedsLease, Refusal: var refusal })
+        {
+            throw new RpcException(new Status(StatusCode.Aborted, $"{self.Node} may not fence {node}: {refusal}"));
+        }
+
+        // Once the node is off, this one must continue, whether or not the caller still waits.
+        var problem = await TryAsync(node, reason, () => CanContinueWithout(node), CancellationToken.None);
+        if (problem is not null && !raft.Status.HasQuorum)
+        {
+            throw new RpcException(new Status(StatusCode.Aborted, $"{node} could not be verified off: {problem}"));
+        }
+    }
+
+    /// <summary>Goes on alone because an operator confirms that the other of two is off.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: it cannot be done, or need not be. UNAVAILABLE: it was begun
+    /// and not finished in time.</exception>
+    public async Task<RecoverResponse> RecoverAsync()
+    {
+        static RpcException Refusal(string why) => new(new Status(StatusCode.FailedPrecondition, why));
+        if (raft.Status.HasQuorum)
+        {
+            throw Refusal("there is a quorum: nothing is to be recovered");
+        }
+
+        var input = Look()
+            ?? throw Refusal($"{raft.Status.Voters.Count} nodes vote: only one of exactly two can continue alone");
+        var node = input.Other;
+        if (input.Peer?.State == Microkernel.Driver.V1.PeerState.Heard)
+        {
+            throw Refusal($"heartbeats of {node} arrive: it is not off");
+        }
+
+        var response = new RecoverResponse
+        {
+            OffNode = node,
+            Revision = input.Snapshot.Revision,
+            MayDropChanges = !TakeoverPolicy.HasAll(input.Status),
+        };
+        await arbitrated.NoteRecoveryAsync(node);
+        try
+        {
+            await fencing.ConfirmToTakeOverAsync(
+                node,
+                () => TakeOverAsync(node, FenceProofKind.OperatorConfirmed, "an operator", CancellationToken.None));
+        }
+        catch (InvalidMembershipChangeException e)
+        {
+            throw Refusal(e.Message);
+        }
+        catch (ProposalException e)
+        {
+            throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
+        }
+        events.Record(MembershipEvents.Recovered(self.Node, node, response.Revision, response.MayDropChanges));
+        return response;
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var changed = new Signal();
+        quorum.Changed += changed.Set;
+        peers.Changed += () =>
+        {
+            if (!quorum.HasQuorum)
+            {
+                changed.Set();
+            }
+        };
+        var apart = new PauseAwareStopwatch(time, IdleInterval);
+        var (wasReady, hadQuorum) = (false, false);
+        try
+        {
+            for (var wait = LookInterval; ; await changed.WaitAsync(wait, time, stoppingToken))
+            {
+                var status = raft.Status;
+                var isPair = TakeoverPolicy.Other(status) is not null;
+                wait = isPair && !status.HasQuorum ? LookInterval
+                    : isPair || status.Voters.Count <= 2 ? IdleInterval
+                    : Timeout.InfiniteTimeSpan;
+                var isReady = isPair && TakeoverPolicy.HasAll(status);
+                if (isReady && !wasReady)
+                {
+                    LogReady(logger);
+                }
+
+                wasReady = isReady;
+                if (status.HasQuorum || hadQuorum)
+                {
+                    apart.Restart();
+                }
+
+                hadQuorum = status.HasQuorum;
+                Volatile.Write(ref _apartTicks, apart.Look().Ticks);
+                if (status.IsWaitingForOthers)
+                {
+                    await ResumeAsync(stoppingToken);
+                }
+                else if (Loss() is { } loss)
+                {
+                    await FenceLostAsync(loss.Node, loss.Reason, stoppingToken);
+                }
+                else if (status.HasQuorum)
+                {
+                    await ForgetFailuresAsync(stoppingToken);
+                }
+            }
+        }
+        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+        {
+            // The core stops.
+        }
+    }
+
+    private async Task ResumeAsync(CancellationToken ct)
+    {
+        if (_failure is { } before && time.GetElapsedTime(before.At) < RetryMin || Look() is not { } input ||
+            TakeoverPolicy.Restraint(input) is not null)
+        {
+            return;
+        }
+
+        _failure = await arbitrated.ResumeAsync(ct) is { } problem
+            ? new Failure(problem, time.GetTimestamp(), RetryMin)
+            : null;
+    }
+
+    private async Task FenceLostAsync(string node, string reason, CancellationToken ct)
+    {
+        var before = _failure;
+        if (fencing.IsBeingFenced(node) || before is not null && time.GetElapsedTime(before.At) < before.Wait)
+        {
+            return;
+        }
+
+        if (before is null
+            && peers.Find(node) is { Change.State: not Microkernel.Driver.V1.PeerState.Heard, HeardAt: { } last })
+        {
+            events.Record(MembershipEvents.Silent(node, time.GetElapsedTime(last)));
+        }
+
+        if (await TryAsync(node, reason, () => Loss() is not null, ct) is not { } problem)
+        {
+            return;
+        }
+
+        // A wait for the watchdog that was given up costs no device anything to begin again.
+        var wait = before is null || lease.Standing != TwoNodeState.Unarbitrated ? RetryMin
+            : before.Wait * 2 < RetryMax ? before.Wait * 2 : RetryMax;
+        _failure = new Failure(problem, time.GetTimestamp(), wait);
+        LogFailed(logger, node, problem, wait);
+    }
+
+    private Task ForgetFailuresAsync(CancellationToken ct)
+    {
+        _failure = null;
+        return fencing.RecordUnwrittenAsync(ct);
+    }
+
+    private async Task<string?> TryAsync(string node, string reason, Func<bool> isWanted, CancellationToken ct)
+    {
+        if (Look() is not { } input)
+        {
+            return "it is no longer one of two";
+        }
+
+        var needsLease = input.Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease;
+        bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
+        async Task VerifiedAsync(string device)
+        {
+            if (needsLease)
+            {
+                await lease.GoAloneAsync(TimeSpan.Zero, ct);
+            }
+
+            await TakeOverAsync(node, FenceProofKind.VerifiedOff, device, ct);
+        }
+        try
+        {
+            return await fencing.FenceToTakeOverAsync(
+                new TakeoverRequest(node, reason, LeaderToken.Alone(input.Status.Term), IsWanted, VerifiedAsync)
+                {
+                    Delay = needsLease ? TimeSpan.Zero : PriorityFencing.Of(input.Snapshot, self.Node, node),
+                    UsesPower = input.Status.MayTakeOver,
+                    OutlastWatchdog = input.MayOutlastWatchdog
+                        ? end => arbitrated.OutlastWatchdogAsync(() => !raft.Status.HasQuorum, end)
+                        : null,
+                },
+                ct);
+        }
+        catch (Exception e) when (e is InvalidMembershipChangeException or ProposalException or RpcException)
+        {
+            return e.Message;
+        }
+    }
+
+    private async Task TakeOverAsync(string node, FenceProofKind kind, string by, CancellationToken ct)
+    {
+        var proof = new FenceProof
+        {
+            Kind = kind,
+            ConfirmedBy = by,
+            ConfirmedAt = time.GetUtcNow().ToTimestamp(),
+        };
+        await raft.TakeOverAsync(members.Get(node).Id, proof, ct);
+        events.Record(MembershipEvents.TookOver(self.Node, node, by));
+    }
+
+    /// <summary>The other node and why it is to be fenced; null when it is not.</summary>
+    private (string Node, string Reason)? Loss() =>
+        Look() is { } input && TakeoverPolicy.Loss(input) is { } reason && TakeoverPolicy.Objection(input) is null
+            // A fencing that was asked for ends the quorum before it is recorded.
+            ? (input.Other, input.Snapshot.FenceRequests.GetValueOrDefault(input.Other)?.Reason ?? reason)
+            : null;
+
+    /// <summary>What is known now; null where this node is not one of two.</summary>
+    private TakeoverInput? Look()
+    {
+        var status = raft.Status;
+        if (TakeoverPolicy.Other(status) is not { } id || members.Find(id)?.Name is not { } other)
+        {
+            return null;
+        }
+
+        return new TakeoverInput(
+            status, tracker.Current, self.Node, other, peers.Find(other)?.Change,
+            peers.ListeningSince is { } since ? time.GetElapsedTime(since) : null, quorum.SinceAnswer(other),
+            // A follower whose disk hangs answers its leader, and lets it commit nothing.
+            status.HasQuorum ? cores.Of(other)?.For ?? TimeSpan.Zero : new TimeSpan(Volatile.Read(ref _apartTicks)))
+        {
+            Standing = lease.Standing,
+            LeaseRefusal = lease.Refusal,
+        };
+    }
+
+    private sealed record Failure(string Problem, long At, TimeSpan Wait);
+}

@@ -1,0 +1,225 @@
+using Etcdserverpb;
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Kernel.Throttling;
+using Microkernel.Node.V1;
+using Microkernel.Store;
+
+namespace Microkernel.Kernel.HostHealth;
+
+/// <summary>
+/// On the leader, checks every core, including its own. Heartbeats show that a host is alive; they do not show that its
+/// core runs actions and records their results.
+/// </summary>
+internal sealed class CoreHealthMonitor(
+    IQuorum quorum, MemberDirectory members, INodeClients nodes, IKeyValueStore store, ClusterTracker tracker,
+    NodeIdentity self,
+    TimeProvider time,
+    ILogger<CoreHealthMonitor> logger)
+    : BackgroundService, IReportSource
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    /// <summary>For the many nodes of a large cluster that do not vote, as long as all is well with them.</summary>
+    private static readonly TimeSpan CalmInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>A core that is replaced, or started again, is back in less: the status says nothing of it.</summary>
+    private static readonly TimeSpan ReportedAfter = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan PatienceMin = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, Watched> _watched = [];
+    private TimeSpan _awake;
+    private volatile Dictionary<string, FailingCore> _told = [];
+
+    public event Action? Changed;
+
+    /// <summary>The online nodes whose cores do not work, as this node's own checks or the leader's have it.</summary>
+    public IDictionary<string, FailingCore> Failing => quorum.IsLeader ? _told
+        : tracker.Current.Reports.GetValueOrDefault(quorum.Leader)?.FailingCores ?? [];
+
+    public void AddTo(NodeReport report) => report.FailingCores.Add(_told);
+
+    /// <summary>What is known of the core that a node last reported; null before its first check has ended.</summary>
+    public CoreCondition? Of(string node)
+    {
+        lock (_lock)
+        {
+            return _watched.GetValueOrDefault(node) is not { IsChecked: true } watched
+                || watched.Incarnation != IncarnationOf(node) ? null
+                : watched.Failing is { } failing ? new CoreCondition(failing.Reason, _awake - watched.FailingSince)
+                : CoreCondition.Works;
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var stopwatch = new PauseAwareStopwatch(time, Interval);
+        var changed = new Signal();
+        quorum.Changed += changed.Set;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            var leads = quorum.IsLeader;
+            foreach (var (node, watched) in Due(stopwatch.Look()))
+            {
+                _ = CheckAsync(node, watched, stoppingToken);
+            }
+
+            Tell();
+            await (leads
+                ? Task.Delay(Interval, time, stoppingToken)
+                : changed.WaitAsync(Timeout.InfiniteTimeSpan, time, stoppingToken)).Ended();
+        }
+    }
+
+    private string IncarnationOf(string node) => tracker.Current.Reports.GetValueOrDefault(node)?.Incarnation ?? "";
+
+    private List<(string Node, Watched Watched)> Due(TimeSpan awake)
+    {
+        var (reports, isLarge) = (tracker.Current.Reports, ClusterSize.IsLarge(tracker.Current));
+        List<string> names = quorum.IsLeader
+            ? [.. members.All.Select(member => member.Name)
+                .Where(node => reports.GetValueOrDefault(node) is not { Left: true })]
+            : [];
+        lock (_lock)
+        {
+            _awake = awake;
+            foreach (var (node, watched) in _watched.ToList())
+            {
+                if (!names.Contains(node) || watched.Incarnation != IncarnationOf(node))
+                {
+                    _watched.Remove(node);
+                }
+            }
+
+            foreach (var node in names)
+            {
+                _watched.TryAdd(node, new Watched(IncarnationOf(node)) { AskedAt = awake });
+            }
+
+            List<(string, Watched Watched)> due =
+            [
+                .. _watched.Where(pair => !pair.Value.IsAsked && !(isLarge && CanWait(pair.Key, pair.Value)))
+                    .Select(pair => (pair.Key, pair.Value)),
+            ];
+            due.ForEach(one => (one.Watched.IsAsked, one.Watched.AskedAt) = (true, awake));
+            return due;
+        }
+    }
+
+    /// <summary>One that was never asked waits too: a new leader has more urgent work than to connect to all.</summary>
+    private bool CanWait(string node, Watched watched) =>
+        watched.Failing is null && _awake - watched.AskedAt < CalmInterval && node != self.Node && !quorum.Votes(node)
+        && tracker.Current.Members.GetValueOrDefault(node)?.State == MemberState.Online;
+
+    private async Task CheckAsync(string node, Watched watched, CancellationToken ct)
+    {
+        var (began, since) = (_awake, time.GetUtcNow().ToTimestamp());
+        // No upper bound: a slow answer is an answer, and slow hosts are what the timeout is raised for.
+        var patience = TimeSpan.FromTicks(Math.Max(tracker.Current.Cluster.CoreTimeout.Ticks / 3, PatienceMin.Ticks));
+        string? fault;
+        try
+        {
+            using var limit = new CancellationTokenSource(patience, time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
+            fault = node == self.Node ? await ReadAsync(either.Token) : await AskAsync(node, watched, either.Token);
+        }
+        catch (Exception e) when (e is RpcException or StoreException or OperationCanceledException
+            or KeyNotFoundException or ObjectDisposedException)
+        {
+            fault = node == self.Node ? "cannot read the store" : "does not answer";
+        }
+        catch (Exception e)
+        {
+            // An error of this core says nothing of the other one, which is asked again.
+            DetachedTasks.LogFailed(logger, e, $"the check of {node}");
+            fault = watched.Failing?.Reason;
+        }
+        // The leader's calls and the node's own take different connections.
+        if (fault is null && node != self.Node && quorum.SinceAnswer(node) > patience)
+        {
+            fault = "does not answer the leader's entries";
+        }
+
+        lock (_lock)
+        {
+            if (watched.Failing is null)
+            {
+                watched.FailingSince = began;
+            }
+
+            watched.Failing = fault is null
+                ? null
+                : new FailingCore { Since = watched.Failing?.Since ?? since, Reason = fault };
+            (watched.IsAsked, watched.IsChecked) = (false, true);
+        }
+    }
+
+    /// <summary>A linearizable read ends when this node has applied all that is committed.</summary>
+    private async Task<string?> ReadAsync(CancellationToken ct)
+    {
+        await store.RangeAsync(
+            new RangeRequest { Key = ByteString.CopyFromUtf8(StateKeys.Leader), CountOnly = true }, ct);
+        return null;
+    }
+
+    private async Task<string?> AskAsync(string node, Watched watched, CancellationToken ct)
+    {
+        var (wanted, before) = (tracker.LastChange, watched.Revision);
+        try
+        {
+            var answer = await nodes.For(node).CheckAsync(new CheckRequest(), cancellationToken: ct);
+            watched.Revision = answer.Revision;
+            // One that lags and catches up is busy, not broken.
+            return answer.Obstacle.Length > 0 ? answer.Obstacle
+                : answer.Revision < wanted && answer.Revision <= before ? "does not apply changes"
+                : null;
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented)
+        {
+            return null;
+        }
+    }
+
+    private void Tell()
+    {
+        var online = tracker.Current.Members;
+        Dictionary<string, FailingCore> failing;
+        lock (_lock)
+        {
+            failing = _watched
+                .Where(pair => pair.Value.Failing is not null && _awake - pair.Value.FailingSince >= ReportedAfter &&
+                    online.GetValueOrDefault(pair.Key)?.State == MemberState.Online)
+                .ToDictionary(pair => pair.Key, pair => pair.Value.Failing!);
+        }
+
+        if (failing.Count == _told.Count && failing.All(pair => pair.Value.Equals(_told.GetValueOrDefault(pair.Key))))
+        {
+            return;
+        }
+
+        _told = failing;
+        Changed?.Invoke();
+    }
+
+    private sealed class Watched(string incarnation)
+    {
+        public string Incarnation => incarnation;
+
+        public bool IsAsked { get; set; }
+
+        public TimeSpan AskedAt { get; set; }
+
+        public bool IsChecked { get; set; }
+
+        public long Revision { get; set; }
+
+        public FailingCore? Failing { get; set; }
+
+        public TimeSpan FailingSince { get; set; }
+    }
+}

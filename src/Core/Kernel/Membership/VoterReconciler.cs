@@ -1,0 +1,113 @@
+using Microkernel.Consensus;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Membership;
+
+/// <summary>On the leader, gives and takes votes as <see cref="VoterPolicy"/> says.</summary>
+internal sealed partial class VoterReconciler(
+    IRaftMember raft, IQuorum quorum, FencingCoordinator fencing, ClusterTracker tracker, EventRecorder events,
+    TimeProvider time, ILogger<VoterReconciler> logger)
+    : BackgroundService
+{
+    /// <summary>No event says that a fencing has ended or that a voter answers again.</summary>
+    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(200));
+    private (List<VoterCandidate> Nodes, int Wanted)? _settled;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        raft.StatusChanged += _ => _signal.Set();
+        tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
+        try
+        {
+            while (true)
+            {
+                var isSettled = raft.Status is not { IsQuorateLeader: true, OutgoingVoters.Count: 0 } status
+                    || await LookAsync(status, stoppingToken);
+                await _signal.WaitAsync(isSettled ? Timeout.InfiniteTimeSpan : LookInterval, time, stoppingToken);
+            }
+        }
+        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+        {
+            // The core stops.
+        }
+    }
+
+    /// <summary>Makes the next change; answers whether only an event can call for another.</summary>
+    private async Task<bool> LookAsync(RaftStatus status, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        // etcd's clients can add members that have no name.
+        var members = status.Members.Where(member => member is { Name.Length: > 0, NeverVotes: false })
+            .OrderBy(member => snapshot.Find(Object.SpecOneofCase.Node, member.Name)?.Node.Id ?? member.Id).ToList();
+        var nodes = members.ConvertAll(member => Describe(member, status, snapshot));
+        var wanted = ClusterSize.VotersOf(snapshot, nodes.Count);
+        if (_settled is var (before, wantedBefore) && wanted == wantedBefore && nodes.SequenceEqual(before)
+            || VoterPolicy.Next(nodes, wanted) is not { } change)
+        {
+            _settled = (nodes, wanted);
+            return nodes.Count(node => node.Votes) == wanted && !nodes.Exists(node => fencing.IsUnderWay(node.Name));
+        }
+
+        var transition = new MembershipChange();
+        foreach (var member in members.Where(one => one.Name == change.Promoted || change.Demoted.Contains(one.Name)))
+        {
+            transition.SetVote(member, votes: member.Name == change.Promoted);
+        }
+
+        try
+        {
+            await raft.ChangeMembershipAsync(transition, ct);
+            Tell(change, isChoice: wanted < nodes.Count);
+        }
+        catch (Exception e) when (e is ProposalException or InvalidMembershipChangeException)
+        {
+            LogUnchanged(logger, e.Message);
+        }
+
+        return false;
+    }
+
+    private VoterCandidate Describe(RaftPeer member, RaftStatus status, ClusterSnapshot snapshot)
+    {
+        var (name, votes, leads) = (member.Name, status.Voters.Contains(member.Id), member.Id == status.Id);
+        var spec = snapshot.Find(Object.SpecOneofCase.Node, name)?.Node;
+        var record = snapshot.Members.GetValueOrDefault(name);
+        var saysItLeft = snapshot.Reports.GetValueOrDefault(name)?.Left ?? false;
+        return new VoterCandidate(name)
+        {
+            Votes = votes,
+            Leads = leads,
+            IsWitness = member.IsWitness || spec?.Role == Microkernel.V1.NodeRole.Witness,
+            Domain = spec?.Attributes.GetValueOrDefault(VoterCandidate.DomainAttribute) ?? "",
+            // A node that was fenced was heard a moment ago, and its record says so until the proof is in it.
+            IsOnline = record?.State == MemberState.Online && !saysItLeft && !fencing.IsUnderWay(name),
+            IsLeaving = spec?.Leave == true || snapshot.Removals.ContainsKey(name),
+            HasLeft = record is { State: MemberState.Offline, Proof: null } && saysItLeft,
+            Answers = votes
+                ? leads || quorum.SinceAnswer(name) < snapshot.Cluster.HeartbeatTimeout
+                : status.CaughtUpLearners.Contains(member.Id),
+        };
+    }
+
+    private void Tell(VoterChange change, bool isChoice)
+    {
+        if (isChoice)
+        {
+            events.Record(MembershipEvents.VotersChanged(change.Promoted, change.Demoted, change.Reason));
+        }
+        else if (change.Promoted is { } promoted)
+        {
+            LogReturned(logger, promoted);
+        }
+        else
+        {
+            LogLeft(logger, change.Demoted[0]);
+        }
+    }
+}

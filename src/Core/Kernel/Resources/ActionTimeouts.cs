@@ -1,0 +1,43 @@
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+using Order = Microkernel.Node.V1.Order;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>The timeouts of actions. Pure.</summary>
+internal static class ActionTimeouts
+{
+    /// <summary>What the resource declares for the operation, or the cluster's default.</summary>
+    public static TimeSpan Declared(ClusterSnapshot snapshot, string resource, Order kind) =>
+        SpecOf(snapshot, resource).TimeoutOf(ActionKindMap.Of(kind).Declared, snapshot.Cluster);
+
+    /// <summary>
+    /// The longest of what is declared, what it was started with and, where nobody declared one, what its agent
+    /// advises.
+    /// </summary>
+    public static TimeSpan Of(
+        ClusterSnapshot snapshot, string resource, Order kind, ResourceRecord? record, TimeSpan advised = default) =>
+        Longer(
+            WithAdvice(snapshot, resource, kind, Declared(snapshot, resource, kind), advised),
+            record?.Timeouts.GetValueOrDefault(ResourceOutcome.Name(kind))?.ToTimeSpan() ?? default);
+
+    /// <summary>A timeout, raised to the agent's advice unless the resource or the cluster declares it.</summary>
+    public static TimeSpan WithAdvice(
+        ClusterSnapshot snapshot, string resource, Order kind, TimeSpan timeout, TimeSpan advised) =>
+        snapshot.Find(Object.SpecOneofCase.Cluster, Defaults.ClusterName)?.Cluster.OperationTimeout is not null ||
+        SpecOf(snapshot, resource).Operations.Any(said => said.Operation == ActionKindMap.Of(kind).Declared
+            && said.Timeout is not null)
+            ? timeout
+            : Longer(timeout, advised);
+
+    /// <summary>How long the next action may have to wait for one whose end nobody saw.</summary>
+    public static TimeSpan OfUnfinished(ResourceRecord? record) => record?.Unfinished?.Timeout?.ToTimeSpan() ?? default;
+
+    public static TimeSpan Longer(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
+    private static ResourceSpec SpecOf(ClusterSnapshot snapshot, string resource) =>
+        snapshot.DeclarationOf(resource)?.Resource ?? new();
+}

@@ -1,0 +1,109 @@
+using Grpc.Core;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Kernel.Throttling;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>Calls agents through their drivers, and passes them the cluster state that they may query.</summary>
+internal sealed class AgentCaller(
+    DriverRegistry drivers, ActionThrottle throttle, DriverMetrics metrics, ClusterTracker tracker,
+    AttributeWriter attributes,
+    OperationRecorder recorder, NodeIdentity self, TimeProvider time)
+{
+    /// <summary>How much longer than the agent's own timeout a driver's answer is waited for.</summary>
+    private static readonly TimeSpan AnswerMargin = TimeSpan.FromSeconds(5);
+
+    /// <summary>Calls an agent as soon as this host can bear it, and waits for its end.</summary>
+    /// <param name="definition">The resource.</param>
+    /// <param name="call">Action, operation id, timeout, and what else belongs to this one call.</param>
+    /// <param name="wait">How long the driver may have to wait for an earlier action before this one begins.</param>
+    /// <param name="ct">Ends the waiting.</param>
+    /// <exception cref="RpcException">No driver runs such agents, or it did not answer.</exception>
+    public async Task<ExecuteResponse> CallAsync(
+        ResourceDefinition definition, ExecuteRequest call, TimeSpan wait, CancellationToken ct)
+    {
+        using var turn = await throttle.EnterAsync(UrgencyOf(call), ct);
+        using var lease = await drivers.UseAsync(
+            registry => registry.ActiveFor(definition.Agent), definition.InstanceName, ct)
+            ?? throw new NoDriverException(self.Node, definition.Agent);
+        var driver = lease.Driver;
+        var request = Completed(call, definition, driver);
+        var began = time.GetTimestamp();
+        var outcome = "unanswered";
+        try
+        {
+            var response = await driver.Resources.ExecuteAsync(
+                request, deadline: time.DeadlineAfter(wait + call.Timeout.ToTimeSpan() + AnswerMargin),
+                cancellationToken: ct);
+            outcome = response.Outcome.ToString();
+            (response.Reason, response.Output) = (Told(response.Reason), Told(response.Output));
+            attributes.Take(driver.Name, response.Attributes);
+            recorder.Ended(definition, call, response);
+            return response;
+        }
+        catch (RpcException e)
+        {
+            recorder.Unanswered(
+                definition, call, time.GetUtcNow() - time.GetElapsedTime(began), time.GetElapsedTime(began), e);
+            throw;
+        }
+        finally
+        {
+            metrics.OperationEnded(
+                driver.Name, definition.Agent, call.Action.ToString(), outcome, time.GetElapsedTime(began));
+        }
+    }
+
+    /// <summary>
+    /// What a driver says goes into logs and the store: printable, and no longer than the protocol has it.
+    /// </summary>
+    private static string Told(string text)
+    {
+        var printable = PrintableText.Of(text);
+        return printable.Length <= OutputTail.TextBytesMax ? printable : printable[..OutputTail.TextBytesMax] + "...";
+    }
+
+    private static ActionUrgency UrgencyOf(ExecuteRequest call) => call.Action switch
+    {
+        ResourceAction.Start or ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload =>
+            ActionUrgency.Soon,
+        ResourceAction.Monitor => MonitorCalls.IntervalOf(call) is null ? ActionUrgency.Look : ActionUrgency.Recurring,
+        _ => ActionUrgency.AtOnce,
+    };
+
+    private ExecuteRequest Completed(ExecuteRequest call, ResourceDefinition definition, DriverConnection driver)
+    {
+        // Asked before the snapshot is taken: that has it all, and may have more.
+        var taken = attributes.StoredOf(driver.Name);
+        var snapshot = tracker.Current;
+        var request = new ExecuteRequest(call)
+        {
+            DriverGeneration = driver.Generation,
+            Resource = definition.InstanceName,
+            SpecGeneration = definition.Generation,
+            Agent = definition.Agent,
+            Nodes = { AgentClusterView.Of(snapshot, definition, self.Node, call.PeerNode) },
+        };
+        if (request.Nodes.FirstOrDefault(node => node.Name == self.Node) is { } own)
+        {
+            own.AttributesTaken = taken;
+        }
+
+        request.Parameters.Add(definition.Parameters.ToDictionary());
+        request.SecretParameters.Add(definition.SecretParameters.ToDictionary());
+        foreach (var (name, value) in CloneMeta.Of(snapshot, definition, call.Action, self.Node))
+        {
+            request.Meta.TryAdd(name, value);
+        }
+        if (snapshot.History.Id.Length > 0)
+        {
+            request.Meta["history"] = snapshot.History.Id;
+        }
+
+        return request;
+    }
+}

@@ -1,0 +1,56 @@
+using Grpc.Core;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>
+/// Passes an operator's command for one resource on this node to its agent, under the resource's lock.
+/// </summary>
+internal sealed class AgentCommandRunner(
+    ClusterTracker tracker, LocalResources local, ResourceRunner runner, NodeIdentity self)
+{
+    /// <summary>Has the agent do it, and waits for its end.</summary>
+    /// <exception cref="RpcException">Nothing was done; the table of the method says which code means what.</exception>
+    public async Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request)
+    {
+        if (request.Command.Length == 0)
+        {
+            throw new RpcException(
+                new Status(StatusCode.InvalidArgument, "command: got none, expected one, as 'resolve'"));
+        }
+
+        if (tracker.Current.Find(Object.SpecOneofCase.Resource, request.Resource) is null)
+        {
+            throw new RpcException(new Status(StatusCode.NotFound, $"no Resource is named '{request.Resource}'"));
+        }
+
+        if (request.Command == ManualActionPolicy.Command)
+        {
+            ManualActionPolicy.Check(tracker.Current, request, self.Node);
+        }
+        else if (local.Find(request.Resource) is not { State: RecordedState.Started })
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition, $"{request.Resource} is not active on {self.Node}"));
+        }
+
+        var action = new ExecuteRequest
+        {
+            Resource = request.Resource,
+            Order = Order.Notify,
+            Reason = $"an operator asked it to {request.Command}",
+            Notification = { request.Arguments },
+        };
+        action.Notification["command"] = request.Command;
+        var result = await runner.ExecuteOwnAsync(action);
+        return new InstructResourceResponse
+        {
+            Succeeded = result.Succeeded,
+            Reason = result.Reason,
+            Duration = result.Duration,
+        };
+    }
+}

@@ -1,0 +1,64 @@
+using System.Globalization;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>Builds the meta attributes that describe an instance's clone, by the names that OCF agents know.</summary>
+internal static class CloneMeta
+{
+    /// <summary>Names and values; none for what is not cloned.</summary>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="definition">The resource.</param>
+    /// <param name="action">What the agent does.</param>
+    /// <param name="node">This node.</param>
+    public static IEnumerable<(string Name, string Value)> Of(
+        ClusterSnapshot snapshot, ResourceDefinition definition, ResourceAction action, string node)
+    {
+        if (definition.Cloned is not { } clone)
+        {
+            yield break;
+        }
+
+        var nodes = snapshot.OfKind(Object.SpecOneofCase.Node)
+            .Where(found => found.Node.EffectiveRole() != NodeRole.Witness).Select(found => found.Name()).ToList();
+        // Instances that are all the same have no number: the node's place tells them apart for agents that ask.
+        yield return ("clone", InstanceNames.NumberOf(definition.Name) ?? Text(Math.Max(0, nodes.IndexOf(node))));
+        yield return ("clone-max", Text(clone.HasMax ? clone.Max : nodes.Count));
+        yield return ("clone-node-max", Text(clone.HasNodeMax ? clone.NodeMax : 1));
+        yield return ("globally-unique", Text(clone.GloballyUnique));
+        yield return ("notify", Text(clone.Notify));
+        yield return ("ordered", Text(clone.Ordered));
+        yield return ("interleave", Text(clone.EffectiveInterleave()));
+        yield return ("promotable", Text(clone.Promotable is not null));
+        // A leader's request brings these, with all that is planned; a node that acts by itself knows only of its own
+        // action.
+        if (clone.Notify
+            && action is ResourceAction.Start or ResourceAction.Stop or ResourceAction.Promote or ResourceAction.Demote)
+        {
+            foreach (var (name, value) in CloneInstanceLists.Of(
+                snapshot, InstanceNames.ResourceOf(definition.Name), Own(action)))
+            {
+                yield return (name, value);
+            }
+        }
+
+        if (clone.Promotable is not { } promotable)
+        {
+            yield break;
+        }
+
+        yield return ("promoted-max", Text(promotable.HasMax ? promotable.Max : 1));
+        yield return ("promoted-node-max", Text(promotable.HasNodeMax ? promotable.NodeMax : 1));
+
+        ILookup<string, ResourceOnNode> Own(ResourceAction own) =>
+            new[] { new ResourceOnNode(node, definition.Name) }.ToLookup(_ => own.ToString().ToLowerInvariant());
+    }
+
+    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private static string Text(bool value) => value ? "true" : "false";
+}

@@ -1,0 +1,268 @@
+using System.Collections.Concurrent;
+using Google.Protobuf;
+using Grpc.Core;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
+using Object = Microkernel.V1.Object;
+using Severity = Microkernel.V1.Severity;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>Has a driver write the declared Files on this host, and reports those that it cannot (ADR 0036).</summary>
+internal sealed class LocalFiles(
+    DriverRegistry drivers, DriverGracePeriod gracePeriod, ClusterTracker tracker, SecretVault vault,
+    EventRecorder events, NodeIdentity self,
+    TimeProvider time) : IReportSource
+{
+    /// <summary>The driver of these agents is the one that writes files.</summary>
+    private const string DriverClass = "ocf";
+
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly Lock _lock = new();
+    private readonly ConcurrentDictionary<string, FileReport> _reports = new();
+
+    /// <summary>By the name of a File, so that nothing is written while an agent reads an earlier version.</summary>
+    private readonly ResourceLocks _turns = new();
+
+    /// <summary>By the name of a File, the digest of what this core last wrote.</summary>
+    private readonly ConcurrentDictionary<string, string> _placed = new();
+    private ulong _sequence;
+
+    public event Action? Changed;
+
+    /// <summary>The File of this name was written just now.</summary>
+    public event Action<string>? Written;
+
+    /// <summary>Whether it is worth asking: the driver is there, or is not about to come.</summary>
+    public bool IsSettled => drivers.Active(Capability.Files) is not null
+        || gracePeriod.Of(DriverClass) is AbsenceKind.Missing or AbsenceKind.Silent;
+
+    /// <summary>
+    /// Why a resource cannot have its files on a node, by the node's report; null when nothing is in the way.
+    /// </summary>
+    public static string? WhyUnfit(ClusterSnapshot snapshot, string node, string resource)
+    {
+        foreach (var file in snapshot.FilesOf(resource))
+        {
+            if (!snapshot.Reports.TryGetValue(node, out var report))
+            {
+                break;
+            }
+
+            if (!report.KeepsFiles)
+            {
+                return $"{file.Title()} is not written on {node}: its core is of a version that knows no Files";
+            }
+
+            if (report.Files.GetValueOrDefault(file.Name()) is { Error: { Length: > 0 } error })
+            {
+                return error;
+            }
+        }
+        return null;
+    }
+
+    public void AddTo(NodeReport report)
+    {
+        report.KeepsFiles = true;
+        foreach (var (name, file) in _reports)
+        {
+            report.Files[name] = file;
+        }
+    }
+
+    /// <summary>The first of some Files that was not in place when it was last put, and why; null for none.</summary>
+    public string? LastError(IEnumerable<Object> files) =>
+        files.Select(file => _reports.GetValueOrDefault(file.Name())?.Error)
+            .FirstOrDefault(error => error is { Length: > 0 });
+
+    /// <summary>Puts Files in place for an action that changes nothing; answers as <see cref="PutAsync"/>.</summary>
+    public async Task<string?> PutForLookAsync(IEnumerable<Object> files, CancellationToken ct) =>
+        tracker.Current.IsInMaintenance(self.Node) ? null : LastError(files) ?? await PutAsync(files, ct);
+
+    /// <summary>Puts Files in place as they are declared now; answers why one is not, or null.</summary>
+    /// <exception cref="RpcException">UNAVAILABLE: this core has yet to catch up with the store, or the driver is
+    /// restarting.</exception>
+    public async Task<string?> PutAsync(IEnumerable<Object> files, CancellationToken ct)
+    {
+        await Task.WhenAll(files.Select(file => _turns.RunAsync(file.Name(), () => PutOneAsync(file.Name(), ct), ct)));
+        return LastError(files);
+    }
+
+    /// <summary>
+    /// Calls an agent with the Files that a resource was started with, and then puts the declared ones back. A file can
+    /// name the service, as a guest's definition does. Null where none has changed: the agent is not called then.
+    /// </summary>
+    public async Task<ExecuteResponse?> WithEarlierAsync(
+        IReadOnlyList<string> digests, Func<Task<ExecuteResponse?>> call)
+    {
+        var snapshot = tracker.Current;
+        var changed = (
+            from file in digests.Count == 0 ? [] : snapshot.OfKind(Object.SpecOneofCase.File)
+            let declared = Fingerprints.OfFile(file)
+            from digest in digests
+            let earlier = digest == declared ? file.File : snapshot.EarlierFiles.GetValueOrDefault(digest)
+            where earlier?.Path == file.File.Path
+            where digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
+            select new Object { Metadata = file.Metadata, File = earlier }).ToList();
+        return changed.Count == 0 ? null : await CallAsync(0);
+
+        Task<ExecuteResponse?> CallAsync(int index) => index == changed.Count ? call() : _turns.RunAsync(
+            changed[index].Name(),
+            async () =>
+            {
+                try
+                {
+                    await PutOneAsync(changed[index].Name(), CancellationToken.None, changed[index]);
+                    return await CallAsync(index + 1);
+                }
+                finally
+                {
+                    await PutOneAsync(changed[index].Name(), CancellationToken.None);
+                }
+            },
+            CancellationToken.None);
+    }
+
+    /// <summary>Has files removed that are no longer declared, unless a resource may still read them.</summary>
+    /// <param name="inUse">Values of the parameters that resources run with here.</param>
+    /// <param name="ct">Ends it.</param>
+    public async Task PruneAsync(IEnumerable<string> inUse, CancellationToken ct)
+    {
+        var (snapshot, sequence) = Newest();
+        foreach (var name in _reports.Keys.Where(name => snapshot.Find(Object.SpecOneofCase.File, name) is null))
+        {
+            Note(name, new FileReport());
+        }
+
+        // What was deleted together with its file stops first.
+        if (!snapshot.Deletions.IsEmpty || drivers.Active(Capability.Files) is not { IsIdle: false } driver)
+        {
+            return;
+        }
+
+        var keep = snapshot.OfKind(Object.SpecOneofCase.File).Select(file => file.File.Path).Concat(inUse)
+            .Concat(snapshot.OfKind(Object.SpecOneofCase.Resource)
+                .SelectMany(resource => resource.Resource.Parameters.Values));
+        await driver.Files.PruneFilesAsync(
+            new PruneFilesRequest
+            {
+                DriverGeneration = driver.Generation,
+                Sequence = sequence,
+                Keep = { keep.Where(path => path.StartsWith('/')).Distinct() },
+            },
+            deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+    }
+
+    private async Task PutOneAsync(string name, CancellationToken ct, Object? earlier = null)
+    {
+        using var lease = await drivers.UseAsync(registry => registry.Active(Capability.Files), "file " + name, ct);
+        if (lease is null && gracePeriod.Of(DriverClass) == AbsenceKind.Brief)
+        {
+            throw new NoDriverException(self.Node, $"File/{name}");
+        }
+
+        var (snapshot, sequence) = Newest();
+        if ((earlier ?? snapshot.Find(Object.SpecOneofCase.File, name)) is not { File: var file } version)
+        {
+            return;
+        }
+        _placed[name] = Fingerprints.OfFile(version);
+
+        var answer = lease is null
+            ? new PutFileResponse
+            {
+                Error = $"no driver writes files there; that takes the driver {DriverClass} of version 0.2.0 or later",
+            }
+            : await CallAsync(lease.Driver, snapshot, file, sequence, ct);
+        Note(name, new FileReport
+        {
+            Error = answer.Error.Length == 0
+                ? ""
+                : $"File/{name} cannot be written to {file.Path} on {self.Node}: {answer.Error}",
+            SavedIn = answer.SavedIn,
+        });
+        if (answer.Replaced.Length > 0)
+        {
+            events.Record(EventFactory.About(
+                "File", name, "FileReplaced", Severity.Warning, $"{file.Path} on {self.Node} {answer.Replaced}",
+                ("path", file.Path)));
+        }
+
+        if (answer.Written)
+        {
+            Written?.Invoke(name);
+        }
+    }
+
+    private async Task<PutFileResponse> CallAsync(
+        DriverConnection driver, ClusterSnapshot snapshot, V1.FileSpec file, ulong sequence, CancellationToken ct)
+    {
+        try
+        {
+            var request = new PutFileRequest
+            {
+                DriverGeneration = driver.Generation,
+                Sequence = sequence,
+                Path = file.Path,
+                Content = file.Secret is { } secret
+                    ? ByteString.CopyFromUtf8(vault.Resolve(snapshot, secret))
+                    : file.OwnContent(),
+                Owner = file.Owner,
+                Group = file.Group,
+                Mode = Convert.ToUInt32(file.EffectiveMode(), 8),
+            };
+            return await driver.Files.PutFileAsync(
+                request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+        }
+        catch (RpcException e) when (!ct.IsCancellationRequested && e.StatusCode != StatusCode.Unavailable)
+        {
+            return new PutFileResponse
+            {
+                Error = e.StatusCode == StatusCode.DeadlineExceeded
+                ? "the disk or the driver does not respond"
+                : e.Status.Detail
+            };
+        }
+    }
+
+    /// <summary>The store, and a number by which the driver tells which of two calls knew more of it.</summary>
+    private (ClusterSnapshot Snapshot, ulong Sequence) Newest()
+    {
+        // A core that has just started knows the files of before it went down, or none, until it sees its own report.
+        lock (_lock)
+        {
+            return tracker.Current is var snapshot
+                && snapshot.Reports.GetValueOrDefault(self.Node)?.Incarnation == self.Incarnation
+                ? (snapshot, ++_sequence)
+                : throw new RpcException(
+                    new Status(StatusCode.Unavailable, $"{self.Node} has yet to catch up with the cluster"));
+        }
+    }
+
+    private void Note(string name, FileReport report)
+    {
+        if (report.Equals(_reports.GetValueOrDefault(name) ?? new FileReport()))
+        {
+            return;
+        }
+
+        if (report is { Error: "", SavedIn: "" })
+        {
+            _reports.TryRemove(name, out _);
+        }
+        else
+        {
+            _reports[name] = report;
+        }
+
+        Changed?.Invoke();
+    }
+}

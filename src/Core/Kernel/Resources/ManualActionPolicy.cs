@@ -1,0 +1,45 @@
+using Grpc.Core;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>Decides when an operator may safely run a single action of an agent by hand.</summary>
+internal static class ManualActionPolicy
+{
+    /// <summary>The command of InstructResource; its argument "action" names the action.</summary>
+    public const string Command = "test";
+
+    private static readonly string[] Harmless = ["monitor", "validate-all"];
+
+    /// <summary>Refuses what would fight with the cluster, or run a resource twice.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION, with what to do first.</exception>
+    public static void Check(ClusterSnapshot snapshot, InstructResourceRequest request, string node)
+    {
+        var action = request.Arguments.GetValueOrDefault("action") ?? "";
+        if (Harmless.Contains(action))
+        {
+            return;
+        }
+
+        var resource = snapshot.Find(Object.SpecOneofCase.Resource, request.Resource)!;
+        var group = snapshot.OfKind(Object.SpecOneofCase.Group)
+            .FirstOrDefault(candidate => candidate.Group.Members.Contains(request.Resource));
+        if (snapshot.IsManaged(resource) && !resource.Resource.IsDisabled(group?.Group))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"the cluster manages {request.Resource} and would undo it: mkctl disable {request.Resource}"));
+        }
+
+        var elsewhere = ActiveState.Anywhere(snapshot)
+            .Where(pair => pair.Key.Node != node && InstanceNames.ResourceOf(pair.Key.Resource) == request.Resource)
+            .ToList();
+        if (action == "start" && elsewhere.Count > 0)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{request.Resource} is active on {elsewhere[0].Key.Node}: a second one could corrupt its data"));
+        }
+    }
+}

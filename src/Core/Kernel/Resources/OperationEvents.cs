@@ -1,0 +1,35 @@
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
+using Order = Microkernel.Node.V1.Order;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>Events about operations on resources.</summary>
+internal static class OperationEvents
+{
+    public static Event Started(Order kind, string resource, string reason) => EventFactory.About(
+        "Resource", resource, "OperationStarted", Severity.Info, $"{Name(kind)} {resource}: {reason}",
+        ("operation", Name(kind)));
+
+    public static Event Ended(Order kind, string resource, ExecuteResponse response, OperationFailure? failure)
+    {
+        var took = EventFactory.Milliseconds(response.Duration?.ToTimeSpan() ?? default);
+        return failure is null
+            ? EventFactory.About("Resource", resource, "OperationSucceeded", Severity.Info,
+                $"{Name(kind)} {resource} succeeded in {took} ms", ("operation", Name(kind)), ("duration_ms", took))
+            : EventFactory.About("Resource", resource, "OperationFailed", Severity.Warning,
+                $"{Name(kind)} {resource} failed after {took} ms: {failure.Reason}", ("operation", Name(kind)),
+                ("duration_ms", took), ("exit_code", $"{failure.ExitCode}"));
+    }
+
+    public static Event MonitorFailed(string resource, OperationFailure failure, TimeSpan interval) =>
+        EventFactory.About(
+            "Resource", resource, "MonitorFailed", Severity.Warning, $"monitor of {resource} failed: {failure.Reason}",
+            ("operation", "monitor"), ("interval_ms", EventFactory.Milliseconds(interval)),
+            ("exit_code", $"{failure.ExitCode}"));
+
+    private static string Name(Order kind) => ResourceOutcome.Name(kind);
+}

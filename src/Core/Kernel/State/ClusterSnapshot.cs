@@ -1,0 +1,282 @@
+using System.Collections.Immutable;
+using Microkernel.Model;
+using Microkernel.Model.Agents;
+using Microkernel.Node.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.State;
+
+/// <summary>A resource on a node.</summary>
+internal readonly record struct ResourceOnNode(string Node, string Resource);
+
+/// <summary>An attribute of a node.</summary>
+internal readonly record struct AttributeOfNode(string Node, string Name);
+
+/// <summary>All that the core keeps in the store, as of one revision. Immutable.</summary>
+internal sealed record ClusterSnapshot
+{
+    public static readonly ClusterSnapshot Empty = new();
+
+    private ResourceRecords? _resources;
+    private ObjectIndex? _index;
+
+    /// <summary>Store revision that this is true at.</summary>
+    public long Revision { get; init; }
+
+    /// <summary>Revision of the last change of anything that is kept here; events and grants are not.</summary>
+    public long ContentRevision { get; init; }
+
+    /// <summary>Revision of the last change of an object: plans made from the same objects can share work.</summary>
+    public long ObjectsRevision { get; init; }
+
+    /// <summary>Revision of the key that changes with every change of any object; 0 before the first.</summary>
+    public long ObjectsGuardRevision { get; init; }
+
+    /// <summary>Declared objects by store key.</summary>
+    public ImmutableSortedDictionary<string, Object> Objects
+    {
+        get;
+        init => (field, _index, _resources) = (value, null, null);
+    } = ImmutableSortedDictionary.Create<string, Object>(StringComparer.Ordinal);
+
+    /// <summary>What was deleted and may still be active, by store key, the oldest first.</summary>
+    public ImmutableSortedDictionary<string, DeletionRecord> Deletions
+    {
+        get;
+        init => (field, _index, _resources) = (value, null, null);
+    } = ImmutableSortedDictionary.Create<string, DeletionRecord>(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Revision at which probes were last asked for; an empty name of a node or resource stands for all.
+    /// </summary>
+    public ImmutableDictionary<ResourceOnNode, long> Refreshes { get; init; } =
+        ImmutableDictionary<ResourceOnNode, long>.Empty;
+
+    /// <summary>Replaced Files that something active was started with, by their digests.</summary>
+    public ImmutableDictionary<string, Microkernel.V1.FileSpec> EarlierFiles { get; init; } =
+        ImmutableDictionary<string, Microkernel.V1.FileSpec>.Empty;
+
+    /// <summary>Replaced definitions that all nodes are being probed for, by "INSTANCE/NODE".</summary>
+    public ImmutableDictionary<string, ResourceRecord> EarlierDefinitions { get; init; } =
+        ImmutableDictionary<string, ResourceRecord>.Empty;
+
+    /// <summary>Names the history, and the revision at which it began; empty and 0 for the first.</summary>
+    public (string Id, long Revision) History { get; init; } = ("", 0);
+
+    public LeaderRecord? Leader { get; init; }
+
+    /// <summary>Revision of the leader's key, which each write of the leader compares.</summary>
+    public long LeaderRevision { get; init; }
+
+    public HeartbeatKeyRecord? HeartbeatKey { get; init; }
+
+    public FormationRecord? Formation { get; init; }
+
+    /// <summary>The last drill; null before the first.</summary>
+    public Microkernel.V1.DrillReport? Drill { get; init; }
+
+    /// <summary>What the notify drivers have reported, and have yet to.</summary>
+    public Notify.V1.NotifyState? Notifications { get; init; }
+
+    /// <summary>Revision of the key of <see cref="Notifications"/>; 0 without.</summary>
+    public long NotificationsRevision { get; init; }
+
+    /// <summary>What two nodes have agreed about their arbiter.</summary>
+    public ArbiterState Arbiter { get; init; } = new();
+
+    /// <summary>Revision of the key of <see cref="Arbiter"/>; 0 without.</summary>
+    public long ArbiterRevision { get; init; }
+
+    /// <summary>The highest number that a removed node had; 0 when none was removed.</summary>
+    public uint HighestRemovedId { get; init; }
+
+    /// <summary>The cluster's own authorities; null where the operator's PKI is used.</summary>
+    public AuthorityRecord? Authority { get; init; }
+
+    /// <summary>Revision of the key of <see cref="Authority"/>; 0 without.</summary>
+    public long AuthorityRevision { get; init; }
+
+    public ImmutableDictionary<string, TokenRecord> Tokens { get; init; } =
+        ImmutableDictionary<string, TokenRecord>.Empty;
+
+    public ImmutableDictionary<string, IssuedRecord> Issued { get; init; } =
+        ImmutableDictionary<string, IssuedRecord>.Empty;
+
+    public ImmutableDictionary<string, RevocationRecord> Revoked { get; init; } =
+        ImmutableDictionary<string, RevocationRecord>.Empty;
+
+    public ImmutableDictionary<string, TrustRecord> Trust { get; init; } =
+        ImmutableDictionary<string, TrustRecord>.Empty;
+
+    public ImmutableDictionary<string, NodeReport> Reports { get; init; } =
+        ImmutableDictionary<string, NodeReport>.Empty;
+
+    public ImmutableDictionary<string, MemberRecord> Members { get; init; } =
+        ImmutableDictionary<string, MemberRecord>.Empty;
+
+    /// <summary>Revision of the last change of each member record, for writes that depend on it.</summary>
+    public ImmutableDictionary<string, long> MemberRevisions { get; init; } = ImmutableDictionary<string, long>.Empty;
+
+    /// <summary>What nodes recorded of resources, by the names that agents know them by, as in the store.</summary>
+    public ResourceRecords StoredResources
+    {
+        get;
+        init => (field, _resources) = (value, null);
+    } = ResourceRecords.Empty;
+
+    /// <summary>The same by the names that they are declared with.</summary>
+    public ResourceRecords Resources
+    {
+        get => _resources ??= Renamed.ByName(StoredResources);
+        init => (StoredResources, _resources) = (value, value);
+    }
+
+    /// <summary>Resources whose agents know them by another name.</summary>
+    public RenamedResources Renamed => Index.Renamed;
+
+    /// <summary>What drivers told of nodes; what operators declared of them is in the Node objects.</summary>
+    public ImmutableDictionary<AttributeOfNode, AttributeRecord> Attributes { get; init; } =
+        ImmutableDictionary<AttributeOfNode, AttributeRecord>.Empty;
+
+    public ImmutableDictionary<string, MoveRecord> Moves { get; init; } = ImmutableDictionary<string, MoveRecord>.Empty;
+
+    /// <summary>Restarts that were asked for, by store key.</summary>
+    public ImmutableDictionary<string, RestartRecord> Restarts { get; init; } =
+        ImmutableDictionary<string, RestartRecord>.Empty;
+
+    /// <summary>Nodes that are to be taken out, each with the revision of its key.</summary>
+    public ImmutableDictionary<string, (RemovalRecord Record, long Revision)> Removals { get; init; } =
+        ImmutableDictionary<string, (RemovalRecord, long)>.Empty;
+
+    public ImmutableDictionary<ResourceOnNode, CleanupRecord> Cleanups { get; init; } =
+        ImmutableDictionary<ResourceOnNode, CleanupRecord>.Empty;
+
+    public ImmutableDictionary<string, FenceRequestRecord> FenceRequests { get; init; } =
+        ImmutableDictionary<string, FenceRequestRecord>.Empty;
+
+    public ImmutableDictionary<string, FenceResultRecord> FenceResults { get; init; } =
+        ImmutableDictionary<string, FenceResultRecord>.Empty;
+
+    public ImmutableDictionary<string, DeviceCheckRecord> DeviceChecks { get; init; } =
+        ImmutableDictionary<string, DeviceCheckRecord>.Empty;
+
+    /// <summary>What fence agents say of themselves, by name without the class.</summary>
+    public ImmutableDictionary<string, FenceAgentRecord> FenceAgents { get; init; } =
+        ImmutableDictionary<string, FenceAgentRecord>.Empty;
+
+    /// <summary>What drivers have declared of agents, where the shipped traits do not say the same.</summary>
+    public ImmutableDictionary<string, Microkernel.V1.AgentTraitsInfo> AgentTraits { get; init; } =
+        ImmutableDictionary<string, Microkernel.V1.AgentTraitsInfo>.Empty;
+
+    /// <summary>The traits of all agents.</summary>
+    public AgentTraitsTable Agents => new(AgentTraits);
+
+    public ImmutableDictionary<string, ShotRecord> InFlightFencings { get; init; } =
+        ImmutableDictionary<string, ShotRecord>.Empty;
+
+    /// <summary>Groups of nodes that drivers have made, by name.</summary>
+    public ImmutableDictionary<string, GroupRecord> Groups { get; init; } =
+        ImmutableDictionary<string, GroupRecord>.Empty;
+
+    /// <summary>Objects of one kind, by name.</summary>
+    public IEnumerable<Object> OfKind(Object.SpecOneofCase kind) => Index.ByKind[kind];
+
+    /// <summary>Finds an object; null when it is not declared.</summary>
+    public Object? Find(Object.SpecOneofCase kind, string name) =>
+        Objects.GetValueOrDefault(ObjectCodec.Key(Kinds.Get(kind), name));
+
+    /// <summary>Deleted objects that still count, as resources have yet to stop by them.</summary>
+    public IEnumerable<Object> Deleted => Index.Deleted.Values;
+
+    /// <summary>What plans are made from: the declared objects and the <see cref="Deleted"/> ones.</summary>
+    public IEnumerable<Object> Planned => Objects.Values.Concat(Deleted);
+
+    /// <summary>Finds an object among the <see cref="Planned"/> ones.</summary>
+    public Object? FindPlanned(Object.SpecOneofCase kind, string name) =>
+        Find(kind, name) ?? Index.Deleted.GetValueOrDefault((kind, name));
+
+    /// <summary>
+    /// The Resource that an instance is of, also where it was deleted and has yet to stop; otherwise null.
+    /// </summary>
+    public Object? DeclarationOf(string instance) =>
+        FindPlanned(Object.SpecOneofCase.Resource, InstanceNames.ResourceOf(instance));
+
+    /// <summary>How a resource is cloned, by itself or with its group; null when it is not.</summary>
+    public Microkernel.V1.CloneSpec? CloneOf(string resource) =>
+        Index.CloneOf(resource, FindPlanned(Object.SpecOneofCase.Resource, resource)?.Resource);
+
+    /// <summary>
+    /// Resources that stop only after an instance has, by groups and orders; without those that they depend on in turn.
+    /// </summary>
+    public IEnumerable<string> DependenciesOf(string instance) =>
+        Index.Dependencies[InstanceNames.ResourceOf(instance)];
+
+    /// <summary>Whether any resource is monitored where it is stopped.</summary>
+    public bool MonitorsStopped => Index.MonitorsStopped;
+
+    /// <summary>The FencingLevels of a node, by name.</summary>
+    public IEnumerable<Object> FencingLevelsOf(string node) => Index.FencingLevels[node];
+
+    /// <summary>The Files that an instance needs.</summary>
+    public IEnumerable<Object> FilesOf(string instance) => Index.Files[InstanceNames.ResourceOf(instance)];
+
+    /// <summary>Whether a resource or its group is in maintenance.</summary>
+    public bool IsInMaintenance(Object resource) => resource.Resource.IsInMaintenance(GroupOf(resource));
+
+    /// <summary>Whether a node is in maintenance, by itself or with the cluster.</summary>
+    public bool IsInMaintenance(string node) => Cluster.Maintenance || HasOwnMaintenance(node);
+
+    /// <summary>Whether a node itself is declared to be in maintenance.</summary>
+    public bool HasOwnMaintenance(string node) => Find(Object.SpecOneofCase.Node, node) is { Node.Maintenance: true };
+
+    /// <summary>
+    /// Whether the cluster acts on a resource on a node: nothing around it is unmanaged or in maintenance.
+    /// </summary>
+    public bool IsManagedOn(Object resource, string node) => IsManaged(resource) && !IsInMaintenance(node);
+
+    /// <summary>The same of an instance, whose resource may not be declared.</summary>
+    public bool IsManagedOn(string instance, string node) => DeclarationOf(instance) is { } declared
+        ? IsManagedOn(declared, node)
+        : !IsInMaintenance(node);
+
+    /// <summary>Whether the cluster acts on a resource, on nodes that are not in maintenance.</summary>
+    public bool IsManaged(Object resource) => resource.Resource.IsManaged(GroupOf(resource), Cluster);
+
+    /// <summary>Whether a resource or its group is to be stopped.</summary>
+    public bool IsDisabled(Object resource) => resource.Resource.IsDisabled(GroupOf(resource));
+
+    /// <summary>Whether it is no problem that a resource runs nowhere.</summary>
+    public bool IsOptional(string resource) => Find(Object.SpecOneofCase.Resource, resource)?.Metadata.Annotations
+        .GetValueOrDefault(StatusAnnotations.Optional) == "true";
+
+    /// <summary>Names of the resources whose instances are numbered: those of globally unique clones.</summary>
+    public IReadOnlySet<string> UniqueClones => Index.UniqueClones;
+
+    /// <summary>How many nodes can run resources.</summary>
+    public int HostCount => OfKind(Object.SpecOneofCase.Node).Count(node => node.Node.Role != V1.NodeRole.Witness);
+
+    /// <summary>The names under which nodes record a declared resource.</summary>
+    public IEnumerable<string> InstancesOf(string resource) => CloneOf(resource) is { GloballyUnique: true } clone
+        ? Enumerable.Range(0, clone.HasMax ? (int)clone.Max : HostCount).Select(number => $"{resource}:{number}")
+        : [resource];
+
+    /// <summary>Resources that locations keep from being probed on a node.</summary>
+    public IReadOnlySet<string> NotProbedOn(string node) => Index.NotProbedOn(node);
+
+    /// <summary>Priority of a resource: its own, or else its group's.</summary>
+    public int PriorityOf(Object resource) => resource.Resource.EffectivePriority(GroupOf(resource));
+
+    /// <summary>Digest of the definition of a declared resource.</summary>
+    public string DigestOf(Object resource) => Index.DigestOf(resource);
+
+    /// <summary>Fingerprint of that definition together with its Files.</summary>
+    public ulong FingerprintOf(Object resource) => Index.FingerprintOf(resource);
+
+    /// <summary>What holds for the cluster as a whole, defaults filled in.</summary>
+    public EffectiveCluster Cluster => Index.Cluster;
+
+    private ObjectIndex Index => _index ??= new ObjectIndex(Objects, Deletions.Values);
+
+    private Microkernel.V1.GroupSpec? GroupOf(Object resource) =>
+        Index.GroupsOfMembers.GetValueOrDefault(resource.Name());
+}

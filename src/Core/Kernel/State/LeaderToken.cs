@@ -1,0 +1,33 @@
+using Etcdserverpb;
+using Microkernel.Driver.V1;
+
+namespace Microkernel.Kernel.State;
+
+/// <summary>One leader's authority for one term: numbers its actions, and guards its writes.</summary>
+internal sealed class LeaderToken(ulong term, long leaderRevision)
+{
+    /// <summary>More actions than can be on their way while the leader records itself again.</summary>
+    private const ulong Gap = 1_000_000;
+
+    private ulong _step;
+
+    /// <summary>
+    /// The authority of one of two nodes that has lost the other, and with it the quorum: to fence it, and nothing
+    /// else. Ranks above all actions of the term that ended and below those of the next.
+    /// </summary>
+    public static LeaderToken Alone(ulong term) => new(term, 0) { _step = 1UL << 62 };
+
+    /// <summary>The same authority, entered in the store again; its actions continue above those of before.</summary>
+    public LeaderToken Renewed(long revision) => new(term, revision) { _step = Interlocked.Read(ref _step) + Gap };
+
+    public ulong Term => term;
+
+    /// <summary>Revision at which this leader took office.</summary>
+    public long Revision => leaderRevision;
+
+    /// <summary>Holds only while no other leader has taken office.</summary>
+    public Compare Comparison { get; } = StateWriter.AtRevision(StateKeys.Leader, leaderRevision);
+
+    /// <summary>The token of the next action.</summary>
+    public FencingToken Next() => new() { Term = term, Step = Interlocked.Increment(ref _step) };
+}

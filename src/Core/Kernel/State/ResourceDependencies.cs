@@ -1,0 +1,46 @@
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.State;
+
+/// <summary>Reads from groups and order constraints which resource stops before which. Pure.</summary>
+internal static class ResourceDependencies
+{
+    /// <summary>
+    /// For each resource those that stop after it. Only neighbours are named, so that this grows as the groups do.
+    /// </summary>
+    public static ILookup<string, string> Of(IEnumerable<Object> groups, IEnumerable<OrderSpec> orders)
+    {
+        var members = groups.Where(group => group.Group.Members.Count > 0)
+            .ToDictionary(group => group.Name(), group => group.Group.Members);
+        var inGroups = members.Values.SelectMany(names => names.Skip(1).Zip(names));
+        var byOrders = orders.SelectMany(PairsOf).Select(pair => (
+            members.TryGetValue(pair.Dependent, out var above) ? above[0] : pair.Dependent,
+            members.TryGetValue(pair.Dependency, out var below) ? below[^1] : pair.Dependency));
+        return inGroups.Concat<(string Dependent, string Dependency)>(byOrders).Distinct()
+            .Where(pair => pair.Dependent != pair.Dependency).ToLookup(pair => pair.Dependent, pair => pair.Dependency);
+    }
+
+    private static IEnumerable<(string Dependent, string Dependency)> PairsOf(OrderSpec order)
+    {
+        var firstEnds = Ends(order.FirstAction);
+        var thenEnds = order.ThenAction == OrderAction.Unspecified ? firstEnds : Ends(order.ThenAction);
+        // An order between a stop and a start says nothing of two stops.
+        if (order.Kind == OrderKind.Serialize || firstEnds != thenEnds)
+        {
+            return [];
+        }
+
+        if (firstEnds)
+        {
+            return ConstraintPairs.Of(order);
+        }
+
+        return order is { HasSymmetrical: true, Symmetrical: false }
+            ? []
+            : ConstraintPairs.Of(order).Select(pair => (pair.Then, pair.First));
+    }
+
+    private static bool Ends(OrderAction action) => action is OrderAction.Stop or OrderAction.Demote;
+}

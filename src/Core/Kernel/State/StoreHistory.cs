@@ -1,0 +1,99 @@
+using Etcdserverpb;
+using Google.Protobuf;
+using Microkernel.Node.V1;
+using Microkernel.Store;
+using Mvccpb;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.State;
+
+/// <summary>
+/// A store that went back in time knows nothing about the present. Its first leader begins a new history, in which the
+/// declarations stay and the requests, proofs and observations of the old one are void (ADR 0044).
+/// </summary>
+internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
+{
+    /// <summary>The incarnation of a node that only a backup knows. No record of a resource has it.</summary>
+    private const string Restored = "restored";
+
+    /// <summary>What may have been carried out or cancelled in the time that was lost.</summary>
+    private static readonly string[] Requests =
+    [
+        StateKeys.FenceRequests, StateKeys.FenceResults, StateKeys.InFlightFencings, StateKeys.Moves,
+        StateKeys.Restarts, StateKeys.Removals, StateKeys.Cleanups,
+    ];
+
+    private static readonly string[] Observations = [StateKeys.Reports, StateKeys.Grants, StateKeys.DeviceChecks];
+
+    /// <summary>Whether a node has neither reported nor been taken for lost since a restore.</summary>
+    public static bool IsUnmet(MemberRecord? member) =>
+        member is { State: MemberState.Unspecified, Incarnation: Restored };
+
+    /// <summary>What still holds of a stored value; null for nothing. A core never sees more of a backup.</summary>
+    public ByteString? ValueOf(KeyValue pair) =>
+        pair.ModRevision > log.RestoredRevision ? pair.Value
+        : IsUnder(pair, Requests) || IsUnder(pair, Observations) ? null
+        : IsUnder(pair, StateKeys.Attributes) && !AttributeRecord.Parser.ParseFrom(pair.Value).Lasting ? null
+        : IsUnder(pair, StateKeys.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
+        : IsUnder(pair, StateKeys.Objects) && Object.Parser.ParseFrom(pair.Value) is { Node.Leave: true } leaving
+            ? new Object(leaving) { Node = { Leave = false } }.ToByteString()
+        : pair.Value;
+
+    /// <summary>What a new leader writes with its own record; nothing where the store did not go back.</summary>
+    /// <remarks>
+    /// A recovery voids no state of a node: the survivor knows its own, and the operator has confirmed the other's.
+    /// </remarks>
+    public async Task<TxnRequest> BeginAsync(ClusterSnapshot snapshot, string id, CancellationToken ct)
+    {
+        var beginning = new TxnRequest();
+        var isRecovered = snapshot.Leader?.Term < log.RecoveredTerm;
+        if (!isRecovered && (log.RestoredRevision == 0 || snapshot.History.Revision > log.RestoredRevision))
+        {
+            return beginning;
+        }
+
+        var root = ByteString.CopyFromUtf8(StateKeys.Root);
+        var stored = await store.RangeAsync(new RangeRequest { Key = root, RangeEnd = KeyPrefix.EndOf(root) }, ct);
+        foreach (var pair in stored.Kvs)
+        {
+            var value = isRecovered && IsUnder(pair, Requests) ? null : ValueOf(pair);
+            if (value != pair.Value)
+            {
+                var key = pair.Key.ToStringUtf8();
+                beginning.Compare.Add(StateWriter.AtRevision(key, pair.ModRevision));
+                beginning.Success.Add(value is null ? StateWriter.Delete(key) : StateWriter.Put(key, value));
+            }
+        }
+        if (!isRecovered)
+        {
+            // A resource may since have run where the backup says not to look. An empty record has it probed there.
+            beginning.Success.Add(
+                from node in snapshot.OfKind(Object.SpecOneofCase.Node)
+                where node.Node.Role != V1.NodeRole.Witness
+                from resource in snapshot.NotProbedOn(node.Metadata.Name)
+                where snapshot.Find(Object.SpecOneofCase.Resource, resource) is not null
+                from instance in snapshot.InstancesOf(resource)
+                where snapshot.Resources.GetValueOrDefault(new(node.Metadata.Name, instance)) is null or { Agent: "" }
+                select StateWriter.Put(
+                    StateKeys.Resource(node.Metadata.Name, snapshot.Renamed.InstanceNameOf(instance)),
+                    new ResourceRecord()));
+        }
+        beginning.Success.Add(Refreshes.Writes([Refreshes.All]));
+        beginning.Success.Add(StateWriter.Put(StateKeys.History, ByteString.CopyFromUtf8(id)));
+        return beginning;
+    }
+
+    /// <summary>A boot that was cut from its storage must still end before the node gets its storage back.</summary>
+    private static MemberRecord Forget(MemberRecord member) => new()
+    {
+        Incarnation = Restored,
+        Reason = "it has not reported since the backup was restored",
+        Proof = member.Proof is { BootId.Length: > 0 } ? member.Proof : null,
+    };
+
+    private static bool IsUnder(KeyValue pair, params string[] prefixes)
+    {
+        var key = pair.Key.ToStringUtf8();
+        return Array.Exists(prefixes, prefix => key.StartsWith(prefix, StringComparison.Ordinal));
+    }
+}

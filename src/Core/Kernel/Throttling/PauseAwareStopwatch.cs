@@ -1,0 +1,26 @@
+namespace Microkernel.Kernel.Throttling;
+
+/// <summary>
+/// A stopwatch that counts the time between two readings only up to a limit: a process that was itself paused or
+/// starved must not take its own pause for the silence of others.
+/// </summary>
+/// <param name="time">The clock.</param>
+/// <param name="interval">How often it is looked at, at least, while the process runs.</param>
+internal sealed class PauseAwareStopwatch(TimeProvider time, TimeSpan interval)
+{
+    private long _lookedAt = time.GetTimestamp();
+    private TimeSpan _elapsed;
+
+    /// <summary>Begins at zero again.</summary>
+    public void Restart() => (_lookedAt, _elapsed) = (time.GetTimestamp(), TimeSpan.Zero);
+
+    /// <summary>Looks at the clock; answers the time since the last <see cref="Restart"/>, without pauses.</summary>
+    public TimeSpan Look()
+    {
+        var now = time.GetTimestamp();
+        var passed = time.GetElapsedTime(_lookedAt, now);
+        _elapsed += passed < 2 * interval ? passed : interval;
+        _lookedAt = now;
+        return _elapsed;
+    }
+}

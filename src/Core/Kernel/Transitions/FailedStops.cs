@@ -1,0 +1,41 @@
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+
+namespace Microkernel.Kernel.Transitions;
+
+/// <summary>
+/// Limits fencing for failed stops: a resource that cannot be stopped costs one node, and never a second. Pure.
+/// </summary>
+internal static class FailedStops
+{
+    /// <summary>
+    /// Whether a failed stop blocks its resource, as another one has had a node fenced or is about to.
+    /// </summary>
+    public static bool MayNotFence(
+        ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record, DateTimeOffset now)
+    {
+        if (record.State != RecordedState.StopFailed)
+        {
+            return false;
+        }
+
+        var (resource, timeout) =
+            (InstanceNames.ResourceOf(at.Resource), FailureCounts.TimeoutOf(snapshot, at.Resource));
+        var records = snapshot.Resources
+            .Where(pair => InstanceNames.ResourceOf(pair.Key.Resource) == resource
+                && (pair.Key == at || !snapshot.Cleanups.ContainsKey(pair.Key)))
+            .ToList();
+        return records.Exists(pair => FailureCounts.HasCostItsNode(pair.Value, timeout, now)) ||
+            records.Where(pair => pair.Value.State == RecordedState.StopFailed)
+                .OrderBy(pair => IsStillUp(snapshot, pair.Key.Node, pair.Value))
+                .ThenBy(pair => pair.Value.LastFailure?.Time.ToDateTimeOffset())
+                .ThenBy(pair => pair.Key.Node, StringComparer.Ordinal)
+                .First().Key.Node != at.Node;
+    }
+
+    private static bool IsStillUp(ClusterSnapshot snapshot, string node, ResourceRecord record) =>
+        snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online
+        && !snapshot.InFlightFencings.ContainsKey(node) &&
+        !StaleRecordFilter.IsOfEarlierBoot(snapshot, node, record);
+}

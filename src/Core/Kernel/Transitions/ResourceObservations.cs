@@ -1,0 +1,150 @@
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Observation;
+using Microkernel.Scheduling.Plans;
+using Operation = Microkernel.V1.Operation;
+
+namespace Microkernel.Kernel.Transitions;
+
+/// <summary>Converts a node's record of a resource into the scheduler's input. Pure.</summary>
+internal static class ResourceObservations
+{
+    /// <summary>What the scheduler is told of a resource on a node.</summary>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="at">Resource and node.</param>
+    /// <param name="record">What the node recorded.</param>
+    /// <param name="member">What the leader holds of the node.</param>
+    /// <param name="attributes">Attributes of the node.</param>
+    /// <param name="underWay">Actions that have not ended.</param>
+    /// <param name="now">The time.</param>
+    public static ResourceObservation Of(
+        ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record, MemberRecord member,
+        IReadOnlyDictionary<string, string> attributes, IReadOnlyCollection<ActionKey> underWay, DateTimeOffset now)
+    {
+        var isCurrent = record.Incarnation == member.Incarnation;
+        var unfit = ResourceOutcome.WhyUnfit(record);
+        var isKnown = Claims.IsCurrent(snapshot, at, record) && !IsOfOtherDefinition()
+            && !Migrations.LeaveOpen(snapshot, at, record, underWay);
+        // Where only its node is in maintenance, the plan has to leave room for what was stopped there by hand.
+        var isAwaited = record.Kept != KeptClaim.Unspecified && snapshot.HasOwnMaintenance(at.Node);
+        var isGone = isAwaited && record.State == RecordedState.Stopped;
+        var state = !isKnown ? ObservedState.Unknown : isGone ? ObservedState.Failed : StateOf(record);
+        return new ResourceObservation
+        {
+            Resource = at.Resource,
+            State = state,
+            Claimed = state == ObservedState.Unknown && member.State != MemberState.Offline && Claims.IsMade(record)
+                && (record.Agent.Length > 0 || snapshot.DeclarationOf(at.Resource) is not null),
+            Digest = record.Digest,
+            Reloadable = Reloads.IsDue(snapshot, at, record),
+            MustRestart = Restarts.Concerns(snapshot, at, record),
+            FailureCount = unfit is null ? (int)record.Failures : 0,
+            LastFailure = record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 }
+                ? new FailureRecord(
+                    Operation.Monitor, record.Since.ToDateTimeOffset(), Reason: record.UnmanagedFinding)
+                : unfit is null && record.LastFailure is { } failure
+                    ? FailureOf(failure, ScopeOf(snapshot, at, failure))
+                : null,
+            Unfit = unfit
+                ?? (ActiveState.IsPossible(record) ? null : LocalFiles.WhyUnfit(snapshot, at.Node, at.Resource)),
+            DependsOn = record.DependsOn.Count == 0 ? [] : snapshot.Renamed.NamesOf(record.DependsOn),
+            MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
+            Doubtful = isGone || (record.State == RecordedState.Failed
+                && record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe)),
+            Utilization = record.Utilization.Count > 0
+                ? new ReportedUtilization(record.UtilizationDigest, record.Utilization)
+                : null,
+            PromotionScore = NodeAttributes.PromotionScoreOf(attributes, snapshot.Renamed.InstanceNameOf(at.Resource)),
+            MayBePromoted = isAwaited ? Claims.IncludesRole(record) : record.Promoted,
+            MigratedTo = Migrations.Ended(record),
+            MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,
+            // A cleanup that its node has yet to hear of ends the waiting at once.
+            LeftAt = snapshot.Cleanups.ContainsKey(at) ? null : record.LeftAt?.ToDateTimeOffset(),
+            Pending = isCurrent && record.Pending != PendingOrder.Unspecified
+                ? ActionKindMap.Of(record.Pending).Planned
+                : PendingAt(at, record, underWay),
+        };
+
+        // What could not run as it was declared may run as it is declared now, and somewhere it may run already.
+        bool IsOfOtherDefinition() => unfit is not null &&
+            snapshot.DeclarationOf(at.Resource) is { } declared
+            && DefinitionDigest.Of(declared.Resource) != record.Digest;
+    }
+
+    private static ObservedState StateOf(ResourceRecord record) => record.State switch
+    {
+        RecordedState.Stopped => ObservedState.Stopped,
+        // Until its promotion has ended it is taken for what it was.
+        RecordedState.Started => record.Promoted && record.Pending != PendingOrder.Promote
+            ? ObservedState.Promoted
+            : ObservedState.Started,
+        RecordedState.Failed => ObservedState.Failed,
+        RecordedState.StopFailed => ObservedState.StopFailed,
+        _ => ObservedState.Unknown,
+    };
+
+    private static ActionKind? PendingAt(
+        ResourceOnNode at, ResourceRecord record, IReadOnlyCollection<ActionKey> underWay)
+    {
+        foreach (var kind in underWay.Count > 0 ? Pending : [])
+        {
+            if (underWay.Contains(new ActionKey(kind, at.Node, at.Resource)) && !HasEnded(kind, record))
+            {
+                return kind;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Whether the record is already that of after an action whose end the leader has yet to take in: until then what
+    /// has stopped would count as active.
+    /// </summary>
+    private static bool HasEnded(ActionKind kind, ResourceRecord record) => kind switch
+    {
+        ActionKind.Stop => record.State == RecordedState.Stopped,
+        ActionKind.Demote => !record.Promoted,
+        _ => false,
+    };
+
+    private static readonly ActionKind[] Pending =
+    [
+        ActionKind.Start, ActionKind.Stop, ActionKind.Promote, ActionKind.Demote, ActionKind.MigrateTo,
+        ActionKind.MigrateFrom,
+        ActionKind.Probe, ActionKind.Reload,
+    ];
+
+    private static FailureRecord FailureOf(OperationFailure failure, FailureScope scope) => new(
+        failure.Operation switch
+        {
+            "start" => Operation.Start,
+            "stop" => Operation.Stop,
+            "promote" => Operation.Promote,
+            "demote" => Operation.Demote,
+            "migrate_to" => Operation.MigrateTo,
+            "migrate_from" => Operation.MigrateFrom,
+            _ => Operation.Monitor,
+        },
+        failure.Time.ToDateTimeOffset(),
+        scope,
+        failure.Reason);
+
+    private static FailureScope ScopeOf(ClusterSnapshot snapshot, ResourceOnNode at, OperationFailure failure) =>
+        (Outcome)failure.Outcome switch
+        {
+            // That it runs on another node shows that its definition is not wrong everywhere.
+            Outcome.FailedEverywhere when failure.Operation == ResourceOutcome.Name(Order.Probe)
+                && snapshot.Members.Keys.Any(node =>
+                    node != at.Node && snapshot.Resources.GetValueOrDefault(at with { Node = node })
+                        is { State: RecordedState.Started }) => FailureScope.Node,
+            Outcome.FailedEverywhere => FailureScope.Cluster,
+            Outcome.FailedHere => FailureScope.Node,
+            _ => FailureScope.Passing,
+        };
+}

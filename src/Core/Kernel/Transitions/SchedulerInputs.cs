@@ -1,0 +1,135 @@
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Observation;
+using Microkernel.Scheduling.Plans;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Transitions;
+
+/// <summary>Converts the contents of the store into the scheduler's input.</summary>
+internal sealed class SchedulerInputs
+{
+    private static readonly Dictionary<string, string> NoAttributes = [];
+    private static readonly HashSet<ActionKey> NoActions = [];
+
+    private readonly AttributeDampening _dampening = new();
+    private ObservationCache _observations = new();
+    private (long Revision, ClusterConfiguration Configuration)? _cached;
+
+    /// <summary>Whether a change of an attribute is to count later, which no change of the store tells of.</summary>
+    public bool IsAnythingHeldBack => _dampening.IsHolding;
+
+    /// <summary>What a plan depends on.</summary>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="quorate">Whether this node is in touch with a quorum.</param>
+    /// <param name="underWay">Actions that have not ended.</param>
+    /// <param name="now">The time of day.</param>
+    /// <param name="uptime">The monotonic clock, for who builds more than one input.</param>
+    public SchedulerInput Build(
+        ClusterSnapshot snapshot, bool quorate, IReadOnlyCollection<ActionKey> underWay, DateTimeOffset now,
+        TimeSpan uptime = default)
+    {
+        if (_cached is not { } cached || cached.Revision != snapshot.ObjectsRevision)
+        {
+            _cached = cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
+            _observations = new();
+        }
+
+        var told = _dampening.Settle(snapshot, uptime);
+        var byResource = underWay.GroupBy(key => key.Resource).ToDictionary(keys => keys.Key, keys => keys.ToHashSet());
+        var needed = NeededNodes.Of(snapshot);
+        return new SchedulerInput
+        {
+            Time = now,
+            Quorate = quorate,
+            Forming = ClusterFormation.Waits(snapshot) || snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
+                node.Node.Role != NodeRole.Witness
+                && StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
+            Configuration = cached.Configuration,
+            Nodes =
+            [
+                .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
+                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now))
+                    .Select(one => needed.ContainsKey(one.Name) ? one with { Standby = false, Leaving = false } : one),
+            ],
+            Moves =
+            [
+                .. snapshot.Moves.Select(move => new RequestedMove(
+                    move.Key, move.Value.To.Length > 0 ? move.Value.To : null,
+                    move.Value.To.Length > 0 ? null : move.Value.From)),
+            ],
+        };
+    }
+
+    /// <summary>
+    /// Whether something that may be active has not been looked at by this core of the node, or since a refresh. A
+    /// group whose first member is not known and whose second is active must not be taken apart for that.
+    /// </summary>
+    private static bool IsAnythingInDoubt(ClusterSnapshot snapshot, string node) =>
+        snapshot.Resources.NotableOn(node).Any(pair => Claims.IsMade(pair.Value)
+            && !Claims.IsCurrent(snapshot, pair.Key, pair.Value)
+            && snapshot.DeclarationOf(pair.Key.Resource) is not null);
+
+    private NodeObservation NodeOf(
+        ClusterSnapshot snapshot, Object node, Dictionary<string, string> told,
+        Dictionary<string, HashSet<ActionKey>> underWay, DateTimeOffset now)
+    {
+        var name = node.Name();
+        var attributes = NodeAttributes.Merge(node, told.Select(one => (one.Key, one.Value)));
+        var member = snapshot.Members.GetValueOrDefault(name) ?? new MemberRecord();
+        var report = snapshot.Reports.GetValueOrDefault(name);
+        var busy = underWay.Values.SelectMany(keys => keys).Where(key => key.Node == name)
+            .Select(key => key.Resource).ToHashSet();
+        var plain = _observations.PlainOn(snapshot, name, member, attributes);
+        return new NodeObservation
+        {
+            Name = name,
+            Id = node.Node.Id,
+            Condition = member.State switch
+            {
+                // A core that started again is met again, and looks at all that may be active there, before it gets
+                // actions.
+                MemberState.Online =>
+                    report?.Incarnation == member.Incarnation && !IsAnythingInDoubt(snapshot, name)
+                        ? NodeCondition.Online
+                        : NodeCondition.Joining,
+                MemberState.Unclean => NodeCondition.Unclean,
+                MemberState.Offline => NodeCondition.Offline,
+                _ => NodeCondition.Unknown,
+            },
+            Reason = member.Reason,
+            Standby = node.Node.Standby || snapshot.Removals.ContainsKey(name),
+            Leaving = node.Node.Leave,
+            Maintenance = node.Node.Maintenance,
+            Witness = node.Node.EffectiveRole() == NodeRole.Witness,
+            Attributes = attributes,
+            Capacity = NodeAttributes.CapacityOf(node, attributes),
+            Unfenced = !UnfencingPolicy.Missing(snapshot, name).Any(),
+            FenceUnderWay = underWay.GetValueOrDefault("", NoActions)
+                .Contains(new ActionKey(ActionKind.Fence, name, "")),
+            Resources =
+            [
+                .. busy.Count == 0
+                    ? plain
+                    : plain.Select(seen => busy.Contains(seen.Resource) ? Observe(new(name, seen.Resource)) : seen),
+                .. snapshot.Resources.NotableOn(name).Select(pair => Observe(pair.Key)),
+                // What is not probed on a node has no record there.
+                .. from resource in snapshot.NotProbedOn(name).Order(StringComparer.Ordinal)
+                   let unfit = LocalFiles.WhyUnfit(snapshot, name, resource)
+                   where unfit is not null && !snapshot.Resources.ContainsKey(new ResourceOnNode(name, resource))
+                   select new ResourceObservation { Resource = resource, State = ObservedState.Stopped, Unfit = unfit },
+            ],
+        };
+
+        ResourceObservation Observe(ResourceOnNode at) => ResourceObservations.Of(
+            snapshot, at, snapshot.Resources[at], member, attributes,
+            underWay.GetValueOrDefault(at.Resource, NoActions), now);
+    }
+}

@@ -1,9 +1,0 @@
-namespace Microkernel.Core.Drivers;
-
-/// <summary>A call to the active instance of a driver: until it is disposed, a swap waits for it.</summary>
-internal sealed class DriverLease(DriverConnection driver, IDisposable place) : IDisposable
-{
-    public DriverConnection Driver => driver;
-
-    public void Dispose() => place.Dispose();
-}
