@@ -49,6 +49,44 @@ public class OperationTests
     }
 
     [Theory]
+    [InlineData("node down vapp1 --wait", ExitCodes.Failed, "")]
+    [InlineData("node down vapp1 --wait --force", ExitCodes.Ok, "vapp1 is offline.\n")]
+    public async Task NodeDown_WhoseVoteIsNeededInTheEnd_DoesNotReleaseTheHost(string line, int code, string output)
+    {
+        await using var cluster = await StartAsync();
+        cluster.Answer<SetLeaveRequest>(_ => new SetLeaveResponse());
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse
+        {
+            Nodes = { new NodeStatus { Name = "vapp1", State = NodeState.Offline, NeededForQuorum = true } },
+        });
+
+        var run = await cluster.RunAsync(line.Split(' '));
+
+        Assert.Equal((code, output), (run.ExitCode, run.Output));
+        Assert.Contains("lose its quorum", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Standby_HeldUpByWhatTheStatusDoesNotList_FailsWithTheCause()
+    {
+        await using var cluster = await StartAsync();
+        var pending = new PendingRequest { Kind = PendingKind.Standby, About = new() { Name = "a" }, Obstacle = "old" };
+        cluster.Answer<SetStandbyRequest>(_ => new SetStandbyResponse());
+        cluster.Answer<GetPlanRequest>(_ => new GetPlanResponse());
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse
+        {
+            Quorate = true,
+            Nodes = { new NodeStatus { Name = "a", State = NodeState.Online, Standby = true } },
+            Pending = { pending },
+        });
+
+        var run = await cluster.RunAsync("standby", "a", "--wait", "--force");
+
+        Assert.Equal((ExitCodes.Failed, ""), (run.ExitCode, run.Output));
+        Assert.Contains("  old", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("stop", true)]
     [InlineData("start", false)]
     public async Task ClusterStopAndStart_AsksOnceForAllNodes_AndWaitsForEach(string command, bool leave)

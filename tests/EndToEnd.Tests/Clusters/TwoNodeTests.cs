@@ -118,7 +118,7 @@ public sealed class TwoNodeTests : ClusterTest
         // What the service manager does when hosts shut down.
         await Task.WhenAll(new[] { active, Other(active) }.Select(async node =>
         {
-            (await cluster[node].MkctlAsync("node", "down", "--wait")).EnsureSuccess();
+            (await cluster[node].MkctlAsync("node", "down", "--wait", "--force")).EnsureSuccess();
             await lab[node].KillAsync(Cancellation);
             await Eventually.TrueAsync(async () => !await lab[node].IsOnAsync(Cancellation), $"{node} off");
         }));

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -29,6 +30,8 @@ internal sealed class FenceCommand : ClusterCommand
         HelpName = "RESOURCE",
     };
 
+    private readonly DryRunOption _dryRun = new();
+
     /// <summary>Creates the command.</summary>
     public FenceCommand(CommandEnvironment environment)
         : base("fence", "Fence a node now, and wait until it is verified off.", environment)
@@ -37,6 +40,7 @@ internal sealed class FenceCommand : ClusterCommand
         Add(_yes);
         Add(_reason);
         Add(_unlessStopped);
+        Add(_dryRun);
         AddForce();
         Add(new FenceConfirmCommand(environment));
         Add(new FenceHistoryCommand(environment));
@@ -64,6 +68,12 @@ internal sealed class FenceCommand : ClusterCommand
             UnlessStopped = session.Value(_unlessStopped) ?? string.Empty,
             Force = session.IsForced,
         };
+        if (session.Value(_dryRun))
+        {
+            return await PlanView.DryRunAsync(
+                session, new GetPlanRequest { LostNodes = { request.Node }, CheckedFence = request }, cancellation);
+        }
+
         if (!session.Value(_yes) && !Confirmation.Confirms(
             session, $"{request.Node} loses its power or storage at once. Fence it? [y/N] ", "y", "--yes"))
         {

@@ -33,7 +33,8 @@ internal sealed record NodeSwitch(
         (session, node, cancellation) => SetStandbyAsync(session, node, standby: true, cancellation),
         "goes into standby; what runs there moves away: follow it with 'mkctl status'.",
         "is in standby, and nothing runs there.",
-        (status, node) => Running(status, node.Name) ?? (node.Standby ? null : "it is not in standby"),
+        (status, node) => Running(status, node.Name) ?? PendingObstacle(status, node.Name)
+            ?? (node.Standby ? null : "it is not in standby"),
         "mkctl unstandby", (_, node, _) => Task.FromResult(new GetPlanRequest { StandbyNodes = { node } }));
 
     /// <summary>Gets <c>mkctl unstandby</c>.</summary>
@@ -74,6 +75,12 @@ internal sealed record NodeSwitch(
             AwaitsOthers = this != Down && this != Up,
             Postponed = status => status.Nodes.Where(node => Empties && isMeant(node.Name) && node.Needed.Length > 0)
                 .Select(node => $"{node.Name} waits, because {node.Needed}").FirstOrDefault(),
+            Risk = status => status.Nodes.Where(node => this == Down && isMeant(node.Name) && node.NeededForQuorum)
+                .Select(node => $"the cluster would now lose its quorum if {node.Name} were switched off")
+                .FirstOrDefault(),
+            OtherObstacles = status => status.Nodes
+                .Where(node => Empties && isMeant(node.Name) && Running(status, node.Name) is null)
+                .Select(node => PendingObstacle(status, node.Name)).OfType<string>(),
             Whole = status => status.Nodes.Where(node => isMeant(node.Name))
                 .Select(node => Missing(status, node) is { } why ? $"{node.Name}: {why}" : null)
                 .DefaultIfEmpty("there is no such node").FirstOrDefault(why => why is not null),
@@ -92,6 +99,10 @@ internal sealed record NodeSwitch(
         };
     }
 
+    private static string? PendingObstacle(GetStatusResponse status, string node) => status.Pending.FirstOrDefault(
+        pending => pending is { Kind: PendingKind.Standby or PendingKind.Leave, Obstacle.Length: > 0 }
+            && pending.About.Name == node)?.Obstacle;
+
     /// <summary>Returns what runs on a node, in words; null for nothing.</summary>
     private static string? Running(GetStatusResponse status, string node)
     {
@@ -106,7 +117,7 @@ internal sealed record NodeSwitch(
     /// do.
     /// </summary>
     private static string? MissingToPowerOff(GetStatusResponse status, NodeStatus node) =>
-        node.MayPowerOff ? null
+        node.MayPowerOff || node.NeededForQuorum ? null
         : node is { State: NodeState.Offline, Voter: true } && StatusView.StatusSummary.HasChosenVoters(status)
             ? "its vote has yet to pass to another node"
         : node.State == NodeState.Offline && status.Voters != 2 ? null

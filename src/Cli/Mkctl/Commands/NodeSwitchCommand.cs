@@ -10,11 +10,7 @@ internal sealed class NodeSwitchCommand : ClusterCommand
 {
     private readonly NodeArgument _node = new();
     private readonly GoalOptions _goal = new();
-    private readonly Option<bool> _dryRun = new("--dry-run")
-    {
-        Description = "Show what the cluster would do; nothing is changed.",
-    };
-
+    private readonly DryRunOption _dryRun = new();
     private readonly NodeSwitch _switch;
 
     /// <summary>Creates the command.</summary>
@@ -44,14 +40,17 @@ internal sealed class NodeSwitchCommand : ClusterCommand
         }
 
         var doing = $"{(_switch.Empties ? "Emptying" : "Taking back")} {node}";
-        var tracker = _goal.Pursue(session, _switch.GoalOf(doing, name => name == node, $"{_switch.Undo} {node}"));
+        var goal = _switch.GoalOf(doing, name => name == node, $"{_switch.Undo} {node}");
+        var tracker = _goal.Pursue(session, goal);
         if (_switch.Empties && !tracker.Forces)
         {
             await tracker.CheckAsync(await _switch.SupposeAsync!(session, node, cancellation), cancellation);
         }
 
         var answer = await _switch.SetAsync(session, node, cancellation);
-        var done = await tracker.FinishAsync(cancellation) is null ? _switch.Begun : _switch.Done;
+        var done = await tracker.FinishAsync(cancellation) is not { } status ? _switch.Begun
+            : goal.Risk(status) is null ? _switch.Done
+            : "is offline.";
         session.Print(answer, [$"Node/{node}"], () => session.Out.WriteLine($"{node} {done}"));
         return ExitCodes.Ok;
     }

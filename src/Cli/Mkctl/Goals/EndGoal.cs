@@ -16,6 +16,9 @@ internal sealed class EndGoal(string doing, Func<ResourceStatus, InstanceStatus,
     /// </summary>
     public Func<GetStatusResponse, string?>? Whole { get; init; }
 
+    /// <summary>Gets what lists the obstacles that are no instance of the status.</summary>
+    public Func<GetStatusResponse, IEnumerable<string>> OtherObstacles { get; init; } = _ => [];
+
     /// <inheritdoc/>
     public override string? Missing(GetStatusResponse status) => Whole is not null
         ? Postponed(status) ?? Whole(status)
@@ -26,7 +29,7 @@ internal sealed class EndGoal(string doing, Func<ResourceStatus, InstanceStatus,
     public override IEnumerable<string> Obstacles(Outlook outlook) => Postponed(outlook.Status) is { } why
         ? [why]
         : Instances(outlook.Status).Where(instance => !Ends(instance, outlook))
-            .Select(instance => outlook.WhyStays(instance.Name, instance.Node));
+            .Select(instance => outlook.WhyStays(instance.Name, instance.Node)).Concat(OtherObstacles(outlook.Status));
 
     /// <inheritdoc/>
     public override bool IsDecided(Outlook outlook) => outlook.KnowsWhatRuns && Postponed(outlook.Status) is null;

@@ -24,6 +24,9 @@ internal abstract class Goal(string doing)
     /// </summary>
     public Func<GetStatusResponse, string?> Postponed { get; init; } = _ => null;
 
+    /// <summary>Gets what tells why the goal, once reached, is not safe to rely on; null when it is.</summary>
+    public Func<GetStatusResponse, string?> Risk { get; init; } = _ => null;
+
     /// <summary>Returns what is not so yet; null when all is.</summary>
     public abstract string? Missing(GetStatusResponse status);
 

@@ -76,7 +76,14 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         try
         {
             var outlook = await WaitAsync(cancellation);
-            Outlooks.Warn(session, Others(outlook));
+            var risk = goal.Risk(outlook.Status);
+            if (risk is not null && !Forces)
+            {
+                throw new CommandFailure(
+                    ExitCodes.Failed, $"{goal.Doing} has ended, but {risk}.", $"See 'mkctl status'.{TakeBack}");
+            }
+
+            Outlooks.Warn(session, Others(outlook).Prepend(risk).OfType<string>());
             return outlook.Status;
         }
         catch (OperationCanceledException)

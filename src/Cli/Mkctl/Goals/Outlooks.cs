@@ -91,6 +91,13 @@ internal static class Outlooks
     /// </summary>
     public static IEnumerable<string> Nowhere(Outlook outlook, IEnumerable<string> names)
     {
+        // While what is active is probed again, as after maintenance, its nodes are not planned with.
+        if (outlook.Status.Resources.Any(resource => outlook.ActionsOf(resource.Name)
+            .Any(action => action.Operation == "probe" && resource.Nodes.Contains(action.Node))))
+        {
+            return [];
+        }
+
         var named = names.ToHashSet();
         var concerned = outlook.Status.Resources
             .Where(resource => resource.Nodes.Count > 0 || named.Contains(resource.Name)

@@ -30,7 +30,9 @@ internal static class PlanView
     {
         var plan = await AskAsync(session, request, cancellation);
         session.Print(plan, plan.Actions.Select(Title), () => Show(session, plan));
-        return session.IsForced || plan.Notices.All(notice => notice.Code != "refused")
+        // A call that is checked says itself whether it is forced.
+        return (session.IsForced && request.CheckedCase == GetPlanRequest.CheckedOneofCase.None)
+            || plan.Notices.All(notice => notice.Code != "refused")
             ? ExitCodes.Ok
             : ExitCodes.Refused;
     }

@@ -3,6 +3,8 @@ using Grpc.Core;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
+using Microkernel.Node.V1;
+using Microkernel.Scheduling.Plans;
 
 namespace Microkernel.Api.Admitting;
 
@@ -11,12 +13,19 @@ namespace Microkernel.Api.Admitting;
 /// <param name="IsRisk">Whether an operator may accept it; otherwise the harm is certain.</param>
 internal sealed record Objection(string Reason, bool IsRisk = true);
 
+/// <summary>What the rules judge.</summary>
+/// <param name="Before">The store now.</param>
+/// <param name="After">The store as the change would leave it.</param>
+/// <param name="Answers">The cores that answer. They are asked once, and only if a rule needs them.</param>
+internal sealed record Change(
+    ClusterSnapshot Before, ClusterSnapshot After, Lazy<Task<Dictionary<string, CheckResponse>>> Answers);
+
 /// <summary>
 /// The one check that every change by the API passes, and its dry run too. It judges the state that the writes would
 /// leave, whichever call they come from (ADR 0045).
 /// </summary>
 internal sealed class Admission(
-    PlanQuery plans, MajorityRule majority, StartFollowsRule starts, HostAddressRule addresses, StateWriter writer)
+    PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer)
 {
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
@@ -41,13 +50,16 @@ internal sealed class Admission(
         Enforce(EmptyNodeRule.Check(before, after));
 
         // Where the planner fails already, a change may be a step of the repair.
+        var earlierPlan = new Lazy<Plan?>(() => plans.TryPlan(before));
         var plan = plans.TryPlan(StartFollowsRule.WithNewNodesLost(after))
-            ?? (plans.TryPlan(before) is null ? null : plans.PlanOf(after));
-        Enforce(await majority.CheckAsync(before, after, force, ct));
+            ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
+        var change = new Change(before, after, new(() => survey.AskAsync(
+            before, withAddresses: HostAddressRule.Added(before, after).Any(), ct)));
+        Enforce(await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)], force));
         if (!force)
         {
-            Enforce(plan is null ? null : await starts.CheckAsync(before, after, plan, ct));
-            Enforce(await addresses.CheckAsync(before, after, ct));
+            Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan));
+            Enforce(await HostAddressRule.CheckAsync(change));
         }
 
         void Enforce(Objection? objection)

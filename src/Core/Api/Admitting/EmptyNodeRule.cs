@@ -16,7 +16,24 @@ internal static class EmptyNodeRule
 
     public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) =>
         before.Members.Keys.Where(node => RunsResources(before, node) && !RunsResources(after, node))
-            .Select(node => Against(before, node)).OfType<Objection>().MinBy(objection => objection.IsRisk);
+            .Select(node => Against(before, node)).OfType<Objection>().MinBy(objection => objection.IsRisk)
+        ?? before.Members.Keys.Where(node => !IsDrained(before, node) && IsDrained(after, node))
+            .Select(node => OrphanOn(after, node)).OfType<string>().Select(why => new Objection(why)).FirstOrDefault();
+
+    /// <summary>Whether an operator has asked for a node to be emptied.</summary>
+    public static bool IsDrained(ClusterSnapshot snapshot, string node) =>
+        snapshot.Find(Kind.Node, node)?.Node is { Standby: true } or { Leave: true }
+        || snapshot.Removals.ContainsKey(node);
+
+    /// <summary>Why a deleted resource keeps a node from being emptied; null where none does.</summary>
+    public static string? OrphanOn(ClusterSnapshot snapshot, string node) => (
+        from cluster in snapshot.OfKind(Kind.Cluster)
+        where cluster.Cluster is { HasStopOrphans: true, StopOrphans: false }
+        from at in snapshot.Resources.NotableOn(node).Select(pair => pair.Key)
+        where snapshot.DeclarationOf(at.Resource) is null && Claims.IsHeld(snapshot, at)
+        select $"the deleted {at.Resource} stays on {node}, as stopOrphans is false. "
+            + "Declare it again or set stopOrphans to true")
+        .FirstOrDefault();
 
     private static Objection? Against(ClusterSnapshot snapshot, string node)
     {

@@ -11,12 +11,15 @@ using Object = Microkernel.V1.Object;
 namespace Microkernel.Api.Admitting;
 
 /// <summary>No resource takes an address that a host has for itself: its first stop would cut that host off.</summary>
-internal sealed class HostAddressRule(NodeSurvey survey, NodeIdentity self)
+internal static class HostAddressRule
 {
-    public async Task<Objection?> CheckAsync(ClusterSnapshot before, ClusterSnapshot after, CancellationToken ct)
+    public static IEnumerable<(Object Resource, string Address)> Added(ClusterSnapshot before, ClusterSnapshot after) =>
+        AddressesIn(after).ExceptBy(AddressesIn(before).Select(use => use.Address), use => use.Address);
+
+    public static async Task<Objection?> CheckAsync(Change change)
     {
-        var added = AddressesIn(after).ExceptBy(AddressesIn(before).Select(use => use.Address), use => use.Address)
-            .ToList();
+        var (before, after, answers) = change;
+        var added = Added(before, after).ToList();
         if (added.Count == 0)
         {
             return null;
@@ -25,9 +28,8 @@ internal sealed class HostAddressRule(NodeSurvey survey, NodeIdentity self)
         var declared = after.OfKind(Kind.Ring).SelectMany(ring => ring.Ring.Addresses)
             .Select(one => (one.Node, one.Address))
             .Concat(after.OfKind(Kind.Node).SelectMany(node => node.Node.Addresses.Select(one => (node.Name(), one))));
-        var answers = await survey.AskAsync(before, new CheckRequest { WithAddresses = true }, ct);
-        var found = answers.SelectMany(answer => answer.Value.HostAddresses.Select(one => (answer.Key, one)))
-            .Concat(HostAddresses.Read().Select(one => (self.Node, one))).ToList();
+        var found = (await answers.Value)
+            .SelectMany(answer => answer.Value.HostAddresses.Select(one => (answer.Key, one))).ToList();
 
         // A service address can be the only one of its interface. Such a service is adopted while it is not managed.
         return (

@@ -6,12 +6,11 @@ using Kind = Microkernel.V1.Object.SpecOneofCase;
 namespace Microkernel.Api.Admitting;
 
 /// <summary>The voters that answer stay a majority, also once the hosts that may be switched off are off.</summary>
-internal sealed class MajorityRule(IQuorum quorum, MemberDirectory members, NodeSurvey survey, NodeIdentity self)
+internal static class MajorityRule
 {
-    public async Task<Objection?> CheckAsync(
-        ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
+    public static async Task<Objection?> CheckAsync(Change change, IQuorum quorum, List<string> nodes, bool force)
     {
-        var nodes = members.All.Select(member => member.Name).ToList();
+        var (before, after, answers) = change;
         var removed = nodes.FindAll(node => (before.Reports.ContainsKey(node) && !after.Reports.ContainsKey(node))
             || (!before.Removals.ContainsKey(node) && after.Removals.ContainsKey(node)));
         var going = force ? [] : nodes.FindAll(node => Stays(before, node) && !Stays(after, node));
@@ -21,7 +20,7 @@ internal sealed class MajorityRule(IQuorum quorum, MemberDirectory members, Node
             return null;
         }
 
-        var answering = (await survey.AskAsync(before, new CheckRequest(), ct)).Keys.Append(self.Node).ToHashSet();
+        var answering = (await answers.Value).Keys.ToHashSet();
         var silent = voters.Except(answering).ToList();
         if (removed.Count > 0 && !IsMajority(voters.Count - silent.Count, voters))
         {

@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Kernel;
+using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -11,15 +12,17 @@ internal sealed class NodeSurvey(INodeClients nodes, MemberDirectory members, No
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>The answers by node. A node that is known to be lost is not waited for.</summary>
+    /// <summary>The answers by node, with this one's. A node that is known to be lost is not waited for.</summary>
     public async Task<Dictionary<string, CheckResponse>> AskAsync(
-        ClusterSnapshot snapshot, CheckRequest request, CancellationToken ct)
+        ClusterSnapshot snapshot, bool withAddresses, CancellationToken ct)
     {
+        var request = new CheckRequest { WithAddresses = withAddresses };
+        var own = new CheckResponse { HostAddresses = { withAddresses ? HostAddresses.Read() : [] } };
         var asked = members.All.Select(member => member.Name).Where(node => node != self.Node
             && (snapshot.Members.GetValueOrDefault(node)?.State is null or MemberState.Online
                 || snapshot.Reports.GetValueOrDefault(node) is { Left: true })).ToList();
         var answers = await Task.WhenAll(asked.Select(node => AskAsync(node, request, ct)));
-        return asked.Zip(answers).Where(one => one.Second is not null)
+        return asked.Append(self.Node).Zip(answers.Append(own)).Where(one => one.Second is not null)
             .ToDictionary(one => one.First, one => one.Second!);
     }
 

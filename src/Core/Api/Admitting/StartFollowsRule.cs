@@ -3,6 +3,7 @@ using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
@@ -10,7 +11,7 @@ using Kind = Microkernel.V1.Object.SpecOneofCase;
 namespace Microkernel.Api.Admitting;
 
 /// <summary>No change stops or demotes what runs well, unless the start that is meant to follow can.</summary>
-internal sealed class StartFollowsRule(PlanQuery plans, NodeSurvey survey, NodeIdentity self)
+internal static class StartFollowsRule
 {
     /// <summary>A node that is declared before its host has joined is taken for lost a moment later.</summary>
     public static ClusterSnapshot WithNewNodesLost(ClusterSnapshot snapshot) => snapshot with
@@ -22,9 +23,9 @@ internal sealed class StartFollowsRule(PlanQuery plans, NodeSurvey survey, NodeI
             select KeyValuePair.Create(node.Metadata.Name, new MemberRecord { State = MemberState.Unclean })),
     };
 
-    public async Task<Objection?> CheckAsync(
-        ClusterSnapshot before, ClusterSnapshot after, Plan plan, CancellationToken ct)
+    public static async Task<Objection?> CheckAsync(Change change, Plan plan, Lazy<Plan?> earlierPlan)
     {
+        var after = change.After;
         var ends = plan.Actions.Where(action =>
             action is { Kind: ActionKind.Stop or ActionKind.Demote, UnderWay: false }
             && after.Resources.GetValueOrDefault(new(action.Node, action.Resource))?.State == RecordedState.Started)
@@ -35,13 +36,12 @@ internal sealed class StartFollowsRule(PlanQuery plans, NodeSurvey survey, NodeI
         }
 
         // A node counts as online for a while without its core.
-        var answers = await survey.AskAsync(before, new CheckRequest(), ct);
-        var silent = NodesIn(after, MemberState.Online).Except([self.Node, .. answers.Keys]).ToList();
+        var silent = NodesIn(after, MemberState.Online).Except((await change.Answers.Value).Keys).ToList();
 
-        var anyway = new Lazy<HashSet<ActionKey>>(() => [.. plans.TryPlan(before)?.Actions.Select(ActionKey.Of) ?? []]);
+        var anyway = new Lazy<HashSet<ActionKey>>(() => [.. earlierPlan.Value?.Actions.Select(ActionKey.Of) ?? []]);
         return (
             from end in ends
-            let obstacle = ObstacleAfter(end, after, plan, silent)
+            let obstacle = ObstacleAfter(end, change, plan, silent)
             where obstacle is not null && !anyway.Value.Contains(ActionKey.Of(end))
             select new Objection(
                 $"{end.Resource} would be {(end.Kind == ActionKind.Stop ? "stopped" : "demoted")} on {end.Node} and could not come back: {obstacle}"))
@@ -49,8 +49,13 @@ internal sealed class StartFollowsRule(PlanQuery plans, NodeSurvey survey, NodeI
     }
 
     /// <summary>What the start or promotion after an action would wait for; null for nothing.</summary>
-    private static string? ObstacleAfter(PlannedAction end, ClusterSnapshot snapshot, Plan plan, List<string> silent)
+    private static string? ObstacleAfter(PlannedAction end, Change change, Plan plan, List<string> silent)
     {
+        var snapshot = change.After;
+        if (snapshot.HostCount > 1 && HasUsableNode(change.Before) && !HasUsableNode(snapshot))
+        {
+            return "no other node can run resources now. Bring one back first, shut all down with 'mkctl cluster stop'";
+        }
         var kind = end.Kind == ActionKind.Stop ? ActionKind.Start : ActionKind.Promote;
         if (plan.Actions.FirstOrDefault(one => one.Kind == kind && one.Resource == end.Resource) is not { } start)
         {
@@ -73,13 +78,18 @@ internal sealed class StartFollowsRule(PlanQuery plans, NodeSurvey survey, NodeI
         {
             return $"{unasked} is in maintenance and has to be probed first, but does not respond. Start its core";
         }
-        var fileErrors = NodesIn(snapshot, MemberState.Online)
-            .Where(node => node == start.Node || Claims.IsLookedFor(snapshot, new(node, end.Resource)))
-            .Select(node => LocalFiles.WhyUnfit(snapshot, node, end.Resource)).ToList();
-        return kind == ActionKind.Start && fileErrors is [{ } error, ..] && !fileErrors.Contains(null)
+
+        // An error of a File that this change replaces says nothing about the new one.
+        var resource = InstanceNames.ResourceOf(end.Resource);
+        return kind == ActionKind.Start && LocalFiles.WhyUnfit(snapshot, start.Node, resource) is { } error
+            && snapshot.FilesOf(resource).All(one => one.File.Equals(change.Before.Find(Kind.File, one.Name())?.File))
             ? $"{error}. Fix that first"
             : null;
     }
+
+    private static bool HasUsableNode(ClusterSnapshot snapshot) => NodesIn(snapshot, MemberState.Online).Any(node =>
+        !EmptyNodeRule.IsDrained(snapshot, node)
+        && snapshot.Find(Kind.Node, node)?.Node is { Maintenance: false, Role: not V1.NodeRole.Witness });
 
     private static string Lost(string node) =>
         $"it would wait until {node} has returned or is fenced. Repeat then, confirm that it is off with 'mkctl fence confirm {node}'";

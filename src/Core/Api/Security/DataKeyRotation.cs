@@ -81,7 +81,8 @@ internal sealed class DataKeyRotation(
         throw new RpcException(new Status(StatusCode.Aborted, "objects are changed all the time: try again"));
     }
 
-    private IEnumerable<Kernel.Configuration.ClusterMember> Others() => members.All.Where(member => member.Name != self.Node);
+    private IEnumerable<Kernel.Configuration.ClusterMember> Others() =>
+        members.All.Where(member => member.Name != self.Node);
 
     private async Task AskAsync(
         string node, IReadOnlyList<Microkernel.Security.Sealing.DataKey> keys, CancellationToken ct)

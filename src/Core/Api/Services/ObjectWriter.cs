@@ -71,7 +71,7 @@ internal sealed class ObjectWriter(
             }
 
             changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
-            response.Warnings.Add(FileChanges.Check(snapshot, planned));
+            response.Warnings.Add(WarningsOf(snapshot, planned));
             var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
             if (refused.Count > 0)
             {
@@ -135,7 +135,9 @@ internal sealed class ObjectWriter(
             }
 
             var planned = snapshot with { Objects = after.ToImmutable() };
-            var response = new DeleteResponse { Warnings = { FileChanges.Check(snapshot, planned) } };
+            var response = new DeleteResponse { Warnings = { WarningsOf(snapshot, planned) } };
+            response.Warnings.Add(Warnings.Find([.. after.Values], snapshot.Agents)
+                .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)));
             var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
             var changes = await admission.AdmitAsync(snapshot, Deleting(snapshot, gone), force, ct);
             if (dryRun)
@@ -209,6 +211,12 @@ internal sealed class ObjectWriter(
             tracker.Changed -= changed.Set;
         }
     }
+
+    private static IEnumerable<string> WarningsOf(ClusterSnapshot before, ClusterSnapshot after) =>
+        FileChanges.Check(before, after).Concat(
+            before.OfKind(Object.SpecOneofCase.Ring).Any() && !after.OfKind(Object.SpecOneofCase.Ring).Any()
+                ? ["no Ring is left: without heartbeats the loss of a node is noticed late"]
+                : []);
 
     private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone)
     {

@@ -24,7 +24,8 @@ namespace Microkernel.Api.Services;
 internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingHistory history, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
-    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, TwoNodeTakeover? takeover = null)
+    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
+    TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -66,9 +67,12 @@ internal sealed class OperationServiceImpl(
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
     {
         var snapshot = tracker.Current;
+        // To stop everything is the purpose of a shutdown, and no risk of it.
+        var force = request is { AllNodes: true, Leave: true }
+            || (request.HasForce ? request.Force : request.Node == self.Node);
         await leaves.SetAsync(
             request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
-            request.Leave, request.HasForce ? request.Force : request.Node == self.Node, context);
+            request.Leave, force, context);
         return new SetLeaveResponse();
     }
 
@@ -76,13 +80,6 @@ internal sealed class OperationServiceImpl(
     {
         var ct = context.CancellationToken;
         var snapshot = tracker.Current;
-        // Nobody would act on it: a witness runs nothing, so nothing waits for its end.
-        if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
-        {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand"));
-        }
-
         if (request.UnlessStopped.Length > 0 && snapshot.Members.GetValueOrDefault(request.Node)?.Proof is null &&
             await StoreErrors.TranslateAsync(() => FenceExemption.HoldsAsync(
                 tracker, writer, request.Node, request.UnlessStopped, ct)))
@@ -90,13 +87,7 @@ internal sealed class OperationServiceImpl(
             return new FenceResponse { Spared = true };
         }
 
-        if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
-        {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"no FencingLevel is declared for {request.Node}: declare a FenceDevice and a FencingLevel for it, "
-                + $"or switch it off by hand and say: mkctl fence confirm {request.Node}"));
-        }
-
+        CheckCanFence(snapshot, request);
         var wish = new FenceRequestRecord
         {
             Id = Guid.NewGuid().ToString("N"),
@@ -124,8 +115,7 @@ internal sealed class OperationServiceImpl(
                 [StateWriter.AtRevision(
                     StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node))],
                 [StateWriter.Put(StateKeys.FenceRequest(request.Node), wish)],
-                // A driver that asks to protect its data has no choice.
-                force: request.Force || request.UnlessStopped.Length > 0, ct));
+                IsForced(request), ct));
             if (written is { } revision)
             {
                 return await FencedAsync(request.Node, wish.Id, revision, ct);
@@ -134,6 +124,26 @@ internal sealed class OperationServiceImpl(
             snapshot = await tracker.WaitForAsync(snapshot.Revision + 1, ct);
         }
     }
+
+    private static void CheckCanFence(ClusterSnapshot snapshot, FenceRequest request)
+    {
+        // Nobody would act on it: a witness runs nothing, so nothing waits for its end.
+        if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand"));
+        }
+
+        if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"no FencingLevel is declared for {request.Node}: declare a FenceDevice and a FencingLevel for it, "
+                + $"or switch it off by hand and say: mkctl fence confirm {request.Node}"));
+        }
+    }
+
+    /// <summary>A driver that asks to protect its data has no choice.</summary>
+    private static bool IsForced(FenceRequest request) => request.Force || request.UnlessStopped.Length > 0;
 
     private async Task<FenceResponse> FencedAsync(string node, string requestId, long asked, CancellationToken ct)
     {
@@ -241,25 +251,41 @@ internal sealed class OperationServiceImpl(
 
     public override async Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context)
     {
-        var before = tracker.Current;
         var plan = plans.Read(request);
-
-        // This is the only dry run that moves, standby and leaving have.
-        if (request.LostNodes.Count == 0 && (request.Objects.Any(found => found.Node is not null)
-            || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0))
+        try
         {
-            try
-            {
-                await admission.CheckAsync(
-                    before, plans.Suppose(before, request), force: false, context.CancellationToken);
-            }
-            catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
-            {
-                plan.Notices.Add(
-                    new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
-            }
+            await DryRunAsync(tracker.Current, request, context.CancellationToken);
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
+        {
+            plan.Notices.Add(new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
         }
         return plan;
+    }
+
+    /// <summary>Requests have no dry run of their own: an earlier core would ignore the flag, and act.</summary>
+    private async Task DryRunAsync(ClusterSnapshot snapshot, GetPlanRequest request, CancellationToken ct)
+    {
+        if (request.CheckedRestart is { } restart)
+        {
+            await resources.AdmitAsync(snapshot, restart, ct);
+        }
+        else if (request.CheckedRemoval is { } removal)
+        {
+            await removals.AdmitAsync(snapshot, removal, ct);
+        }
+        else if (request.CheckedFence is { } fence)
+        {
+            CheckCanFence(snapshot, fence);
+            await admission.AdmitAsync(
+                snapshot, [StateWriter.Put(StateKeys.FenceRequest(fence.Node), new FenceRequestRecord())],
+                IsForced(fence), ct);
+        }
+        else if (request.LostNodes.Count == 0 && (request.Objects.Any(found => found.Node is not null)
+            || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0))
+        {
+            await admission.CheckAsync(snapshot, plans.Suppose(snapshot, request), force: false, ct);
+        }
     }
 
     private async Task<FenceResultRecord> WaitForResultAsync(

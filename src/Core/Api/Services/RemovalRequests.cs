@@ -1,3 +1,4 @@
+using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
@@ -25,9 +26,10 @@ internal sealed class RemovalRequests(
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
 
-    public async Task<RemoveNodeResponse> RemoveAsync(RemoveNodeRequest request, CancellationToken ct)
+    /// <summary>Checks a removal, and returns the writes that request it.</summary>
+    public Task<List<RequestOp>> AdmitAsync(ClusterSnapshot snapshot, RemoveNodeRequest request, CancellationToken ct)
     {
-        var (snapshot, node) = (tracker.Current, request.Node);
+        var node = request.Node;
         var record = new RemovalRecord
         {
             NodeId = RequestedNames.NodeOf(snapshot, node).Node.Id,
@@ -42,8 +44,14 @@ internal sealed class RemovalRequests(
                 $"{untouched} is unmanaged or in maintenance on {node}, so the cluster does not stop it");
         }
 
-        var writes = await admission.AdmitAsync(
-            snapshot, [StateWriter.Put(StateKeys.Removal(node), record)], request.Force, ct);
+        return admission.AdmitAsync(snapshot, [StateWriter.Put(StateKeys.Removal(node), record)], request.Force, ct);
+    }
+
+    public async Task<RemoveNodeResponse> RemoveAsync(RemoveNodeRequest request, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        var node = request.Node;
+        var writes = await AdmitAsync(snapshot, request, ct);
         if (node == self.Node)
         {
             await removal.HandOverAsync(node, ct);
@@ -61,7 +69,7 @@ internal sealed class RemovalRequests(
             events.Record(EventFactory.About(
                 "Node", node, "RemovalRequested", Severity.Info, $"{node} is to be taken out of the cluster"));
         }
-        await WaitAsync(node, record.NodeId, ct);
+        await WaitAsync(node, RequestedNames.NodeOf(snapshot, node).Node.Id, ct);
         return new RemoveNodeResponse();
     }
 

@@ -45,7 +45,8 @@ internal sealed class ResourceRequests(
             throw Refusal(obstacle);
         }
 
-        await WriteAllAsync(snapshot, [StateWriter.Put(StateKeys.Move(name), move)], request.Force);
+        await WriteAllAsync(
+            await admission.AdmitAsync(snapshot, [StateWriter.Put(StateKeys.Move(name), move)], request.Force, ct));
         events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
             request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
         return new MoveResponse { Node = request.Node };
@@ -66,6 +67,20 @@ internal sealed class ResourceRequests(
                 new Status(StatusCode.Unimplemented, $"{snapshot.Leader!.Node} leads, and is of an earlier version"));
         }
 
+        var written = await WriteAllAsync(await AdmitAsync(snapshot, request, ct));
+        foreach (var name in request.Resources.Distinct())
+        {
+            events.Record(
+                EventFactory.About("Resource", name, "RestartRequested", Severity.Info, $"{name} is to be restarted"));
+        }
+
+        return new RestartResponse { Revision = written.Revision };
+    }
+
+    /// <summary>Checks a restart, and returns its writes.</summary>
+    public async Task<List<RequestOp>> AdmitAsync(
+        ClusterSnapshot snapshot, RestartRequest request, CancellationToken ct)
+    {
         var restarts = request.Resources.Distinct().ToDictionary(
             name => StateKeys.Restart(name, snapshot.Revision), name => RestartOf(snapshot, name));
         var outlook = OutlookOf(snapshot with { Restarts = snapshot.Restarts.SetItems(restarts) });
@@ -75,15 +90,8 @@ internal sealed class ResourceRequests(
             throw Refusal(obstacle);
         }
 
-        var written = await WriteAllAsync(
-            snapshot, restarts.Select(restart => StateWriter.Put(restart.Key, restart.Value)), request.Force);
-        foreach (var name in restarts.Values.Select(restart => restart.Resource))
-        {
-            events.Record(
-                EventFactory.About("Resource", name, "RestartRequested", Severity.Info, $"{name} is to be restarted"));
-        }
-
-        return new RestartResponse { Revision = written.Revision };
+        return await admission.AdmitAsync(
+            snapshot, [.. restarts.Select(restart => StateWriter.Put(restart.Key, restart.Value))], request.Force, ct);
     }
 
     public async Task<CleanupResponse> CleanupAsync(CleanupRequest request)
@@ -100,9 +108,8 @@ internal sealed class ResourceRequests(
             (request.Node.Length == 0 || pair.Key.Node == request.Node) && FailureCleaner.HasToForget(pair.Value))
                 .ToList();
         var wish = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
-        await WriteAllAsync(
-            snapshot, failed.Select(pair => StateWriter.Put(StateKeys.Cleanup(pair.Key.Node, pair.Key.Resource), wish)),
-            force: true);
+        var writes = failed.ConvertAll(one => StateWriter.Put(StateKeys.Cleanup(one.Key.Node, one.Key.Resource), wish));
+        await WriteAllAsync(await admission.AdmitAsync(snapshot, writes, force: true, CancellationToken.None));
         return new CleanupResponse
         {
             Forgotten = (uint)failed.Sum(pair => pair.Value.Failures),
@@ -200,9 +207,8 @@ internal sealed class ResourceRequests(
     private Outlook OutlookOf(ClusterSnapshot supposed) => new(status.Build(), plans.Read(supposed));
 
     /// <summary>Writes in as many transactions as it takes, and to the end also when the caller is gone.</summary>
-    private async Task<ClusterSnapshot> WriteAllAsync(ClusterSnapshot before, IEnumerable<RequestOp> writes, bool force)
+    private async Task<ClusterSnapshot> WriteAllAsync(List<RequestOp> admitted)
     {
-        var admitted = await admission.AdmitAsync(before, [.. writes], force, CancellationToken.None);
         foreach (var batch in admitted.Chunk(BatchMax))
         {
             await WriteAsync(batch, CancellationToken.None);

@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Api.Admitting;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -40,8 +41,10 @@ internal sealed class PendingRequests(
         foreach (var node in status.Nodes)
         {
             var name = node.Name;
-            string? Obstacle() =>
-                node.Needed.Length > 0 ? node.Needed : ObstacleOf(Copies((_, instance) => instance.Node == name));
+            var orphan = EmptyNodeRule.OrphanOn(snapshot, name);
+            string? Obstacle() => node.Needed.Length > 0
+                ? node.Needed
+                : ObstacleOf(Copies((_, instance) => instance.Node == name)) ?? orphan;
             if (snapshot.FenceRequests.GetValueOrDefault(name) is { } fence)
             {
                 yield return Make(PendingKind.Fence, "Node", name, "is to be fenced", "",
@@ -69,7 +72,7 @@ internal sealed class PendingRequests(
                 yield return Make(
                     PendingKind.Leave, "Node", name, "is to go out of service", $"mkctl node up {name}", Obstacle());
             }
-            else if (node.Standby && Copies((_, instance) => instance.Node == name).Any())
+            else if (node.Standby && (orphan is not null || Copies((_, instance) => instance.Node == name).Any()))
             {
                 yield return Make(
                     PendingKind.Standby, "Node", name, "is to be emptied for its standby", $"mkctl unstandby {name}",

@@ -40,6 +40,16 @@ internal static class PowerOffReadiness
                 : !quorum.IsNeeded(node) && !HasVoteToPassOn(snapshot, node, quorum));
     }
 
+    /// <summary>Whether hosts that stay need the vote of a node that is down, as another voter is lost.</summary>
+    public static bool IsNeededForQuorum(ClusterSnapshot snapshot, string node, IQuorum quorum)
+    {
+        var staying = snapshot.OfKind(V1.Object.SpecOneofCase.Node).Where(other => !other.Node.Leave
+            && snapshot.Members.GetValueOrDefault(other.Metadata.Name)?.State == MemberState.Online);
+        return IsHarmless(snapshot, node, quorum) && quorum.Votes(node)
+            && staying.Any(other => other.Node.Role != V1.NodeRole.Witness)
+            && staying.Count(other => quorum.Votes(other.Metadata.Name)) <= quorum.Voters / 2;
+    }
+
     /// <summary>Four voters that are shut down together would take the quorum from all other nodes.</summary>
     private static bool HasVoteToPassOn(ClusterSnapshot snapshot, string node, IQuorum quorum) =>
         quorum.Votes(node) && snapshot.Members.Any(other => other.Value.State == MemberState.Online

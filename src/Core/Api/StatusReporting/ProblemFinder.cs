@@ -203,6 +203,13 @@ internal static class ProblemFinder
                 $"Nothing starts before {node.Name} is back or fenced: {node.Reason}.",
                 $"Power it on. To continue without it now: mkctl fence {node.Name}"));
         }
+        else if (node.State == NodeState.Unknown
+            && snapshot.Members.GetValueOrDefault(node.Name) is { Incarnation.Length: > 0 })
+        {
+            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
+                $"The state of {node.Name}{(node.Witness ? "" : " and of what it runs")} is unknown: {node.Reason}.",
+                $"Start microkerneld there. If you know that it is off: mkctl fence confirm {node.Name}"));
+        }
         else if (node.State == NodeState.Unknown)
         {
             problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,

@@ -109,6 +109,7 @@ internal sealed class StatusBuilder(
         IReadOnlyList<string> unprobed = member?.State == MemberState.Online
             ? [.. Discovery.Unprobed(snapshot, name)]
             : [];
+        var isNeeded = quorum.HasQuorum && PowerOffReadiness.IsNeededForQuorum(snapshot, name, quorum);
         var status = new NodeStatus
         {
             Name = name,
@@ -127,7 +128,8 @@ internal sealed class StatusBuilder(
             CoreEpoch = report?.CoreEpoch ?? 0,
             MayPowerOff = _loss.Duration is { } alone
                 ? name == self.Node && localStatus.MayPowerOff(alone)
-                : PowerOffReadiness.IsHarmless(snapshot, name, quorum),
+                : !isNeeded && PowerOffReadiness.IsHarmless(snapshot, name, quorum),
+            NeededForQuorum = isNeeded,
         };
         foreach (var (attribute, value) in NodeAttributes.Of(snapshot, node))
         {

@@ -69,8 +69,7 @@ internal static class CoreServices
         services.AddSingleton<TransitionExecutor>();
         services.AddSingleton<PlanQuery>().AddSingleton<StoreHistory>();
         services.AddSingleton<Planner>(Scheduling.Scheduler.Plan).AddSingleton<LeaderPlanner>();
-        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<MajorityRule>()
-            .AddSingleton<StartFollowsRule>().AddSingleton<HostAddressRule>();
+        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>();
         services.AddSingleton(provider => GateOf(provider.GetRequiredService<ClusterTracker>(), time));
         services.AddSingleton<AgentCaller>();
         services.AddSingleton<ResourceAgentMetadata>();

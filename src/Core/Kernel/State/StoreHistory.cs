@@ -32,12 +32,10 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     /// <summary>What still holds of a stored value; null for nothing. A core never sees more of a backup.</summary>
     public ByteString? ValueOf(KeyValue pair) =>
         pair.ModRevision > log.RestoredRevision ? pair.Value
-        : IsUnder(pair, Requests) || IsUnder(pair, Observations) ? null
+        : IsUnder(pair, Observations) ? null
         : IsUnder(pair, StateKeys.Attributes) && !AttributeRecord.Parser.ParseFrom(pair.Value).Lasting ? null
         : IsUnder(pair, StateKeys.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
-        : IsUnder(pair, StateKeys.Objects) && Object.Parser.ParseFrom(pair.Value) is { Node.Leave: true } leaving
-            ? new Object(leaving) { Node = { Leave = false } }.ToByteString()
-        : pair.Value;
+        : WithoutRequest(pair);
 
     /// <summary>What a new leader writes with its own record; nothing where the store did not go back.</summary>
     /// <remarks>
@@ -56,7 +54,7 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         var stored = await store.RangeAsync(new RangeRequest { Key = root, RangeEnd = KeyPrefix.EndOf(root) }, ct);
         foreach (var pair in stored.Kvs)
         {
-            var value = isRecovered && IsUnder(pair, Requests) ? null : ValueOf(pair);
+            var value = isRecovered && pair.ModRevision > log.RestoredRevision ? WithoutRequest(pair) : ValueOf(pair);
             if (value != pair.Value)
             {
                 var key = pair.Key.ToStringUtf8();
@@ -82,6 +80,13 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         beginning.Success.Add(StateWriter.Put(StateKeys.History, ByteString.CopyFromUtf8(id)));
         return beginning;
     }
+
+    /// <summary>That a node is to leave is a request too, although it is part of a declaration.</summary>
+    private static ByteString? WithoutRequest(KeyValue pair) =>
+        IsUnder(pair, Requests) ? null
+        : IsUnder(pair, StateKeys.Objects) && Object.Parser.ParseFrom(pair.Value) is { Node.Leave: true } leaving
+            ? new Object(leaving) { Node = { Leave = false } }.ToByteString()
+        : pair.Value;
 
     /// <summary>A boot that was cut from its storage must still end before the node gets its storage back.</summary>
     private static MemberRecord Forget(MemberRecord member) => new()

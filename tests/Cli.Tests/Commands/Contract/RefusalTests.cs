@@ -59,6 +59,9 @@ public class RefusalTests
         "a")]
     [InlineData("standby b; disable db db-ip", "enable db-ip", "it must be with db", "enable db", "db-ip", "a")]
     [InlineData("maintenance on", "disable mail", "the cluster is in maintenance", "maintenance off", "mail", "")]
+    [InlineData(
+        "standby b; disable mail; maintenance on a", "enable mail", "a is in maintenance", "maintenance off a", "mail",
+        "a")]
     [InlineData("maintenance on", "ban mail a", "the cluster is in maintenance", "maintenance off", "mail", "b")]
     [InlineData(
         "ban mail a", "create location mail b --score=-INFINITY", "mail runs nowhere", "unban mail", "mail", "a")]
@@ -108,5 +111,34 @@ public class RefusalTests
 
         Assert.Equal("db may run on b again.\n", run.Output);
         Assert.Equal("warning: Location/cli-ban-db-on-b-promoted still keeps its promoted role off b\n", run.Error);
+    }
+
+    [Theory]
+    [InlineData("restart mail", GetPlanRequest.CheckedOneofCase.CheckedRestart)]
+    [InlineData("fence a --force", GetPlanRequest.CheckedOneofCase.CheckedFence)]
+    [InlineData("node remove a", GetPlanRequest.CheckedOneofCase.CheckedRemoval)]
+    public async Task DryRun_OfWhatTheClusterRefuses_IsRefused(string line, GetPlanRequest.CheckedOneofCase call)
+    {
+        await using var cluster = await Office.AfterAsync();
+        cluster.Declared.Server.Answer<GetPlanRequest>(request => new GetPlanResponse
+        {
+            Notices = { new PlanNotice { Code = request.CheckedCase == call ? "refused" : "" } },
+        });
+
+        Assert.Equal(ExitCodes.Refused, (await cluster.RunAsync($"{line} --dry-run")).ExitCode);
+        Assert.Empty(cluster.Changes);
+    }
+
+    [Fact]
+    public async Task MaintenanceOff_WhileWhatRunsIsProbedAgain_DoesNotSayThatItRunsNowhere()
+    {
+        await using var cluster = await Office.AfterAsync("maintenance on");
+        cluster.Declared.Server.Answer<GetPlanRequest>(_ => new GetPlanResponse
+        {
+            Actions = { new PlannedAction { Operation = "probe", Resource = "mail", Node = "a" } },
+            Notices = { new PlanNotice { Code = "no-node", Resource = "mail", Message = "mail runs nowhere" } },
+        });
+
+        Assert.Equal("", (await cluster.RunAsync("maintenance off")).Error);
     }
 }

@@ -12,7 +12,7 @@ using Kind = Microkernel.V1.Object.SpecOneofCase;
 namespace Simulation.Cluster.Administration;
 
 /// <summary>Ordinary commands that once left a service on two hosts, or on none. Each begins with db on n1.</summary>
-internal sealed class Mistakes
+internal sealed partial class Mistakes
 {
     private const string Hidden = "Location not-there = resource: db, node: n1, score: -INFINITY, discovery: Never";
 
@@ -178,6 +178,8 @@ internal sealed class Mistakes
         disasters.BackUp();
         Expect(site.Call(new MoveRequest { Resource = "db", Node = "n2" }) && site.Places == "x@n2");
         disasters.Restore(host => host == site.Second ? 100_000 : 0);
+        script.Within(10, () => Status(site.First).Nodes[1].Reason.Length > 0);
+        Expect(!Status(site.First).Problems.Any(one => one.Remedy.Contains("node remove", StringComparison.Ordinal)));
         script.Within(60, () => site.Places == "x@n1" && !site.Second.HasPower);
         Expect(site.First.Core!.Snapshot.History.Id.Length > 0);
     }
@@ -225,6 +227,10 @@ internal sealed class Mistakes
         Expect(!site.Call(new RemoveNodeRequest { Node = "n2", WithReferences = true, Force = true }));
         Expect(!site.Call(new SetLeaveRequest { Node = "n2", Leave = true }));
         Expect(!site.Call(new FenceRequest { Node = "n2" }));
+        Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n2" } }));
+        Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n2", Force = true } }));
+        Expect(site.WouldRefuse(new() { CheckedRemoval = new() { Node = "n2", WithReferences = true } }));
+        Expect(!site.WouldRefuse(new() { CheckedRemoval = new() { Node = "n3", WithReferences = true } }));
         Expect(site.Call(new RemoveNodeRequest { Node = "n3", WithReferences = true }));
         Expect(site.Call(new SetLeaveRequest { Node = "n2", Leave = true }) && site.Places == "x@n1");
     }
@@ -239,8 +245,8 @@ internal sealed class Mistakes
         Expect(!site.Call(new RestartRequest { Resources = { "db" } }));
         Expect(!site.Call(new MoveRequest { Resource = "db" }));
         Expect(!site.Apply("Node n1 = standby: true") && !site.Apply("Resource db = parameters: { id: y }"));
-        Expect(script.Ask(site.First, core => core.Operations.GetPlan(new() { StandbyNodes = { "n1" } }, Script.Call))
-            .Notices.Any(notice => notice.Code == "refused"));
+        Expect(site.WouldRefuse(new() { StandbyNodes = { "n1" } }));
+        Expect(site.WouldRefuse(new() { CheckedRestart = new() { Resources = { "db" } } }));
         Expect(site.Apply("Resource other =") && site.Places == "x@n1");
         Expect(site.Call(new RestartRequest { Resources = { "db" }, Force = true }) && site.Places == "");
     }

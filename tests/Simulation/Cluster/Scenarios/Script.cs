@@ -39,6 +39,10 @@ internal sealed class Script(ClusterWorld world)
     /// <summary>What <c>mkctl status</c> says on a host.</summary>
     public static GetStatusResponse Status(SimulatedHost host) => host.Core!.Get<StatusBuilder>().Build();
 
+    /// <summary>Whether <c>mkctl node down --wait --force</c> ends on a host.</summary>
+    public static bool IsDown(SimulatedHost host) => host.HasPower
+        && Status(host).Nodes.Any(node => node.Name == host.Name && (node.MayPowerOff || node.NeededForQuorum));
+
     public static bool Reports(SimulatedHost host, string code) =>
         host.Core is not null && Status(host).Problems.Any(problem => problem.Code == code);
 
@@ -207,7 +211,7 @@ internal sealed class Script(ClusterWorld world)
     public void ShutDown(SimulatedHost host)
     {
         SetLeave(host, leave: true);
-        Within(120, () => Status(host).Nodes.Single(node => node.Name == host.Name).MayPowerOff);
+        Within(120, () => IsDown(host));
         Expect(host.Active.Count == 0);
         host.IsBroken = true;
         host.PowerOff("it is shut down");

@@ -29,8 +29,8 @@ internal static class Shutdowns
 
         while (hosts.Any(host => host.HasPower))
         {
-            script.Within(60, () => hosts.Any(MayPowerOff));
-            var done = hosts.First(MayPowerOff);
+            script.Within(60, () => hosts.Any(IsDown));
+            var done = hosts.First(IsDown);
             Expect(done.Active.Count == 0);
             Break(done);
         }
@@ -69,7 +69,7 @@ internal static class Shutdowns
 
         Boot(script, hosts[..2]);
 
-        script.Within(60, () => script.AllRuns && hosts[2].Active.Count == 0 && MayPowerOff(hosts[2]));
+        script.Within(60, () => script.AllRuns && hosts[2].Active.Count == 0 && IsDown(hosts[2]));
         Expect(hosts[2].Active.Count == 0);
     }
 
@@ -96,11 +96,11 @@ internal static class Shutdowns
                 new SetLeaveRequest { AllNodes = true, Leave = leave }, Call));
 
         SetAll(leave: true);
-        script.Within(60, () => hosts.All(host => MayPowerOff(host) && host.Active.Count == 0));
+        script.Within(60, () => hosts.All(host => IsDown(host) && host.Active.Count == 0));
         SetAll(leave: false);
         script.Settle();
         SetAll(leave: true);
-        script.Within(60, () => hosts.All(MayPowerOff));
+        script.Within(60, () => hosts.All(IsDown));
 
         foreach (var host in hosts)
         {
@@ -135,9 +135,6 @@ internal static class Shutdowns
         script.Within(30, () => hosts.All(host => Status(host).Quorate));
         hosts.ForEach(host => script.SetLeave(host, leave: false));
     }
-
-    private static bool MayPowerOff(SimulatedHost host) =>
-        host.HasPower && Status(host).Nodes.Single(node => node.Name == host.Name).MayPowerOff;
 
     private static List<SimulatedHost> Shuffled(Script script)
     {

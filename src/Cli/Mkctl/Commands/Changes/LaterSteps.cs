@@ -5,7 +5,7 @@ namespace Microkernel.Cli.Commands.Changes;
 
 /// <summary>
 /// What scripts do after a change that cannot take effect yet: they end the cluster's maintenance, in which they made
-/// several, or enable what a resource needs.
+/// several, or enable what a resource needs and end the maintenance of its node.
 /// </summary>
 internal static class LaterSteps
 {
@@ -23,6 +23,10 @@ internal static class LaterSteps
             {
                 request.Objects.Add(
                     new V1.Object(item) { Cluster = new ClusterSpec(item.Cluster) { Maintenance = false } });
+            }
+            else if (enablesAll && item.Node is { Maintenance: true })
+            {
+                request.Objects.Add(new V1.Object(item) { Node = { Maintenance = false } });
             }
             else if (enablesAll && (item.Resource?.TargetRole ?? item.Group?.TargetRole) == TargetRole.Stopped)
             {

@@ -43,11 +43,13 @@ internal sealed class RestartCommand : ClusterCommand
     {
         var before = await DeclaredObjects.ResourcesAsync(session, session.Value(_names), cancellation);
         var names = before.Select(o => o.Name()).ToList();
+        var request = new RestartRequest { Resources = { names }, Force = session.IsForced };
         if (session.Value(_dryRun))
         {
             var stopped = before.Select(o => o.Clone()).ToList();
             stopped.ForEach(o => o.SetTargetRole(TargetRole.Stopped));
-            return await PlanView.RunAsync(session, new GetPlanRequest { Objects = { stopped } }, cancellation);
+            return await PlanView.DryRunAsync(
+                session, new GetPlanRequest { Objects = { stopped }, CheckedRestart = request }, cancellation);
         }
 
         var status = await session.ReadStatusAsync("Asking for the status", cancellation);
@@ -57,8 +59,8 @@ internal sealed class RestartCommand : ClusterCommand
         {
             var answer = await session.CallAsync(
                 doing,
-                (invoker, options) => new OperationService.OperationServiceClient(invoker).RestartAsync(
-                    new RestartRequest { Resources = { names }, Force = session.IsForced }, options),
+                (invoker, options) => new OperationService.OperationServiceClient(invoker)
+                    .RestartAsync(request, options),
                 cancellation);
             goal = new RestartGoal(doing, names, status, answer.Revision)
             {

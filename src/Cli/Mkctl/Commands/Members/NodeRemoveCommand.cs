@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
+using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -23,6 +24,8 @@ internal sealed class NodeRemoveCommand : ClusterCommand
 
     private readonly Option<bool> _yes = new("--yes", "-y") { Description = "Do not ask on a terminal." };
 
+    private readonly DryRunOption _dryRun = new();
+
     /// <summary>Creates the command.</summary>
     public NodeRemoveCommand(CommandEnvironment environment)
         : base("remove", "Move everything off a node, then take it out of the cluster for good.", environment)
@@ -30,6 +33,7 @@ internal sealed class NodeRemoveCommand : ClusterCommand
         Add(_node);
         Add(_withReferences);
         Add(_yes);
+        Add(_dryRun);
         AddForce();
     }
 
@@ -53,18 +57,25 @@ internal sealed class NodeRemoveCommand : ClusterCommand
             $"There are {string.Join(", ", status.Nodes.Select(n => n.Name))}.");
         var references = NodeReferences.Of(
             node, await DeclaredObjects.ListAsync(session, null, cancellation)).Dependents;
-        if (!IsWanted(session, node, references))
-        {
-            session.Remark("Nothing was changed.");
-            return ExitCodes.Failed;
-        }
-
         var request = new RemoveNodeRequest
         {
             Node = node,
             WithReferences = references.Count > 0,
             Force = session.IsForced,
         };
+        if (session.Value(_dryRun))
+        {
+            request.WithReferences = session.Value(_withReferences);
+            return await PlanView.DryRunAsync(
+                session, new GetPlanRequest { StandbyNodes = { node }, CheckedRemoval = request }, cancellation);
+        }
+
+        if (!IsWanted(session, node, references))
+        {
+            session.Remark("Nothing was changed.");
+            return ExitCodes.Failed;
+        }
+
         var continues =
             $"the cluster continues: follow it with 'mkctl status', or take it back with 'mkctl cancel {node}'.";
         try

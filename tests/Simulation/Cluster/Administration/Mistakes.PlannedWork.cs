@@ -1,0 +1,88 @@
+using Microkernel.Api.Services;
+using Microkernel.V1;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Scenarios;
+using static Simulation.Cluster.Scenarios.Script;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Simulation.Cluster.Administration;
+
+/// <summary>The mistakes of draining nodes and restarting resources.</summary>
+internal sealed partial class Mistakes
+{
+    [Scenario(2, Hazards.Administration)]
+    public static void Recovery_OfANodeThatWasDown_TakesItBackIntoService(Script script)
+    {
+        var site = new Mistakes(script);
+        script.ShutDown(site.Second);
+        Break(site.First);
+        script.Repair(site.Second);
+        script.Wait(9);
+        script.Recover(site.Second);
+        script.Within(30, () => site.Places == "x@n2");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Node_ThatIsDownWhenAnotherVoterIsLost_MayNotBeSwitchedOff(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply("Node n2 = leave: true"));
+        script.Within(20, () => Status(site.First).Nodes[1].MayPowerOff);
+        Break(script.World.Hosts[2]);
+        script.Within(20, () => Status(site.First).Nodes[1] is { MayPowerOff: false, NeededForQuorum: true });
+        script.Within(30, () => Status(site.First).Nodes[2].State == NodeState.Offline);
+        script.Repair(script.World.Hosts[2]);
+        script.Within(60, () => Status(site.First).Nodes[1] is { MayPowerOff: true, NeededForQuorum: false });
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Node_ThatIsTheLastUsableOne_IsDrainedOnlyByForceOrAShutdown(Script script)
+    {
+        var site = new Mistakes(script);
+        foreach (var field in (string[])["maintenance", "standby", "leave"])
+        {
+            Expect(site.Apply($"Node n2 = {field}: true") && !site.Apply("Node n1 = standby: true"));
+            Expect(!site.Call(new SetLeaveRequest { Node = "n1", Leave = true }) && site.Places == "x@n1");
+        }
+        Expect(site.Apply("Node n1 = standby: true", force: true) && site.Places == "");
+        Expect(site.Apply("Node n1 =") && site.Places == "x@n1");
+        Expect(site.Call(new SetLeaveRequest { AllNodes = true, Leave = true }) && site.Places == "");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Node_ThatKeepsADeletedResource_SaysWhyItIsNotDrained(Script script)
+    {
+        var site = new Mistakes(script);
+        site._commands.Change(Kind.Cluster, "cluster", found => found.Cluster.StopOrphans = false);
+        Expect(site.Delete("Resource db; Location home") && !site.Apply("Node n1 = leave: true"));
+        Expect(site.Apply("Node n1 = standby: true", force: true) && site.Places == "x@n1");
+        Expect(Status(site.First).Pending.Single().Obstacle.Contains("stopOrphans", StringComparison.Ordinal));
+        site._commands.Change(Kind.Cluster, "cluster", found => found.Cluster.StopOrphans = true);
+        script.Within(20, () => site.Places == "" && Status(site.First).Pending.Count == 0);
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Restart_WhoseFileCannotBeWritten_IsRefusedAndTheRepairIsNot(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply("File b = path: /read-only/b, text: x; Resource db = parameters: { id: x }, files: [b]"));
+        Expect(!site.Call(new RestartRequest { Resources = { "db" } }) && site.Places == "x@n1");
+        Expect(site.Apply("File b = path: /etc/b, text: x; Resource db = parameters: { id: y }, files: [b]"));
+        script.Within(30, () => site.Services.Copies.ToList() is [{ Id: "y" }]);
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Deletion_OfTheLastRingOrFencingLevel_Warns(Script script)
+    {
+        var site = new Mistakes(script);
+        foreach (var (kind, name) in new[] { ("Ring", "ring"), ("FencingLevel", "n1") })
+        {
+            var request = new DeleteRequest { Objects = { new ObjectReference { Kind = kind, Name = name } } };
+            var answer = script.Ask(site.First, core => core.Create<ObjectServiceImpl>().Delete(request, Script.Call));
+            Expect(answer.Warnings.Count == 1);
+        }
+    }
+
+    private bool WouldRefuse(GetPlanRequest request) => _site.Script
+        .Ask(First, core => core.Operations.GetPlan(request, Script.Call)).Notices.Any(one => one.Code == "refused");
+}
