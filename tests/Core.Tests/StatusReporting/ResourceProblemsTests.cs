@@ -8,6 +8,8 @@ namespace Microkernel.Core.Tests.StatusReporting;
 
 public class ResourceProblemsTests
 {
+    private static Dictionary<string, string> HeldUp(string name) => new() { [name] = "b is offline" };
+
     [Theory]
     [InlineData(NodeState.Online, true)]
     [InlineData(NodeState.Unclean, true)]
@@ -67,11 +69,10 @@ public class ResourceProblemsTests
     }
 
     [Theory]
-    [InlineData("vm runs nowhere: no node can run it", NodeState.Online, true)]
-    [InlineData("vm runs nowhere: no node can run it", NodeState.Joining, false)]
-    [InlineData("no such disk", NodeState.Online, false)]
-    [InlineData("", NodeState.Online, false)]
-    public void Find_StoppedForAReason_IsDownOnceNothingMoreCanBeDone(string reason, NodeState node, bool told)
+    [InlineData("vm", NodeState.Online, true)]
+    [InlineData("vm", NodeState.Joining, false)]
+    [InlineData("other", NodeState.Online, false)]
+    public void Find_StoppedAndHeldUp_IsDownOnceNothingMoreCanBeDone(string heldUp, NodeState node, bool told)
     {
         var status = new GetStatusResponse
         {
@@ -84,13 +85,13 @@ public class ResourceProblemsTests
                 {
                     Name = "vm",
                     State = RunState.Stopped,
-                    Reason = reason,
+                    Reason = "no such disk",
                     Failures = { new ResourceFailure { Node = "a", Reason = "no such disk" } },
                 },
             },
         };
 
-        var problems = ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null);
+        var problems = ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null, HeldUp(heldUp));
 
         Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
     }
@@ -109,7 +110,8 @@ public class ResourceProblemsTests
             Resources = { new ResourceStatus { Name = "vm", State = RunState.Stopped, Reason = "b is offline" } },
         };
 
-        var problems = ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null, new HashSet<string> { wasDown });
+        var problems = ProblemFinder.Find(
+            status, ClusterSnapshot.Empty, _ => null, HeldUp("vm"), new HashSet<string> { wasDown });
 
         Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
     }
@@ -144,7 +146,7 @@ public class ResourceProblemsTests
             Resources = { new ResourceStatus { Name = "disk", State = RunState.Stopped, Reason = "b is offline" } },
         };
 
-        var problems = ProblemFinder.Find(status, snapshot, _ => null);
+        var problems = ProblemFinder.Find(status, snapshot, _ => null, HeldUp("disk"));
 
         Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
     }

@@ -66,8 +66,7 @@ internal sealed class Admission(
         {
             if (objection is not null && !(force && objection.IsRisk))
             {
-                throw new RpcException(new Status(
-                    StatusCode.FailedPrecondition, objection.Reason + (objection.IsRisk ? ", or use --force" : "")));
+                throw CallErrors.Precondition(objection.Reason + (objection.IsRisk ? ", or use --force" : ""));
             }
         }
     }

@@ -25,9 +25,9 @@ internal sealed class AlertReceivers(
     {
         var snapshot = tracker.Current;
         var alert = snapshot.Find(Object.SpecOneofCase.Alert, name)
-            ?? throw new RpcException(new Status(StatusCode.NotFound, $"no Alert is named '{name}'"));
-        var driver = drivers.Active(Capability.Notify) ?? throw new RpcException(
-            new Status(StatusCode.FailedPrecondition, $"microkernel-notify does not run on {self.Node}"));
+            ?? throw CallErrors.NotFound($"no Alert is named '{name}'");
+        var driver = drivers.Active(Capability.Notify) ?? throw CallErrors.Precondition(
+            $"microkernel-notify does not run on {self.Node}");
         var answer = await driver.Notify.TestAsync(
             new TestRequest { Receiver = Of(snapshot, alert) }, cancellationToken: ct);
         return new AlertTest { Alert = name, Node = self.Node, Failure = answer.Failure, Answer = answer.Answer };
@@ -36,32 +36,15 @@ internal sealed class AlertReceivers(
     private Receiver Of(ClusterSnapshot snapshot, Object alert)
     {
         var spec = alert.Alert;
-        var references = new MapField<string, SecretReference>();
-        if (spec.Script is { } script)
+        var named = new Dictionary<string, SecretReference?>
         {
-            references.Add(script.SecretParameters);
-        }
-
-        if (spec.Mail?.Password is { } password)
-        {
-            references["password"] = password;
-        }
-
-        if (spec.Webhook?.SecretUrl is { } url)
-        {
-            references["secretUrl"] = url;
-        }
-
-        if (spec.Webhook?.Token is { } token)
-        {
-            references["token"] = token;
-        }
-
-        if (spec.Snmp?.Community is { } community)
-        {
-            references["community"] = community;
-        }
-
+            ["password"] = spec.Mail?.Password,
+            ["secretUrl"] = spec.Webhook?.SecretUrl,
+            ["token"] = spec.Webhook?.Token,
+            ["community"] = spec.Snmp?.Community,
+        };
+        var references = spec.Script?.SecretParameters.Clone() ?? [];
+        references.MergeFrom(named.Where(one => one.Value is not null).ToDictionary(one => one.Key, one => one.Value!));
         return new Receiver { Name = alert.Name(), Spec = spec, Secrets = { vault.Resolve(snapshot, references) } };
     }
 }

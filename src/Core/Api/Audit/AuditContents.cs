@@ -40,15 +40,12 @@ internal static class AuditContents
 
     private static long BytesOf(AuditChange change) => change.CalculateSize() + FrameBytes;
 
-    private static Object? NameOf(Object? whole)
-    {
-        if (whole is null)
-        {
-            return null;
-        }
+    private static Object? NameOf(Object? whole) => whole is null ? null : NameOf(whole, whole.Metadata.Generation);
 
-        var named =
-            new Object { Metadata = new ObjectMeta { Name = whole.Name(), Generation = whole.Metadata.Generation } };
+    /// <summary>An object without its content.</summary>
+    public static Object NameOf(Object whole, ulong generation)
+    {
+        var named = new Object { Metadata = new ObjectMeta { Name = whole.Name(), Generation = generation } };
         var kind = whole.Kind();
         kind.Field.Accessor.SetValue(named, kind.Spec.Parser.ParseFrom([]));
         return named;

@@ -30,8 +30,8 @@ internal sealed class HistorySources(
     public async IAsyncEnumerable<HistoryRecord> ReadOwnAsync(
         ListHistoryRequest request, [EnumeratorCancellation] CancellationToken ct)
     {
-        var journal = drivers.Active(Capability.Journal) ?? throw new RpcException(new Status(
-            StatusCode.Unavailable, $"{self.Node} has no journal: install and start microkernel-journal"));
+        var journal = drivers.Active(Capability.Journal) ?? throw CallErrors.Unavailable(
+            $"{self.Node} has no journal: install and start microkernel-journal");
         using var call = journal.Journal.Read(HistoryRecords.Question(request), cancellationToken: ct);
         await foreach (var answer in call.ResponseStream.ReadAllAsync(ct))
         {

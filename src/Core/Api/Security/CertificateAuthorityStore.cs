@@ -44,8 +44,8 @@ internal sealed class CertificateAuthorityStore(
         Role role, string name, PublicKey key, IEnumerable<string> hosts, TimeSpan lifetime, StoredAuthority? by = null,
         string selector = "")
     {
-        var stored = by ?? IssuerIn(tracker.Current) ?? throw new RpcException(new Status(StatusCode.FailedPrecondition,
-            "this cluster has no authority of its own: its certificates come from the operator's PKI"));
+        var stored = by ?? IssuerIn(tracker.Current) ?? throw CallErrors.Precondition(
+            "this cluster has no authority of its own: its certificates come from the operator's PKI");
         using var authority = Open(stored);
         var certificate = authority.Issue(
             new CertificateSubject(self.Cluster, role, name), key, hosts, time.GetUtcNow(), lifetime);
@@ -72,57 +72,32 @@ internal sealed class CertificateAuthorityStore(
         }
 
         // Where another was quicker, its authority is here once a later request has been answered.
-        if (await TryFoundAsync(founding, ct) is not { } revision)
-        {
-            revision = await writer.TryAsync([], [], ct) ?? 0;
-        }
-
-        await tracker.WaitForAsync(revision, ct);
+        var record = new AuthorityRecord { Authorities = { Stored(founding, issues: true) } };
+        var revision = await writer.TryAsync(
+            [StateWriter.AtRevision(StateKeys.Authority, 0)], [StateWriter.Put(StateKeys.Authority, record)], ct);
+        await tracker.WaitForAsync(revision ?? await writer.TryAsync([], [], ct) ?? 0, ct);
     }
-
-    private Task<long?> TryFoundAsync(BootstrapAuthority founding, CancellationToken ct) =>
-        writer.TryAsync(
-            [StateWriter.AtRevision(StateKeys.Authority, 0)],
-            [
-                StateWriter.Put(StateKeys.Authority, new AuthorityRecord
-                {
-                    Authorities =
-                    {
-                        new StoredAuthority
-                        {
-                            Certificate = ByteString.CopyFrom(founding.Certificate.RawData),
-                            SealedKey = ByteString.CopyFrom(founding.SealedKey),
-                            Issues = true,
-                        },
-                    },
-                }),
-            ], ct);
 
     /// <summary>Makes an authority that is trusted beside the one that issues.</summary>
     public StoredAuthority Create()
     {
         using var authority = CertificateAuthority.Create(self.Cluster, time.GetUtcNow());
-        return Stored(authority);
+        return Stored(BootstrapAuthority.Of(authority, keys), issues: false);
     }
 
     /// <summary>Seals an authority's key with the newest data key.</summary>
     public StoredAuthority Reseal(StoredAuthority stored)
     {
         using var authority = Open(stored);
-        var resealed = Stored(authority);
-        resealed.Issues = stored.Issues;
-        return resealed;
+        return Stored(BootstrapAuthority.Of(authority, keys), stored.Issues);
     }
 
-    private StoredAuthority Stored(CertificateAuthority authority)
+    private static StoredAuthority Stored(BootstrapAuthority authority, bool issues) => new()
     {
-        var founding = BootstrapAuthority.Of(authority, keys);
-        return new StoredAuthority
-        {
-            Certificate = ByteString.CopyFrom(founding.Certificate.RawData),
-            SealedKey = ByteString.CopyFrom(founding.SealedKey),
-        };
-    }
+        Certificate = ByteString.CopyFrom(authority.Certificate.RawData),
+        SealedKey = ByteString.CopyFrom(authority.SealedKey),
+        Issues = issues,
+    };
 
     private CertificateAuthority Open(StoredAuthority stored)
     {
@@ -133,8 +108,7 @@ internal sealed class CertificateAuthorityStore(
         }
         catch (CryptographicException e)
         {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition, $"{self.Node} cannot open the authority's key: {e.Message}"));
+            throw CallErrors.Precondition($"{self.Node} cannot open the authority's key: {e.Message}");
         }
         try
         {

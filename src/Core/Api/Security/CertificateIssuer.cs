@@ -24,21 +24,21 @@ internal sealed class CertificateIssuer(
         var role = RoleNames.Parse(request.Role);
         if (role is Role.None or Role.Node)
         {
-            throw SecurityErrors.Invalid("role", request.Role,
-                "viewer, resource-operator, operator, admin or driver; nodes join by a token");
+            throw CallErrors.Invalid(
+                "role", request.Role, "viewer, resource-operator, operator, admin or driver; nodes join by a token");
         }
 
         ResourceScope.CheckSelector(role, request.Selector);
         if (!CertificateSubject.IsName(request.Name))
         {
-            throw SecurityErrors.Invalid("name", request.Name, "letters, digits, dots, dashes, at most 63");
+            throw CallErrors.Invalid("name", request.Name, "letters, digits, dots, dashes, at most 63");
         }
 
         var lifetime = request.Lifetime?.ToTimeSpan() ?? ClusterBootstrap.PersonLifetime;
         if (lifetime <= TimeSpan.Zero || lifetime > ClusterBootstrap.PersonLifetime)
         {
-            throw SecurityErrors.Invalid("lifetime", DurationText.Format(lifetime),
-                "more than 0s and at most 8760h (365 days)");
+            throw CallErrors.Invalid(
+                "lifetime", DurationText.Format(lifetime), "more than 0s and at most 8760h (365 days)");
         }
 
         var certificate = await IssueAsync(
@@ -55,8 +55,7 @@ internal sealed class CertificateIssuer(
     {
         if (caller.Serial.Length == 0)
         {
-            throw new RpcException(
-                new Status(StatusCode.PermissionDenied, "only the holder of a certificate can renew it"));
+            throw CallErrors.Denied("only the holder of a certificate can renew it");
         }
 
         var lifetime = caller.Role == Role.Node ? ClusterBootstrap.NodeLifetime : ClusterBootstrap.PersonLifetime;
@@ -113,7 +112,7 @@ internal sealed class CertificateIssuer(
         if (found.Any(pair => pair.Value.Role == Role.Node.Text() && members.Find(pair.Value.Name) is not null &&
                 snapshot.Trust.GetValueOrDefault(pair.Value.Name)?.Serial == pair.Key))
         {
-            throw SecurityErrors.Precondition($"{wanted} is what a node of the cluster uses: let it leave first");
+            throw CallErrors.Precondition($"{wanted} is what a node of the cluster uses: let it leave first");
         }
 
         // Founding certificates were issued before there was a store; they can be named by their serial number.
@@ -127,7 +126,7 @@ internal sealed class CertificateIssuer(
 
         if (found.Count == 0)
         {
-            throw SecurityErrors.NotFound($"no valid certificate '{wanted}'");
+            throw CallErrors.NotFound($"no valid certificate '{wanted}'");
         }
 
         var revision = await writer.TryAsync([], Revocations(found, request.Reason), ct);
@@ -148,7 +147,7 @@ internal sealed class CertificateIssuer(
     public async Task<RotateAuthorityResponse> RotateAsync(bool finish, Caller caller, CancellationToken ct)
     {
         var snapshot = tracker.Current;
-        var record = snapshot.Authority?.Clone() ?? throw SecurityErrors.Precondition(
+        var record = snapshot.Authority?.Clone() ?? throw CallErrors.Precondition(
             "this cluster has no authority of its own: its certificates come from the operator's PKI");
         if (finish)
         {
@@ -156,7 +155,7 @@ internal sealed class CertificateIssuer(
         }
         else if (record.Authorities.Count > 1)
         {
-            throw SecurityErrors.Precondition(
+            throw CallErrors.Precondition(
                 "the authority is being changed already: 'mkctl cert rotate-ca --finish' ends it");
         }
         else
@@ -167,7 +166,7 @@ internal sealed class CertificateIssuer(
         var revision = await writer.TryAsync(
             [StateWriter.AtRevision(StateKeys.Authority, snapshot.AuthorityRevision)],
             [StateWriter.Put(StateKeys.Authority, record)], ct)
-            ?? throw new RpcException(new Status(StatusCode.Aborted, "the authority was changed at the same time"));
+            ?? throw CallErrors.Aborted("the authority was changed at the same time");
         await tracker.WaitForAsync(revision, ct);
         return new RotateAuthorityResponse
         {
@@ -179,7 +178,7 @@ internal sealed class CertificateIssuer(
     {
         if (record.Authorities.Count < 2)
         {
-            throw SecurityErrors.Precondition("the authority is not being changed");
+            throw CallErrors.Precondition("the authority is not being changed");
         }
 
         var issuer = CertificateAuthorityStore.FingerprintOf(CertificateAuthorityStore.IssuerIn(snapshot)!);
@@ -187,18 +186,18 @@ internal sealed class CertificateIssuer(
         {
             if (snapshot.Trust.GetValueOrDefault(member.Name) is not { } trust || trust.OwnAuthority != issuer)
             {
-                throw SecurityErrors.Precondition($"{member.Name} has no certificate of the new authority yet");
+                throw CallErrors.Precondition($"{member.Name} has no certificate of the new authority yet");
             }
         }
 
         if (!record.Authorities[^1].Issues)
         {
-            throw SecurityErrors.Precondition("not every node trusts the new authority yet");
+            throw CallErrors.Precondition("not every node trusts the new authority yet");
         }
 
         if (caller.Serial.Length > 0 && snapshot.Issued.GetValueOrDefault(caller.Serial)?.Authority != issuer)
         {
-            throw SecurityErrors.Precondition(
+            throw CallErrors.Precondition(
                 "your own certificate is of the old authority, and this would lock you out: run 'mkctl cert renew' first");
         }
 
@@ -231,7 +230,7 @@ internal sealed class CertificateIssuer(
         }
         catch (FormatException e)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"certificate_request: {e.Message}"));
+            throw CallErrors.Invalid($"certificate_request: {e.Message}");
         }
     }
 }

@@ -28,7 +28,7 @@ internal sealed class DataKeyRotation(
     {
         if (!ring.CanSeal)
         {
-            throw SecurityErrors.Precondition($"{self.Node} has no data key: nothing is encrypted in this cluster");
+            throw CallErrors.Precondition($"{self.Node} has no data key: nothing is encrypted in this cluster");
         }
 
         var keys = ring.Keys.Prepend(Microkernel.Security.Sealing.DataKey.Create(ring.NewestId + 1))
@@ -78,7 +78,7 @@ internal sealed class DataKeyRotation(
             }
             await Task.Delay(TimeSpan.FromMilliseconds(50), ct);
         }
-        throw new RpcException(new Status(StatusCode.Aborted, "objects are changed all the time: try again"));
+        throw CallErrors.Aborted("objects are changed all the time: try again");
     }
 
     private IEnumerable<Kernel.Configuration.ClusterMember> Others() =>
@@ -95,7 +95,7 @@ internal sealed class DataKeyRotation(
         }
         catch (RpcException e)
         {
-            throw SecurityErrors.Precondition($"{node} does not take the key: {e.Status.Detail}");
+            throw CallErrors.Precondition($"{node} does not take the key: {e.Status.Detail}");
         }
     }
 

@@ -72,8 +72,7 @@ internal sealed class JoinHandler(
                 StateWriter.AtRevision(StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision),
             ],
             changes, force: true, ct)
-            ?? throw new RpcException(
-                new Status(StatusCode.Unavailable, "objects were changed at the same time: try again"));
+            ?? throw CallErrors.Unavailable("objects were changed at the same time: try again");
         await tracker.WaitForAsync(revision, ct);
         try
         {
@@ -84,7 +83,7 @@ internal sealed class JoinHandler(
         {
             // Nothing was changed: the host may try again with the same token.
             await writer.PutAsync(StateKeys.Token(request.Token), token, ct);
-            throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
+            throw CallErrors.Unavailable(e.Message);
         }
         events.Record(EventFactory.About(
             "Node", member.Name, "NodeAdded", Severity.Info, $"{member.Name} was taken into the cluster"));
@@ -130,19 +129,20 @@ internal sealed class JoinHandler(
 
         return next > 0
             ? next
-            : throw SecurityErrors.Precondition($"the cluster has {IdMax} nodes, which is all that it can have");
+            : throw CallErrors.Precondition($"the cluster has {IdMax} nodes, which is all that it can have");
     }
 
     private ClusterMember Describe(JoinRequest request)
     {
         if (!CertificateSubject.IsName(request.Node))
         {
-            throw SecurityErrors.Invalid("node", request.Node, "letters, digits, dots, dashes, at most 63");
+            throw CallErrors.Invalid("node", request.Node, "letters, digits, dots, dashes, at most 63");
         }
 
         if (request.Addresses.Count is 0 or > AddressesMax)
         {
-            throw SecurityErrors.Invalid("addresses", request.Addresses.Count.ToString(
+            throw CallErrors.Invalid(
+                "addresses", request.Addresses.Count.ToString(
                 System.Globalization.CultureInfo.InvariantCulture), $"1 to {AddressesMax}");
         }
 
@@ -157,7 +157,7 @@ internal sealed class JoinHandler(
         }
         catch (FormatException e)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"addresses: {e.Message}"));
+            throw CallErrors.Invalid($"addresses: {e.Message}");
         }
         var twin = members.All.FirstOrDefault(other =>
             other.Name == member.Name || other.Addresses.Intersect(member.Addresses).Any());

@@ -36,7 +36,8 @@ internal sealed class NodeCertificateRenewer(
             return;
         }
 
-        tls.Identity.Serve(_served = null);
+        _served = null;
+        tls.Identity.Serve(null);
     }
 
     /// <summary>
@@ -51,16 +52,9 @@ internal sealed class NodeCertificateRenewer(
             return;
         }
 
-        using var request = new KeyRequest();
-        var (issued, record) = authority.Issue(
-            Role.Node, self.Node, request.PublicKey, Hosts, ClusterBootstrap.NodeLifetime, old);
-        using (issued)
-        {
-            if (await writer.TryAsync([], [record], ct) is not null)
-            {
-                tls.Identity.Serve(_served = X509Certificate2.CreateFromPem(PemFiles.Text([issued]), request.KeyPem));
-            }
-        }
+        var pem = await IssueAsync(old, ct);
+        _served = X509Certificate2.CreateFromPem(pem, pem);
+        tls.Identity.Serve(_served);
     }
 
     /// <summary>
@@ -80,20 +74,20 @@ internal sealed class NodeCertificateRenewer(
             return false;
         }
 
-        using var request = new KeyRequest();
-        var (issued, record) = authority.Issue(
-            Role.Node, self.Node, request.PublicKey, Hosts, ClusterBootstrap.NodeLifetime);
-        using (issued)
-        {
-            if (await writer.TryAsync([], [record], ct) is null)
-            {
-                return false;
-            }
-
-            PemFiles.WritePrivate(options.Pki.Node, PemFiles.Text([issued]) + request.KeyPem + "\n");
-        }
+        PemFiles.WritePrivate(options.Pki.Node, await IssueAsync(issuer, ct));
         tls.Identity.Reload();
         return true;
+    }
+
+    /// <summary>Issues and records a certificate for a new key; returns both as PEM.</summary>
+    private async Task<string> IssueAsync(StoredAuthority issuer, CancellationToken ct)
+    {
+        using var request = new KeyRequest();
+        var (issued, record) = authority.Issue(
+            Role.Node, self.Node, request.PublicKey, Hosts, ClusterBootstrap.NodeLifetime, issuer);
+        using var certificate = issued;
+        await writer.TryAsync([], [record], ct);
+        return PemFiles.Text([certificate]) + request.KeyPem + "\n";
     }
 
     private bool IsOld(X509Certificate2 certificate)
@@ -107,7 +101,7 @@ internal sealed class NodeCertificateRenewer(
     private bool CanIssue(StoredAuthority stored)
     {
         using var certificate = X509CertificateLoader.LoadCertificate(stored.Certificate.Span);
-        return time.GetUtcNow() is var now && now > certificate.NotBefore.ToUniversalTime()
-            && now < certificate.NotAfter.ToUniversalTime();
+        var now = time.GetUtcNow();
+        return now > certificate.NotBefore.ToUniversalTime() && now < certificate.NotAfter.ToUniversalTime();
     }
 }

@@ -27,7 +27,7 @@ internal sealed record NodePlaceholder(string Name, IReadOnlyList<RequestOp> Wri
     public static NodePlaceholder Of(ClusterSnapshot snapshot, string node, string newName, TimeProvider time)
     {
         var old = snapshot.Find(Object.SpecOneofCase.Node, node)
-            ?? throw SecurityErrors.NotFound($"there is no node {node}");
+            ?? throw CallErrors.NotFound($"there is no node {node}");
         var answer = new ReplaceNodeResponse { Witness = old.Node.EffectiveRole() == NodeRole.Witness };
         if (newName.Length > 0)
         {
@@ -51,12 +51,12 @@ internal sealed record NodePlaceholder(string Name, IReadOnlyList<RequestOp> Wri
         var node = old.Name();
         if (!CertificateSubject.IsName(name) || !ObjectNames.IsValid(name))
         {
-            throw SecurityErrors.Invalid("new_name", name, "letters, digits, dots, dashes, at most 63");
+            throw CallErrors.Invalid("new_name", name, "letters, digits, dots, dashes, at most 63");
         }
 
         if (snapshot.Find(Object.SpecOneofCase.Node, name) is not null)
         {
-            throw SecurityErrors.Invalid("new_name", name, "a name that no node has");
+            throw CallErrors.Invalid("new_name", name, "a name that no node has");
         }
 
         var renaming = Renaming.OfNode([.. snapshot.Objects.Values], old, name, snapshot.Agents);

@@ -35,7 +35,7 @@ internal sealed class NodeRemoval(
         var snapshot = tracker.Current;
         if (members.Find(node) is null && snapshot.Find(Object.SpecOneofCase.Node, node) is null)
         {
-            throw SecurityErrors.NotFound($"there is no node {node}");
+            throw CallErrors.NotFound($"there is no node {node}");
         }
 
         CheckIdle(snapshot, node);
@@ -79,7 +79,7 @@ internal sealed class NodeRemoval(
 
         if (snapshot.Members.GetValueOrDefault(node)?.State != MemberState.Offline)
         {
-            throw SecurityErrors.Precondition(
+            throw CallErrors.Precondition(
                 $"{node} is not offline: take it down with 'mkctl node down {node} --wait', or fence it with 'mkctl fence {node}'");
         }
 
@@ -109,19 +109,18 @@ internal sealed class NodeRemoval(
             }
             catch (RaftUnavailableException e)
             {
-                throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
+                throw CallErrors.Unavailable(e.Message);
             }
             catch (InvalidMembershipChangeException e)
             {
-                throw SecurityErrors.Precondition(e.Message);
+                throw CallErrors.Precondition(e.Message);
             }
         }
 
         var revision = await writer.TryAsync(
             [StateWriter.AtRevision(StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision)], changes,
             CancellationToken.None)
-            ?? throw new RpcException(
-                new Status(StatusCode.Unavailable, "objects were changed at the same time: try again"));
+            ?? throw CallErrors.Unavailable("objects were changed at the same time: try again");
         events.Record(EventFactory.About("Node", node, "NodeRemoved", Severity.Info, told));
         await tracker.WaitForAsync(revision, ct);
     }
@@ -130,7 +129,7 @@ internal sealed class NodeRemoval(
     {
         if (!members.All.Any(other => !other.IsWitness && !other.NeverVotes && other.Name != node))
         {
-            throw SecurityErrors.Precondition($"{node} is the last member that can lead");
+            throw CallErrors.Precondition($"{node} is the last member that can lead");
         }
     }
 
@@ -138,7 +137,7 @@ internal sealed class NodeRemoval(
     {
         if (snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean)
         {
-            throw SecurityErrors.Precondition($"{node} is lost and not fenced: it may run anything");
+            throw CallErrors.Precondition($"{node} is lost and not fenced: it may run anything");
         }
     }
 
@@ -147,13 +146,13 @@ internal sealed class NodeRemoval(
         CheckNotLost(snapshot, node);
         if (ActiveState.On(snapshot, node).ToList() is { Count: > 0 } running)
         {
-            throw SecurityErrors.Precondition(
+            throw CallErrors.Precondition(
                 $"{node} runs {string.Join(", ", running)}: set it standby and wait until nothing runs there");
         }
 
         if (GracefulLeave.GroupsOf(snapshot, node).FirstOrDefault() is { } group)
         {
-            throw SecurityErrors.Precondition(
+            throw CallErrors.Precondition(
                 $"{node} belongs to the group {group}: take it down with 'mkctl node down {node} --wait' first");
         }
     }
@@ -173,7 +172,7 @@ internal sealed class NodeRemoval(
         var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {
-            throw SecurityErrors.Precondition($"something else refers to {node}: {problems[0]}");
+            throw CallErrors.Precondition($"something else refers to {node}: {problems[0]}");
         }
 
         return [.. changes, StateWriter.Delete(key), StateWriter.Delete(StateKeys.Member(node))];
@@ -225,10 +224,10 @@ internal sealed class NodeRemoval(
     public async Task HandOverAsync(string node, CancellationToken ct)
     {
         var successor = LeadershipTransfer.Candidates(tracker.Current, node, quorum).FirstOrDefault()
-            ?? throw SecurityErrors.Precondition(
+            ?? throw CallErrors.Precondition(
                 $"{node} leads, and no other node that can lead is online: start one first");
         await quorum.HandOverAsync(successor.Metadata.Name, ct);
-        throw new RpcException(new Status(StatusCode.Unavailable, $"{node} led; it has handed over: ask again"));
+        throw CallErrors.Unavailable($"{node} led; it has handed over: ask again");
     }
 
     private static RequestOp DeleteAll(string prefix)

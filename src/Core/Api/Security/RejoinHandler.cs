@@ -30,7 +30,7 @@ internal sealed class RejoinHandler(
     {
         if (options.ExternalStore is not null)
         {
-            throw SecurityErrors.Precondition("the state is in an external etcd: no node has any to lose");
+            throw CallErrors.Precondition("the state is in an external etcd: no node has any to lose");
         }
 
         var node = Identify(request, caller);
@@ -73,24 +73,23 @@ internal sealed class RejoinHandler(
             _ = IPAddress.TryParse(caller.Origin, out var origin);
             node = tracker.Current.OfKind(Object.SpecOneofCase.Node)
                 .FirstOrDefault(declared => declared.Node.Addresses.Select(IPAddress.Parse).Contains(origin))
-                ?? throw SecurityErrors.NotFound(
+                ?? throw CallErrors.NotFound(
                     $"no Node has {caller.Origin} in spec.addresses: declare one with 'mkctl apply'");
         }
         else if (caller.Role.HasFlag(Role.Node))
         {
             var name = options.Insecure ? request.Node : caller.Name;
             node = (members.Find(name) is null ? null : tracker.Current.Find(Object.SpecOneofCase.Node, name))
-                ?? throw SecurityErrors.NotFound($"{name} is no member: let it join with 'mkctl node add {name}'");
+                ?? throw CallErrors.NotFound($"{name} is no member: let it join with 'mkctl node add {name}'");
         }
         else
         {
-            throw new RpcException(
-                new Status(StatusCode.PermissionDenied, "this needs a valid certificate of a node, or a boot token"));
+            throw CallErrors.Denied("this needs a valid certificate of a node, or a boot token");
         }
 
         return request.Node.Length == 0 || request.Node == node.Name()
             ? node
-            : throw SecurityErrors.Invalid("node", request.Node, $"{node.Name()}, whose address or certificate it has");
+            : throw CallErrors.Invalid("node", request.Node, $"{node.Name()}, whose address or certificate it has");
     }
 
     private async Task<RejoinResponse> AdmitAsync(RejoinRequest request, Object node, CancellationToken ct)
@@ -119,8 +118,7 @@ internal sealed class RejoinHandler(
 
         var revision = await writer.TryAsync(
             [StateWriter.AtRevision(StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision)], changes, ct)
-            ?? throw new RpcException(
-                new Status(StatusCode.Unavailable, "objects were changed at the same time: try again"));
+            ?? throw CallErrors.Unavailable("objects were changed at the same time: try again");
         await tracker.WaitForAsync(revision, ct);
         var votes = member.NeverVotes ? "; its data directory is in memory, so it never votes" : "";
         events.Record(isFirst
@@ -146,7 +144,7 @@ internal sealed class RejoinHandler(
         {
             var port = request.Port is > 0 and <= IPEndPoint.MaxPort
                 ? (int)request.Port
-                : throw SecurityErrors.Invalid("port", $"{request.Port}", $"1 to {IPEndPoint.MaxPort}");
+                : throw CallErrors.Invalid("port", $"{request.Port}", $"1 to {IPEndPoint.MaxPort}");
             member = member with
             {
                 Addresses = [.. node.Node.Addresses.Select(text => $"{new IPEndPoint(IPAddress.Parse(text), port)}")],
@@ -182,7 +180,7 @@ internal sealed class RejoinHandler(
         }
         catch (Exception e) when (e is ProposalException or InvalidMembershipChangeException)
         {
-            throw new RpcException(new Status(StatusCode.Unavailable, e.Message));
+            throw CallErrors.Unavailable(e.Message);
         }
     }
 }

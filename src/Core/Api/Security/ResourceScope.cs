@@ -40,13 +40,14 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
     {
         if (role != Role.ResourceOperator && selector.Length > 0)
         {
-            throw SecurityErrors.Invalid("selector", selector, "none: labels limit only the role resource-operator");
+            throw CallErrors.Invalid("selector", selector, "none: labels limit only the role resource-operator");
         }
 
         if (role == Role.ResourceOperator
             && (selector.Length > SelectorMax || LabelSelector.Parse(selector) is not { NeedsLabel: true }))
         {
-            throw SecurityErrors.Invalid("selector", selector,
+            throw CallErrors.Invalid(
+                "selector", selector,
                 $"the labels of its resources, as team=shop, in at most {SelectorMax} characters");
         }
     }
@@ -76,8 +77,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
             var found = Require(wanted.Name());
             if (wanted.Metadata.Revision > 0 && wanted.Metadata.Revision != found.Metadata.Revision)
             {
-                throw new RpcException(new Status(StatusCode.Aborted,
-                    $"{found.Title()} was changed at {found.Metadata.Revision}"));
+                throw CallErrors.Aborted($"{found.Title()} was changed at {found.Metadata.Revision}");
             }
 
             if (!Switchless(wanted).SaysTheSameAs(Switchless(found)))
@@ -109,5 +109,5 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
     }
 
     private RpcException Denied(string why) =>
-        new(new Status(StatusCode.PermissionDenied, $"{name} is resource-operator: {why}"));
+        CallErrors.Denied($"{name} is resource-operator: {why}");
 }

@@ -95,7 +95,7 @@ internal sealed partial class Sessions(
 
         if (!quorum.HasQuorum)
         {
-            throw new RpcException(new Status(StatusCode.Unavailable, "the session stays good"));
+            throw CallErrors.Unavailable("the session stays good");
         }
 
         if (await writer.TryAsync([], [StateWriter.Delete(StateKeys.Token(id))], ct) is { } revision)

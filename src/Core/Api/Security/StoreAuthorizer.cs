@@ -29,8 +29,7 @@ internal sealed class StoreAuthorizer(Func<AuditTrail> trail) : IStoreAuthorizer
         var mine = ByteString.CopyFromUtf8($"/drivers/{caller.Name}/");
         if (Ranges(request).Any(range => !IsWithin(range, mine)))
         {
-            throw new RpcException(new Status(
-                StatusCode.PermissionDenied, $"driver {caller.Name} may reach {mine.ToStringUtf8()} alone"));
+            throw CallErrors.Denied($"driver {caller.Name} may reach {mine.ToStringUtf8()} alone");
         }
     }
 

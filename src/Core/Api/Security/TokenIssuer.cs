@@ -41,20 +41,20 @@ internal sealed class TokenIssuer(
         var (role, isBoot) = (RoleNames.Parse(request.Role), request.Role == Boot);
         if (role is Role.None or Role.Driver && !isBoot)
         {
-            throw SecurityErrors.Invalid(
-                "role", request.Role, "node, boot, viewer, resource-operator, operator or admin");
+            throw CallErrors.Invalid("role", request.Role, "node, boot, viewer, resource-operator, operator or admin");
         }
 
         ResourceScope.CheckSelector(role, request.Selector);
         if (request.Name.Length > 0 && !CertificateSubject.IsName(request.Name))
         {
-            throw SecurityErrors.Invalid("name", request.Name, "letters, digits, dots, dashes, at most 63");
+            throw CallErrors.Invalid("name", request.Name, "letters, digits, dots, dashes, at most 63");
         }
 
         var lifetime = request.Lifetime?.ToTimeSpan() ?? (isBoot ? CertificateAuthority.Lifetime : DefaultLifetime);
         if (lifetime <= TimeSpan.Zero || lifetime > (isBoot ? CertificateAuthority.Lifetime : LifetimeMax))
         {
-            throw SecurityErrors.Invalid("lifetime", DurationText.Format(lifetime),
+            throw CallErrors.Invalid(
+                "lifetime", DurationText.Format(lifetime),
                 $"more than 0s and at most {(isBoot ? "87600h (10 years)" : "720h (30 days)")}");
         }
 
@@ -63,13 +63,12 @@ internal sealed class TokenIssuer(
         var authorities = authority.Authorities;
         if (authorities.Count == 0)
         {
-            throw SecurityErrors.Precondition(
-                "this cluster has no authority of its own: a token could not vouch for it");
+            throw CallErrors.Precondition("this cluster has no authority of its own: a token could not vouch for it");
         }
 
         if (tracker.Current.Tokens.Values.Count(other => !other.IsSession) >= TokensMax)
         {
-            throw SecurityErrors.Precondition($"{TokensMax} tokens are valid at this time: delete some");
+            throw CallErrors.Precondition($"{TokensMax} tokens are valid at this time: delete some");
         }
 
         var addresses = members.All.OrderBy(member => member.Name != self.Node).SelectMany(member => member.Addresses);
@@ -115,7 +114,7 @@ internal sealed class TokenIssuer(
     {
         if (!tracker.Current.Tokens.ContainsKey(id))
         {
-            throw SecurityErrors.NotFound($"there is no token {id}");
+            throw CallErrors.NotFound($"there is no token {id}");
         }
 
         if (await writer.TryAsync([], [StateWriter.Delete(StateKeys.Token(id))], ct) is { } revision)
@@ -143,7 +142,7 @@ internal sealed class TokenIssuer(
         tracker.Current.Tokens.TryGetValue(id, out var record) && TokenText.Matches(secret, record.Hash.Span) &&
         record.Role == role && record.NotAfter.ToDateTimeOffset() > time.GetUtcNow()
             ? record
-            : throw new RpcException(new Status(StatusCode.PermissionDenied, $"the token is not valid: {otherwise}"));
+            : throw CallErrors.Denied($"the token is not valid: {otherwise}");
 
     /// <summary>Holds as long as a token was not used: for the transaction that uses it.</summary>
     public static Compare Unused(string id) => new()

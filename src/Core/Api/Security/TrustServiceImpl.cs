@@ -14,8 +14,7 @@ internal sealed class TrustServiceImpl(DataKeyHolder holder, DataKeyRing ring, S
     {
         if (request.Keys.Count == 0 || request.Keys.Any(key => key.Id == 0 || key.Key.Length != DataKey.Length))
         {
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"keys: expected numbers above 0 and {DataKey.Length} bytes each"));
+            throw CallErrors.Invalid($"keys: expected numbers above 0 and {DataKey.Length} bytes each");
         }
 
         try

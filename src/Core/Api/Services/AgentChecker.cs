@@ -46,18 +46,7 @@ internal sealed class AgentChecker(
                 continue;
             }
             var found = await AskAsync(driver, resource, snapshot, ct);
-            foreach (var (problem, warning) in found)
-            {
-                if (warning)
-                {
-                    warnings.Add(problem.ToString());
-                }
-                else
-                {
-                    problems.Add(problem);
-                }
-            }
-
+            Take(found);
             if (found.All(one => one.Warning))
             {
                 accepted.Add((driver, resource));
@@ -93,21 +82,17 @@ internal sealed class AgentChecker(
 
         foreach (var device in changed.Where(candidate => candidate.SpecCase == Object.SpecOneofCase.FenceDevice))
         {
-            foreach (var (problem, warning) in await AskAsync(
-                device, snapshot, FenceParameters.Given(device, snapshot.Objects.Values.Concat(changed)), ct))
-            {
-                if (warning)
-                {
-                    warnings.Add(problem.ToString());
-                }
-                else
-                {
-                    problems.Add(problem);
-                }
-            }
+            var given = FenceParameters.Given(device, snapshot.Objects.Values.Concat(changed));
+            Take(await AskAsync(device, snapshot, given, ct));
         }
 
         return (problems, warnings);
+
+        void Take(IReadOnlyList<(FieldProblem Problem, bool Warning)> found)
+        {
+            warnings.AddRange(found.Where(one => one.Warning).Select(one => one.Problem.ToString()));
+            problems.AddRange(found.Where(one => !one.Warning).Select(one => one.Problem));
+        }
     }
 
     /// <summary>Whether an agent was not asked about these parameters before.</summary>
@@ -224,10 +209,7 @@ internal sealed class AgentChecker(
         // A secret that is declared in the same apply is not known here yet: any value stands for it.
         foreach (var name in spec.SecretParameters.Keys)
         {
-            if (!request.SecretParameters.ContainsKey(name))
-            {
-                request.SecretParameters[name] = "?";
-            }
+            request.SecretParameters.TryAdd(name, "?");
         }
 
         return await driver.Resources.ValidateAsync(

@@ -29,14 +29,9 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         {
             return await continuation(request, context);
         }
-        catch (RpcException e)
+        catch (Exception e)
         {
-            outcome = e.StatusCode;
-            throw;
-        }
-        catch
-        {
-            outcome = StatusCode.Unknown;
+            outcome = (e as RpcException)?.StatusCode ?? StatusCode.Unknown;
             throw;
         }
         finally

@@ -17,8 +17,7 @@ internal sealed class AuditServiceImpl(IKeyValueStore store) : AuditService.Audi
         ListAuditRequest request, IServerStreamWriter<ListAuditResponse> responseStream, ServerCallContext context)
     {
         var ct = context.CancellationToken;
-        var kept = await StoreErrors.TranslateAsync(
-            async () => await store.RangeAsync(new RangeRequest { Key = Begin, RangeEnd = End }, ct));
+        var kept = await store.RangeAsync(new RangeRequest { Key = Begin, RangeEnd = End }, ct);
         var wanted = kept.Kvs.Select(Read).Where(record => record.Sequence > request.After).ToList();
         foreach (var record in request.Limit == 0 ? wanted : wanted.TakeLast((int)request.Limit))
         {

@@ -131,7 +131,7 @@ internal sealed partial class AuthorizationInterceptor(
             : context.Response.Headers;
         if (hasEnded && trailers is not null)
         {
-            SetStatus(trailers, StatusCode.Unauthenticated, "the token has expired or was deleted");
+            StatusMessage.Set(trailers, StatusCode.Unauthenticated, "the token has expired or was deleted");
         }
     }
 
@@ -180,13 +180,7 @@ internal sealed partial class AuthorizationInterceptor(
     {
         // gRPC over HTTP/2: "Trailers-Only".
         context.Response.ContentType = "application/grpc";
-        SetStatus(context.Response.Headers, code, detail);
+        StatusMessage.Set(context.Response.Headers, code, detail);
         return Task.CompletedTask;
-    }
-
-    private static void SetStatus(IHeaderDictionary trailers, StatusCode code, string detail)
-    {
-        trailers["grpc-status"] = ((int)code).ToString(System.Globalization.CultureInfo.InvariantCulture);
-        trailers["grpc-message"] = StatusMessage.Encode(detail);
     }
 }

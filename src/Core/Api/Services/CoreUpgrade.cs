@@ -35,7 +35,7 @@ internal sealed partial class CoreUpgrade(
     {
         if (Interlocked.Exchange(ref _underWay, 1) == 1)
         {
-            throw Refuse(StatusCode.FailedPrecondition, $"an upgrade of the core of {self.Node} is under way");
+            throw CallErrors.Precondition($"an upgrade of the core of {self.Node} is under way");
         }
 
         try
@@ -45,7 +45,7 @@ internal sealed partial class CoreUpgrade(
             CheckQuorum();
             if (!await local.TryCloseAsync(ActionsTimeout, ct))
             {
-                throw Refuse(StatusCode.Unavailable,
+                throw CallErrors.Unavailable(
                     $"actions on {self.Node} did not end within {ActionsTimeout.TotalSeconds} s");
             }
 
@@ -74,12 +74,12 @@ internal sealed partial class CoreUpgrade(
     {
         if (!Path.IsPathRooted(path))
         {
-            throw Refuse(StatusCode.InvalidArgument, $"program: got '{path}', expected an absolute path");
+            throw CallErrors.Invalid($"program: got '{path}', expected an absolute path");
         }
 
         if (!File.Exists(path))
         {
-            throw Refuse(StatusCode.NotFound, $"program: there is no {path} on this node");
+            throw CallErrors.NotFound($"program: there is no {path} on this node");
         }
 
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
@@ -100,14 +100,14 @@ internal sealed partial class CoreUpgrade(
         }
         catch (ToolStartException e)
         {
-            throw Refuse(StatusCode.InvalidArgument, $"program: {e.Message}");
+            throw CallErrors.Invalid($"program: {e.Message}");
         }
         var words = result.StandardOutput.Trim().Split(' ');
         if (result.ExitCode != 0 || words is not [CoreProgram.Name, var version, ..])
         {
-            throw Refuse(StatusCode.InvalidArgument,
+            throw CallErrors.Invalid(
                 $"program: {path} does not take this core's settings (exit code {result.ExitCode}): "
-                    + $"{result.Output.Trim()}");
+                + $"{result.Output.Trim()}");
         }
 
         return version.TrimEnd(':');
@@ -130,16 +130,15 @@ internal sealed partial class CoreUpgrade(
         var swap = drivers.Drivers.Select(driver => driver.Name).FirstOrDefault(drivers.IsSwapping);
         if (swap is not null)
         {
-            throw Refuse(StatusCode.FailedPrecondition,
-                $"driver {swap} of {self.Node} is being replaced: wait for its end");
+            throw CallErrors.Precondition($"driver {swap} of {self.Node} is being replaced: wait for its end");
         }
 
         var others = OthersOnline().Count(quorum.Votes);
         if (quorum.Voters > 2 && quorum.Votes(self.Node) && others < quorum.Voters / 2 + 1)
         {
-            throw Refuse(StatusCode.FailedPrecondition,
+            throw CallErrors.Precondition(
                 $"without {self.Node} the group would lose its quorum: only {others} of {quorum.Voters - 1} others "
-                    + $"are online");
+                + $"are online");
         }
     }
 
@@ -156,7 +155,7 @@ internal sealed partial class CoreUpgrade(
 
         if (!OthersOnline().Any())
         {
-            throw Refuse(StatusCode.FailedPrecondition, $"{self.Node} leads, and no other node is online to lead");
+            throw CallErrors.Precondition($"{self.Node} leads, and no other node is online to lead");
         }
 
         if (LeadershipTransfer.Candidates(tracker.Current, self.Node, quorum).FirstOrDefault() is not { } successor)
@@ -172,11 +171,9 @@ internal sealed partial class CoreUpgrade(
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            throw Refuse(StatusCode.Unavailable, $"no other node took the leadership over from {self.Node}");
+            throw CallErrors.Unavailable($"no other node took the leadership over from {self.Node}");
         }
     }
-
-    private static RpcException Refuse(StatusCode code, string message) => new(new Status(code, message));
 
     [LoggerMessage(1900, LogLevel.Warning,
         "This core, version {Version}, is replaced by {Program}, version {Successor}",

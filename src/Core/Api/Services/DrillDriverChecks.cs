@@ -74,7 +74,7 @@ internal sealed class DrillDriverChecks(
         if (snapshot.InFlightFencings.Count > 0
             || snapshot.Members.Values.Any(member => member.State == MemberState.Unclean))
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition, "a node is being fenced"));
+            throw CallErrors.Precondition("a node is being fenced");
         }
 
         var step = level.Devices[(int)request.DeviceIndex];
@@ -163,5 +163,5 @@ internal sealed class DrillDriverChecks(
         new() { Answer = answer, Reason = reason };
 
     private static RpcException NotFound(string what) =>
-        new(new Status(StatusCode.NotFound, $"{what} is not declared"));
+        CallErrors.NotFound($"{what} is not declared");
 }

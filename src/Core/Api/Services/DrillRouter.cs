@@ -11,36 +11,16 @@ namespace Microkernel.Api.Services;
 
 /// <summary>Routes calls to drill sidecars, and records the findings of the one on this node.</summary>
 internal sealed class DrillRouter(
-    DriverRegistry drivers, INodeClients nodes, ClusterTracker tracker, StateWriter writer, IQuorum quorum,
+    DriverRegistry drivers, NodeForwarder forwarder, ClusterTracker tracker, StateWriter writer, IQuorum quorum,
     NodeIdentity self)
 {
     /// <summary>Passes a call to the core of another node, or answers it here.</summary>
-    /// <exception cref="RpcException">NOT_FOUND: there is no such node. UNAVAILABLE: its core does not
-    /// answer.</exception>
     public Task<T> OnAsync<T>(
-        string node, Func<Client, CallOptions, AsyncUnaryCall<T>> call, Func<Task<T>> here, CancellationToken ct)
-    {
-        if (node.Length == 0 || node == self.Node)
-        {
-            return here();
-        }
-
-        RequestedNames.NodeOf(tracker.Current, node);
-        try
-        {
-            var other = new Client(nodes.To(node));
-            return NodeForwarder.PassAsync(
-                node, options => call(other, options), new CallOptions(cancellationToken: ct));
-        }
-        catch (KeyNotFoundException)
-        {
-            throw new RpcException(new Status(StatusCode.Unavailable, $"{node} has not joined"));
-        }
-    }
+        string node, Func<Client, CallOptions, AsyncUnaryCall<T>> call, Func<Task<T>> here, CancellationToken ct) =>
+        forwarder.OnAsync(node, other => call(new Client(other), new CallOptions(cancellationToken: ct)), here);
 
     /// <summary>Passes a call to the sidecar of a node.</summary>
-    /// <exception cref="RpcException">As of <see cref="OnAsync"/>. FAILED_PRECONDITION: no sidecar answers
-    /// there.</exception>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: no sidecar answers there.</exception>
     public Task<T> ToSidecarAsync<T>(
         string node, Func<Client, CallOptions, AsyncUnaryCall<T>> call, CancellationToken ct) =>
         OnAsync(node, call, () => ToOwnSidecarAsync(call, ct), ct);
@@ -50,9 +30,8 @@ internal sealed class DrillRouter(
     {
         if (request.Node.Length == 0)
         {
-            request.Node = DrillInputs.Examiner(tracker.Current) ?? throw new RpcException(new Status(
-                StatusCode.FailedPrecondition,
-                "no node runs the drill sidecar: install the package microkernel-drill on each"));
+            request.Node = DrillInputs.Examiner(tracker.Current) ?? throw CallErrors.Precondition(
+                "no node runs the drill sidecar: install the package microkernel-drill on each");
         }
 
         return OnAsync(request.Node, (other, options) => other.RunDrillAsync(request, options), () => RunHereAsync(
@@ -81,23 +60,21 @@ internal sealed class DrillRouter(
         }
 
         await tracker.WaitForAsync(
-            await StoreErrors.TranslateAsync(() => writer.PutAsync(StateKeys.Drill, kept, ct)), ct);
+            await writer.PutAsync(StateKeys.Drill, kept, ct), ct);
         return response;
     }
 
     private async Task<T> ToOwnSidecarAsync<T>(Func<Client, CallOptions, AsyncUnaryCall<T>> call, CancellationToken ct)
     {
         var sidecar = drivers.Active(Capability.Drill)
-            ?? throw new RpcException(
-                new Status(StatusCode.FailedPrecondition, $"microkernel-drill does not run on {self.Node}"));
+            ?? throw CallErrors.Precondition($"microkernel-drill does not run on {self.Node}");
         try
         {
             return await call(sidecar.Drill, new CallOptions(cancellationToken: ct));
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.Unavailable or StatusCode.Internal)
         {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition, $"microkernel-drill on {self.Node} does not answer: {e.Status.Detail}"));
+            throw CallErrors.Precondition($"microkernel-drill on {self.Node} does not answer: {e.Status.Detail}");
         }
     }
 }

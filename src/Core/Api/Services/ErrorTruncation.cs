@@ -4,8 +4,8 @@ using Grpc.Core.Interceptors;
 namespace Microkernel.Api.Services;
 
 /// <summary>
-/// Truncates the messages of failed calls. gRPC's C core, on which the clients for Python, Ruby, PHP and C++ are built,
-/// accepts 8 KiB of metadata with a response; with more it reports RESOURCE_EXHAUSTED, and the real error is lost.
+/// Explains an outage of the store, and truncates the messages of failed calls. gRPC's C core, on which the clients for
+/// Python, Ruby, PHP and C++ are built, accepts 8 KiB of metadata; with more the real error is lost.
 /// </summary>
 internal sealed class ErrorTruncation : Interceptor
 {
@@ -27,9 +27,9 @@ internal sealed class ErrorTruncation : Interceptor
         {
             return await continuation(request, context);
         }
-        catch (RpcException e) when (e.Status.Detail.Length > MessageMax / CharacterMax)
+        catch (RpcException e) when (IsOutage(e, context) || e.Status.Detail.Length > MessageMax / CharacterMax)
         {
-            throw Shorten(e);
+            throw Reword(e, context);
         }
     }
 
@@ -41,12 +41,22 @@ internal sealed class ErrorTruncation : Interceptor
         {
             await continuation(request, responseStream, context);
         }
-        catch (RpcException e) when (e.Status.Detail.Length > MessageMax / CharacterMax)
+        catch (RpcException e) when (IsOutage(e, context) || e.Status.Detail.Length > MessageMax / CharacterMax)
         {
-            throw Shorten(e);
+            throw Reword(e, context);
         }
     }
 
-    private static RpcException Shorten(RpcException e) =>
-        new(new Status(e.StatusCode, StatusMessage.Shorten(e.Status.Detail, MessageMax), e), e.Trailers);
+    /// <summary>Clients of etcd's API compare the store's own words.</summary>
+    private static bool IsOutage(RpcException e, ServerCallContext context) =>
+        e is Store.StoreException { StatusCode: StatusCode.Unavailable }
+        && context.Method.StartsWith("/microkernel.", StringComparison.Ordinal);
+
+    private static RpcException Reword(RpcException e, ServerCallContext context)
+    {
+        var message = IsOutage(e, context)
+            ? $"no quorum, or no leader now ({e.Status.Detail}): try again; 'mkctl status' shows more"
+            : e.Status.Detail;
+        return new(new Status(e.StatusCode, StatusMessage.Shorten(message, MessageMax), e), e.Trailers);
+    }
 }

@@ -17,10 +17,7 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
         ListEventsRequest request, IServerStreamWriter<ListEventsResponse> responseStream, ServerCallContext context)
     {
         var ct = context.CancellationToken;
-        var kept = await StoreErrors.TranslateAsync(
-
-            async () => await store.RangeAsync(
-                new RangeRequest { Key = Begin, RangeEnd = End, Serializable = true }, ct));
+        var kept = await store.RangeAsync(new RangeRequest { Key = Begin, RangeEnd = End, Serializable = true }, ct);
         var matching = kept.Kvs.OrderBy(pair => pair.ModRevision).Select(Read).Where(Wanted).ToList();
         foreach (var happened in request.Limit == 0 ? matching : matching.TakeLast((int)request.Limit))
         {

@@ -15,12 +15,11 @@ internal sealed class FencingServiceImpl(FencingHistory history) : FencingServic
     {
         if (request.Limit > LimitMax)
         {
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"limit: got {request.Limit}, expected at most {LimitMax}"));
+            throw CallErrors.Invalid($"limit: got {request.Limit}, expected at most {LimitMax}");
         }
 
         var limit = request.Limit == 0 ? LimitDefault : request.Limit;
-        var fencings = await StoreErrors.TranslateAsync(() => history.ReadAsync(context.CancellationToken));
+        var fencings = await history.ReadAsync(context.CancellationToken);
         return new ListFencingsResponse
         {
             Fencings =

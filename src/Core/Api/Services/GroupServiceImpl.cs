@@ -18,36 +18,27 @@ internal sealed class GroupServiceImpl(GroupMembers members, GroupStore groups) 
     {
         CheckName("group", request.Group);
         CheckSize("data", request.Data, DataMax);
-        return StoreErrors.TranslateAsync(() => members.JoinAsync(
-            request.Group, request.Data, context.CancellationToken));
+        return members.JoinAsync(request.Group, request.Data, context.CancellationToken);
     }
 
-    public override Task<LeaveGroupResponse> LeaveGroup(LeaveGroupRequest request, ServerCallContext context)
+    public override async Task<LeaveGroupResponse> LeaveGroup(LeaveGroupRequest request, ServerCallContext context)
     {
         CheckName("group", request.Group);
-        return StoreErrors.TranslateAsync(async () =>
-        {
-            await members.LeaveAsync(request.Group, context.CancellationToken);
-            return new LeaveGroupResponse();
-        });
+        await members.LeaveAsync(request.Group, context.CancellationToken);
+        return new LeaveGroupResponse();
     }
 
     public override async Task FollowGroup(
         FollowGroupRequest request, IServerStreamWriter<FollowGroupResponse> responseStream, ServerCallContext context)
     {
         CheckName("group", request.Group);
-        await StoreErrors.TranslateAsync(async () =>
+        await foreach (var happened in groups.FollowAsync(request.Group, request.After, context.CancellationToken))
         {
-            await foreach (var happened in groups.FollowAsync(request.Group, request.After, context.CancellationToken))
-            {
-                await responseStream.SendAsync(new FollowGroupResponse { Event = happened }, context.CancellationToken);
-            }
-
-            return true;
-        });
+            await responseStream.SendAsync(new FollowGroupResponse { Event = happened }, context.CancellationToken);
+        }
     }
 
-    public override Task<PassBarrierResponse> PassBarrier(PassBarrierRequest request, ServerCallContext context)
+    public override async Task<PassBarrierResponse> PassBarrier(PassBarrierRequest request, ServerCallContext context)
     {
         CheckName("group", request.Group);
         CheckName("barrier", request.Barrier);
@@ -56,14 +47,11 @@ internal sealed class GroupServiceImpl(GroupMembers members, GroupStore groups) 
             throw Invalid("epoch", "0", "the epoch of a view, from 1 on");
         }
 
-        return StoreErrors.TranslateAsync(async () =>
-        {
-            await members.PassAsync(request.Group, request.Epoch, request.Barrier, context.CancellationToken);
-            return new PassBarrierResponse();
-        });
+        await members.PassAsync(request.Group, request.Epoch, request.Barrier, context.CancellationToken);
+        return new PassBarrierResponse();
     }
 
-    public override Task<SendToGroupResponse> SendToGroup(SendToGroupRequest request, ServerCallContext context)
+    public override async Task<SendToGroupResponse> SendToGroup(SendToGroupRequest request, ServerCallContext context)
     {
         CheckName("group", request.Group);
         if (request.Id.Length is 0 or > NameMax)
@@ -72,10 +60,10 @@ internal sealed class GroupServiceImpl(GroupMembers members, GroupStore groups) 
         }
 
         CheckSize("payload", request.Payload, PayloadMax);
-        return StoreErrors.TranslateAsync(async () => new SendToGroupResponse
+        return new SendToGroupResponse
         {
             Sequence = await members.SendAsync(request.Group, request.Id, request.Payload, context.CancellationToken),
-        });
+        };
     }
 
     private static void CheckName(string field, string name)
@@ -95,5 +83,5 @@ internal sealed class GroupServiceImpl(GroupMembers members, GroupStore groups) 
     }
 
     private static RpcException Invalid(string field, string got, string expected) =>
-        new(new Status(StatusCode.InvalidArgument, $"{field}: got {got}, expected {expected}"));
+        CallErrors.Invalid($"{field}: got {got}, expected {expected}");
 }

@@ -19,8 +19,7 @@ internal sealed class HealthServiceImpl(IQuorum quorum, TimeProvider time) : Hea
     public override Task<HealthCheckResponse> Check(HealthCheckRequest request, ServerCallContext context) =>
         StatusOf(request.Service) is { } status
             ? Task.FromResult(new HealthCheckResponse { Status = status })
-            : throw new RpcException(new Status(
-                StatusCode.NotFound, $"service: '{request.Service}': expected an empty text or '{Quorum}'"));
+            : throw CallErrors.NotFound($"service: '{request.Service}': expected an empty text or '{Quorum}'");
 
     public override async Task Watch(
         HealthCheckRequest request, IServerStreamWriter<HealthCheckResponse> responseStream, ServerCallContext context)

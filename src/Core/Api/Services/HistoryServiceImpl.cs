@@ -45,8 +45,7 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
 
         if (missing.Count == journals.Count)
         {
-            throw new RpcException(
-                new Status(StatusCode.Unavailable, string.Join("; ", missing.Select(answer => answer.Missing))));
+            throw CallErrors.Unavailable(string.Join("; ", missing.Select(answer => answer.Missing)));
         }
 
         foreach (var answer in missing)
@@ -69,20 +68,17 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
     {
         if (request.JournalOf.Length > 0 && members.Find(request.JournalOf) is null)
         {
-            throw new RpcException(new Status(
-                StatusCode.NotFound, $"journal_of: got '{request.JournalOf}', expected a member of this cluster"));
+            throw CallErrors.NotFound($"journal_of: got '{request.JournalOf}', expected a member of this cluster");
         }
 
         if (!Enum.IsDefined(request.Kind))
         {
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"kind: got {request.Kind}, expected event, operation, change or plan"));
+            throw CallErrors.Invalid($"kind: got {request.Kind}, expected event, operation, change or plan");
         }
 
         if (request is { Since: { } since, Until: { } until } && until.ToDateTimeOffset() < since.ToDateTimeOffset())
         {
-            throw new RpcException(
-                new Status(StatusCode.InvalidArgument, $"until: got {until}, which is before since, {since}"));
+            throw CallErrors.Invalid($"until: got {until}, which is before since, {since}");
         }
     }
 }

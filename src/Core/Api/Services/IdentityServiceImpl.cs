@@ -49,8 +49,7 @@ internal sealed class IdentityServiceImpl(
 
     public override async Task<RejoinResponse> Rejoin(RejoinRequest request, ServerCallContext context)
     {
-        var answer = await StoreErrors.TranslateAsync(
-            () => rejoinHandler.AnswerAsync(request, Caller.Of(context), context.CancellationToken));
+        var answer = await rejoinHandler.AnswerAsync(request, Caller.Of(context), context.CancellationToken);
         if (answer.Joined is not null)
         {
             await audit.WriteAsync(
@@ -85,8 +84,7 @@ internal sealed class IdentityServiceImpl(
             (leader, options) => leader.RotateDataKeyAsync(request, options), context);
 
     public override Task<CreateTokenResponse> CreateToken(CreateTokenRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(() => tokens.CreateAsync(
-            request, Caller.Of(context).Name, context.CancellationToken));
+        tokens.CreateAsync(request, Caller.Of(context).Name, context.CancellationToken);
 
     public override Task<ListTokensResponse> ListTokens(ListTokensRequest request, ServerCallContext context) =>
         Task.FromResult(tokens.List());
@@ -97,33 +95,30 @@ internal sealed class IdentityServiceImpl(
         return new DeleteTokenResponse();
     }
 
-    public override Task<SignOutResponse> SignOut(SignOutRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(async () =>
-        {
-            await sessions.EndAsync(Caller.Of(context).Token, context.CancellationToken);
-            return new SignOutResponse();
-        });
+    public override async Task<SignOutResponse> SignOut(SignOutRequest request, ServerCallContext context)
+    {
+        await sessions.EndAsync(Caller.Of(context).Token, context.CancellationToken);
+        return new SignOutResponse();
+    }
 
     public override Task<IssueCertificateResponse> IssueCertificate(
         IssueCertificateRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(() => certificates.IssueAsync(request, context.CancellationToken));
+        certificates.IssueAsync(request, context.CancellationToken);
 
     public override Task<RenewCertificateResponse> RenewCertificate(
         RenewCertificateRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(() => certificates.RenewAsync(
-            request, Caller.Of(context), context.CancellationToken));
+        certificates.RenewAsync(request, Caller.Of(context), context.CancellationToken);
 
     public override Task<ListCertificatesResponse> ListCertificates(
         ListCertificatesRequest request, ServerCallContext context) => Task.FromResult(certificates.List());
 
     public override Task<RevokeCertificateResponse> RevokeCertificate(
         RevokeCertificateRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(() => certificates.RevokeAsync(request, context.CancellationToken));
+        certificates.RevokeAsync(request, context.CancellationToken);
 
     public override Task<RotateAuthorityResponse> RotateAuthority(
         RotateAuthorityRequest request, ServerCallContext context) =>
-        StoreErrors.TranslateAsync(() => certificates.RotateAsync(
-            request.Finish, Caller.Of(context), context.CancellationToken));
+        certificates.RotateAsync(request.Finish, Caller.Of(context), context.CancellationToken);
 
     /// <summary>Handed on once at most: two nodes that believe in each other must not play on.</summary>
     private async Task<T> OnLeaderAsync<T>(
@@ -133,12 +128,12 @@ internal sealed class IdentityServiceImpl(
         const string Mark = "microkernel-forwarded";
         if (quorum.IsLeader && quorum.HasQuorum)
         {
-            return await StoreErrors.TranslateAsync(here);
+            return await here();
         }
 
         if (quorum.Leader.Length == 0 || quorum.Leader == self.Node || context.RequestHeaders.Get(Mark) is not null)
         {
-            throw new RpcException(new Status(StatusCode.Unavailable, "no leader now: try again"));
+            throw CallErrors.Unavailable("no leader now: try again");
         }
 
         var options = new CallOptions([new Metadata.Entry(Mark, "1")], context.Deadline, context.CancellationToken);

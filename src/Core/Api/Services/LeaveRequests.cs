@@ -51,8 +51,8 @@ internal sealed partial class LeaveRequests(
         {
             var audit = trail.Begin(
                 context, nodes is [var one] ? one.Title() : "all nodes", leave ? "leave" : "rejoin");
-            if (await StoreErrors.TranslateAsync(() => WriteAsync(
-                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken)))
+            if (await WriteAsync(
+                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken))
             {
                 AuditInterceptor.MarkWritten(context);
             }

@@ -23,9 +23,7 @@ internal static class MalformedMessages
             return;
         }
 
-        context.Response.Headers["grpc-status"] = ((int)StatusCode.InvalidArgument)
-            .ToString(CultureInfo.InvariantCulture);
-        context.Response.Headers["grpc-message"] = StatusMessage.Encode(
-            $"the request is malformed: {malformed.Message}");
+        StatusMessage.Set(
+            context.Response.Headers, StatusCode.InvalidArgument, $"the request is malformed: {malformed.Message}");
     }
 }

@@ -22,8 +22,8 @@ internal sealed class ManifestParser(CoreOptions options, TimeProvider time)
     {
         if (text.Length > CharactersMax)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument,
-                $"text: {text.Length} characters: expected at most {CharactersMax}: send fewer objects at a time, or use mkctl apply"));
+            throw CallErrors.Invalid(
+                $"text: {text.Length} characters: expected at most {CharactersMax}: send fewer objects at a time, or use mkctl apply");
         }
 
         using var timeout = new CancellationTokenSource(Timeout, time);
@@ -51,6 +51,6 @@ internal sealed class ManifestParser(CoreOptions options, TimeProvider time)
         }
     }
 
-    private RpcException Unavailable(string reason) => new(new Status(StatusCode.Unavailable,
-        $"{options.Node} cannot read manifests: {reason}. Install mkctl of the core's version there, or name it in the setting 'mkctl'"));
+    private RpcException Unavailable(string reason) => CallErrors.Unavailable(
+        $"{options.Node} cannot read manifests: {reason}. Install mkctl of the core's version there, or name it in the setting 'mkctl'");
 }

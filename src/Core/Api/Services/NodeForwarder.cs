@@ -3,52 +3,41 @@ using Microkernel.Kernel;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.Services;
 
 /// <summary>Forwards calls that concern one node to that node's core.</summary>
 internal sealed class NodeForwarder(INodeClients nodes, ClusterTracker tracker, NodeIdentity self)
 {
-    /// <summary>The other node's service; null when the call concerns this node.</summary>
-    /// <exception cref="RpcException">NOT_FOUND: there is no such node.</exception>
-    public NodeDriverService.NodeDriverServiceClient? Other(string node)
+    /// <summary>The way to another node's core; null when the call concerns this node.</summary>
+    /// <exception cref="RpcException">NOT_FOUND: there is no such node. UNAVAILABLE: it has not joined.</exception>
+    public CallInvoker? Other(string node)
     {
-        if (node.Length == 0 || node == self.Node)
-        {
-            return null;
-        }
-
         try
         {
-            return new NodeDriverService.NodeDriverServiceClient(nodes.To(node));
+            return node.Length == 0 || node == self.Node ? null : nodes.To(node);
         }
         catch (KeyNotFoundException)
         {
-            throw new RpcException(new Status(StatusCode.NotFound,
-                $"no Node is named '{node}': there are " + string.Join(
-                ", ", tracker.Current.OfKind(Object.SpecOneofCase.Node).Select(found => found.Name()))));
+            RequestedNames.NodeOf(tracker.Current, node);
+            throw CallErrors.Unavailable($"{node} has not joined");
         }
     }
 
-    /// <summary>Passes a call on; what the other core answers, well or badly, is the answer.</summary>
-    public static Task<T> PassAsync<T>(
-        string node, Func<CallOptions, AsyncUnaryCall<T>> call, ServerCallContext context) =>
-        PassAsync(
-            node, call, new CallOptions(deadline: context.Deadline, cancellationToken: context.CancellationToken));
-
-    /// <summary>The same with other limits than the caller's.</summary>
-    public static async Task<T> PassAsync<T>(
-        string node, Func<CallOptions, AsyncUnaryCall<T>> call, CallOptions options)
+    /// <summary>Answers a call here, or with what the other node's core answers, well or badly.</summary>
+    public async Task<T> OnAsync<T>(string node, Func<CallInvoker, AsyncUnaryCall<T>> there, Func<Task<T>> here)
     {
+        if (Other(node) is not { } other)
+        {
+            return await here();
+        }
         try
         {
-            return await call(options);
+            return await there(other);
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.Unavailable or StatusCode.Internal)
         {
-            throw new RpcException(new Status(
-                StatusCode.Unavailable, $"the core of {node} does not answer: {e.Status.Detail}"));
+            throw CallErrors.Unavailable($"the core of {node} does not answer: {e.Status.Detail}");
         }
     }
 }

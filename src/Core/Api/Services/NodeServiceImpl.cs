@@ -40,12 +40,11 @@ internal sealed class NodeServiceImpl(
         terms.Check(request.Term);
         var snapshot = await tracker.WaitForAsync(request.Revision, context.CancellationToken);
         var level = snapshot.Find(Object.SpecOneofCase.FencingLevel, request.Level)
-            ?? throw new RpcException(
-                new Status(StatusCode.NotFound, $"fencing level {request.Level} is not declared"));
+            ?? throw CallErrors.NotFound($"fencing level {request.Level} is not declared");
         if (request.DeviceIndex >= level.FencingLevel.Devices.Count)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument,
-                $"device_index: {request.DeviceIndex}: expected less than {level.FencingLevel.Devices.Count}"));
+            throw CallErrors.Invalid(
+                $"device_index: {request.DeviceIndex}: expected less than {level.FencingLevel.Devices.Count}");
         }
 
         var step = level.FencingLevel.Devices[(int)request.DeviceIndex];

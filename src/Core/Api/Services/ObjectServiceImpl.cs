@@ -26,12 +26,11 @@ internal sealed class ObjectServiceImpl(
         ResourceScope.Of(Caller.Of(context), tracker.Current)?.Confine(request);
         if (request.CalculateSize() is > Limits.ApplyBytes and var bytes)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument,
-                $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time"));
+            throw CallErrors.Invalid(
+                $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time");
         }
 
-        var response = await StoreErrors.TranslateAsync(() => writer.ApplyAsync(
-            request, trail.Begin(context, "", ""), context.CancellationToken));
+        var response = await writer.ApplyAsync(request, trail.Begin(context, "", ""), context.CancellationToken);
         AuditInterceptor.MarkWritten(context);
         if (response.Results.Any(result => result.Change != ApplyResult.Types.Change.Unchanged))
         {
@@ -46,8 +45,8 @@ internal sealed class ObjectServiceImpl(
     public override async Task<DeleteResponse> Delete(DeleteRequest request, ServerCallContext context)
     {
         CheckCount("objects", request.Objects.Count);
-        var response = await StoreErrors.TranslateAsync(() => writer.DeleteAsync(
-            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken, request.Force));
+        var response = await writer.DeleteAsync(
+            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken, request.Force);
         AuditInterceptor.MarkWritten(context);
         response.Warnings.Add(await drill.FindAsync(
             response.Revision, [], request.DryRun ? request.Objects : [], context.CancellationToken));
@@ -56,8 +55,7 @@ internal sealed class ObjectServiceImpl(
 
     public override async Task<RenameResponse> Rename(RenameRequest request, ServerCallContext context)
     {
-        var response = await StoreErrors.TranslateAsync(() => renamer.RenameAsync(
-            request, trail.Begin(context, "", ""), context.CancellationToken));
+        var response = await renamer.RenameAsync(request, trail.Begin(context, "", ""), context.CancellationToken);
         AuditInterceptor.MarkWritten(context);
         return response;
     }
@@ -68,9 +66,9 @@ internal sealed class ObjectServiceImpl(
 
     public override Task<GetResponse> Get(GetRequest request, ServerCallContext context)
     {
-        var kind = KindOf(request.Kind);
+        var kind = ObjectWriter.KindOf(request.Kind);
         var found = tracker.Current.Find(kind.Case, request.Name)
-            ?? throw new RpcException(new Status(StatusCode.NotFound, $"{kind.Name} '{request.Name}' is not declared"));
+            ?? throw CallErrors.NotFound($"{kind.Name} '{request.Name}' is not declared");
         return Task.FromResult(new GetResponse { Object = Redaction.WithoutSecrets(found) });
     }
 
@@ -115,7 +113,7 @@ internal sealed class ObjectServiceImpl(
                     await responseStream.SendAsync(new WatchResponse
                     {
                         Change = WatchResponse.Types.Change.Deleted,
-                        Object = NameOnly(gone),
+                        Object = AuditContents.NameOf(gone, generation: 0),
                         Revision = snapshot.Revision,
                     }, ct);
                 }
@@ -143,29 +141,15 @@ internal sealed class ObjectServiceImpl(
         }
     }
 
-    private static Object NameOnly(Object gone)
-    {
-        var name = gone.Clone();
-        name.Kind().Field.Accessor.SetValue(name, name.Spec()!.Descriptor.Parser.ParseFrom([]));
-        name.Metadata = new ObjectMeta { Name = gone.Metadata.Name };
-        return name;
-    }
-
     private static IEnumerable<Object> Of(ClusterSnapshot snapshot, string kind) => kind.Length == 0
         ? snapshot.Objects.Values.OrderBy(found => found.KindName(), StringComparer.Ordinal)
-        : snapshot.OfKind(KindOf(kind).Case);
-
-    private static Kind KindOf(string name) => Kinds.TryGet(name, out var kind)
-        ? kind
-        : throw new RpcException(new Status(
-            StatusCode.InvalidArgument, $"kind: '{name}': expected one of {Kinds.Names}"));
+        : snapshot.OfKind(ObjectWriter.KindOf(kind).Case);
 
     private static void CheckCount(string field, int count)
     {
         if (count is 0 or > Limits.Objects)
         {
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"{field}: {count} entries: expected 1 to {Limits.Objects}"));
+            throw CallErrors.Invalid($"{field}: {count} entries: expected 1 to {Limits.Objects}");
         }
     }
 }

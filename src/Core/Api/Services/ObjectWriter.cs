@@ -13,6 +13,12 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.Services;
 
+/// <summary>A valid change of objects.</summary>
+/// <param name="Writes">What makes it.</param>
+/// <param name="Objects">What the audit trail says of it.</param>
+/// <param name="Answer">Makes the response from the revision, which is 0 where nothing was written.</param>
+internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange> Objects, Func<long, T> Answer);
+
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
     ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentTraitsLookup traits,
@@ -21,140 +27,134 @@ internal sealed class ObjectWriter(
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
 
-    public async Task<ApplyResponse> ApplyAsync(ApplyRequest request, AuditRecord? audit, CancellationToken ct)
+    public Task<ApplyResponse> ApplyAsync(ApplyRequest request, AuditRecord? audit, CancellationToken ct)
     {
         RefuseTwice(request.Objects);
         var prunedKeys = PrunedKeys(request);
+        return ChangeAsync(
+            snapshot => PrepareAsync(snapshot, request, prunedKeys, ct), request.DryRun, request.Force, audit, ct);
+    }
+
+    public Task<DeleteResponse> DeleteAsync(
+        IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
+        bool force = false) =>
+        ChangeAsync(snapshot => Task.FromResult(PrepareDeletion(snapshot, references)), dryRun, force, audit, ct);
+
+    /// <summary>Prepares, admits and commits a change; again if somebody else has changed objects meanwhile.</summary>
+    public async Task<T> ChangeAsync<T>(
+        Func<ClusterSnapshot, Task<ObjectChange<T>>> prepare, bool dryRun, bool force, AuditRecord? audit,
+        CancellationToken ct)
+    {
         for (var attempt = 0; attempt < TriesMax; attempt++)
         {
             var snapshot = tracker.Current;
-            var response = new ApplyResponse();
-            var changes = new List<RequestOp>();
-            var after = snapshot.Objects.ToBuilder();
-            var changed = new List<Object>();
-            foreach (var wanted in request.Objects)
+            var change = await prepare(snapshot);
+            var writes = change.Writes.Count == 0 ? [] : await admission.AdmitAsync(snapshot, change.Writes, force, ct);
+            if (dryRun || writes.Count == 0)
             {
-                var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted);
-                response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
-                if (change == ApplyResult.Types.Change.Unchanged)
-                {
-                    continue;
-                }
-
-                // A caller that gives the revision has read the object, and takes away what is missing on purpose.
-                if (wanted.Metadata?.Revision is null or 0 && snapshot.Find(next.SpecCase, next.Name()) is { } old &&
-                    RemovedFields.Find(old, next) is { } removed)
-                {
-                    response.Warnings.Add(removed);
-                }
-
-                after[ObjectCodec.Key(next)] = next;
-                changed.Add(next);
-                changes.Add(StateWriter.Put(ObjectCodec.Key(next), next));
+                return change.Answer(0);
             }
-            var gone = prunedKeys.Where(after.Remove).Select(key => snapshot.Objects[key]).ToList();
-            response.Results.Add(request.Prune.Select(one =>
-                new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
-            changes.AddRange(Deleting(snapshot, gone));
-            var learnt = await traits.FindNewAsync(snapshot, changed, ct);
-            changes.AddRange(learnt.Select(one => StateWriter.Put(StateKeys.AgentTraits + one.Key, one.Value)));
-            var planned = snapshot with
+            if (await CommitAsync(snapshot, writes, audit, change.Objects, ct) is { } revision)
             {
-                Objects = after.ToImmutable(),
-                AgentTraits = snapshot.AgentTraits.SetItems(learnt),
-            };
-            var problems = ObjectValidator.ValidateChange(
-                snapshot.Objects.Values, [.. after.Values], changed, planned.Agents);
-            if (problems.Count > 0)
-            {
-                throw ValidationErrors.Exception(problems);
+                return change.Answer(revision);
             }
+        }
+        throw CallErrors.Aborted("the objects are changed all the time: try again");
+    }
 
-            changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
-            response.Warnings.Add(WarningsOf(snapshot, planned));
-            var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
-            if (refused.Count > 0)
-            {
-                throw ValidationErrors.Exception(refused);
-            }
+    /// <exception cref="RpcException">INVALID_ARGUMENT: there is no kind of this name.</exception>
+    public static Kind KindOf(string name) =>
+        Kinds.TryGet(name, out var kind) ? kind : throw CallErrors.Invalid("kind", name, $"one of {Kinds.Names}");
 
-            response.Warnings.Add(doubts);
-            response.Warnings.Add(Warnings.Find([.. after.Values], planned.Agents));
-            if (changes.Count > 0)
-            {
-                changes = await admission.AdmitAsync(snapshot, changes, request.Force, ct);
-            }
-            if (request.DryRun || changes.Count == 0)
-            {
-                return response;
-            }
-
-            if (await CommitAsync(snapshot, changes, audit, [.. changed.Select(next => new AuditChange
-                {
-                    Old = snapshot.Objects.GetValueOrDefault(ObjectCodec.Key(next)),
-                    New = next,
-                }), .. gone.Select(found => new AuditChange { Old = found })], ct) is not { } revision)
+    private async Task<ObjectChange<ApplyResponse>> PrepareAsync(
+        ClusterSnapshot snapshot, ApplyRequest request, List<string> prunedKeys, CancellationToken ct)
+    {
+        var response = new ApplyResponse();
+        var changes = new List<RequestOp>();
+        var after = snapshot.Objects.ToBuilder();
+        var changed = new List<Object>();
+        foreach (var wanted in request.Objects)
+        {
+            var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted);
+            response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
+            if (change == ApplyResult.Types.Change.Unchanged)
             {
                 continue;
             }
 
-            response.Revision = revision;
-            return response;
+            // A caller that gives the revision has read the object, and takes away what is missing on purpose.
+            if (wanted.Metadata?.Revision is null or 0 && snapshot.Find(next.SpecCase, next.Name()) is { } old &&
+                RemovedFields.Find(old, next) is { } removed)
+            {
+                response.Warnings.Add(removed);
+            }
+
+            after[ObjectCodec.Key(next)] = next;
+            changed.Add(next);
+            changes.Add(StateWriter.Put(ObjectCodec.Key(next), next));
         }
-        throw new RpcException(new Status(StatusCode.Aborted, "the objects are changed all the time: try again"));
+        var gone = prunedKeys.Where(after.Remove).Select(key => snapshot.Objects[key]).ToList();
+        response.Results.Add(request.Prune.Select(one =>
+            new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
+        changes.AddRange(Deleting(snapshot, gone));
+        var learnt = await traits.FindNewAsync(snapshot, changed, ct);
+        changes.AddRange(learnt.Select(one => StateWriter.Put(StateKeys.AgentTraits + one.Key, one.Value)));
+        var planned = snapshot with
+        {
+            Objects = after.ToImmutable(),
+            AgentTraits = snapshot.AgentTraits.SetItems(learnt),
+        };
+        var problems = ObjectValidator.ValidateChange(
+            snapshot.Objects.Values, [.. after.Values], changed, planned.Agents);
+        if (problems.Count > 0)
+        {
+            throw ValidationErrors.Exception(problems);
+        }
+
+        changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
+        response.Warnings.Add(WarningsOf(snapshot, planned));
+        var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
+        if (refused.Count > 0)
+        {
+            throw ValidationErrors.Exception(refused);
+        }
+
+        response.Warnings.Add(doubts);
+        response.Warnings.Add(Warnings.Find([.. after.Values], planned.Agents));
+        var made = changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one })
+            .Concat(gone.Select(found => new AuditChange { Old = found }));
+        return new(changes, [.. made], revision => new ApplyResponse(response) { Revision = revision });
     }
 
-    public async Task<DeleteResponse> DeleteAsync(
-        IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
-        bool force = false)
+    private static ObjectChange<DeleteResponse> PrepareDeletion(
+        ClusterSnapshot snapshot, IReadOnlyList<ObjectReference> references)
     {
-        for (var attempt = 0; attempt < TriesMax; attempt++)
+        var after = snapshot.Objects.ToBuilder();
+        foreach (var reference in references)
         {
-            var snapshot = tracker.Current;
-            var after = snapshot.Objects.ToBuilder();
-            foreach (var reference in references)
+            var kind = KindOf(reference.Kind);
+            if (!after.Remove(ObjectCodec.Key(kind, reference.Name)))
             {
-                if (!Kinds.TryGet(reference.Kind, out var kind))
-                {
-                    throw new RpcException(new Status(
-                        StatusCode.InvalidArgument, $"kind: '{reference.Kind}': expected one of {Kinds.Names}"));
-                }
-
-                if (!after.Remove(ObjectCodec.Key(kind, reference.Name)))
-                {
-                    throw new RpcException(new Status(
-                        StatusCode.NotFound, $"{kind.Name} '{reference.Name}' is not declared"));
-                }
-            }
-            var problems = ObjectValidator.ValidateChange(
-                snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
-            if (problems.Count > 0)
-            {
-                throw new RpcException(new Status(
-                    StatusCode.FailedPrecondition, $"something else refers to it: {problems[0]}"));
-            }
-
-            var planned = snapshot with { Objects = after.ToImmutable() };
-            var response = new DeleteResponse { Warnings = { WarningsOf(snapshot, planned) } };
-            response.Warnings.Add(Warnings.Find([.. after.Values], snapshot.Agents)
-                .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)));
-            var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
-            var changes = await admission.AdmitAsync(snapshot, Deleting(snapshot, gone), force, ct);
-            if (dryRun)
-            {
-                return response;
-            }
-            if (await CommitAsync(snapshot, changes, audit, [.. gone.Select(
-                found => new AuditChange { Old = found })], ct) is { } revision)
-            {
-                return new DeleteResponse(response) { Revision = revision };
+                throw CallErrors.NotFound($"{kind.Name} '{reference.Name}' is not declared");
             }
         }
-        throw new RpcException(new Status(StatusCode.Aborted, "the objects are changed all the time: try again"));
+        var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
+        if (problems.Count > 0)
+        {
+            throw CallErrors.Precondition($"something else refers to it: {problems[0]}");
+        }
+
+        var warnings = WarningsOf(snapshot, snapshot with { Objects = after.ToImmutable() })
+            .Concat(Warnings.Find([.. after.Values], snapshot.Agents))
+            .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)).ToList();
+        var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
+        return new(
+            Deleting(snapshot, gone), gone.ConvertAll(found => new AuditChange { Old = found }),
+            revision => new DeleteResponse { Warnings = { warnings }, Revision = revision });
     }
 
     /// <summary>Commits admitted changes, and who made them; null when somebody else was quicker.</summary>
-    public async Task<long?> CommitAsync(
+    private async Task<long?> CommitAsync(
         ClusterSnapshot snapshot, List<RequestOp> changes, AuditRecord? audit, IReadOnlyList<AuditChange> made,
         CancellationToken ct)
     {
@@ -174,9 +174,10 @@ internal sealed class ObjectWriter(
         catch (StoreException e) when (e.Error == StoreError.RequestTooLarge)
         {
             // An external etcd's message says which of its flags to raise.
-            throw new RpcException(new Status(StatusCode.InvalidArgument, e.Status.Detail == e.Error.Status.Detail
+            throw CallErrors.Invalid(
+                e.Status.Detail == e.Error.Status.Detail
                 ? $"objects: with their keys more than the {writer.RequestBytes} bytes of one change: apply fewer at a time"
-                : $"objects: {e.Status.Detail}"));
+                : $"objects: {e.Status.Detail}");
         }
         if (revision is { } done)
         {
@@ -236,9 +237,8 @@ internal sealed class ObjectWriter(
             Kinds.TryGet(one.Kind, out var kind) && kind.Case != Object.SpecOneofCase.Node
                 && !applied.Contains((kind.Case, one.Name))
                 ? ObjectCodec.Key(kind, one.Name)
-                : throw new RpcException(new Status(
-                    StatusCode.InvalidArgument,
-                        $"prune: '{one.Kind}/{one.Name}': expected an object that is not among those applied, and no Node")))];
+                : throw CallErrors.Invalid(
+                    $"prune: '{one.Kind}/{one.Name}': expected an object that is not among those applied, and no Node"))];
     }
 
     private static void RefuseTwice(IReadOnlyList<Object> objects)
@@ -248,7 +248,7 @@ internal sealed class ObjectWriter(
         {
             if (!seen.Add((wanted.SpecCase, wanted.Name())))
             {
-                throw new RpcException(new Status(StatusCode.InvalidArgument, $"{wanted.Title()} is declared twice"));
+                throw CallErrors.Invalid($"{wanted.Title()} is declared twice");
             }
         }
     }

@@ -81,8 +81,7 @@ internal sealed class OperationServiceImpl(
         var ct = context.CancellationToken;
         var snapshot = tracker.Current;
         if (request.UnlessStopped.Length > 0 && snapshot.Members.GetValueOrDefault(request.Node)?.Proof is null &&
-            await StoreErrors.TranslateAsync(() => FenceExemption.HoldsAsync(
-                tracker, writer, request.Node, request.UnlessStopped, ct)))
+            await FenceExemption.HoldsAsync(tracker, writer, request.Node, request.UnlessStopped, ct))
         {
             return new FenceResponse { Spared = true };
         }
@@ -110,12 +109,12 @@ internal sealed class OperationServiceImpl(
             }
 
             wish.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
-            var written = await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+            var written = await admission.CommitAsync(
                 snapshot,
                 [StateWriter.AtRevision(
-                    StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node))],
+                StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node))],
                 [StateWriter.Put(StateKeys.FenceRequest(request.Node), wish)],
-                IsForced(request), ct));
+                IsForced(request), ct);
             if (written is { } revision)
             {
                 return await FencedAsync(request.Node, wish.Id, revision, ct);
@@ -130,15 +129,15 @@ internal sealed class OperationServiceImpl(
         // Nobody would act on it: a witness runs nothing, so nothing waits for its end.
         if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand"));
+            throw CallErrors.Precondition(
+                $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand");
         }
 
         if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+            throw CallErrors.Precondition(
                 $"no FencingLevel is declared for {request.Node}: declare a FenceDevice and a FencingLevel for it, "
-                + $"or switch it off by hand and say: mkctl fence confirm {request.Node}"));
+                + $"or switch it off by hand and say: mkctl fence confirm {request.Node}");
         }
     }
 
@@ -150,8 +149,7 @@ internal sealed class OperationServiceImpl(
         var result = await WaitForResultAsync(node, requestId, asked, ct);
         if (result.Proof is not { } proof)
         {
-            throw new RpcException(
-                new Status(StatusCode.Aborted, $"{node} could not be verified off: {result.Reason}"));
+            throw CallErrors.Aborted($"{node} could not be verified off: {result.Reason}");
         }
 
         return new FenceResponse { Device = proof.Device, Duration = proof.Duration };
@@ -165,8 +163,7 @@ internal sealed class OperationServiceImpl(
         if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard
             || await inquiry.IsHeardElsewhereAsync(snapshot, request.Node, context.CancellationToken))
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"heartbeats of {request.Node} arrive: it is not off"));
+            throw CallErrors.Precondition($"heartbeats of {request.Node} arrive: it is not off");
         }
 
         if (takeover?.CanContinueWithout(request.Node) == true)
@@ -176,15 +173,15 @@ internal sealed class OperationServiceImpl(
         }
         if (takeover?.Waiting is var (other, reason) && other == request.Node)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{self.Node} may lack changes, as {reason}. To continue without them: mkctl recover --i-know-the-others-are-off"));
+            throw CallErrors.Precondition(
+                $"{self.Node} may lack changes, as {reason}. To continue without them: mkctl recover --i-know-the-others-are-off");
         }
 
         var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
         if (state is MemberState.Online or MemberState.Offline)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{request.Node} is {state.ToString().ToLowerInvariant()}: only a node that is lost can be confirmed off"));
+            throw CallErrors.Precondition(
+                $"{request.Node} is {state.ToString().ToLowerInvariant()}: only a node that is lost can be confirmed off");
         }
 
         var now = time.GetUtcNow().ToTimestamp();
@@ -198,16 +195,17 @@ internal sealed class OperationServiceImpl(
         };
         var unchanged = StateWriter.AtRevision(
             StateKeys.Member(request.Node), snapshot.MemberRevisions.GetValueOrDefault(request.Node));
-        var written = await StoreErrors.TranslateAsync(() => admission.CommitAsync(snapshot, [unchanged],
-        [
+        var written = await admission.CommitAsync(
+            snapshot, [unchanged],
+            [
             StateWriter.Put(StateKeys.Member(request.Node), record),
             StateWriter.Delete(StateKeys.FenceRequest(request.Node)),
             StateWriter.Delete(StateKeys.FenceResult(request.Node)),
-        ], force: true, context.CancellationToken));
+            ], force: true, context.CancellationToken);
         if (written is null)
         {
-            throw new RpcException(new Status(StatusCode.Aborted,
-                $"{request.Node} has just changed: see 'mkctl status', then confirm again if it is still off"));
+            throw CallErrors.Aborted(
+                $"{request.Node} has just changed: see 'mkctl status', then confirm again if it is still off");
         }
 
         events.Record(MembershipEvents.FencingConfirmed(request.Node, "an operator"));
@@ -226,8 +224,8 @@ internal sealed class OperationServiceImpl(
     }
 
     public override Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context) =>
-        takeover?.RecoverAsync() ?? throw new RpcException(new Status(StatusCode.FailedPrecondition,
-            "the cluster's state is kept in an external etcd: recover that one"));
+        takeover?.RecoverAsync() ?? throw CallErrors.Precondition(
+            "the cluster's state is kept in an external etcd: recover that one");
 
     public override Task<CleanupResponse> Cleanup(CleanupRequest request, ServerCallContext context) =>
         resources.CleanupAsync(request);
@@ -241,11 +239,11 @@ internal sealed class OperationServiceImpl(
         }
 
         var resources = request.Resource.Length > 0 ? MembersOf(snapshot, request.Resource) : [""];
-        await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+        await admission.CommitAsync(
             snapshot, [],
             [.. Refreshes.Writes([.. resources.Select(resource => new ResourceOnNode(request.Node, resource))])],
             force: true,
-            context.CancellationToken));
+            context.CancellationToken);
         return new RefreshResponse();
     }
 
@@ -324,8 +322,7 @@ internal sealed class OperationServiceImpl(
     private async Task ChangeAsync(Object node, string detail, bool force, ServerCallContext context)
     {
         var audit = trail.Begin(context, node.Title(), detail);
-        await StoreErrors.TranslateAsync(() => objects.ApplyAsync(
-            new() { Objects = { node }, Force = force }, audit, context.CancellationToken));
+        await objects.ApplyAsync(new() { Objects = { node }, Force = force }, audit, context.CancellationToken);
         AuditInterceptor.MarkWritten(context);
     }
 }

@@ -40,7 +40,7 @@ internal sealed class RemovalRequests(
         if (Claims.On(snapshot, node).Except(Claims.UnknownOn(snapshot, node))
             .FirstOrDefault(instance => !snapshot.IsManagedOn(instance, node)) is { } untouched)
         {
-            throw SecurityErrors.Precondition(
+            throw CallErrors.Precondition(
                 $"{untouched} is unmanaged or in maintenance on {node}, so the cluster does not stop it");
         }
 
@@ -63,8 +63,7 @@ internal sealed class RemovalRequests(
             var written = await writer.TryAsync(
                 [StateWriter.AtRevision(StateKeys.Removal(node), revision)],
                 writes, ct)
-                ?? throw new RpcException(
-                    new Status(StatusCode.Unavailable, $"the removal of {node} has just changed: try again"));
+                ?? throw CallErrors.Unavailable($"the removal of {node} has just changed: try again");
             await tracker.WaitForAsync(written, ct);
             events.Record(EventFactory.About(
                 "Node", node, "RemovalRequested", Severity.Info, $"{node} is to be taken out of the cluster"));
@@ -94,7 +93,7 @@ internal sealed class RemovalRequests(
 
                 if (!snapshot.Removals.ContainsKey(node))
                 {
-                    throw new RpcException(new Status(StatusCode.Aborted, $"the removal of {node} was cancelled"));
+                    throw CallErrors.Aborted($"the removal of {node} was cancelled");
                 }
 
                 if (time.GetElapsedTime(looked) < LookInterval)
@@ -105,8 +104,7 @@ internal sealed class RemovalRequests(
                 if (status.Build().Pending.FirstOrDefault(one => one.Kind == PendingKind.Removal
                     && one.About.Name == node) is { Obstacle.Length: > 0 } stuck)
                 {
-                    throw new RpcException(
-                        new Status(StatusCode.Aborted, $"{node} is not taken out yet: {stuck.Obstacle}"));
+                    throw CallErrors.Aborted($"{node} is not taken out yet: {stuck.Obstacle}");
                 }
 
                 looked = time.GetTimestamp();

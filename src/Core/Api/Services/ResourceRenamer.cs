@@ -15,58 +15,37 @@ namespace Microkernel.Api.Services;
 /// <summary>
 /// Renames a resource or group in one transaction. What nodes recorded of it stays where it is (ADR 0027).
 /// </summary>
-internal sealed class ResourceRenamer(ClusterTracker tracker, Admission admission, ObjectWriter writer)
+internal sealed class ResourceRenamer(ObjectWriter writer)
 {
-    private const int TriesMax = 10;
+    public Task<RenameResponse> RenameAsync(RenameRequest request, AuditRecord? audit, CancellationToken ct) =>
+        writer.ChangeAsync(
+            now => Task.FromResult(Prepare(now, request.Name, request.NewName)),
+            request.DryRun, force: true, audit, ct);
 
-    public async Task<RenameResponse> RenameAsync(RenameRequest request, AuditRecord? audit, CancellationToken ct)
+    private static ObjectChange<RenameResponse> Prepare(ClusterSnapshot snapshot, string from, string to)
     {
-        var (from, to) = (request.Name, request.NewName);
-        for (var attempt = 0; attempt < TriesMax; attempt++)
-        {
-            var snapshot = tracker.Current;
-            var subject = Find(snapshot, from)
-                ?? throw Refused(StatusCode.NotFound, $"there is no resource or group '{from}'");
-            Check(snapshot, subject, to);
-            var renaming = Renaming.OfResource(snapshot.Objects.Values, subject, to);
-            if (ObjectValidator.ValidateChange(snapshot.Objects.Values, renaming.Objects, [], snapshot.Agents)
-                .FirstOrDefault(IsNew) is { } problem)
-            {
-                throw ValidationErrors.Exception([problem]);
-            }
+        var subject = Find(snapshot, from) ?? throw CallErrors.NotFound($"there is no resource or group '{from}'");
+        Check(snapshot, subject, to);
+        var renaming = Renaming.OfResource(snapshot.Objects.Values, subject, to);
 
-            var renamed = renaming.Changes.Single(change => change.Old == subject).New;
-            var response = new RenameResponse
+        // What an earlier version accepted is no reason to keep a name.
+        if (ObjectValidator.ValidateChange(snapshot.Objects.Values, renaming.Objects, [], snapshot.Agents)
+            .FirstOrDefault(found => found.Path is "metadata.name" or "spec.instanceName") is { } problem)
+        {
+            throw ValidationErrors.Exception([problem]);
+        }
+
+        var renamed = renaming.Changes.Single(change => change.Old == subject).New;
+        return new(
+            [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)],
+            [.. renaming.Changes.Select(change => new AuditChange { Old = change.Old, New = change.New })],
+            revision => new RenameResponse
             {
                 Object = renamed.Reference(),
-                References =
-                {
-                    renaming.Changes.Where(change => change.Old != subject).Select(change => change.New.Reference()),
-                },
+                References = { renaming.Changes.Where(one => one.Old != subject).Select(one => one.New.Reference()) },
                 InstanceName = renamed.Resource?.InstanceName ?? "",
-            };
-            var writes = await admission.AdmitAsync(
-                snapshot, [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)], force: true, ct);
-            if (request.DryRun)
-            {
-                return response;
-            }
-
-            if (await writer.CommitAsync(
-                snapshot, writes, audit,
-                [.. renaming.Changes.Select(change => new AuditChange { Old = change.Old, New = change.New })],
-                ct) is not { } revision)
-            {
-                continue;
-            }
-
-            response.Revision = revision;
-            return response;
-
-            // What an earlier version accepted is no reason to keep a name.
-            bool IsNew(FieldProblem found) => found.Path is "metadata.name" or "spec.instanceName";
-        }
-        throw Refused(StatusCode.Aborted, "the objects are changed all the time: try again");
+                Revision = revision,
+            });
     }
 
     private static Object? Find(ClusterSnapshot snapshot, string name) =>
@@ -76,26 +55,23 @@ internal sealed class ResourceRenamer(ClusterTracker tracker, Admission admissio
     {
         if (!ObjectNames.IsValid(to))
         {
-            throw Refused(StatusCode.InvalidArgument, $"new_name: '{to}': expected {ObjectNames.Expected}");
+            throw CallErrors.Invalid($"new_name: '{to}': expected {ObjectNames.Expected}");
         }
 
         if (Find(snapshot, to) is { } other)
         {
-            throw Refused(StatusCode.InvalidArgument, $"new_name: '{to}': {other.Title()} has this name");
+            throw CallErrors.Invalid($"new_name: '{to}': {other.Title()} has this name");
         }
 
         if (InstanceNameChanges.MayBeActive(snapshot, to))
         {
-            throw Refused(
-                StatusCode.FailedPrecondition,
-                $"the deleted resource {to} may still be active: wait until it has stopped");
+            throw CallErrors.Precondition($"the deleted resource {to} may still be active: wait until it has stopped");
         }
 
         if (snapshot.Restarts.Values.Any(restart => restart.Resource == subject.Name() ||
             restart.Copies.Any(copy => InstanceNames.ResourceOf(copy.Instance) == subject.Name())))
         {
-            throw Refused(
-                StatusCode.FailedPrecondition, $"a restart of {subject.Name()} is pending: repeat when it has ended");
+            throw CallErrors.Precondition($"a restart of {subject.Name()} is pending: repeat when it has ended");
         }
 
         if (subject.Resource is null)
@@ -111,8 +87,7 @@ internal sealed class ResourceRenamer(ClusterTracker tracker, Admission admissio
             pair.Value is not { Pending: PendingOrder.Unspecified, MigratedTo: "", ExpectedFrom: "" })
                 is { Value: not null } busy)
         {
-            throw Refused(
-                StatusCode.FailedPrecondition,
+            throw CallErrors.Precondition(
                 $"an action on {subject.Name()} is under way on {busy.Key.Node}: repeat when it has ended");
         }
     }
@@ -142,6 +117,4 @@ internal sealed class ResourceRenamer(ClusterTracker tracker, Admission admissio
             yield return write;
         }
     }
-
-    private static RpcException Refused(StatusCode code, string reason) => new(new Status(code, reason));
 }

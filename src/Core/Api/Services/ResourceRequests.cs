@@ -34,7 +34,7 @@ internal sealed class ResourceRequests(
         }
         else if (from.Length == 0)
         {
-            throw Refusal($"{name} does not run: name the node that it is to run on");
+            throw CallErrors.Precondition($"{name} does not run: name the node that it is to run on");
         }
 
         var move = new MoveRecord { To = request.Node, From = from, Time = time.GetUtcNow().ToTimestamp() };
@@ -42,7 +42,7 @@ internal sealed class ResourceRequests(
             snapshot with { Moves = snapshot.Moves.SetItem(name, move) }) is { KnowsWhereToRun: true } outlook &&
             outlook.AgainstMove(name) is { } obstacle)
         {
-            throw Refusal(obstacle);
+            throw CallErrors.Precondition(obstacle);
         }
 
         await WriteAllAsync(
@@ -56,7 +56,7 @@ internal sealed class ResourceRequests(
     {
         if (request.Resources.Count == 0)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, "resources: none: expected at least one"));
+            throw CallErrors.Invalid("resources: none: expected at least one");
         }
 
         // A node that lags would name copies that have ended, and nothing would be restarted.
@@ -87,7 +87,7 @@ internal sealed class ResourceRequests(
         if (restarts.Values.SelectMany(restart => restart.Copies).Select(copy => AgainstRestart(outlook, copy))
             .OfType<string>().FirstOrDefault() is { } obstacle)
         {
-            throw Refusal(obstacle);
+            throw CallErrors.Precondition(obstacle);
         }
 
         return await admission.AdmitAsync(
@@ -144,18 +144,17 @@ internal sealed class ResourceRequests(
 
             if (removal is not null && !isAdministrator)
             {
-                throw new RpcException(
-                    new Status(StatusCode.PermissionDenied, $"only an admin can cancel the removal of {name}"));
+                throw CallErrors.Denied($"only an admin can cancel the removal of {name}");
             }
 
             if (removal is { Begun: true } && node?.Node.Id == removal.NodeId)
             {
-                throw Refusal($"{name} is being taken out of the cluster at this moment");
+                throw CallErrors.Precondition($"{name} is being taken out of the cluster at this moment");
             }
 
-            if (await StoreErrors.TranslateAsync(() => admission.CommitAsync(
+            if (await admission.CommitAsync(
                 snapshot, [StateWriter.AtRevision(StateKeys.Removal(name), revision)],
-                [.. pending.Select(one => StateWriter.Delete(one.Key))], force: true, ct)) is not { } written)
+                [.. pending.Select(one => StateWriter.Delete(one.Key))], force: true, ct) is not { } written)
             {
                 continue;
             }
@@ -171,8 +170,6 @@ internal sealed class ResourceRequests(
             return response;
         }
     }
-
-    private static RpcException Refusal(string why) => new(new Status(StatusCode.FailedPrecondition, why));
 
     private static string? AgainstRestart(Outlook outlook, RunningCopy copy)
     {
@@ -194,12 +191,12 @@ internal sealed class ResourceRequests(
         var restart = Restarts.Of(snapshot, name, members, time.GetUtcNow());
         if (restart.Copies.Count == 0)
         {
-            throw Refusal(
+            throw CallErrors.Precondition(
                 $"{name} does not run: 'mkctl enable {name}' starts what is disabled, 'mkctl cleanup {name}' what has failed");
         }
 
         return restart.Copies.FirstOrDefault(copy => !snapshot.IsManagedOn(copy.Instance, copy.Node)) is { } untouched
-            ? throw Refusal(
+            ? throw CallErrors.Precondition(
                 $"{untouched.Instance} is unmanaged or in maintenance on {untouched.Node}, so the cluster does not stop it")
             : restart;
     }
@@ -219,5 +216,5 @@ internal sealed class ResourceRequests(
 
     /// <summary>Answers the store as of the write, or later: what the caller reads next on this node has it.</summary>
     private async Task<ClusterSnapshot> WriteAsync(IEnumerable<RequestOp> writes, CancellationToken ct) =>
-        await tracker.WaitForAsync(await StoreErrors.TranslateAsync(() => writer.TryAsync([], writes, ct)) ?? 0, ct);
+        await tracker.WaitForAsync(await writer.TryAsync([], writes, ct) ?? 0, ct);
 }

@@ -27,7 +27,7 @@ internal sealed class SignInServiceImpl(
 
     private AuthenticationService.AuthenticationServiceClient Sidecar =>
         drivers.Active(Capability.Authentication)?.Authentication
-            ?? throw SecurityErrors.Precondition($"microkernel-signin does not run on {self.Node}");
+            ?? throw CallErrors.Precondition($"microkernel-signin does not run on {self.Node}");
 
     public override async Task<GetSignInMethodsResponse> GetSignInMethods(
         GetSignInMethodsRequest request, ServerCallContext context)
@@ -88,7 +88,7 @@ internal sealed class SignInServiceImpl(
             var check = new CheckPasswordRequest { Name = typed.Name, Password = typed.Password, Origin = origin };
             return ("password", (await AnswerAsync(Sidecar.CheckPasswordAsync(check, Options(context)))).Account);
         }
-        var answer = request.OpenId ?? throw SecurityErrors.Invalid("credentials", "", "password or open_id");
+        var answer = request.OpenId ?? throw CallErrors.Invalid("credentials", "", "password or open_id");
         var finish = new FinishOpenIdRequest
         {
             Code = answer.Code,

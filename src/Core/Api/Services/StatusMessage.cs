@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text;
+using Grpc.Core;
+using Microsoft.AspNetCore.Http;
 
 namespace Microkernel.Api.Services;
 
@@ -7,6 +9,13 @@ namespace Microkernel.Api.Services;
 internal static class StatusMessage
 {
     private const string Cut = "...";
+
+    /// <summary>Ends a call with an error, in its headers or trailers.</summary>
+    public static void Set(IHeaderDictionary trailers, StatusCode code, string detail)
+    {
+        trailers["grpc-status"] = ((int)code).ToString(CultureInfo.InvariantCulture);
+        trailers["grpc-message"] = Encode(detail);
+    }
 
     /// <summary>Encodes the percent sign and everything but printable ASCII.</summary>
     public static string Encode(string text)

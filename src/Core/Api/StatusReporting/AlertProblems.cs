@@ -2,7 +2,6 @@ using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
-using DriverState = Microkernel.V1.DriverState;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.StatusReporting;
@@ -11,10 +10,8 @@ namespace Microkernel.Api.StatusReporting;
 internal static class AlertProblems
 {
     /// <summary>The online nodes with an active notify driver, by name.</summary>
-    public static IEnumerable<string> Senders(ClusterSnapshot snapshot) => snapshot.Reports
-        .Where(report => IsOnline(snapshot, report.Key) && report.Value.Drivers.Any(driver =>
-            driver.State == (int)DriverState.Active && driver.Capabilities.Contains((int)Capability.Notify)))
-        .Select(report => report.Key).Order(StringComparer.Ordinal);
+    public static IEnumerable<string> Senders(ClusterSnapshot snapshot) =>
+        OnlineNodes.With(snapshot, Capability.Notify);
 
     public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
     {
@@ -25,7 +22,7 @@ internal static class AlertProblems
 
         if (!Senders(snapshot).Any())
         {
-            problems.Add(ProblemFinder.Make(ProblemKind.Alert, "Cluster", "cluster",
+            problems.Add(ProblemKind.Alert.About("Cluster", "cluster",
                 "Alerts are declared, but microkernel-notify runs on no node: nobody is notified.",
                 "Install and start it on every node, then: mkctl notify test"));
         }
@@ -35,7 +32,7 @@ internal static class AlertProblems
             if (IsOnline(snapshot, failure.Node)
                 && snapshot.Find(Object.SpecOneofCase.Alert, failure.Alert) is not null)
             {
-                problems.Add(ProblemFinder.Make(ProblemKind.Alert, "Alert", failure.Alert,
+                problems.Add(ProblemKind.Alert.About("Alert", failure.Alert,
                     $"Alert {failure.Alert} is not delivered from {failure.Node}: {failure.Reason}",
                     $"Fix the cause, then: mkctl notify test {failure.Alert}"));
             }

@@ -28,7 +28,7 @@ internal static class CertificateProblems
         var kind = now < begin || now > end
             ? ProblemKind.Certificate
             : ProblemKind.Certificate with { Severity = Severity.Warning };
-        yield return ProblemFinder.Make(kind, "Node", node,
+        yield return kind.About("Node", node,
             $"The certificate of {node} is valid from {begin:yyyy-MM-dd HH:mm} to {end:yyyy-MM-dd HH:mm} UTC; by its clock it is "
             + $"{now.UtcDateTime:yyyy-MM-dd HH:mm}.",
             snapshot.Authority is null

@@ -1,7 +1,6 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
-using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Api.StatusReporting;
 
@@ -18,12 +17,8 @@ internal static class DrillInputs
     /// <summary>
     /// The node whose sidecar leads drills: the leader, or else the first that has one; null when none has.
     /// </summary>
-    public static string? Examiner(ClusterSnapshot snapshot) => snapshot.Reports
-        .Where(report => snapshot.Members.GetValueOrDefault(report.Key)?.State == MemberState.Online
-            && report.Value.Drivers.Any(driver =>
-                driver.State == (int)DriverState.Active && driver.Capabilities.Contains((int)Capability.Drill)))
-        .Select(report => report.Key).OrderBy(node => node != snapshot.Leader?.Node)
-        .ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
+    public static string? Examiner(ClusterSnapshot snapshot) =>
+        OnlineNodes.With(snapshot, Capability.Drill).MinBy(node => node != snapshot.Leader?.Node);
 
     private static IEnumerable<string> Facts(ClusterSnapshot snapshot, IQuorum quorum)
     {

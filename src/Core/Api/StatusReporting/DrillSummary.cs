@@ -69,7 +69,7 @@ internal static class DrillSummary
     private static IEnumerable<Problem> Quarantined(ClusterSnapshot snapshot) =>
         from node in snapshot.OfKind(Object.SpecOneofCase.Node)
         where node.Node.Standby && node.Metadata.Annotations.ContainsKey(DrillReports.Quarantined)
-        select ProblemFinder.Make(ProblemKind.NodeQuarantined, "Node", node.Name(),
+        select ProblemKind.NodeQuarantined.About("Node", node.Name(),
             $"{node.Name()} was fenced too often within an hour: it is in standby, and gets no resources until it is released.",
             $"See why with 'mkctl fence history {node.Name()}'. When that is fixed: mkctl unstandby {node.Name()}");
 
@@ -79,8 +79,7 @@ internal static class DrillSummary
             && finding.About.Equals(known.About)))
             .GroupBy(finding => finding.Weight)
             .SelectMany(alike => alike.GroupBy(finding => finding.About).Take(ProblemsMax)
-                .Select(same => ProblemFinder.Make(
-                KindOf(alike.Key), same.Key.Kind, same.Key.Name,
+                .Select(same => KindOf(alike.Key).About(same.Key.Kind, same.Key.Name,
                 $"The cluster {DrillReports.Sentence(alike.Key, same.SelectMany(finding => finding.Losses), [.. same])}.",
                 $"{same.First().Remedy} Then: mkctl drill")));
 
@@ -95,9 +94,9 @@ internal static class DrillSummary
     };
 
     /// <summary>Who removes the sidecar from all nodes does so on purpose.</summary>
-    private static Problem Overdue(GetStatusResponse status, bool hasExaminer) => ProblemFinder.Make(
-        hasExaminer ? ProblemKind.DrillUnknown : ProblemKind.DrillUnknown with { Severity = Severity.Info }, "Cluster",
-        status.Cluster,
+    private static Problem Overdue(GetStatusResponse status, bool hasExaminer) =>
+        (ProblemKind.DrillUnknown with { Severity = hasExaminer ? Severity.Warning : Severity.Info }).About(
+        "Cluster", status.Cluster,
         $"The last {MissedMax} drills did not take place: it is not known whether a failover would work.",
         hasExaminer ? "This says why: mkctl drill" : "On each node: systemctl start microkernel-drill");
 }

@@ -11,13 +11,8 @@ internal static class FileProblems
     /// <summary>Adds what online nodes report.</summary>
     public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
     {
-        foreach (var (node, report) in snapshot.Reports.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+        foreach (var (node, report) in OnlineNodes.Reports(snapshot))
         {
-            if (snapshot.Members.GetValueOrDefault(node) is not { State: MemberState.Online })
-            {
-                continue;
-            }
-
             foreach (var (name, found) in report.Files.OrderBy(pair => pair.Key, StringComparer.Ordinal))
             {
                 if (snapshot.Find(Object.SpecOneofCase.File, name)?.File is not { } file)
@@ -27,14 +22,14 @@ internal static class FileProblems
 
                 if (found.Error.Length > 0)
                 {
-                    problems.Add(ProblemFinder.Make(
-                        ProblemKind.File, "File", name, $"{found.Error}. What needs it does not start there.",
+                    problems.Add(ProblemKind.File.About(
+                        "File", name, $"{found.Error}. What needs it does not start there.",
                         $"Fix the cause on {node}; it tries again every 10 seconds."));
                 }
 
                 if (found.SavedIn.Length > 0)
                 {
-                    problems.Add(ProblemFinder.Make(ProblemKind.FileReplaced, "File", name,
+                    problems.Add(ProblemKind.FileReplaced.About("File", name,
                         $"{file.Path} on {node} had other content than File/{name}, and was replaced.",
                         $"On {node}, look at the copies in {found.SavedIn}, then remove them."));
                 }

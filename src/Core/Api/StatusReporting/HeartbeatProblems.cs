@@ -18,7 +18,7 @@ internal static class HeartbeatProblems
     {
         if (ClusterFormation.Waits(snapshot))
         {
-            problems.Add(ProblemFinder.Make(ProblemKind.WaitingForAll, "Cluster", "cluster",
+            problems.Add(ProblemKind.WaitingForAll.About("Cluster", "cluster",
                 "The cluster forms, and starts nothing before all its members were online at the same time: waiting for "
                 + $"{string.Join(", ", ClusterFormation.Missing(snapshot))}.",
                 "Power them on. To continue without them: mkctl fence confirm NODE for each that you know is off."));
@@ -26,16 +26,11 @@ internal static class HeartbeatProblems
 
         AddKeys(problems, snapshot);
         AddLeadersRingFaults(problems, snapshot, status);
-        foreach (var (node, report) in snapshot.Reports.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+        foreach (var (node, report) in OnlineNodes.Reports(snapshot))
         {
-            if (snapshot.Members.GetValueOrDefault(node) is not { State: MemberState.Online })
-            {
-                continue;
-            }
-
             foreach (var text in report.HeartbeatProblems)
             {
-                problems.Add(ProblemFinder.Make(ProblemKind.Heartbeat, "Node", node,
+                problems.Add(ProblemKind.Heartbeat.About("Node", node,
                     $"The heartbeats of {node}: {text}",
                     $"Fix what the sentence names. {RingRedundancy.Of(status, [node])}".TrimEnd()));
             }
@@ -61,7 +56,7 @@ internal static class HeartbeatProblems
                 continue;
             }
 
-            problems.Add(ProblemFinder.Make(ProblemKind.CoreMissing, "Node", node,
+            problems.Add(ProblemKind.CoreMissing.About("Node", node,
                 $"Heartbeats of {node} arrive, but its core has been missing for {time.TotalSeconds:F0} s: what runs there continues "
                 + $"unwatched. After {snapshot.Cluster.CoreTimeout.TotalSeconds:F0} s the node is fenced, unless it is a "
                 + "witness.",
@@ -78,7 +73,7 @@ internal static class HeartbeatProblems
         .Where(core => snapshot.Members.GetValueOrDefault(core.Key)?.State == MemberState.Online
             && !(missing(core.Key) > CoreReturnTime))
         .OrderBy(core => core.Key, StringComparer.Ordinal)
-        .Select(core => ProblemFinder.Make(ProblemKind.CoreMissing, "Node", core.Key,
+        .Select(core => ProblemKind.CoreMissing.About("Node", core.Key,
             $"The core of {core.Key} {core.Value.Reason}: what runs there is not known. After "
             + $"{snapshot.Cluster.CoreTimeout.TotalSeconds:F0} s the node is fenced, unless it is a witness.",
             $"Check that the cores reach each other on their TCP port, and look at the log of microkerneld on {core.Key}."));
@@ -96,7 +91,7 @@ internal static class HeartbeatProblems
                where snapshot.Members.GetValueOrDefault(fault.Node)?.State == MemberState.Online
                group fault.Node by fault.Ring into unheard
                where !problems.Exists(own => own.Code == ProblemKind.RingFault.Code && own.About.Name == unheard.Key)
-               select ProblemFinder.Make(ProblemKind.RingFault, "Ring", unheard.Key,
+               select ProblemKind.RingFault.About("Ring", unheard.Key,
                    $"{status.Leader} does not hear {string.Join(", ", unheard)} on ring {unheard.Key}.",
                    "Look at its network. Meanwhile another ring carries heartbeats."),
         ]);
@@ -112,7 +107,7 @@ internal static class HeartbeatProblems
         var behind = HeartbeatKeyRotation.Behind(snapshot).ToList();
         if (behind.Count > 0)
         {
-            problems.Add(ProblemFinder.Make(ProblemKind.KeyRotation, "Cluster", "cluster",
+            problems.Add(ProblemKind.KeyRotation.About("Cluster", "cluster",
                 $"The new heartbeat key waits until these nodes have it: {string.Join(", ", behind)}.",
                 "If it stays so, check the heartbeat drivers there. Heartbeats continue with the old key."));
         }

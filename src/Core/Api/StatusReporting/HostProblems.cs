@@ -16,16 +16,11 @@ internal static class HostProblems
     public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
     {
         List<(string Node, Problem Problem)> reported = [];
-        foreach (var (node, report) in snapshot.Reports.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+        foreach (var (node, report) in OnlineNodes.Reports(snapshot))
         {
-            if (snapshot.Members.GetValueOrDefault(node) is not { State: MemberState.Online })
-            {
-                continue;
-            }
-
             if (report.DiskFull)
             {
-                problems.Add(ProblemFinder.Make(ProblemKind.DiskFull, "Node", node,
+                problems.Add(ProblemKind.DiskFull.About("Node", node,
                     $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",
                     "Free space there; 'mkctl doctor' on that node shows the directory and what is left."));
             }
@@ -34,7 +29,7 @@ internal static class HostProblems
             {
                 if (NodeAttributes.BootRemedyAt(snapshot, new ResourceOnNode(node, resource)) is { } command)
                 {
-                    problems.Add(ProblemFinder.Make(ProblemKind.StartsAtBoot, "Resource", resource,
+                    problems.Add(ProblemKind.StartsAtBoot.About("Resource", resource,
                         $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",
                         $"On {node}: {command}"));
                 }
@@ -53,7 +48,7 @@ internal static class HostProblems
 
             foreach (var (other, seconds) in report.ClockOffsets.OrderBy(pair => pair.Key, StringComparer.Ordinal))
             {
-                problems.Add(ProblemFinder.Make(ProblemKind.Clock, "Node", other,
+                problems.Add(ProblemKind.Clock.About("Node", other,
                     $"The clock of {other} is {DurationText.Format(TimeSpan.FromSeconds(Math.Abs(seconds)))} "
                     + $"{(seconds > 0 ? "ahead of" : "behind")} that of {node}.",
                     "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend on it."));

@@ -34,7 +34,7 @@ internal sealed record MonitoringGaps(
         where status.Quorate && instance.NotWatchedSince is not null && CoreGone(instance.Node) is null
         where status.Nodes.Any(node => node.Name == instance.Node && node.State is NodeState.Online or NodeState.Joining
             && node.Drivers.All(driver => driver.State == DriverState.Active))
-        select ProblemFinder.Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
+        select ProblemKind.ResourceFailures.About("Resource", resource.Name,
             $"{resource.Name} is not watched on {instance.Node}: {resource.Agent} does not answer there.",
             $"See the log of {instance.Node}; is the agent still installed?");
 

@@ -13,19 +13,19 @@ internal static class PlanProblems
         var leader = snapshot.Reports.GetValueOrDefault(snapshot.Leader?.Node ?? "") ?? new NodeReport();
         if (leader.PlannerFailure.Length > 0)
         {
-            yield return ProblemFinder.Make(ProblemKind.Planner, "Cluster", cluster,
+            yield return ProblemKind.Planner.About("Cluster", cluster,
                 $"The planner fails, so no resource is started, stopped or recovered: {leader.PlannerFailure}",
                 "Undo the last change of the configuration; 'mkctl audit' lists it. Lost nodes are still fenced.");
         }
         foreach (var (resource, refusal) in leader.RefusedActions)
         {
-            yield return ProblemFinder.Make(ProblemKind.ActionRefused, "Resource", resource, $"The action {refusal}.",
+            yield return ProblemKind.ActionRefused.About("Resource", resource, $"The action {refusal}.",
                 $"Check where it runs, then: mkctl refresh {resource}");
         }
         foreach (var (at, record) in snapshot.Resources.Notable.Where(pair => pair.Value.Kept != KeptClaim.Unspecified
             && snapshot.HasOwnMaintenance(pair.Key.Node) && Claims.IsHeld(snapshot, pair.Key)))
         {
-            yield return ProblemFinder.Make(ProblemKind.ClaimKept, "Resource", InstanceNames.ResourceOf(at.Resource),
+            yield return ProblemKind.ClaimKept.About("Resource", InstanceNames.ResourceOf(at.Resource),
                 $"{at.Resource} is no longer {(record.State == RecordedState.Started ? "promoted" : "active")} on "
                 + $"{at.Node}, which is in maintenance. No other node takes it over, as you may be restarting it.",
                 $"Bring it back by hand, or let the cluster recover it: mkctl maintenance off {at.Node}");

@@ -22,10 +22,11 @@ internal static class ProblemFinder
     /// <param name="status">Without its problems.</param>
     /// <param name="snapshot">The store.</param>
     /// <param name="missingCore">For how long the core of a node has been gone.</param>
+    /// <param name="heldUp">Why the planner leaves resources as they are, by name.</param>
     /// <param name="wereDown">The resources that the last status listed as down.</param>
     public static IEnumerable<Problem> Find(
         GetStatusResponse status, ClusterSnapshot snapshot, Func<string, TimeSpan?> missingCore,
-        IReadOnlySet<string>? wereDown = null)
+        IReadOnlyDictionary<string, string>? heldUp = null, IReadOnlySet<string>? wereDown = null)
     {
         var problems = new List<Problem>();
         if (!status.Quorate)
@@ -34,20 +35,20 @@ internal static class ProblemFinder
         }
         else if (status.Leader.Length == 0)
         {
-            problems.Add(Make(ProblemKind.NoLeader, "Cluster", status.Cluster,
+            problems.Add(ProblemKind.NoLeader.About("Cluster", status.Cluster,
                 "An election is under way.", "Wait a few seconds and look again."));
         }
 
         if (status.Maintenance)
         {
-            problems.Add(Make(ProblemKind.Maintenance, "Cluster", status.Cluster,
+            problems.Add(ProblemKind.Maintenance.About("Cluster", status.Cluster,
                 "The cluster is in maintenance: nothing is started, stopped or recovered.",
                 "When done: mkctl maintenance off"));
         }
 
         if (!snapshot.Cluster.FencingEnabled)
         {
-            problems.Add(Make(ProblemKind.FencingDisabled, "Cluster", status.Cluster,
+            problems.Add(ProblemKind.FencingDisabled.About("Cluster", status.Cluster,
                 "Fencing is disabled: what a lost node ran is not recovered by itself.",
                 "Declare FenceDevices and FencingLevels and set fencingEnabled: true."));
         }
@@ -63,14 +64,15 @@ internal static class ProblemFinder
         foreach (var resource in status.Resources)
         {
             // An outage is known once the cluster is at rest, and does not end because something else is acted on.
-            if (IsHeldUp(resource) && !snapshot.IsOptional(resource.Name)
+            if (resource.State == RunState.Stopped && heldUp?.ContainsKey(resource.Name) == true
+                && !snapshot.IsOptional(resource.Name)
                 && (IsAtRest(status) || (status.Quorate && wereDown?.Contains(resource.Name) == true)))
             {
-                problems.Add(Make(ProblemKind.ResourceDown, "Resource", resource.Name,
+                problems.Add(ProblemKind.ResourceDown.About("Resource", resource.Name,
                     $"{resource.Reason}.", $"To see why no node can run it: mkctl why {resource.Name}"));
             }
 
-            AddResource(problems, resource, status, missingOn, snapshot);
+            AddResource(problems, resource, status, missingOn);
         }
 
         foreach (var ring in status.Rings)
@@ -80,7 +82,7 @@ internal static class ProblemFinder
 
         foreach (var (name, value, nodes) in NodeAttributes.Shared(snapshot))
         {
-            problems.Add(Make(ProblemKind.SharedIdentity, "Node", nodes[0],
+            problems.Add(ProblemKind.SharedIdentity.About("Node", nodes[0],
                 $"{string.Join(" and ", nodes)} have the same {name}, {value}: one can cut the other off.",
                 "Give each a name of its own; the run-book says where."));
         }
@@ -96,7 +98,7 @@ internal static class ProblemFinder
         {
             if (device.Reason.Length > 0 && snapshot.DeviceChecks.ContainsKey(device.Name))
             {
-                problems.Add(Make(ProblemKind.FenceDevice, "FenceDevice", device.Name,
+                problems.Add(ProblemKind.FenceDevice.About("FenceDevice", device.Name,
                     $"Fence device {device.Name} does not answer: {device.Reason}",
                     "Fix it now: without it the resources of a lost node stay down."));
             }
@@ -113,7 +115,7 @@ internal static class ProblemFinder
     private static Problem QuorumLost(GetStatusResponse status)
     {
         var fenced = status.Nodes.FirstOrDefault(node => node.Fencing)?.Name;
-        return Make(ProblemKind.QuorumLost, "Cluster", status.Cluster,
+        return ProblemKind.QuorumLost.About("Cluster", status.Cluster,
             $"{status.Node} has no quorum: {status.Quorum} of {status.Voters} voters are needed. "
             + (fenced is null ? "" : $"{fenced} is being fenced. ") + status.QuorumLossOutlook,
             fenced is null
@@ -135,7 +137,7 @@ internal static class ProblemFinder
             return;
         }
 
-        problems.Add(Make(ProblemKind.FenceDeviceSlow, "FenceDevice", device.Metadata.Name,
+        problems.Add(ProblemKind.FenceDeviceSlow.About("FenceDevice", device.Metadata.Name,
             $"Fence device {device.Metadata.Name} took {took.TotalSeconds:F1} s to answer a check; "
             + $"fencing has {timeout.TotalSeconds:F0} s.",
             $"Set its timeout to at least {Math.Ceiling(took.TotalSeconds * ChecksPerFencing):F0}s, or find out why it is slow."));
@@ -164,7 +166,7 @@ internal static class ProblemFinder
             var failure = snapshot.FenceResults.GetValueOrDefault(node.Name) is { Failures: > 0 } result
                 ? $" Fencing failed {CountText.Times((int)result.Failures)}: {result.Reason}."
                 : "";
-            problems.Add(Make(ProblemKind.NodeUnclean, "Node", node.Name,
+            problems.Add(ProblemKind.NodeUnclean.About("Node", node.Name,
                 $"{node.Name} may still run anything: {node.Reason}.{held}{failure} "
                 + (node.Fencing
                     ? "It is being fenced; what it ran is recovered afterwards."
@@ -175,12 +177,12 @@ internal static class ProblemFinder
         }
         else if (HeartbeatProblems.HasLeft(node, snapshot))
         {
-            problems.Add(Make(ProblemKind.NodeLeft, "Node", node.Name,
+            problems.Add(ProblemKind.NodeLeft.About("Node", node.Name,
                 $"{node.Name} has left gracefully.", $"To have it back: mkctl node up {node.Name}"));
         }
         else if (node.State == NodeState.Offline && NewNode.Is(snapshot, node.Name))
         {
-            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name, $"{node.Name} is offline: {node.Reason}.",
+            problems.Add(ProblemKind.NodeOffline.About("Node", node.Name, $"{node.Name} is offline: {node.Reason}.",
                 snapshot.Find(Object.SpecOneofCase.Node, node.Name)?.Node switch
                 {
                     { Addresses.Count: > 0 } =>
@@ -192,38 +194,38 @@ internal static class ProblemFinder
         }
         else if (node.State == NodeState.Offline && !node.Witness)
         {
-            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
+            problems.Add(ProblemKind.NodeOffline.About("Node", node.Name,
                 $"{node.Name} is offline: {node.Reason}.",
                 "Find out why it was lost, then power it on; it joins by itself."));
         }
         else if (node.State == NodeState.Unknown
             && snapshot.Members.GetValueOrDefault(node.Name) is { MayBeShutDown: true })
         {
-            problems.Add(Make(ProblemKind.WaitingForAll, "Node", node.Name,
+            problems.Add(ProblemKind.WaitingForAll.About("Node", node.Name,
                 $"Nothing starts before {node.Name} is back or fenced: {node.Reason}.",
                 $"Power it on. To continue without it now: mkctl fence {node.Name}"));
         }
         else if (node.State == NodeState.Unknown
             && snapshot.Members.GetValueOrDefault(node.Name) is { Incarnation.Length: > 0 })
         {
-            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
+            problems.Add(ProblemKind.NodeOffline.About("Node", node.Name,
                 $"The state of {node.Name}{(node.Witness ? "" : " and of what it runs")} is unknown: {node.Reason}.",
                 $"Start microkerneld there. If you know that it is off: mkctl fence confirm {node.Name}"));
         }
         else if (node.State == NodeState.Unknown)
         {
-            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
+            problems.Add(ProblemKind.NodeOffline.About("Node", node.Name,
                 $"{node.Name} has not joined since it was declared.",
                 $"Start microkerneld there, or take it out: mkctl node remove {node.Name}"));
         }
         else if (node is { State: NodeState.Offline, Witness: true })
         {
-            problems.Add(Make(ProblemKind.WitnessLost, "Node", node.Name,
+            problems.Add(ProblemKind.WitnessLost.About("Node", node.Name,
                 $"Witness {node.Name} does not respond: one more loss costs the quorum.", "Bring it back."));
         }
         else if (node.State == NodeState.Joining && snapshot.InFlightFencings.ContainsKey(node.Name))
         {
-            problems.Add(Make(ProblemKind.NodeOffline, "Node", node.Name,
+            problems.Add(ProblemKind.NodeOffline.About("Node", node.Name,
                 $"{node.Name} is back, but a fencing that began earlier may still hit it: what it may run waits.",
                 "Wait: it joins when the timeout of that fencing has passed."));
         }
@@ -236,7 +238,7 @@ internal static class ProblemFinder
         else if (node is { Witness: false } && !snapshot.OfKind(Object.SpecOneofCase.FencingLevel)
             .Any(level => level.FencingLevel.Node == node.Name) && snapshot.Cluster.FencingEnabled)
         {
-            problems.Add(Make(ProblemKind.NoFencing, "Node", node.Name,
+            problems.Add(ProblemKind.NoFencing.About("Node", node.Name,
                 $"{node.Name} cannot be fenced: no FencingLevel is declared for it.",
                 "Declare one: otherwise what it runs is not recovered when it is lost."));
         }
@@ -252,21 +254,21 @@ internal static class ProblemFinder
             driver.State is DriverState.Unreachable or DriverState.Refused &&
             !node.Drivers.Any(other => other.Name == driver.Name && other.State == DriverState.Active)))
         {
-            problems.Add(Make(ProblemKind.DriverUnreachable, "Node", node.Name,
+            problems.Add(ProblemKind.DriverUnreachable.About("Node", node.Name,
                 $"Driver {driver.Name} on {node.Name} does not answer: {driver.Reason}",
                 $"Start it again there; what it manages keeps running, but is not monitored."));
         }
     }
 
     private static Problem MissingDriver(
-        ProblemKind kind, NodeStatus node, IEnumerable<string> missing, string effect) => Make(
-        kind, "Node", node.Name,
+        ProblemKind kind, NodeStatus node, IEnumerable<string> missing, string effect) => kind.About(
+        "Node", node.Name,
         $"No driver on {node.Name} runs {string.Join(", ", missing.Select(agentClass => $"{agentClass}: agents"))}: {effect}",
         $"Start that driver on {node.Name}, or install it there.");
 
     private static void AddResource(
         List<Problem> problems, ResourceStatus resource, GetStatusResponse status,
-        IReadOnlyDictionary<string, IReadOnlyCollection<string>> missingDrivers, ClusterSnapshot snapshot)
+        Dictionary<string, IReadOnlyCollection<string>> missingDrivers)
     {
         // A missing driver is told once for its node, not for each of its resources.
         var failures = resource.Failures.Where(failure => failure.Operation != "probe" ||
@@ -275,13 +277,13 @@ internal static class ProblemFinder
         if (resource.State == RunState.Failed)
         {
             var failed = resource.Instances.Where(one => one.State == RunState.Failed).Select(one => one.Node);
-            problems.Add(Make(ProblemKind.ResourceFailed, "Resource", resource.Name,
+            problems.Add(ProblemKind.ResourceFailed.About("Resource", resource.Name,
                 $"{resource.Name} failed on {string.Join(", ", failed)}: {resource.Reason}",
                 $"Fix the cause, then: mkctl cleanup {resource.Name}"));
         }
         else if (failures.Count > 0)
         {
-            problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
+            problems.Add(ProblemKind.ResourceFailures.About("Resource", resource.Name,
                 string.Join("; ", failures.Select(failure => failure.Operation == "probe"
                     ? $"{resource.Name} cannot run on {failure.Node}: {failure.Reason}"
                     : $"{failure.Operation} of {resource.Name} failed {TimesOf(failure)} on {failure.Node}: {failure.Reason}")),
@@ -289,7 +291,7 @@ internal static class ProblemFinder
         }
         else if (resource.FencedForStop.Count > 0)
         {
-            problems.Add(Make(ProblemKind.ResourceFailures, "Resource", resource.Name,
+            problems.Add(ProblemKind.ResourceFailures.About("Resource", resource.Name,
                 $"{resource.Name} failed to stop on {string.Join(" and ", resource.FencedForStop)}, which only the end of that boot resolved. "
                 + "If a stop fails again it stays blocked, and no node is fenced for it.",
                 $"Fix the cause, then: mkctl cleanup {resource.Name}"));
@@ -300,7 +302,7 @@ internal static class ProblemFinder
             && !resource.Instances.Any(one => one.MigratingTo.Length > 0) &&
             status.Nodes.Count(node => node.State != NodeState.Joining && resource.Nodes.Contains(node.Name)) > 1)
         {
-            problems.Add(Make(ProblemKind.ResourceMultiple, "Resource", resource.Name,
+            problems.Add(ProblemKind.ResourceMultiple.About("Resource", resource.Name,
                 $"{resource.Name} is active on {string.Join(" and ", resource.Nodes)}.",
                 "It is stopped on all and started on one; check its data."));
         }
@@ -310,11 +312,6 @@ internal static class ProblemFinder
         failure.OperationCount is > 0 and var own && own < failure.Count
             ? $"{CountText.Times((int)own)} ({failure.Count} failures in all)"
             : CountText.Times((int)failure.Count);
-
-    // One that is to be stopped still shows its last failure.
-    private static bool IsHeldUp(ResourceStatus resource) =>
-        resource is { State: RunState.Stopped, Reason.Length: > 0 } &&
-            resource.Failures.All(failure => failure.Reason != resource.Reason);
 
     /// <summary>Whether all that could be done has been done: what does not run then will not run by itself.</summary>
     private static bool IsAtRest(GetStatusResponse status) =>
@@ -327,20 +324,9 @@ internal static class ProblemFinder
                 .Select(peer => peer.Node).ToList();
         if (unheard.Count > 0)
         {
-            problems.Add(Make(ProblemKind.RingFault, "Ring", ring.Name,
+            problems.Add(ProblemKind.RingFault.About("Ring", ring.Name,
                 $"{status.Node} does not hear {string.Join(", ", unheard)} on ring {ring.Name}.",
                 $"Look at its network. {RingRedundancy.Of(status, unheard, ring.Name)}"));
         }
     }
-
-    /// <summary>Makes a problem of the catalogue.</summary>
-    internal static Problem Make(
-        ProblemKind problem, string kind, string name, string message, string remedy) => new()
-        {
-            Code = problem.Code,
-            Severity = problem.Severity,
-            About = new ObjectReference { Kind = kind, Name = name },
-            Message = message,
-            Remedy = remedy,
-        };
 }

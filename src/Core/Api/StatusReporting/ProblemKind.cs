@@ -71,7 +71,17 @@ internal sealed record ProblemKind(string Code, Severity Severity)
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>
     public static IReadOnlyList<ProblemKind> KnownWithoutQuorum { get; } = [QuorumLost, TwoNodes, Store, Certificate];
 
-    /// <summary>Takes the problems out of a status that may be over without its node knowing.</summary>
+    /// <summary>Makes a problem of this kind about an object.</summary>
+    public Problem About(string kind, string name, string message, string remedy) => new()
+    {
+        Code = Code,
+        Severity = Severity,
+        About = new ObjectReference { Kind = kind, Name = name },
+        Message = message,
+        Remedy = remedy,
+    };
+
+    /// <summary>Returns a status without the problems that may be over without its node knowing.</summary>
     public static GetStatusResponse OnlyKnown(GetStatusResponse status)
     {
         if (status.Quorate)
@@ -79,10 +89,9 @@ internal sealed record ProblemKind(string Code, Severity Severity)
             return status;
         }
 
-        var known =
-            status.Problems.Where(problem => KnownWithoutQuorum.Any(kind => kind.Code == problem.Code)).ToList();
-        status.Problems.Clear();
-        status.Problems.Add(known);
-        return status;
+        var known = status.Clone();
+        known.Problems.Clear();
+        known.Problems.Add(status.Problems.Where(problem => KnownWithoutQuorum.Any(kind => kind.Code == problem.Code)));
+        return known;
     }
 }

@@ -71,7 +71,7 @@ internal sealed class StatusBuilder(
 
         if (takeover?.Waiting is var (other, reason))
         {
-            response.Problems.Add(ProblemFinder.Make(ProblemKind.TwoNodes, "Node", other,
+            response.Problems.Add(ProblemKind.TwoNodes.About("Node", other,
                 $"{self.Node} does not continue without {other}: {reason}.",
                 takeover.ContinuesByItself
                     ? "Nothing: it continues by itself."
@@ -81,7 +81,7 @@ internal sealed class StatusBuilder(
                     + ": mkctl recover --i-know-the-others-are-off"));
         }
 
-        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore, _wereDown)
+        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore, heldUp, _wereDown)
             .Concat(gaps.Problems(response))
             .Concat(ArbiterProblems.Of(self.Node, snapshot, quorum.Pair))
             .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))

@@ -7,6 +7,7 @@ using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Throttling;
 using Microkernel.V1;
+using Client = Microkernel.V1.NodeDriverService.NodeDriverServiceClient;
 
 namespace Microkernel.Core.Drivers;
 
@@ -21,33 +22,40 @@ internal sealed class NodeDriverServiceImpl(
     private static readonly TimeSpan DrainMax = TimeSpan.FromHours(1);
 
     public override Task<GetDriverResponse> GetDriver(GetDriverRequest request, ServerCallContext context) =>
-        forwarder.Other(request.Node) is { } other
-            ? NodeForwarder.PassAsync(request.Node, options => other.GetDriverAsync(request, options), context)
-            : details.DescribeAsync(request.Driver, context.CancellationToken);
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).GetDriverAsync(request, LimitsOf(context)),
+            () => details.DescribeAsync(request.Driver, context.CancellationToken));
 
     public override Task<GetAgentResponse> GetAgent(GetAgentRequest request, ServerCallContext context) =>
-        forwarder.Other(request.Node) is { } other
-            ? NodeForwarder.PassAsync(request.Node, options => other.GetAgentAsync(request, options), context)
-            : agents.DescribeAsync(request.Agent, context.CancellationToken);
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).GetAgentAsync(request, LimitsOf(context)),
+            () => agents.DescribeAsync(request.Agent, context.CancellationToken));
 
     public override Task<GetHostLoadResponse> GetHostLoad(GetHostLoadRequest request, ServerCallContext context) =>
-        forwarder.Other(request.Node) is { } other
-            ? NodeForwarder.PassAsync(request.Node, options => other.GetHostLoadAsync(request, options), context)
-            : Task.FromResult(HostLoad.Read());
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).GetHostLoadAsync(request, LimitsOf(context)),
+            () => Task.FromResult(HostLoad.Read()));
 
-    public override async Task<TestAlertResponse> TestAlert(TestAlertRequest request, ServerCallContext context) =>
-        forwarder.Other(request.Node) is { } other
-            ? await NodeForwarder.PassAsync(request.Node, options => other.TestAlertAsync(request, options), context)
-            : new TestAlertResponse { Tests = { await alerts.TestAsync(request.Alert, context.CancellationToken) } };
+    public override Task<TestAlertResponse> TestAlert(TestAlertRequest request, ServerCallContext context) =>
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).TestAlertAsync(request, LimitsOf(context)),
+            async () => new() { Tests = { await alerts.TestAsync(request.Alert, context.CancellationToken) } });
 
-    public override async Task<SwapDriverResponse> SwapDriver(SwapDriverRequest request, ServerCallContext context)
+    public override Task<UpgradeCoreResponse> UpgradeCore(UpgradeCoreRequest request, ServerCallContext context) =>
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).UpgradeCoreAsync(request, LimitsOf(context)),
+            () => upgrade.BeginAsync(request.Program, context.CancellationToken));
+
+    public override Task<SwapDriverResponse> SwapDriver(SwapDriverRequest request, ServerCallContext context) =>
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).SwapDriverAsync(request, LimitsOf(context)),
+            () => SwapAsync(request, context));
+
+    private static CallOptions LimitsOf(ServerCallContext context) =>
+        new(deadline: context.Deadline, cancellationToken: context.CancellationToken);
+
+    private async Task<SwapDriverResponse> SwapAsync(SwapDriverRequest request, ServerCallContext context)
     {
-        if (forwarder.Other(request.Node) is { } other)
-        {
-            return await NodeForwarder.PassAsync(
-                request.Node, options => other.SwapDriverAsync(request, options), context);
-        }
-
         var drain = request.DrainTimeout?.ToTimeSpan();
         if (drain is { } given && (given < DrainMin || given > DrainMax))
         {
@@ -72,11 +80,6 @@ internal sealed class NodeDriverServiceImpl(
 
         return response;
     }
-
-    public override Task<UpgradeCoreResponse> UpgradeCore(UpgradeCoreRequest request, ServerCallContext context) =>
-        forwarder.Other(request.Node) is { } other
-            ? NodeForwarder.PassAsync(request.Node, options => other.UpgradeCoreAsync(request, options), context)
-            : upgrade.BeginAsync(request.Program, context.CancellationToken);
 
     public override async Task<InstructResourceResponse> InstructResource(
         InstructResourceRequest request, ServerCallContext context)
@@ -103,8 +106,7 @@ internal sealed class NodeDriverServiceImpl(
     }
 
     private Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken ct) =>
-        forwarder.Other(request.Node) is { } other
-            ? NodeForwarder.PassAsync(request.Node, options => other.InstructResourceAsync(
-                request, options), new CallOptions(cancellationToken: ct))
-            : commandRunner.InstructAsync(request);
+        forwarder.OnAsync(
+            request.Node, other => new Client(other).InstructResourceAsync(request, cancellationToken: ct),
+            () => commandRunner.InstructAsync(request));
 }

@@ -36,10 +36,10 @@ internal sealed class EtcdQuorum(LeaderElection election, EtcdHousekeeping house
     public Problem? Problem => housekeeping.Problem switch
     {
         null => null,
-        { IsFull: true } full => ProblemFinder.Make(ProblemKind.Store, "Cluster", cluster,
+        { IsFull: true } full => ProblemKind.Store.About("Cluster", cluster,
             $"The external etcd is full and refuses writes: {full.Reason}. Nothing can be started, moved or configured.",
             "Run 'etcdctl defrag' for each member of etcd, then 'etcdctl alarm disarm'."),
-        var problem => ProblemFinder.Make(ProblemKind.Store, "Cluster", cluster,
+        var problem => ProblemKind.Store.About("Cluster", cluster,
             $"The external etcd does not take requests: {problem.Reason}",
             "Check it with 'etcdctl endpoint status' and 'etcdctl endpoint health'; compare the settings store and store-*."),
     };
