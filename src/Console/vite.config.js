@@ -35,7 +35,7 @@ export default defineConfig({
   build: {
     outDir: folder,
     emptyOutDir: true,
-    // One folder, and no content in URLs: see ConsoleFolder in the core.
+    // One folder, and no content in URLs: see ConsoleFolder in src/Shared/WebConsole.
     assetsDir: "",
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Xml.Linq;
 
 namespace Microkernel.Core.Tests;
@@ -33,13 +34,41 @@ public sealed class ProjectReferenceTests
         var projects = WithReferences(Path.Combine(Sources, "Core", "Host", "Microkernel.Core.csproj")).ToList();
 
         Assert.Equal(
-            ["Api", "Consensus", "Host", "Kernel", "Linux", "Model", "Protos", "Rpc", "Scheduler", "Security", "Store"],
+            [
+                "Api", "Consensus", "Host", "Kernel", "Linux", "Model", "Protos", "Rpc", "Scheduler", "Security",
+                "Store", "StoreServer", "WebConsole",
+            ],
             projects.Select(NameOf).Distinct().Order());
         Assert.DoesNotContain(
             projects.SelectMany(project => Items(project, "PackageReference")),
             package => package.Contains("sqlite", StringComparison.OrdinalIgnoreCase));
-        Assert.Empty(projects.SelectMany(project => Items(project, "Compile")));
     }
+
+    [Theory]
+    [InlineData("Microkernel.Kernel", false)]
+    [InlineData("Microkernel.Api", true)]
+    public void AspNetCore_AlsoThroughOtherAssemblies_IsUsedByTheApiAndNotByTheKernel(string assembly, bool isUsed)
+    {
+        List<string> used = [assembly];
+        for (var i = 0; i < used.Count && !IsAspNetCore(used[i]); i++)
+        {
+            var references = Assembly.Load(used[i]).GetReferencedAssemblies().Select(name => name.Name!)
+                .Where(name => !name.StartsWith("System", StringComparison.Ordinal));
+            used.AddRange([.. references.Except(used)]);
+        }
+
+        Assert.Equal(isUsed, used.Exists(IsAspNetCore));
+
+        static bool IsAspNetCore(string name) => name.Contains("AspNetCore", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("src")]
+    [InlineData("tests")]
+    [InlineData("bench")]
+    public void Project_CompilesNoFileOfAnother(string folder) => Assert.Empty(
+        Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*.csproj", SearchOption.AllDirectories)
+            .SelectMany(project => Items(project, "Compile").Select(file => $"{project} links {file}")));
 
     private static IEnumerable<string> WithReferences(string project) =>
         ReferencesOf(project).SelectMany(WithReferences).Append(project);

@@ -1,6 +1,7 @@
 using System.Net;
 using Etcdserverpb;
 using Microkernel.Store.Replication;
+using Microkernel.StoreServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;

@@ -1,4 +1,3 @@
-using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;

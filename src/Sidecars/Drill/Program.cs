@@ -4,14 +4,17 @@ using Microkernel.Drill;
 using Microkernel.Drill.Hosts;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Model;
 using Microsoft.Extensions.Logging;
 
-var interval = DurationOption.Create(
-    "--interval",
-    "Time between two drills, 10s to 24h. After a change of the cluster one follows within seconds.",
-    byDefault: TimeSpan.FromMinutes(5),
-    min: TimeSpan.FromSeconds(10),
-    max: TimeSpan.FromDays(1));
+var intervals = new DurationRange(TimeSpan.FromSeconds(10), TimeSpan.FromDays(1), Default: TimeSpan.FromMinutes(5));
+var interval = new Option<TimeSpan>("--interval")
+{
+    Description = "Time between two drills, 10s to 24h. After a change of the cluster one follows within seconds.",
+    HelpName = "DURATION",
+    DefaultValueFactory = _ => intervals.Default,
+    CustomParser = result => intervals.Parse("--interval", result.Tokens[0].Value, result.AddError),
+};
 var fenceLimit = new Option<uint>("--fence-limit")
 {
     Description = "A host that is fenced so often within an hour is put into standby; 0 means never.",

@@ -1,9 +1,9 @@
 using System.CommandLine;
-using Microkernel.Core.Configuration;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Journal;
 using Microkernel.Journal.Storage;
+using Microkernel.Model;
 using Microsoft.Extensions.Logging;
 
 const long BytesMin = 16 << 20;

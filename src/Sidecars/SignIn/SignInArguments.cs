@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Model;
 using Microkernel.SignIn.OpenId;
 using Microkernel.SignIn.Passwords;
 using Microsoft.Extensions.Logging;
@@ -15,12 +16,16 @@ internal sealed class SignInArguments
     private readonly Option<bool> _noPasswords =
         new("--no-passwords") { Description = "Lets no account of the host sign in." };
 
-    private readonly Option<TimeSpan> _lifetime = DurationOption.Create(
-        "--session-lifetime",
-        "How long a session lasts, 1m to 720h.",
-        byDefault: TimeSpan.FromHours(8),
-        min: TimeSpan.FromMinutes(1),
-        max: TimeSpan.FromDays(30));
+    private static readonly DurationRange Lifetimes =
+        new(TimeSpan.FromMinutes(1), TimeSpan.FromDays(30), Default: TimeSpan.FromHours(8));
+
+    private readonly Option<TimeSpan> _lifetime = new("--session-lifetime")
+    {
+        Description = "How long a session lasts, 1m to 720h.",
+        HelpName = "DURATION",
+        DefaultValueFactory = _ => Lifetimes.Default,
+        CustomParser = result => Lifetimes.Parse("--session-lifetime", result.Tokens[0].Value, result.AddError),
+    };
 
     private readonly Option<string> _issuer = Text(
         "--oidc-issuer", "URL", "Issuer of the OpenID provider; none by default.");

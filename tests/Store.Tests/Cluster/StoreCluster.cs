@@ -1,8 +1,8 @@
 using System.Net;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
-using Microkernel.Consensus.Transport.Links;
 using Microkernel.Store.Backups;
+using Microkernel.StoreServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;

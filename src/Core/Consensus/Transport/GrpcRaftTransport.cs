@@ -9,7 +9,7 @@ namespace Microkernel.Consensus.Transport;
 /// <summary>
 /// Carries messages on one link for each pair of members, over one of their addresses at a time; gRPC carries
 /// snapshots, and the messages for members that take no links. The host has this transport as a singleton, maps
-/// <see cref="RaftTransportService"/>, and calls <see cref="LinkServiceExtensions.AddRaftLinks"/>.
+/// <c>RaftTransportService</c> of Microkernel.StoreServer, and calls its <c>AddRaftLinks</c>.
 /// </summary>
 public sealed class GrpcRaftTransport : IRaftTransport
 {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Microkernel.Kernel.Configuration;
+using Microkernel.Model;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Store.Backups;
 using Microkernel.Store.External;

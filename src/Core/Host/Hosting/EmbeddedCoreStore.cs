@@ -2,7 +2,6 @@ using Microkernel.Api.Audit;
 using Microkernel.Api.Security;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
-using Microkernel.Consensus.Transport.Links;
 using Microkernel.Core.Rejoining;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Fencing;
@@ -10,6 +9,7 @@ using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.Store.Backups;
+using Microkernel.StoreServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 

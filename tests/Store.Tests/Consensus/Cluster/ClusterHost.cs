@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
-using Microkernel.Consensus.Transport.Links;
+using Microkernel.StoreServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;

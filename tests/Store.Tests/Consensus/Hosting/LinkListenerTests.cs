@@ -1,6 +1,6 @@
 using System.Net;
 using Microkernel.Consensus.Transport;
-using Microkernel.Consensus.Transport.Links;
+using Microkernel.StoreServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;

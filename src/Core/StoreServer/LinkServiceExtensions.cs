@@ -1,9 +1,11 @@
 using System.Net;
+using Microkernel.Consensus.Transport;
+using Microkernel.Consensus.Transport.Links;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Microkernel.Consensus.Transport.Links;
+namespace Microkernel.StoreServer;
 
 /// <summary>Lets a host accept links.</summary>
 public static class LinkServiceExtensions

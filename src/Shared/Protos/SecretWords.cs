@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 namespace Microkernel;
 
 /// <summary>
-/// Tells secrets by their names: no metadata format of agents marks them. The one list, compiled into what reads
-/// manifests and foreign files, and into what drivers are made of.
+/// Recognizes secrets by their names, since no metadata format of agents marks them. Validation, the importers and the
+/// drivers share this list.
 /// </summary>
-internal static partial class SecretWords
+public static partial class SecretWords
 {
     /// <summary>Tells whether a parameter of this name holds a secret itself, not a file, script or kind of
     /// one.</summary>

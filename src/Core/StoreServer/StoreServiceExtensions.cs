@@ -1,4 +1,5 @@
 using Microkernel.Consensus;
+using Microkernel.Store;
 using Microkernel.Store.Etcd;
 using Microkernel.Store.Housekeeping;
 using Microkernel.Store.Replication;
@@ -7,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
-namespace Microkernel.Store;
+namespace Microkernel.StoreServer;
 
 /// <summary>Registers the store.</summary>
 public static class StoreServiceExtensions

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Core.Configuration;
+namespace Microkernel.Model;
 
 /// <summary>Amounts of memory as settings have them: <c>4096</c>, <c>256MiB</c>.</summary>
-internal static partial class ByteSize
+public static partial class ByteSize
 {
     /// <summary>Returns how many bytes a text means.</summary>
     /// <exception cref="FormatException">It is none; the message says what was expected.</exception>

@@ -1,9 +1,10 @@
 using Microkernel.Rpc;
+using Microkernel.Store;
 using Microkernel.Store.Etcd;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Microkernel.Store;
+namespace Microkernel.StoreServer;
 
 /// <summary>Serves the etcd v3 API.</summary>
 public static class StoreEndpointExtensions

@@ -1,10 +1,11 @@
 using Grpc.Core;
 using Microkernel.Consensus.Storage;
+using Microkernel.Consensus.Transport;
 using Microkernel.Raft.V1;
 using Microsoft.AspNetCore.Connections.Features;
 using static Microkernel.Consensus.Transport.PeerAdmission;
 
-namespace Microkernel.Consensus.Transport;
+namespace Microkernel.StoreServer;
 
 /// <summary>
 /// Receives snapshots, and the messages of members that have no link; mapped by the host with <c>MapGrpcService</c>.

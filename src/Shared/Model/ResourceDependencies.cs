@@ -1,11 +1,10 @@
-using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Kernel.State;
+namespace Microkernel.Model;
 
 /// <summary>Reads from groups and order constraints which resource stops before which. Pure.</summary>
-internal static class ResourceDependencies
+public static class ResourceDependencies
 {
     /// <summary>
     /// For each resource those that stop after it. Only neighbours are named, so that this grows as the groups do.

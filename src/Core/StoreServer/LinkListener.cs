@@ -1,12 +1,13 @@
 using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
+using Microkernel.Consensus.Transport.Links;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
 
-namespace Microkernel.Consensus.Transport.Links;
+namespace Microkernel.StoreServer;
 
 /// <summary>Listens in Kestrel's place: links go to the member, all other connections on to Kestrel.</summary>
 internal sealed class LinkListener : IConnectionListener, IMemoryPoolFeature

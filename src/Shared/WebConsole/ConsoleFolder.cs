@@ -7,7 +7,7 @@ namespace Microkernel.WebConsole;
 /// Serves the console's files to browsers. They are the package microkernel-console: where it is not installed nothing
 /// is loaded, and once it is no restart is needed. All files lie in one folder, so that no path leads out of it.
 /// </summary>
-internal sealed class ConsoleFolder(string folder)
+public sealed class ConsoleFolder(string folder)
 {
     /// <summary>Where the package puts them.</summary>
     public const string Default = "/usr/share/microkernel/console";
