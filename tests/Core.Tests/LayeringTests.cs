@@ -7,8 +7,8 @@ public sealed class LayeringTests
     [Fact]
     public void KernelFolder_UsesOnlyThoseBelowIt() => AssertLayers(
         "Kernel",
-        "Configuration", "Threading", "State", "Claiming", "Throttling", "HostHealth", "Drivers", "Events",
-        "Attributes", "Heartbeat", "ProcessGroups", "Resources", "Arbitration", "SelfFencing", "Fencing",
+        "Configuration", "Threading", "State", "Runtime", "Claiming", "Throttling", "HostHealth", "Drivers",
+        "Events", "Attributes", "Heartbeat", "ProcessGroups", "Resources", "Arbitration", "SelfFencing", "Fencing",
         "Membership", "Transitions");
 
     [Fact]

@@ -44,7 +44,7 @@ public sealed class MisdirectedLevelTests
         await using var bench = await DriverBench.StartAsync();
         using var metrics = new DriverMetrics(bench.Host);
         var dispatcher = new FenceDeviceDispatcher(
-            await ShooterAsync(bench, metrics), watchdog: null!, nodes: null!, Self, TimeProvider.System);
+            await ShooterAsync(bench, metrics), watchdog: null!, new(), nodes: null!, Self, TimeProvider.System);
 
         var level = await new FencingLevels(dispatcher, new Random(1), TimeProvider.System)
             .TakePowerAsync(Stored, lost, new LeaderToken(1, 1), [], Cancel);

@@ -47,7 +47,7 @@ public sealed class HeartbeatHandoverTests
         var successor = await bench.AddAsync(
             "b", configure: builder => builder.AddService(Capability.Heartbeat, _ => new Rings()));
         var peers = new PeerTable(TimeProvider.System);
-        using var configurator = new HeartbeatConfigurator(
+        var configurator = new HeartbeatConfigurator(
             bench.Host, state.Tracker, new SecretVault(new DataKeyRing([])), peers,
             new CoreHandshake("test", "a", 1, "1.0", ""), new ManualQuorum(),
             TimeProvider.System, NullLogger<HeartbeatConfigurator>.Instance);

@@ -3,7 +3,6 @@ using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microsoft.Extensions.Logging.Abstractions;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Core.Tests.Membership;
@@ -19,9 +18,7 @@ public sealed class NodeReporterTests
         await using var state = await TestState.StartAsync();
         var node = new Object { Metadata = new ObjectMeta { Name = "a" }, Node = new NodeSpec() };
         await state.PutAsync(ObjectCodec.Key(node), node);
-        using var reporter = new NodeReporter(
-            [], state.Tracker, state.Writer, state.Self, TimeProvider.System, NullLogger<NodeReporter>.Instance);
-        await reporter.StartAsync(TestContext.Current.CancellationToken);
+        state.Run(new NodeReporter([], state.Errors, state.Writer, state.Self));
         await Eventually.TrueAsync(() => state.Tracker.Current.Reports.ContainsKey("a"), "its first report");
 
         var taken = await state.Writer.TryAsync(
@@ -30,6 +27,5 @@ public sealed class NodeReporterTests
         await Eventually.TrueAsync(
             () => state.Tracker.Current is var now && now.Revision > taken && now.Reports.ContainsKey("a"),
             "another report");
-        await reporter.StopAsync(CancellationToken.None);
     }
 }

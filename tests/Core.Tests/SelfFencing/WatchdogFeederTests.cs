@@ -208,7 +208,7 @@ public sealed class WatchdogFeederTests : IDisposable
         await grants.StopAsync(Cancel);
         _time.Skip(GrantRenewer.Lifetime);
 
-        feeder.Tend();
+        feeder.Reconcile();
 
         Assert.Null(feeder.Report);
     }

@@ -1,3 +1,4 @@
+using Microkernel.Api;
 using Microkernel.Api.History;
 using Microkernel.Core.Drivers;
 using Microkernel.Kernel;
@@ -5,7 +6,9 @@ using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.Store;
 using Microkernel.Store.Tests;
@@ -18,7 +21,8 @@ namespace Microkernel.Core.Tests.State;
 /// </summary>
 internal sealed class TestState : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly List<Task> _controllers = [];
 
     private readonly DriverRegistry _drivers;
     private readonly HistoryRecorder _history;
@@ -26,10 +30,10 @@ internal sealed class TestState : IAsyncDisposable
     private TestState()
     {
         Store = new TestStore().Store;
-        Writer = new StateWriter(Store);
-        Tracker = new ClusterTracker(
-            Store, new StoreHistory(Store, new FixedMembers()), TimeProvider.System,
-            NullLogger<ClusterTracker>.Instance);
+        Tracker = new ClusterTracker(Store, new ClusterSnapshot(ApiTables.All), TimeProvider.System);
+        Writer = new StateWriter(Store, Tracker);
+        Context = new KernelContext(new SynchronizationContext(), Errors, TimeProvider.System);
+        Run(new StoreFollower(Store, new StoreHistory(Store, new FixedMembers()), Tracker.Current, Tracker, Context));
         // Nobody starts it: there is no journal.
         _drivers = new DriverRegistry(
             new DriverDirectory("/nowhere", TimeProvider.System), new CoreHandshake("test", "a", 1, "1.0", ""),
@@ -41,6 +45,12 @@ internal sealed class TestState : IAsyncDisposable
         Local = new LocalResources(
             Tracker, Writer, Self, TimeProvider.System, NullLogger<LocalResources>.Instance);
     }
+
+    public InternalErrors Errors { get; } = new(TimeProvider.System, NullLogger<InternalErrors>.Instance);
+
+    public KernelContext Context { get; }
+
+    public ManualQuorum Quorum { get; } = new();
 
     public IKeyValueStore Store { get; }
 
@@ -65,10 +75,14 @@ internal sealed class TestState : IAsyncDisposable
     public static async Task<TestState> StartAsync()
     {
         var state = new TestState();
-        await state.Tracker.StartAsync(TestContext.Current.CancellationToken);
         await state.Local.StartAsync(TestContext.Current.CancellationToken);
         return state;
     }
+
+    /// <summary>Runs controllers until the test ends.</summary>
+    public void Run(params Controller[] controllers) => _controllers.Add(
+        new ControllerRuntime(Context, Tracker, Quorum, Errors, TimeProvider.System)
+            .RunAsync(controllers, _stopping.Token));
 
     /// <summary>Puts a value and waits until the tracker has it.</summary>
     public async Task PutAsync(string key, Google.Protobuf.IMessage value) => await Tracker.WaitForAsync(
@@ -90,9 +104,10 @@ internal sealed class TestState : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Local.StopAsync(CancellationToken.None);
-        await Tracker.StopAsync(CancellationToken.None);
+        await Context.InvokeAsync(_stopping.Cancel);
+        await Task.WhenAll(_controllers);
         Local.Dispose();
-        Tracker.Dispose();
+        _stopping.Dispose();
         Events.Dispose();
         _history.Dispose();
         _drivers.Dispose();

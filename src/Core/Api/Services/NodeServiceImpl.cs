@@ -1,10 +1,10 @@
 using Grpc.Core;
 using Microkernel.Driver.V1;
-using Microkernel.Kernel;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
@@ -12,12 +12,12 @@ namespace Microkernel.Api.Services;
 
 /// <summary>Receives the actions that the leader dispatches to this node.</summary>
 internal sealed class NodeServiceImpl(
-    LocalNode node, ClusterTracker tracker, FenceDeviceClient deviceClient, UnfencedDevices unfenced, NodeIdentity self,
-    TermGuard terms, IQuorum quorum, PeerTable peers) : NodeService.NodeServiceBase
+    LocalNode node, ClusterTracker tracker, FenceDeviceDispatcher devices, TermGuard terms, IQuorum quorum,
+    PeerTable peers, KernelContext kernel) : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
         Microkernel.Node.V1.ExecuteRequest request, ServerCallContext context) =>
-        node.ExecuteAsync(request, context.CancellationToken);
+        kernel.InvokeAsync(() => node.ExecuteAsync(request, context.CancellationToken));
 
     public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context)
     {
@@ -32,12 +32,13 @@ internal sealed class NodeServiceImpl(
             response.HearsPeer = peer.State == PeerState.Heard;
         }
 
-        return Task.FromResult(response);
+        // A core whose kernel hangs must not seem to work.
+        return kernel.InvokeAsync(() => response);
     }
 
     public override async Task<ShootResponse> Shoot(ShootRequest request, ServerCallContext context)
     {
-        terms.Check(request.Term);
+        await kernel.InvokeAsync(() => terms.Check(request.Term));
         var snapshot = await tracker.WaitForAsync(request.Revision, context.CancellationToken);
         var level = snapshot.Find(Object.SpecOneofCase.FencingLevel, request.Level)
             ?? throw CallErrors.NotFound($"fencing level {request.Level} is not declared");
@@ -48,20 +49,6 @@ internal sealed class NodeServiceImpl(
         }
 
         var step = level.FencingLevel.Devices[(int)request.DeviceIndex];
-        var token = new FencingToken { Term = request.Term, Step = request.Step };
-        if (!request.PowerOn)
-        {
-            var taken = await deviceClient.TakeAsync(
-                snapshot, request.Target, step, request.OperationId, token, context.CancellationToken);
-            return new ShootResponse { Succeeded = taken.Succeeded, Reason = taken.Reason, Advisory = taken.Advisory };
-        }
-        var answer = await deviceClient.UseAsync(
-            snapshot, request.Target, step, FenceAction.On, request.OperationId, token, context.CancellationToken);
-        if (request.Target == self.Node && answer.Succeeded)
-        {
-            unfenced.Add(step.Device, UnfencingPolicy.Fingerprint(snapshot, self.Node, step));
-        }
-
-        return new ShootResponse { Succeeded = answer.Succeeded, Reason = answer.Reason, Duration = answer.Duration };
+        return await kernel.InvokeAsync(() => devices.ExecuteAsync(snapshot, step, request, context.CancellationToken));
     }
 }

@@ -1,5 +1,4 @@
 using Grpc.AspNetCore.Web;
-using Microkernel.Api.Alerts;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Metrics;
 using Microkernel.Api.Security;
@@ -10,6 +9,7 @@ using Microkernel.Core.Drivers;
 using Microkernel.Core.Rejoining;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Rpc;
@@ -24,7 +24,7 @@ namespace Microkernel.Core.Hosting;
 /// <summary>Puts the core together and runs it until it is told to stop.</summary>
 internal static class CoreHost
 {
-    /// <summary>Each costs memory: beyond this the core would be the one that gives in.</summary>
+    /// <summary>More connections would exhaust the core's memory.</summary>
     private const int ConnectionsMax = 10_000;
 
     private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(2);
@@ -104,11 +104,10 @@ internal static class CoreHost
         builder.Services.AddRoutingCore();
         AddGrpc(builder.Services);
         builder.Services.AddSingleton(members).AddSingleton(metrics);
-        AddSecurity(builder.Services, security);
+        builder.Services.AddSingleton(security.Keys).AddSingleton(security.Incoming).AddSingleton(security.Dialer);
         builder.Services.AddSingleton(store.Members);
         store.AddTo(builder.Services);
-        CoreServices.Add(builder.Services, options, NodeIdentityFactory.Create(options), time);
-        CoreServices.AddHosted<AlertFeeder>(builder.Services);
+        CoreServices.Add(builder.Services, options, NodeIdentityFactory.Create(options), security.Tls, time);
 
         await using var app = builder.Build();
         CoreServices.Listen(app.Services);
@@ -175,6 +174,7 @@ internal static class CoreHost
     private static void Map(WebApplication app, CoreOptions options)
     {
         app.Services.GetRequiredService<CoreMetrics>();
+        app.Services.GetRequiredService<RuntimeMetrics>();
         var proxies = new TrustedProxies(options.TrustedProxies);
         app.Use(next => context => proxies.PassAsync(context, next));
         app.Use(next => context => CrossOrigin.PassAsync(context, next));
@@ -239,33 +239,5 @@ internal static class CoreHost
         services.AddSingleton<AuditTrail>().AddSingleton<AuditInterceptor>();
         services.AddGrpc().AddServiceOptions<SignInServiceImpl>(
             service => service.MaxReceiveMessageSize = SignInServiceImpl.RequestBytesMax);
-    }
-
-    private static void AddSecurity(IServiceCollection services, CoreSecurity security)
-    {
-        services.AddSingleton(security.Keys).AddSingleton(security.Incoming).AddSingleton(security.Dialer);
-        services.AddSingleton<SecretVault>();
-        services.AddSingleton<SecurityMetrics>();
-        services.AddSingleton<CallRateLimiter>();
-        services.AddSingleton<AuthorizationInterceptor>();
-        services.AddSingleton<CertificateAuthorityStore>();
-        services.AddSingleton<TokenIssuer>();
-        CoreServices.AddHosted<Sessions>(services);
-        services.AddSingleton<CertificateIssuer>();
-        services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>();
-        services.AddSingleton<NodeRemoval>();
-        services.AddSingleton<RemovalRequests>();
-        CoreServices.AddHosted<NodeRemovalController>(services);
-        services.AddSingleton<DataKeyHolder>();
-        services.AddSingleton<DataKeyRotation>();
-        CoreServices.AddHosted<SecurityHousekeeping>(services);
-        if (security.Tls is null)
-        {
-            return;
-        }
-
-        services.AddSingleton(security.Tls);
-        services.AddSingleton<NodeCertificateRenewer>();
-        CoreServices.AddHosted<TrustReloader>(services);
     }
 }

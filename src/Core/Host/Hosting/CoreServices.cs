@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Microkernel.Api;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Alerts;
 using Microkernel.Api.Audit;
@@ -23,12 +24,15 @@ using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.ProcessGroups;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.SelfFencing;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Throttling;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Kernel.Transitions.Notifications;
 using Microkernel.Model;
+using Microkernel.Security.Tls;
 using Microkernel.Store;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -37,38 +41,48 @@ namespace Microkernel.Core.Hosting;
 /// <summary>Registers the core's services, apart from its store and its listeners.</summary>
 internal static class CoreServices
 {
-    public static void Add(IServiceCollection services, CoreOptions options, NodeIdentity self, TimeProvider time)
+    public static void Add(
+        IServiceCollection services, CoreOptions options, NodeIdentity self, TlsOptionsFactory? tls, TimeProvider time)
     {
+        services.AddSingleton(new SynchronizationContext()).AddSingleton<KernelContext>();
+        services.AddSingleton<InternalErrors>().AddSingleton<ControllerRuntime>().AddSingleton<RuntimeMetrics>();
+        services.AddHostedService<ControllerHost>();
+        services.AddSingleton(new ClusterSnapshot(ApiTables.All)).AddSingleton<ClusterTracker>();
+        services.AddController<StoreFollower>().AddController<Leadership>();
+        services.AddScoped(provider => provider.GetRequiredService<Leadership>().Token!).AddScoped<LeaderWriter>();
+        services.AddScoped<MemberRecorder>();
+        AddSecurity(services, tls);
+        AddHosted<AlertFeeder>(services);
         services.AddSingleton(time);
         services.AddSingleton(Random.Shared);
         services.AddSingleton(options);
         services.AddSingleton(self);
         services.AddSingleton(new CoreHandshake(self.Cluster, self.Node, self.CoreEpoch, self.Version, options.Socket));
-        services.AddSingleton(provider => new StateWriter(provider.GetRequiredService<IKeyValueStore>())
+        services.AddSingleton(provider => new StateWriter(
+            provider.GetRequiredService<IKeyValueStore>(), provider.GetRequiredService<ClusterTracker>())
         {
             RequestBytes = options.ExternalStore is null ? Limits.StoreRequestBytes : Limits.EtcdRequestBytes,
         });
-        services.AddSingleton<PeerTable>().AddSingleton<PeerInquiry>().AddSingleton<SilenceChecker>();
+        services.AddSingleton<PeerTable>().AddSingleton<PeerInquiry>().AddScoped<SilenceChecker>();
         services.AddSingleton<FenceDeviceClient>();
         services.AddSingleton<WatchdogFence>();
         services.AddSingleton<FenceDeviceDispatcher>();
         services.AddSingleton<FencingLevels>();
         services.AddSingleton<InFlightFencing>();
         services.AddSingleton<FencingHistory>();
-        services.AddSingleton<IFencingAudit>(provider => provider.GetRequiredService<AuditTrail>());
+        services.AddAlias<IFencingAudit, AuditTrail>();
         services.AddSingleton<FencingMetrics>();
         services.AddSingleton<FencingCoordinator>();
         services.AddSingleton<FenceAgentMetadataStore>();
         services.AddSingleton<UnfencedDevices>();
-        services.AddSingleton<Unfencer>();
+        services.AddScoped<Unfencer>();
         services.AddSingleton<INodeClients, NodeClients>();
         services.AddSingleton<TransitionPublisher>();
-        services.AddSingleton<NodeActionLimits>();
-        services.AddSingleton<ActionDispatcher>();
-        services.AddSingleton<CloneNotifier>();
-        services.AddSingleton<TransitionExecutor>();
+        services.AddScoped<ActionDispatcher>();
+        services.AddScoped<CloneNotifier>();
+        services.AddScoped<TransitionExecutor>();
         services.AddSingleton<PlanQuery>().AddSingleton<StoreHistory>();
-        services.AddSingleton<Planner>(Scheduling.Scheduler.Plan).AddSingleton<LeaderPlanner>();
+        services.AddSingleton<Planner>(Scheduling.Scheduler.Plan).AddScoped<LeaderPlanner>();
         services.AddSingleton<Admission>().AddSingleton<NodeSurvey>();
         services.AddSingleton(provider => GateOf(provider.GetRequiredService<ClusterTracker>(), time));
         services.AddSingleton<AgentCaller>();
@@ -83,7 +97,7 @@ internal static class CoreServices
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
         services.AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>().AddSingleton<ResourceRequests>();
         services.AddSingleton<WaitingHosts>()
-            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<WaitingHosts>());
+            .AddAlias<IReportSource, WaitingHosts>();
         services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>();
         AddHosted<StatusFeed>(services);
         services.AddSingleton<ConsoleFiles>();
@@ -96,7 +110,6 @@ internal static class CoreServices
         services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));
         services.AddSingleton<IDriverSockets>(new DriverDirectory(options.DriverDirectory, time));
         AddHosted<DriverRegistry>(services);
-        AddHosted<ClusterTracker>(services);
         AddHistory(services);
         AddHosted<EventRecorder>(services);
         services.AddSingleton<EventTrimmer>();
@@ -105,12 +118,12 @@ internal static class CoreServices
         services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, "self-fencing"), time));
         services.AddSingleton<Func<IWatchdogDevice>>(() => LinuxWatchdog.Open(
             options.Watchdog, options.WatchdogTimeout));
-        AddHosted<HeartbeatConfigurator>(services);
-        AddHosted<GracefulLeave>(services);
+        services.AddController<HeartbeatConfigurator>();
+        services.AddController<GracefulLeave>();
         services.AddSingleton<PendingLeave>();
         AddHosted<LeaveRequests>(services);
-        AddHosted<LeadershipTransferGuard>(services);
-        AddHosted<LeaderHousekeeping>(services);
+        services.AddController<LeadershipTransferGuard>();
+        services.AddLeaderController<LeaderHousekeeping>();
         AddHosted<GrantRenewer>(services);
         AddArbitration(services);
         AddReportSources(services);
@@ -119,17 +132,20 @@ internal static class CoreServices
         AddHosted<FailureCleaner>(services);
         services.AddSingleton<ReprobeOnDriverStart>();
         AddHosted<FileReconciler>(services);
-        AddHosted<QuorumGuard>(services);
-        AddHosted<StorageFencedGuard>(services);
-        AddHosted<FenceDeviceMonitor>(services);
-        AddHosted<LeaderController>(services);
+        services.AddController<QuorumGuard>();
+        services.AddController<StorageFencedGuard>();
+        services.AddLeaderController<FenceDeviceMonitor>();
+        services.AddLeaderController<LeaderController>();
         services.AddSingleton<GroupStore>().AddSingleton<GroupMembers>();
         AddHosted<GroupMemberEvictor>(services);
         AddDriverCare(services, options);
-        // These stop first to last from here: the report must be able to say that the watchdog is gone.
-        AddHosted<NodeReporter>(services);
+        services.AddController<NodeReporter>();
         AddHosted<WatchdogFeeder>(services);
     }
+
+    /// <summary>Registers what only the embedded store needs.</summary>
+    public static void AddRaft(IServiceCollection services) => services.AddSingleton<IQuorum, RaftQuorum>()
+        .AddSingleton<ArbitratedTakeover>().AddController<TwoNodeTakeover>().AddController<VoterReconciler>();
 
     /// <summary>Makes what has no loop of its own, and only listens to others.</summary>
     public static void Listen(IServiceProvider services)
@@ -142,11 +158,11 @@ internal static class CoreServices
     private static void AddArbitration(IServiceCollection services)
     {
         services.AddSingleton<ArbiterClient>();
-        AddHosted<ArbiterLease>(services);
-        services.AddSingleton<ILeaseHolder>(provider => provider.GetRequiredService<ArbiterLease>());
-        AddHosted<ArbiterMonitor>(services);
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<ArbiterMonitor>());
-        AddHosted<ArbiterController>(services);
+        services.AddController<ArbiterLease>();
+        services.AddAlias<ILeaseHolder, ArbiterLease>();
+        services.AddController<ArbiterMonitor>();
+        services.AddAlias<IReportSource, ArbiterMonitor>();
+        services.AddLeaderController<ArbiterController>();
     }
 
     private static void AddHistory(IServiceCollection services)
@@ -156,7 +172,7 @@ internal static class CoreServices
         services.AddSingleton<PlanHistory>();
         services.AddSingleton<HistorySources>();
         AddHosted<HistoryRecorder>(services);
-        services.AddSingleton<IHistory>(provider => provider.GetRequiredService<HistoryRecorder>());
+        services.AddAlias<IHistory, HistoryRecorder>();
     }
 
     private static ActionThrottle GateOf(ClusterTracker tracker, TimeProvider time)
@@ -180,7 +196,7 @@ internal static class CoreServices
         services.AddSingleton<NodeForwarder>();
         services.AddSingleton<CoreUpgrade>();
         services.AddSingleton<IResourceInventory, ResourceInventory>();
-        services.AddSingleton<IHeartbeatHandover>(provider => provider.GetRequiredService<HeartbeatConfigurator>());
+        services.AddAlias<IHeartbeatHandover, HeartbeatConfigurator>();
         services.AddSingleton(new SwapPolicy(options.SwapsDriversByItself));
         services.AddSingleton<DriverSwapper>();
         services.AddSingleton<SupervisedDriverFactory>();
@@ -195,17 +211,17 @@ internal static class CoreServices
     {
         services.AddSingleton<IReportSource, DriverReports>();
         services.AddSingleton<PlanFaults>()
-            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<PlanFaults>());
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<HeartbeatConfigurator>());
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<GracefulLeave>());
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<WatchdogFeeder>());
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<UnfencedDevices>());
+            .AddAlias<IReportSource, PlanFaults>();
+        services.AddAlias<IReportSource, HeartbeatConfigurator>();
+        services.AddAlias<IReportSource, GracefulLeave>();
+        services.AddAlias<IReportSource, WatchdogFeeder>();
+        services.AddAlias<IReportSource, UnfencedDevices>();
         services.AddSingleton<LocalFiles>()
-            .AddSingleton<IReportSource>(provider => provider.GetRequiredService<LocalFiles>());
-        AddHosted<CoreHealthMonitor>(services);
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<CoreHealthMonitor>());
-        AddHosted<HostHealthMonitor>(services);
-        services.AddSingleton<IReportSource>(provider => provider.GetRequiredService<HostHealthMonitor>());
+            .AddAlias<IReportSource, LocalFiles>();
+        services.AddController<CoreHealthMonitor>();
+        services.AddAlias<IReportSource, CoreHealthMonitor>();
+        services.AddController<HostHealthMonitor>();
+        services.AddAlias<IReportSource, HostHealthMonitor>();
     }
 
     public static void AddHosted<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T>(
@@ -222,5 +238,32 @@ internal static class CoreServices
         }
 
         services.AddHostedService(provider => provider.GetRequiredService<T>());
+    }
+
+    private static void AddSecurity(IServiceCollection services, TlsOptionsFactory? tls)
+    {
+        services.AddSingleton<SecretVault>();
+        services.AddSingleton<SecurityMetrics>();
+        services.AddSingleton<CallRateLimiter>();
+        services.AddSingleton<AuthorizationInterceptor>();
+        services.AddSingleton<CertificateAuthorityStore>();
+        services.AddSingleton<TokenIssuer>();
+        AddHosted<Sessions>(services);
+        services.AddSingleton<CertificateIssuer>();
+        services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>();
+        services.AddSingleton<NodeRemoval>();
+        services.AddSingleton<RemovalRequests>();
+        AddHosted<NodeRemovalController>(services);
+        services.AddSingleton<DataKeyHolder>();
+        services.AddSingleton<DataKeyRotation>();
+        AddHosted<SecurityHousekeeping>(services);
+        if (tls is null)
+        {
+            return;
+        }
+
+        services.AddSingleton(tls);
+        services.AddSingleton<NodeCertificateRenewer>();
+        AddHosted<TrustReloader>(services);
     }
 }

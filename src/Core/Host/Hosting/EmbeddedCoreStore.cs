@@ -4,8 +4,6 @@ using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
 using Microkernel.Core.Rejoining;
 using Microkernel.Kernel.Configuration;
-using Microkernel.Kernel.Fencing;
-using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.Store.Backups;
@@ -90,10 +88,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
             (store, provider) => store.Gate = new StoreAuthorizer(provider.GetRequiredService<AuditTrail>));
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
-        services.AddSingleton<IQuorum, RaftQuorum>().AddSingleton<IReportSource>(_refused);
-        services.AddSingleton<ArbitratedTakeover>();
-        CoreServices.AddHosted<TwoNodeTakeover>(services);
-        CoreServices.AddHosted<VoterReconciler>(services);
+        CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));
     }
 
     public override void Map(WebApplication app)

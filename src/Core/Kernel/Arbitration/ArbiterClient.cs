@@ -32,7 +32,7 @@ internal sealed class ArbiterClient(
     /// <summary>Short enough for a second try before a watchdog fires.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
 
-    private volatile Sighting _newest = new(ByteString.Empty, time.GetTimestamp());
+    private Sighting _newest = new(ByteString.Empty, time.GetTimestamp());
 
     private DateTime Deadline => time.DeadlineAfter(Timeout + TimeSpan.FromSeconds(1));
 
@@ -52,13 +52,12 @@ internal sealed class ArbiterClient(
         var asked = time.GetTimestamp();
         var answer = await Driver.ReadRecordAsync(
             new ReadRecordRequest { Access = AccessOf(pair) }, deadline: Deadline, cancellationToken: ct);
-        var first = _newest;
-        if (first.Bytes != answer.Record)
+        if (_newest.Bytes != answer.Record)
         {
-            _newest = first = new Sighting(answer.Record, time.GetTimestamp());
+            _newest = new Sighting(answer.Record, time.GetTimestamp());
         }
 
-        return Own(answer.Record) with { Problems = answer.Problems, Age = time.GetElapsedTime(first.At, asked) };
+        return Own(answer.Record) with { Problems = answer.Problems, Age = time.GetElapsedTime(_newest.At, asked) };
     }
 
     /// <summary>Answers the record that was written; null where it was no longer the expected one.</summary>

@@ -1,6 +1,8 @@
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -11,48 +13,28 @@ namespace Microkernel.Kernel.Arbitration;
 /// Claims and renews the arbiter's lease while this node is partitioned from the other of two, and releases it
 /// afterwards.
 /// </summary>
-internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
+internal sealed partial class ArbiterLease(
+    ArbiterClient arbiter, IQuorum quorum, ClusterTracker tracker, PeerTable peers, GrantRenewer grants,
+    NodeIdentity self, TimeProvider time, ILogger<ArbiterLease> logger) : Controller, ILeaseHolder
 {
     private static readonly TimeSpan RenewInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    private readonly ArbiterClient _arbiter;
-    private readonly IQuorum _quorum;
-    private readonly ClusterTracker _tracker;
-    private readonly PeerTable _peers;
-    private readonly GrantRenewer _grants;
-    private readonly NodeIdentity _self;
-    private readonly ILogger<ArbiterLease> _logger;
-    private readonly Signal _signal = new();
-    private readonly FifoLock _fifoLock = new();
+    private readonly FifoLock _record = new();
     private volatile Held? _held;
-    private volatile Quiet _quiet;
-    private volatile string _refusal = "";
+    private Quiet _quiet = new(quorum.Exchanges, time.GetTimestamp());
+    private string _refusal = "";
     private long? _apartSince;
 
-    public ArbiterLease(
-        ArbiterClient arbiter, IQuorum quorum, ClusterTracker tracker, PeerTable peers, GrantRenewer grants,
-        NodeIdentity self,
-        TimeProvider time, ILogger<ArbiterLease> logger)
-        : base(time, LookInterval)
-    {
-        (_arbiter, _quorum, _tracker, _peers, _grants, _self, _logger) =
-            (arbiter, quorum, tracker, peers, grants, self, logger);
-        _quiet = new Quiet(quorum.Exchanges, time.GetTimestamp());
-        quorum.Changed += Wake;
-        peers.Changed += Wake;
-        tracker.Changed += Wake;
-    }
-
-    public TwoNodeState Standing => _quorum.Pair is not { BothVote: true } ? TwoNodeState.None
-        : _tracker.Current.Arbiter.Use == ArbiterUse.Unspecified ? TwoNodeState.Unarbitrated
+    public TwoNodeState Standing => quorum.Pair is not { BothVote: true } ? TwoNodeState.None
+        : tracker.Current.Arbiter.Use == ArbiterUse.Unspecified ? TwoNodeState.Unarbitrated
         : SinceLease < ArbiterPolicy.Lease ? TwoNodeState.HoldsLease
         : TwoNodeState.NeedsLease;
 
-    public TimeSpan? SinceLease => _held is { } held ? Time.GetElapsedTime(held.Asked) : null;
+    public TimeSpan? SinceLease => _held is { } held ? time.GetElapsedTime(held.Asked) : null;
 
     /// <summary>For how long the other cannot have had the lease; null where this node has not claimed it.</summary>
-    public TimeSpan? HeldFor => _held is { } held ? Time.GetElapsedTime(held.Since) : null;
+    public TimeSpan? HeldFor => _held is { } held ? time.GetElapsedTime(held.Since) : null;
 
     /// <summary>Why the last claim failed; empty where none has.</summary>
     public string Refusal => _refusal;
@@ -62,13 +44,13 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
     /// </summary>
     public (ulong Exchanges, TimeSpan For) Silence()
     {
-        var (quiet, exchanges) = (_quiet, _quorum.Exchanges);
-        if (quiet.Exchanges != exchanges)
+        var exchanges = quorum.Exchanges;
+        if (_quiet.Exchanges != exchanges)
         {
-            _quiet = quiet = new Quiet(exchanges, Time.GetTimestamp());
+            _quiet = new Quiet(exchanges, time.GetTimestamp());
         }
 
-        return (exchanges, Time.GetElapsedTime(quiet.Since));
+        return (exchanges, time.GetElapsedTime(_quiet.Since));
     }
 
     /// <summary>
@@ -80,72 +62,65 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
     /// <exception cref="RpcException">It was not recorded.</exception>
     public async Task GoAloneAsync(TimeSpan heldFor, CancellationToken ct)
     {
-        await _fifoLock.WaitAsync(ct);
-        try
+        using var turn = await _record.EnterAsync(ct);
+        if (quorum.Pair is not { } pair || _held is not { } held || time.GetElapsedTime(held.Since) < heldFor ||
+            await ReadIfHeldAsync(pair, held, ct) is not { } current ||
+            await arbiter.GoAloneAsync(pair, current, ct) is null)
         {
-            if (_quorum.Pair is not { } pair || _held is not { } held || Time.GetElapsedTime(held.Since) < heldFor ||
-                await _arbiter.ReadAsync(pair, ct) is var current && current.Record.Claim != held.Claim ||
-                await _arbiter.GoAloneAsync(pair, current, ct) is null)
-            {
-                throw new RpcException(new Status(StatusCode.Aborted, "the arbiter's lease was lost meanwhile"));
-            }
-        }
-        finally
-        {
-            _fifoLock.Release();
+            throw new RpcException(new Status(StatusCode.Aborted, "the arbiter's lease was lost meanwhile"));
         }
     }
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    public override TimeSpan RetryInterval => PollInterval;
+
+    public override void Watch(Triggers on)
     {
-        if (Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease && _quorum.Pair is { } pair && IsApart(pair))
+        on.Quorum().While(now => now.Arbiter.Use != ArbiterUse.Unspecified);
+        peers.Changed += Wake;
+    }
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        Silence();
+        try
+        {
+            return await ClaimOrReleaseAsync(ct);
+        }
+        catch (Exception e) when (!ct.IsCancellationRequested)
+        {
+            Refuse($"the arbiter does not answer: {(e is RpcException rpc ? ArbiterClient.Describe(rpc) : e.Message)}");
+            throw;
+        }
+    }
+
+    private async Task<TimeSpan?> ClaimOrReleaseAsync(CancellationToken ct)
+    {
+        if (Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease && quorum.Pair is { } pair && IsApart(pair))
         {
             if (_apartSince is null)
             {
                 await LetTheOtherGoFirstAsync(pair, ct);
             }
-            else if (_quorum.IsStalled)
+            else if (quorum.IsStalled)
             {
                 await YieldAsync(ct);
             }
-            else if (await ClaimAsync(pair, ct))
-            {
-                await Task.Delay(RenewInterval, Time, ct);
-            }
             else
             {
-                await Task.Delay(LookInterval * 2, Time, ct);
+                await Task.Delay(await ClaimAsync(pair, ct) ? RenewInterval : PollInterval * 2, time, ct);
             }
 
-            return;
+            return TimeSpan.Zero;
         }
-        (_apartSince, _refusal) = (null, "");
+        _apartSince = null;
+        _refusal = "";
         // Until there is a grant the lease feeds the watchdog.
-        if (_held is { } held && (_grants.SinceGrant < ArbiterPolicy.Lease || SinceLease > GrantRenewer.Lifetime))
+        if (_held is { } held && (grants.SinceGrant < ArbiterPolicy.Lease || SinceLease > GrantRenewer.Lifetime))
         {
             await ReleaseAsync(held, ct);
         }
 
-        await _signal.WaitAsync(
-            _held is null && _tracker.Current.Arbiter.Use == ArbiterUse.Unspecified
-                ? Timeout.InfiniteTimeSpan
-                : LookInterval,
-            Time, ct);
-    }
-
-    protected override void Report(Exception failure) =>
-        Refuse(
-            $"the arbiter does not answer: {(failure is RpcException call ? ArbiterClient.Describe(call) : failure.Message)}");
-
-    private void Wake()
-    {
-        if (_tracker.Current.Arbiter.Use == ArbiterUse.Unspecified)
-        {
-            return;
-        }
-
-        Silence();
-        _signal.Set();
+        return _held is null && tracker.Current.Arbiter.Use == ArbiterUse.Unspecified ? null : PollInterval;
     }
 
     /// <summary>
@@ -154,17 +129,18 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
     /// </summary>
     private bool IsApart(NodePair pair)
     {
-        var snapshot = _tracker.Current;
-        return !_quorum.HasQuorum ||
-            _peers.Find(pair.Other)?.Change.State == PeerState.Silent
-                && !(_quorum.SinceAnswer(pair.Other) < snapshot.Cluster.HeartbeatTimeout) ||
-            _grants.SinceGrant >= ArbiterPolicy.Lease
-                && snapshot.Members.GetValueOrDefault(_self.Node)?.State == MemberState.Online;
+        var snapshot = tracker.Current;
+        return !quorum.HasQuorum ||
+            peers.Find(pair.Other)?.Change.State == PeerState.Silent
+                && !quorum.AnsweredWithin(pair.Other, snapshot.Cluster.HeartbeatTimeout) ||
+            grants.SinceGrant >= ArbiterPolicy.Lease
+                && snapshot.Members.GetValueOrDefault(self.Node)?.State == MemberState.Online;
     }
 
     private async Task LetTheOtherGoFirstAsync(NodePair pair, CancellationToken ct)
     {
-        var (since, snapshot) = (Time.GetTimestamp(), _tracker.Current);
+        var since = time.GetTimestamp();
+        var snapshot = tracker.Current;
         _apartSince = since;
         if (_held is not null)
         {
@@ -172,11 +148,11 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
         }
 
         var delay = ArbiterPolicy.ClaimDelay(
-            snapshot.Arbiter, await _arbiter.ReachesGatewayAsync(pair, ct),
-            PriorityFencing.Yields(snapshot, _self.Node, pair.Other));
-        if (delay - Time.GetElapsedTime(since) is { Ticks: > 0 } left)
+            snapshot.Arbiter, await arbiter.ReachesGatewayAsync(pair, ct),
+            PriorityFencing.Yields(snapshot, self.Node, pair.Other));
+        if (delay - time.GetElapsedTime(since) is { Ticks: > 0 } left)
         {
-            await Task.Delay(left, Time, ct);
+            await Task.Delay(left, time, ct);
         }
     }
 
@@ -191,52 +167,53 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
             await ReleaseAsync(held, ct);
         }
 
-        await Task.Delay(LookInterval, Time, ct);
+        await Task.Delay(PollInterval, time, ct);
     }
 
     private async Task<bool> ClaimAsync(NodePair pair, CancellationToken ct)
     {
-        await _fifoLock.WaitAsync(ct);
-        try
+        using var turn = await _record.EnterAsync(ct);
+        var current = await arbiter.ReadAsync(pair, ct);
+        if (current.Record.Claim != _held?.Claim)
         {
-            var current = await _arbiter.ReadAsync(pair, ct);
-            if (current.Record.Claim != _held?.Claim)
-            {
-                _held = null;
-            }
-
-            if (ArbiterPolicy.AgainstClaim(
-                current.Record, current.Age, _tracker.Current.Arbiter, _self.Node) is { } objection)
-            {
-                return Refuse(objection);
-            }
-
-            var (claim, asked) = (_held?.Claim ?? _arbiter.Draw(), Time.GetTimestamp());
-            if (await _arbiter.SwapAsync(
-                pair, current, new ArbiterRecord(current.Record) { Holder = _self.Node, Claim = claim }, ct) is null)
-            {
-                return false;
-            }
-
-            if (_held is null)
-            {
-                LogClaimed(_logger, pair.Other);
-            }
-
-            (_held, _refusal) = (new Held(claim, _held?.Since ?? Time.GetTimestamp(), asked), "");
-            return true;
+            _held = null;
         }
-        finally
+
+        if (ArbiterPolicy.AgainstClaim(
+            current.Record, current.Age, tracker.Current.Arbiter, self.Node) is { } objection)
         {
-            _fifoLock.Release();
+            return Refuse(objection);
         }
+
+        var claim = _held?.Claim ?? arbiter.Draw();
+        var asked = time.GetTimestamp();
+        if (await arbiter.SwapAsync(
+            pair, current, new ArbiterRecord(current.Record) { Holder = self.Node, Claim = claim }, ct) is null)
+        {
+            return false;
+        }
+
+        if (_held is null)
+        {
+            LogClaimed(logger, pair.Other);
+        }
+
+        _held = new Held(claim, _held?.Since ?? time.GetTimestamp(), asked);
+        _refusal = "";
+        return true;
+    }
+
+    private async Task<VersionedRecord?> ReadIfHeldAsync(NodePair pair, Held held, CancellationToken ct)
+    {
+        var current = await arbiter.ReadAsync(pair, ct);
+        return current.Record.Claim == held.Claim ? current : null;
     }
 
     private bool Refuse(string why)
     {
         if (why != _refusal)
         {
-            LogRefused(_logger, why);
+            LogRefused(logger, why);
         }
 
         _refusal = why;
@@ -247,10 +224,9 @@ internal sealed partial class ArbiterLease : RetryingService, ILeaseHolder
     private async Task ReleaseAsync(Held held, CancellationToken ct)
     {
         _held = null;
-        if (_quorum.Pair is { } pair && await _arbiter.ReadAsync(pair, ct) is var current
-            && current.Record.Claim == held.Claim)
+        if (quorum.Pair is { } pair && await ReadIfHeldAsync(pair, held, ct) is { } current)
         {
-            await _arbiter.SwapAsync(pair, current, new ArbiterRecord(current.Record) { Holder = "", Claim = 0 }, ct);
+            await arbiter.SwapAsync(pair, current, new ArbiterRecord(current.Record) { Holder = "", Claim = 0 }, ct);
         }
     }
 

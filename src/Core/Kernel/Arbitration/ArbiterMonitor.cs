@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Arbitration;
@@ -9,81 +9,52 @@ namespace Microkernel.Kernel.Arbitration;
 /// Reads the arbiter's record every few seconds and reports the result, so that a lost arbiter is noticed before it is
 /// needed. On the leader it also keeps the token in the store equal to that of the record.
 /// </summary>
-internal sealed partial class ArbiterMonitor : RetryingService, IReportSource
+internal sealed class ArbiterMonitor(
+    ArbiterClient arbiter, IQuorum quorum, ClusterTracker tracker, StateWriter writer, NodeIdentity self)
+    : Controller, IReportSource
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan DoubtInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>A driver that is swapped, or a server that is restarted, is back within so many looks.</summary>
-    private const int Looks = 3;
+    /// <summary>A driver that is swapped, or a server that is restarted, is back within so many polls.</summary>
+    private const int FailedPollsMax = 3;
 
-    private readonly ArbiterClient _arbiter;
-    private readonly IQuorum _quorum;
-    private readonly ClusterTracker _tracker;
-    private readonly StateWriter _writer;
-    private readonly NodeIdentity _self;
-    private readonly ILogger<ArbiterMonitor> _logger;
-    private readonly Signal _signal = new();
-    private volatile ArbiterReport _found = new();
-    private (long Objects, long Arbiter) _followed;
+    private ArbiterReport _found = new();
     private int _failures;
-
-    public ArbiterMonitor(
-        ArbiterClient arbiter, IQuorum quorum, ClusterTracker tracker, StateWriter writer, NodeIdentity self,
-        TimeProvider time,
-        ILogger<ArbiterMonitor> logger)
-        : base(time, DoubtInterval)
-    {
-        (_arbiter, _quorum, _tracker, _writer, _self, _logger) = (arbiter, quorum, tracker, writer, self, logger);
-        quorum.Changed += _signal.Set;
-        tracker.Changed += Follow;
-    }
 
     public event Action? Changed;
 
     public void AddTo(NodeReport report) =>
-        report.Arbiter = new ArbiterReport(_found) { Sequence = _tracker.Current.Arbiter.Sequence };
+        report.Arbiter = new ArbiterReport(_found) { Sequence = tracker.Current.Arbiter.Sequence };
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    public override TimeSpan RetryInterval => DoubtInterval;
+
+    public override void Watch(Triggers on)
     {
-        var snapshot = _tracker.Current;
-        var pair = ArbiterPolicy.DeviceOf(snapshot) is null ? null : _quorum.Pair;
-        var found = pair is null ? new ArbiterReport() : await LookAsync(snapshot, pair, ct);
+        on.Quorum().Change(now => (now.ObjectsRevision, now.ArbiterRevision));
+        tracker.Follow(now => now.ArbiterRevision, () => Changed?.Invoke());
+    }
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        var pair = ArbiterPolicy.DeviceOf(snapshot) is null ? null : quorum.Pair;
+        var found = pair is null ? new ArbiterReport() : await PollAsync(snapshot, pair, ct);
         _failures = found.Failure.Length > 0 ? _failures + 1 : 0;
-        if (_failures is 0 or >= Looks && !found.Equals(_found))
+        if (_failures is 0 or >= FailedPollsMax && !found.Equals(_found))
         {
             _found = found;
             Changed?.Invoke();
         }
-        await _signal.WaitAsync(
-            pair is null ? Timeout.InfiniteTimeSpan : _failures is 0 or >= Looks ? Interval : DoubtInterval, Time, ct);
+        return pair is null ? null : _failures is 0 or >= FailedPollsMax ? Interval : DoubtInterval;
     }
 
-    protected override void Report(Exception failure) => LogFailed(_logger, failure.Message);
-
-    private void Follow()
-    {
-        var snapshot = _tracker.Current;
-        var before = _followed;
-        _followed = (snapshot.ObjectsRevision, snapshot.ArbiterRevision);
-        if (before != _followed)
-        {
-            _signal.Set();
-        }
-
-        if (before.Arbiter != snapshot.ArbiterRevision)
-        {
-            Changed?.Invoke();
-        }
-    }
-
-    private async Task<ArbiterReport> LookAsync(ClusterSnapshot snapshot, NodePair pair, CancellationToken ct)
+    private async Task<ArbiterReport> PollAsync(ClusterSnapshot snapshot, NodePair pair, CancellationToken ct)
     {
         VersionedRecord current;
         try
         {
-            current = await _arbiter.ReadAsync(pair, ct);
-            if (_quorum is { IsLeader: true, HasQuorum: true })
+            current = await arbiter.ReadAsync(pair, ct);
+            if (quorum is { IsLeader: true, HasQuorum: true })
             {
                 current = await RepairAsync(snapshot.Arbiter, pair, current, ct) ?? current;
             }
@@ -92,7 +63,8 @@ internal sealed partial class ArbiterMonitor : RetryingService, IReportSource
         {
             return new ArbiterReport { Failure = ArbiterClient.Describe(e) };
         }
-        var (record, state) = (current.Record, snapshot.Arbiter);
+        var record = current.Record;
+        var state = snapshot.Arbiter;
         if (record.Token != 0 && record.Token == state.Token)
         {
             return new ArbiterReport { Token = record.Token, Problems = { current.Problems } };
@@ -109,11 +81,11 @@ internal sealed partial class ArbiterMonitor : RetryingService, IReportSource
         }
 
         // A commit is in the history of whichever node went on alone, or keeps that node from doing so.
-        if (_quorum is { IsLeader: true, HasQuorum: true })
+        if (quorum is { IsLeader: true, HasQuorum: true })
         {
-            await _writer.TryAsync(
-                [StateWriter.AtRevision(StateKeys.Arbiter, snapshot.ArbiterRevision)],
-                [StateWriter.Put(StateKeys.Arbiter, new ArbiterState(state) { Token = record.Token })], ct);
+            var adoption = new Transaction().IfUnchanged(Tables.Arbiter, snapshot)
+                .Put(Tables.Arbiter, new ArbiterState(state) { Token = record.Token });
+            await writer.CommitAsync(adoption, ct);
         }
 
         return new ArbiterReport { Problems = { current.Problems } };
@@ -130,18 +102,14 @@ internal sealed partial class ArbiterMonitor : RetryingService, IReportSource
         var isKnown = record.Token != 0 && (record.Token == state.Token || record.PreviousToken == state.Token);
         if (!pair.BothVote)
         {
-            return record.Token == 0 || state.Token == 0 || isKnown && record.Alone == _self.Node
+            return record.Token == 0 || state.Token == 0 || isKnown && record.Alone == self.Node
                 ? null
-                : await _arbiter.GoAloneAsync(pair, current, ct);
+                : await arbiter.GoAloneAsync(pair, current, ct);
         }
 
         return isKnown || state.Use != ArbiterUse.Unspecified
             ? null
-            : await _arbiter.SwapAsync(
-                pair, current, new ArbiterRecord { Token = _arbiter.Draw(), PreviousToken = state.Token }, ct);
+            : await arbiter.SwapAsync(
+                pair, current, new ArbiterRecord { Token = arbiter.Draw(), PreviousToken = state.Token }, ct);
     }
-
-    [LoggerMessage(1552, LogLevel.Information, "The arbiter's token was not stored: {Reason}", EventName =
-        "ArbiterTokenNotStored")]
-    private static partial void LogFailed(ILogger logger, string reason);
 }

@@ -20,12 +20,12 @@ internal sealed class ArbitratedTakeover(
     MemberDirectory members,
     NodeIdentity self, EventRecorder events, TimeProvider time)
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
     /// How long it is until the other's watchdog has surely fired; null where this node has not claimed the lease.
     /// </summary>
-    public TimeSpan? TimeLeft => Look()?.Left;
+    public TimeSpan? TimeLeft => Countdown()?.Left;
 
     /// <summary>
     /// Waits until the other has been without a grant and without the lease for long enough, and takes over.
@@ -35,15 +35,15 @@ internal sealed class ArbitratedTakeover(
     /// <returns>Whether it has taken over.</returns>
     public async Task<bool> OutlastWatchdogAsync(Func<bool> isWanted, CancellationToken ct)
     {
-        while (!ct.IsCancellationRequested && isWanted() && Look() is var (left, exchanges, held))
+        while (!ct.IsCancellationRequested && isWanted() && Countdown() is { } wait)
         {
-            if (left > TimeSpan.Zero)
+            if (wait.Left > TimeSpan.Zero)
             {
-                await Task.Delay(LookInterval, time, ct).Ended();
+                await Task.Delay(PollInterval, time, ct).Ended();
                 continue;
             }
-            await lease.GoAloneAsync(held, CancellationToken.None);
-            await TakeOverAsync(exchanges, "whose watchdog has reset it");
+            await lease.GoAloneAsync(wait.Held, CancellationToken.None);
+            await TakeOverAsync(wait.Exchanges, "whose watchdog has reset it");
             return true;
         }
         return false;
@@ -98,7 +98,7 @@ internal sealed class ArbitratedTakeover(
             while (await arbiter.ReadAsync(pair, CancellationToken.None) is { Record.Token: not 0 } current &&
                 await arbiter.GoAloneAsync(pair, current, CancellationToken.None) is null)
             {
-                await Task.Delay(LookInterval, time);
+                await Task.Delay(PollInterval, time);
             }
         }
         catch (RpcException e)
@@ -108,7 +108,7 @@ internal sealed class ArbitratedTakeover(
         }
     }
 
-    private (TimeSpan Left, ulong Exchanges, TimeSpan Held)? Look()
+    private (TimeSpan Left, ulong Exchanges, TimeSpan Held)? Countdown()
     {
         var snapshot = tracker.Current;
         if (lease.HeldFor is not { } heldFor || snapshot.Arbiter is not { Use: Node.V1.ArbiterUse.InUse } state)
@@ -126,7 +126,8 @@ internal sealed class ArbitratedTakeover(
 
     private async Task TakeOverAsync(ulong exchanges, string why)
     {
-        var (other, device) = (quorum.Pair?.Other ?? "", ArbiterPolicy.DeviceOf(tracker.Current)?.Name() ?? "");
+        var other = quorum.Pair?.Other ?? "";
+        var device = ArbiterPolicy.DeviceOf(tracker.Current)?.Name() ?? "";
         var proof = new FenceProof
         {
             Kind = FenceProofKind.Arbiter,

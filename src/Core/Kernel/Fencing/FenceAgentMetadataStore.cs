@@ -51,6 +51,6 @@ internal sealed class FenceAgentMetadataStore(
             return;
         }
 
-        await tracker.WaitForAsync(await writer.PutAsync(StateKeys.FenceAgent(agent), record, ct), ct);
+        await writer.CommitAndWaitAsync(new Transaction().Put(Tables.FenceAgents, agent, record), ct);
     }
 }

@@ -19,17 +19,6 @@ internal sealed class FenceDeviceClient(
     /// <summary>Whether this node has a fencing driver that acts.</summary>
     public bool IsAvailable => drivers.Active(Capability.Fencing) is not null;
 
-    /// <summary>
-    /// Works one device of one of a node's levels. What it answers to OFF is proof only when its verdict is
-    /// VERIFIED_OFF, or when the device is declared to be trusted.
-    /// </summary>
-    /// <exception cref="RpcException">There is no driver, the device is not declared, or the driver does not
-    /// answer.</exception>
-    public Task<FenceResponse> UseAsync(
-        ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
-        FencingToken? token, CancellationToken ct) =>
-        CallAsync(snapshot, step, operationId, token, action, target, ct);
-
     /// <summary>Whether an answer to OFF is proof that the node is off.</summary>
     public static bool IsProof(ClusterSnapshot snapshot, FencingStep step, FenceResponse answer) =>
         answer.Verdict == FenceVerdict.VerifiedOff ||
@@ -61,12 +50,14 @@ internal sealed class FenceDeviceClient(
     }
 
     /// <summary>Asks a device whether it answers.</summary>
-    public Task<FenceResponse> CheckAsync(ClusterSnapshot snapshot, string device, CancellationToken ct) => CallAsync(
-        snapshot, new FencingStep { Device = device }, Guid.NewGuid().ToString("N"), null, FenceAction.Monitor, "", ct);
+    public Task<FenceResponse> CheckAsync(ClusterSnapshot snapshot, string device, CancellationToken ct) => UseAsync(
+        snapshot, "", new FencingStep { Device = device }, FenceAction.Monitor, Guid.NewGuid().ToString("N"), null, ct);
 
-    private async Task<FenceResponse> CallAsync(
-        ClusterSnapshot snapshot, FencingStep step, string operationId, FencingToken? token, FenceAction action,
-        string target, CancellationToken ct)
+    /// <summary>Runs one action of a device. <see cref="IsProof"/> says what an answer to OFF is worth.</summary>
+    /// <exception cref="RpcException">No driver answers, or the device is not declared.</exception>
+    public async Task<FenceResponse> UseAsync(
+        ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
+        FencingToken? token, CancellationToken ct)
     {
         using var lease = await drivers.UseAsync(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)
@@ -89,10 +80,7 @@ internal sealed class FenceDeviceClient(
         request.Parameters.Add(FenceTarget.Parameters(device, step, target));
         // What to do is decided here, not by a leftover of an imported configuration.
         request.Parameters.Remove("action");
-        foreach (var (name, value) in vault.Resolve(snapshot, device.SecretParameters))
-        {
-            request.SecretParameters[name] = value;
-        }
+        request.SecretParameters.Add(vault.Resolve(snapshot, device.SecretParameters));
 
         foreach (var (name, value) in vault.Resolve(snapshot, step.SecretParameters))
         {

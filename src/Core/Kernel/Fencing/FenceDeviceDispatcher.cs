@@ -9,101 +9,105 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Fencing;
 
-/// <summary>
-/// Dispatches one action of a fence device for the leader: to this node or, if it has no active fencing driver, to
-/// another.
-/// </summary>
+/// <summary>Runs one action of a fence device for the leader, on this node or on another.</summary>
 internal sealed class FenceDeviceDispatcher(
-    FenceDeviceClient deviceClient, WatchdogFence watchdog, INodeClients nodes, NodeIdentity self, TimeProvider time)
+    FenceDeviceClient deviceClient, WatchdogFence watchdog, UnfencedDevices unfenced, INodeClients nodes,
+    NodeIdentity self, TimeProvider time)
 {
-    /// <summary>Takes a node's power by a step of a level, or gives it back; a failure is an answer, never an
-    /// exception.</summary>
+    /// <summary>Switches a node off or on by a step of a level. A failure is a result, never an exception.</summary>
+    /// <remarks>Unless the caller names a node, the agent runs on this one or, without a driver, on another.</remarks>
     public async Task<FenceShot> RunAsync(
         ClusterSnapshot snapshot, string target, Object level, int index, bool powerOn, LeaderToken leader,
-        CancellationToken ct)
+        CancellationToken ct, string? by = null)
     {
         var step = level.FencingLevel.Devices[index];
-        var shot = new FenceShot
+        var isWatchdog = WatchdogFence.IsDevice(snapshot, step.Device);
+        by ??= isWatchdog || deviceClient.IsAvailable ? self.Node : HelperOf(snapshot, target);
+        var token = leader.Next();
+        var request = new ShootRequest
         {
-            Level = level.FencingLevel.Level,
-            Device = step.Device,
-            By = self.Node,
-            Action = powerOn ? "on" : "off",
+            OperationId = $"{(by == target ? "unfence" : "fence")}-{token.Term}-{token.Step}",
+            Term = token.Term,
+            Step = token.Step,
+            Target = target,
+            Level = level.Metadata.Name,
+            DeviceIndex = (uint)index,
+            Revision = snapshot.Revision,
+            PowerOn = powerOn,
         };
         var began = time.GetTimestamp();
+        ShootResponse response;
         try
         {
-            (shot.Succeeded, shot.Reason) =
-                WatchdogFence.IsDevice(snapshot, step.Device)
-                    ? await watchdog.WaitAsync(target, step.Device, powerOn, leader, ct)
-                : deviceClient.IsAvailable ? await HereAsync(snapshot, target, step, powerOn, leader, shot, ct)
-                : await ElsewhereAsync(snapshot, target, level, index, powerOn, leader, shot, ct);
+            response = isWatchdog
+                ? await watchdog.WaitAsync(target, step.Device, powerOn, leader, ct)
+                : await SendAsync(snapshot, by, step, request, ct);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
-            shot.Reason = e.Status.Detail;
+            response = new ShootResponse { Reason = e.Status.Detail };
         }
-        shot.Took = Duration.FromTimeSpan(time.GetElapsedTime(began));
-        return shot;
-    }
 
-    private async Task<(bool, string)> HereAsync(
-        ClusterSnapshot snapshot, string target, FencingStep step, bool powerOn, LeaderToken leader, FenceShot shot,
-        CancellationToken ct)
-    {
-        var token = leader.Next();
-        if (powerOn)
+        return new FenceShot
         {
-            var answer = await deviceClient.UseAsync(
-                snapshot, target, step, FenceAction.On, OperationId(token), token, ct);
-            return (answer.Succeeded, answer.Succeeded ? "" : Describe(answer.Reason, answer.Output));
-        }
-        var taken = await deviceClient.TakeAsync(snapshot, target, step, OperationId(token), token, ct);
-        shot.Advisory = taken.Advisory;
-        return (taken.Succeeded, taken.Succeeded ? "" : Describe(taken.Reason, taken.Output));
+            Level = level.FencingLevel.Level,
+            Device = step.Device,
+            By = by ?? self.Node,
+            Action = powerOn ? "on" : "off",
+            Succeeded = response.Succeeded,
+            Reason = response.Reason,
+            Advisory = response.Advisory,
+            Took = Duration.FromTimeSpan(time.GetElapsedTime(began)),
+        };
     }
 
-    private async Task<(bool, string)> ElsewhereAsync(
-        ClusterSnapshot snapshot, string target, Object level, int index, bool powerOn, LeaderToken leader,
-        FenceShot shot, CancellationToken ct)
+    /// <summary>Runs a request through this node's fencing driver.</summary>
+    public async Task<ShootResponse> ExecuteAsync(
+        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct)
     {
-        var helper = snapshot.Members.Where(member =>
-                member.Value.State == MemberState.Online && member.Key != target && member.Key != self.Node)
-            .Select(member => member.Key).OrderByDescending(node => CanFence(snapshot, node))
-            .ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
-        if (helper is null)
+        var token = new FencingToken { Term = request.Term, Step = request.Step };
+        if (!request.PowerOn)
         {
-            return (false, "no node with a fencing driver is online");
+            return ResponseOf(
+                await deviceClient.TakeAsync(snapshot, request.Target, step, request.OperationId, token, ct));
         }
 
-        shot.By = helper;
-        var token = leader.Next();
-        var timeout = FencingTimeouts.Of(snapshot, level.FencingLevel.Devices[index]).Timeout
-            + FencingTimeouts.AnswerMargin + FencingTimeouts.RelayMargin;
-        var response = await nodes.For(helper).ShootAsync(
-            new ShootRequest
-            {
-                OperationId = OperationId(token),
-                Term = token.Term,
-                Step = token.Step,
-                Target = target,
-                Level = level.Metadata.Name,
-                DeviceIndex = (uint)index,
-                Revision = snapshot.Revision,
-                PowerOn = powerOn,
-            },
-            deadline: time.DeadlineAfter(timeout), cancellationToken: ct);
-        shot.Advisory = response.Advisory;
-        return (response.Succeeded, response.Reason);
+        var answer = await deviceClient.UseAsync(
+            snapshot, request.Target, step, FenceAction.On, request.OperationId, token, ct);
+        if (request.Target == self.Node && answer.Succeeded)
+        {
+            unfenced.Add(step.Device, UnfencingPolicy.Fingerprint(snapshot, self.Node, step));
+        }
+
+        return ResponseOf(new FenceStepResult(answer.Succeeded, answer.Reason, answer.Output, Advisory: false));
     }
+
+    private async Task<ShootResponse> SendAsync(
+        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, CancellationToken ct)
+    {
+        var timeout = FencingTimeouts.Of(snapshot, step).Timeout + FencingTimeouts.AnswerMargin
+            + FencingTimeouts.RelayMargin;
+        return by is null ? new ShootResponse { Reason = "no node with a fencing driver is online" }
+            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct)
+            : await nodes.For(by).ShootAsync(request, deadline: time.DeadlineAfter(timeout), cancellationToken: ct);
+    }
+
+    private string? HelperOf(ClusterSnapshot snapshot, string target) => snapshot.Members
+        .Where(member => member.Value.State == MemberState.Online && member.Key != target && member.Key != self.Node)
+        .Select(member => member.Key).OrderByDescending(node => CanFence(snapshot, node))
+        .ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
 
     private static bool CanFence(ClusterSnapshot snapshot, string node) =>
         snapshot.Reports.GetValueOrDefault(node)?.Drivers.Any(driver =>
             driver.State == (int)Microkernel.V1.DriverState.Active
             && driver.Capabilities.Contains((int)Capability.Fencing)) == true;
 
-    private static string OperationId(FencingToken token) => $"fence-{token.Term}-{token.Step}";
-
-    private static string Describe(string reason, string output) =>
-        output.Length == 0 ? reason : $"{reason} ({output.Trim().ReplaceLineEndings(" / ")})";
+    private static ShootResponse ResponseOf(FenceStepResult result) => new()
+    {
+        Succeeded = result.Succeeded,
+        Advisory = result.Advisory,
+        Reason = result.Succeeded ? ""
+            : result.Output.Length == 0 ? result.Reason
+            : $"{result.Reason} ({result.Output.Trim().ReplaceLineEndings(" / ")})",
+    };
 }

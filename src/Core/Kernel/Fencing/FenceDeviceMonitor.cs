@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -13,49 +14,26 @@ namespace Microkernel.Kernel.Fencing;
 /// <summary>
 /// On the leader, checks each fence device periodically, so that a broken one is noticed before it is needed.
 /// </summary>
-internal sealed partial class FenceDeviceMonitor(
-    IQuorum quorum, ClusterTracker tracker, StateWriter writer, FenceDeviceClient deviceClient,
-    FenceAgentMetadataStore agents,
-    EventRecorder events, TimeProvider time, ILogger<FenceDeviceMonitor> logger) : BackgroundService
+internal sealed class FenceDeviceMonitor(
+    IQuorum quorum, LeaderWriter writer, FenceDeviceClient deviceClient, FenceAgentMetadataStore agents,
+    EventRecorder events, TimeProvider time) : Controller(minInterval: TimeSpan.FromSeconds(1))
 {
-    /// <summary>Least time between two looks.</summary>
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+    /// <summary>The longest wait, since the clock may be set meanwhile.</summary>
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override TimeSpan RetryInterval => TimeSpan.FromSeconds(1);
+
+    public override void Watch(Triggers on) => on.Store();
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var changed = new Signal(rest: LookInterval);
-        quorum.Changed += changed.Set;
-        tracker.FollowWhile(_ => quorum.IsLeader, changed.Set);
-        try
+        var devices = snapshot.OfKind(Object.SpecOneofCase.FenceDevice).ToList();
+        foreach (var device in devices.Where(one => deviceClient.IsAvailable && UntilDue(snapshot, one).Ticks <= 0))
         {
-            while (true)
-            {
-                await changed.WaitAsync(quorum.IsLeader ? UntilDue() : Timeout.InfiniteTimeSpan, time, stoppingToken);
-                if (!quorum.IsLeader || !deviceClient.IsAvailable)
-                {
-                    continue;
-                }
-
-                var snapshot = tracker.Current;
-                foreach (var device in snapshot.OfKind(Object.SpecOneofCase.FenceDevice)
-                    .Where(device => UntilDue(snapshot, device) <= TimeSpan.Zero))
-                {
-                    await CheckAsync(snapshot, device.Name(), stoppingToken);
-                }
-            }
+            await CheckAsync(snapshot, device.Name(), ct);
         }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops.
-        }
-    }
 
-    /// <summary>At most a minute, since the clock may be set meanwhile.</summary>
-    private TimeSpan UntilDue()
-    {
-        var snapshot = tracker.Current;
-        return snapshot.OfKind(Object.SpecOneofCase.FenceDevice).Select(device => UntilDue(snapshot, device))
-            .Append(TimeSpan.FromMinutes(1)).Min();
+        return devices.Select(device => UntilDue(snapshot, device)).Append(WaitMax).Min();
     }
 
     private TimeSpan UntilDue(ClusterSnapshot snapshot, Object device) =>
@@ -81,7 +59,7 @@ internal sealed partial class FenceDeviceMonitor(
                 : WatchdogFence.IsDevice(snapshot, device) ? WatchdogFence.Check(snapshot, device)
                 : await AskAsync(snapshot, device, ct);
         }
-        catch (RpcException e)
+        catch (RpcException e) when (!ct.IsCancellationRequested)
         {
             reason = e.Status.Detail;
         }
@@ -102,21 +80,15 @@ internal sealed partial class FenceDeviceMonitor(
             Reason = reason,
             Took = Duration.FromTimeSpan(time.GetElapsedTime(began)),
         };
-        try
-        {
-            await tracker.WaitForAsync(await writer.PutAsync(StateKeys.DeviceCheck(device), record, ct), ct);
-        }
-        catch (RpcException e)
-        {
-            LogUnwritten(logger, device, e.Status.Detail);
-            return;
-        }
-        if ((before?.Reason ?? "").Length == 0 == (reason.Length == 0))
+        var wasFailing = before is { Reason.Length: > 0 };
+        var isFailing = reason.Length > 0;
+        if (await writer.CommitAndWaitAsync(new Transaction().Put(Tables.DeviceChecks, device, record), ct) is null
+            || wasFailing == isFailing)
         {
             return;
         }
 
-        events.Record(reason.Length > 0
+        events.Record(isFailing
             ? EventFactory.About("FenceDevice", device, "FenceDeviceFailed", Severity.Critical,
                 $"fence device {device} does not answer: {reason}")
             : EventFactory.About(

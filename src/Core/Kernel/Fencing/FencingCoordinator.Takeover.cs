@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Events;
@@ -16,7 +15,7 @@ internal sealed partial class FencingCoordinator
     private const int UnwrittenMax = 20;
 
     /// <summary>Fencings that failed while the store took nothing.</summary>
-    private readonly ConcurrentQueue<FencingRecord> _unwritten = new();
+    private readonly Queue<FencingRecord> _unwritten = new();
 
     /// <summary>
     /// Fences the other of two voters, so that this node may continue alone. Nothing is written before that: there is
@@ -27,7 +26,7 @@ internal sealed partial class FencingCoordinator
     {
         const string Back = "it answers again";
         var node = request.Node;
-        if (!_underWay.TryAdd(node, 0))
+        if (!_underWay.Add(node))
         {
             return "it is being fenced already";
         }
@@ -46,7 +45,9 @@ internal sealed partial class FencingCoordinator
                     return Back;
                 }
             }
-            var (began, record, shots) = (time.GetTimestamp(), NewRecord(node, request.Reason), new List<FenceShot>());
+            var began = time.GetTimestamp();
+            var record = NewRecord(node, request.Reason);
+            var shots = new List<FenceShot>();
             if (request.UsesPower)
             {
                 power = levels.TakePowerAsync(
@@ -57,7 +58,8 @@ internal sealed partial class FencingCoordinator
             isOver = hasOutlasted;
             var level = hasOutlasted ? ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter) : await power;
             var took = time.GetElapsedTime(began);
-            (record.Took, record.VerifiedOff) = (Duration.FromTimeSpan(took), level is not null);
+            record.Took = Duration.FromTimeSpan(took);
+            record.VerifiedOff = level is not null;
             if (power.IsCompleted)
             {
                 record.Shots.Add(shots);
@@ -91,7 +93,7 @@ internal sealed partial class FencingCoordinator
             // is over.
             isOver = true;
             await power.Ended();
-            _underWay.TryRemove(node, out _);
+            _underWay.Remove(node);
         }
     }
 
@@ -158,7 +160,7 @@ internal sealed partial class FencingCoordinator
     /// </summary>
     public async Task ConfirmToTakeOverAsync(string node, Func<Task> takeOver)
     {
-        var isHeld = _underWay.TryAdd(node, 0);
+        var isHeld = _underWay.Add(node);
         try
         {
             await takeOver();
@@ -168,30 +170,19 @@ internal sealed partial class FencingCoordinator
         {
             if (isHeld)
             {
-                _underWay.TryRemove(node, out _);
+                _underWay.Remove(node);
             }
         }
     }
 
     private async Task RecordConfirmedAsync(string node)
     {
-        var now = time.GetUtcNow().ToTimestamp();
-        await writer.TryAsync([],
-        [
-            StateWriter.Put(StateKeys.Member(node), new MemberRecord
-            {
-                State = MemberState.Offline,
-                Since = now,
-                Reason = "an operator confirmed that it is off",
-                Incarnation = tracker.Current.Members.GetValueOrDefault(node)?.Incarnation ?? "",
-                Proof = new FenceProof { Time = now, ConfirmedByHand = true },
-            }),
-            StateWriter.Delete(StateKeys.FenceRequest(node)),
-            StateWriter.Delete(StateKeys.FenceResult(node)),
-            StateWriter.Delete(StateKeys.InFlightFencing(node)),
-        ], CancellationToken.None);
+        var proof = new FenceProof { Time = time.GetUtcNow().ToTimestamp(), ConfirmedByHand = true };
+        var confirmed = MarkOff(node, "an operator confirmed that it is off", proof).Delete(Tables.FenceResults, node);
+        await writer.CommitAsync(confirmed, CancellationToken.None);
         var record = NewRecord(node, "an operator had this node continue alone");
-        (record.VerifiedOff, record.ConfirmedByHand) = (true, true);
+        record.VerifiedOff = true;
+        record.ConfirmedByHand = true;
         await history.AddAsync(record, CancellationToken.None);
     }
 }

@@ -1,7 +1,7 @@
-using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 
@@ -19,27 +19,25 @@ internal sealed partial class FencingCoordinator(
     private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
-    private readonly ConcurrentDictionary<string, byte> _underWay = new();
-    private readonly ConcurrentDictionary<string, long> _notBefore = new();
+    private readonly HashSet<string> _underWay = [];
+    private readonly Dictionary<string, TimeSpan> _notBefore = [];
 
     /// <summary>Whether the fencing of a node is under way, this leader's or a slow one of an earlier leader.</summary>
-    public bool IsUnderWay(string node) => _underWay.ContainsKey(node) || pending.MayHit(node);
+    public bool IsUnderWay(string node) => _underWay.Contains(node) || pending.MayHit(node);
 
     /// <summary>
     /// Whether this node is fencing a node now, for whatever reason: another fence action would do nothing.
     /// </summary>
-    public bool IsBeingFenced(string node) => _underWay.ContainsKey(node);
+    public bool IsBeingFenced(string node) => _underWay.Contains(node);
 
     /// <summary>How long until a node may be fenced again after a failed attempt.</summary>
     public TimeSpan Wait(string node) =>
-        _notBefore.TryGetValue(node, out var at) && time.GetElapsedTime(time.GetTimestamp(), at) is { Ticks: > 0 } wait
-            ? wait
-            : TimeSpan.Zero;
+        _notBefore.GetValueOrDefault(node) - time.Uptime() is { Ticks: > 0 } wait ? wait : TimeSpan.Zero;
 
     /// <summary>Fences a node and records what came of it.</summary>
     public async Task FenceAsync(string node, LeaderToken leader, string reason, CancellationToken ct)
     {
-        if (!_underWay.TryAdd(node, 0))
+        if (!_underWay.Add(node))
         {
             return;
         }
@@ -59,7 +57,7 @@ internal sealed partial class FencingCoordinator(
         }
         finally
         {
-            _underWay.TryRemove(node, out _);
+            _underWay.Remove(node);
         }
     }
 
@@ -97,7 +95,8 @@ internal sealed partial class FencingCoordinator(
         var record = NewRecord(node, reason);
         var level = await levels.TakePowerAsync(snapshot, node, leader, record.Shots, ct);
         var took = time.GetElapsedTime(began);
-        (record.Took, record.VerifiedOff) = (Duration.FromTimeSpan(took), level is not null);
+        record.Took = Duration.FromTimeSpan(took);
+        record.VerifiedOff = level is not null;
         if (level is null)
         {
             await RecordFailureAsync(node, leader, Problems(snapshot, node, record), ct);
@@ -140,59 +139,50 @@ internal sealed partial class FencingCoordinator(
             Duration = Duration.FromTimeSpan(took),
             BootId = UnfencingPolicy.BootToEnd(snapshot, node, level.FencingLevel),
         };
-        var before = snapshot.Members.GetValueOrDefault(node) ?? new MemberRecord();
-        var changes = new List<Etcdserverpb.RequestOp>
+        var result = new FenceResultRecord
         {
-            StateWriter.Put(StateKeys.Member(node), new MemberRecord
-            {
-                State = MemberState.Offline,
-                Since = now,
-                Reason = $"verified off by {device}",
-                Incarnation = before.Incarnation,
-                Proof = proof,
-            }),
-            StateWriter.Put(StateKeys.FenceResult(node), new FenceResultRecord
-            {
-                RequestId = snapshot.FenceRequests.GetValueOrDefault(node)?.Id ?? "",
-                Proof = proof,
-                Time = now,
-            }),
-            StateWriter.Delete(StateKeys.FenceRequest(node)),
-            StateWriter.Delete(StateKeys.InFlightFencing(node)),
+            RequestId = snapshot.FenceRequests.GetValueOrDefault(node)?.Id ?? "",
+            Proof = proof,
+            Time = now,
         };
-        _notBefore.TryRemove(node, out _);
-        if (await writer.TryAsync(leader is null ? [] : [leader.Comparison], changes, ct) is { } revision)
-        {
-            await tracker.WaitForAsync(revision, ct);
-        }
-        else
+        var fenced = MarkOff(node, $"verified off by {device}", proof).Put(Tables.FenceResults, node, result);
+        _notBefore.Remove(node);
+        if (await writer.CommitAndWaitAsync(leader is null ? fenced : fenced.If(leader.Comparison), ct) is null)
         {
             LogNotLeader(logger, node);
         }
     }
 
+    private Transaction MarkOff(string node, string reason, FenceProof proof) => new Transaction()
+        .Put(Tables.Members, node, new MemberRecord
+        {
+            State = MemberState.Offline,
+            Since = proof.Time,
+            Reason = reason,
+            Incarnation = tracker.Current.Members.GetValueOrDefault(node)?.Incarnation ?? "",
+            Proof = proof,
+        })
+        .Delete(Tables.FenceRequests, node).Delete(Tables.InFlightFencings, node);
+
     private async Task RecordFailureAsync(string node, LeaderToken leader, string problem, CancellationToken ct)
     {
         var snapshot = tracker.Current;
         var failures = (snapshot.FenceResults.GetValueOrDefault(node)?.Failures ?? 0) + 1;
-        var retry = RetryMin * Math.Pow(2, Math.Min(failures - 1, 10));
-        if (retry > RetryMax)
-        {
-            retry = RetryMax;
-        }
-
-        _notBefore[node] = time.GetTimestamp() + (long)(retry.TotalSeconds * time.TimestampFrequency);
+        _notBefore[node] = time.Uptime() + Waits.BackOff(RetryMin, (int)failures, RetryMax);
         events.Record(MembershipEvents.FencingFailed(node, problem));
-        await writer.TryAsync([leader.Comparison],
-        [
-            StateWriter.Put(StateKeys.FenceResult(node), new FenceResultRecord
-            {
-                RequestId = snapshot.FenceRequests.GetValueOrDefault(node)?.Id ?? "",
-                Reason = problem,
-                Time = time.GetUtcNow().ToTimestamp(),
-                Failures = failures,
-            }),
-            StateWriter.Delete(StateKeys.InFlightFencing(node)),
-        ], ct);
+        var result = new FenceResultRecord
+        {
+            RequestId = snapshot.FenceRequests.GetValueOrDefault(node)?.Id ?? "",
+            Reason = problem,
+            Time = time.GetUtcNow().ToTimestamp(),
+            Failures = failures,
+        };
+        var failure = new Transaction().Put(Tables.FenceResults, node, result).Delete(Tables.InFlightFencings, node);
+        await writer.CommitAsync(failure.If(leader.Comparison), ct);
     }
+
+    [LoggerMessage(1500, LogLevel.Warning,
+        "{Node} was fenced, but this node leads no more; the new leader will see for itself",
+        EventName = "FencedAfterLeadership")]
+    private static partial void LogNotLeader(ILogger logger, string node);
 }

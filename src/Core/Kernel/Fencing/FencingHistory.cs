@@ -1,6 +1,5 @@
 using System.Globalization;
 using Etcdserverpb;
-using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
@@ -14,23 +13,14 @@ internal sealed partial class FencingHistory(IKeyValueStore store, ILogger<Fenci
     /// <summary>Fencings that are kept.</summary>
     public const int KeptMax = 200;
 
-    private static readonly ByteString Begin = ByteString.CopyFromUtf8(StateKeys.FencingHistory);
-    private static readonly ByteString End = KeyPrefix.EndOf(Begin);
-
     /// <summary>Adds a fencing; that it cannot be written is logged, since nothing may wait for it.</summary>
     public async Task AddAsync(FencingRecord fencing, CancellationToken ct)
     {
         var ticks = fencing.Began.ToDateTime().Ticks.ToString("D19", CultureInfo.InvariantCulture);
         try
         {
-            await store.PutAsync(
-                new PutRequest
-                {
-                    Key = ByteString.CopyFromUtf8($"{StateKeys.FencingHistory}{ticks}-{fencing.Node}"),
-                    Value = fencing.ToByteString(),
-                },
-                ct);
-            await RetentionLimit.KeepAsync(store, Begin, KeptMax, ct);
+            await store.PutAsync(Tables.FencingHistory.Put($"{ticks}-{fencing.Node}", fencing).RequestPut, ct);
+            await RetentionLimit.KeepAsync(store, Tables.FencingHistory.Begin, KeptMax, ct);
         }
         catch (RpcException e)
         {
@@ -45,12 +35,16 @@ internal sealed partial class FencingHistory(IKeyValueStore store, ILogger<Fenci
         var kept = await store.RangeAsync(
             new RangeRequest
             {
-                Key = Begin,
-                RangeEnd = End,
+                Key = Tables.FencingHistory.Begin,
+                RangeEnd = Tables.FencingHistory.End,
                 SortOrder = RangeRequest.Types.SortOrder.Descend,
                 SortTarget = RangeRequest.Types.SortTarget.Key,
             },
             ct);
         return [.. kept.Kvs.Select(pair => FencingRecord.Parser.ParseFrom(pair.Value))];
     }
+
+    [LoggerMessage(1501, LogLevel.Warning,
+        "The fencing of {Node} could not be written to the history: {Reason}", EventName = "FencingUnwritten")]
+    private static partial void LogUnwritten(ILogger logger, string node, string reason);
 }

@@ -85,7 +85,8 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, Random random,
 
         foreach (var shot in used)
         {
-            (shot.Succeeded, shot.Reason) = (false, "it allows fencing, and no other device of its level does it");
+            shot.Succeeded = false;
+            shot.Reason = "it allows fencing, and no other device of its level does it";
         }
 
         return false;

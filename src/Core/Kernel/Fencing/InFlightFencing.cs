@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -11,7 +10,7 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed class InFlightFencing(ClusterTracker tracker, StateWriter writer, TimeProvider time)
 {
-    private readonly ConcurrentDictionary<(string Node, long LeaderRevision), long> _firstSeen = new();
+    private readonly Dictionary<(string Node, long LeaderRevision), long> _firstSeen = [];
 
     /// <summary>Records that fence actions against a node begin; false when this leader's time is over.</summary>
     public async Task<bool> BeginAsync(
@@ -23,8 +22,8 @@ internal sealed class InFlightFencing(ClusterTracker tracker, StateWriter writer
             Bound = Duration.FromTimeSpan(bound),
             LeaderRevision = leader.Revision,
         };
-        return await writer.TryAsync(
-            [leader.Comparison], [StateWriter.Put(StateKeys.InFlightFencing(node), record)], ct) is not null;
+        var beginning = new Transaction().If(leader.Comparison).Put(Tables.InFlightFencings, node, record);
+        return await writer.CommitAsync(beginning, ct) is not null;
     }
 
     /// <summary>Whether a fence action of an earlier leader against a node may still take effect.</summary>
@@ -38,7 +37,7 @@ internal sealed class InFlightFencing(ClusterTracker tracker, StateWriter writer
         }
 
         // By this node's own clock, from when it first saw it: later than it began, and never too early.
-        var seen = _firstSeen.GetOrAdd((node, shot.LeaderRevision), time.GetTimestamp());
-        return time.GetElapsedTime(seen) < shot.Bound.ToTimeSpan();
+        _firstSeen.TryAdd((node, shot.LeaderRevision), time.GetTimestamp());
+        return time.GetElapsedTime(_firstSeen[(node, shot.LeaderRevision)]) < shot.Bound.ToTimeSpan();
     }
 }

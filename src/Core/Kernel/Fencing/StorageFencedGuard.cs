@@ -1,8 +1,8 @@
 using Grpc.Core;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 
@@ -12,79 +12,57 @@ namespace Microkernel.Kernel.Fencing;
 /// Stops this node's resources after a fence device has cut off its storage but not its power: other nodes have started
 /// them, and storage fencing does not take away its addresses.
 /// </summary>
-internal sealed partial class StorageFencedGuard : BackgroundService
+internal sealed partial class StorageFencedGuard(
+    LocalResources local, ResourceRunner runner, NodeIdentity self, EventRecorder events,
+    ILogger<StorageFencedGuard> logger) : Controller
 {
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+    private bool _isReported;
 
-    private readonly ClusterTracker _tracker;
-    private readonly LocalResources _local;
-    private readonly ResourceRunner _runner;
-    private readonly NodeIdentity _self;
-    private readonly EventRecorder _events;
-    private readonly TimeProvider _time;
-    private readonly ILogger<StorageFencedGuard> _logger;
-    private readonly Signal _signal = new();
+    public override TimeSpan RetryInterval => TimeSpan.FromSeconds(1);
 
-    public StorageFencedGuard(
-        ClusterTracker tracker, LocalResources local, ResourceRunner runner, NodeIdentity self, EventRecorder events,
-        TimeProvider time, ILogger<StorageFencedGuard> logger)
+    public override void Watch(Triggers on) => on.While(now => UnfencingPolicy.MustReboot(now, self.Node));
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        (_tracker, _local, _runner, _self, _events, _time, _logger) =
-            (tracker, local, runner, self, events, time, logger);
-        _tracker.FollowWhile(now => UnfencingPolicy.MustReboot(now, self.Node), _signal.Set);
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        var told = false;
-        while (!stoppingToken.IsCancellationRequested)
+        var isFenced = UnfencingPolicy.MustReboot(snapshot, self.Node);
+        if (isFenced && !_isReported)
         {
-            var wait = Timeout.InfiniteTimeSpan;
-            if (UnfencingPolicy.MustReboot(_tracker.Current, _self.Node))
-            {
-                if (!told)
-                {
-                    _events.Record(MembershipEvents.CutOff(_self.Node));
-                }
-
-                told = true;
-                if (!await StopAllAsync(stoppingToken))
-                {
-                    wait = RetryInterval;
-                }
-            }
-            else
-            {
-                told = false;
-            }
-            await _signal.WaitAsync(wait, _time, stoppingToken).Ended();
+            events.Record(MembershipEvents.CutOff(self.Node));
         }
+
+        _isReported = isFenced;
+        return !isFenced || await StopAllAsync(snapshot, ct) ? null : RetryInterval;
     }
 
     /// <summary>Stops each resource once, before what it depends on; answers whether nothing is left that could be
     /// tried.</summary>
-    private async Task<bool> StopAllAsync(CancellationToken ct)
+    private async Task<bool> StopAllAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         var done = true;
-        foreach (var resource in StopSequence.Sort(_tracker.Current, _local.MaybeActive()))
+        foreach (var resource in StopSequence.Sort(snapshot, local.MaybeActive()))
         {
             // What hangs on the storage cannot stop: the reboot ends it.
-            if (ct.IsCancellationRequested || _local.Find(resource) is { State: RecordedState.StopFailed })
+            if (ct.IsCancellationRequested || local.Find(resource) is { State: RecordedState.StopFailed })
             {
                 continue;
             }
 
             try
             {
-                await _runner.ExecuteOwnAsync(
+                await runner.ExecuteOwnAsync(
                     new() { Resource = resource, Order = Order.Stop, Reason = "this node was cut from its storage" });
             }
             catch (RpcException e)
             {
-                LogStopFailed(_logger, resource, e.Status.Detail);
+                LogStopFailed(logger, resource, e.Status.Detail);
                 done = false;
             }
         }
         return done;
     }
+
+    [LoggerMessage(
+        1540, LogLevel.Error, "{Resource} does not stop on this node, which was cut from its storage: {Reason}",
+        EventName = "CutOffStopFailed")]
+    private static partial void LogStopFailed(ILogger logger, string resource, string reason);
 }

@@ -2,9 +2,11 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Throttling;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
@@ -20,13 +22,11 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers,
-    ClusterTracker tracker,
-    CoreHealthMonitor cores, FencingCoordinator fencing, ArbiterLease lease, ArbitratedTakeover arbitrated,
-    EventRecorder events, TimeProvider time,
-    ILogger<TwoNodeTakeover> logger)
-    : BackgroundService
+    ClusterTracker tracker, CoreHealthMonitor cores, FencingCoordinator fencing, ArbiterLease lease,
+    ArbitratedTakeover arbitrated, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
+    : Controller
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>With a quorum, all that is looked for is a core that has not worked for long.</summary>
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(1);
@@ -34,14 +34,16 @@ internal sealed partial class TwoNodeTakeover(
     private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
-    private long _apartTicks;
-    private volatile Failure? _failure;
+    private PauseAwareStopwatch? _withoutQuorum;
+    private TimeSpan _apart;
+    private bool _wasReady;
+    private Failure? _failure;
 
     /// <summary>
     /// The other of two nodes while this one has no quorum without it, and why it does not continue alone.
     /// </summary>
     public (string Other, string Reason)? Waiting =>
-        Look() is not { Status.HasQuorum: false } input ? null
+        Observe() is not { Status.HasQuorum: false } input ? null
         : input.Status.IsWaitingForOthers && _failure is { } unresumed ? (input.Other, unresumed.Problem)
         : TakeoverPolicy.Objection(input) is { } objection ? (input.Other, objection)
         : input.MayOutlastWatchdog && arbitrated.TimeLeft is { Ticks: > 0 } left
@@ -52,13 +54,13 @@ internal sealed partial class TwoNodeTakeover(
 
     /// <summary>Whether this node only waits for the other's watchdog, so that nobody has anything to do.</summary>
     public bool ContinuesByItself =>
-        Look() is { MayOutlastWatchdog: true } input && TakeoverPolicy.Objection(input) is null;
+        Observe() is { MayOutlastWatchdog: true } input && TakeoverPolicy.Objection(input) is null;
 
     /// <summary>
     /// Whether the quorum is lost with a node, and this one could continue without it and lose nothing.
     /// </summary>
     public bool CanContinueWithout(string node) =>
-        Look() is { Status.HasQuorum: false } input && input.Other == node && TakeoverPolicy.Obstacle(input) is null;
+        Observe() is { Status.HasQuorum: false } input && input.Other == node && TakeoverPolicy.Obstacle(input) is null;
 
     /// <summary>Fences the other of two because it is asked for, unless there is a quorum that can do so.</summary>
     /// <exception cref="RpcException">ABORTED: it was not verified off.</exception>
@@ -67,7 +69,7 @@ internal sealed partial class TwoNodeTakeover(
         while (CanContinueWithout(node)
             && (fencing.IsBeingFenced(node) || lease is { Standing: TwoNodeState.NeedsLease, Refusal: "" }))
         {
-            await Task.Delay(LookInterval, time, ct);
+            await Task.Delay(PollInterval, time, ct);
         }
 
         if (!CanContinueWithout(node))
@@ -99,7 +101,7 @@ internal sealed partial class TwoNodeTakeover(
             throw Refusal("there is a quorum: nothing is to be recovered");
         }
 
-        var input = Look()
+        var input = Observe()
             ?? throw Refusal($"{raft.Status.Voters.Count} nodes vote: only one of exactly two can continue alone");
         var node = input.Other;
         if (input.Peer?.State == Microkernel.Driver.V1.PeerState.Heard)
@@ -132,65 +134,45 @@ internal sealed partial class TwoNodeTakeover(
         return response;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override void Watch(Triggers on)
     {
-        var changed = new Signal();
-        quorum.Changed += changed.Set;
-        peers.Changed += () =>
-        {
-            if (!quorum.HasQuorum)
-            {
-                changed.Set();
-            }
-        };
-        var apart = new PauseAwareStopwatch(time, IdleInterval);
-        var (wasReady, hadQuorum) = (false, false);
-        try
-        {
-            for (var wait = LookInterval; ; await changed.WaitAsync(wait, time, stoppingToken))
-            {
-                var status = raft.Status;
-                var isPair = TakeoverPolicy.Other(status) is not null;
-                wait = isPair && !status.HasQuorum ? LookInterval
-                    : isPair || status.Voters.Count <= 2 ? IdleInterval
-                    : Timeout.InfiniteTimeSpan;
-                var isReady = isPair && TakeoverPolicy.HasAll(status);
-                if (isReady && !wasReady)
-                {
-                    LogReady(logger);
-                }
+        on.Quorum();
+        peers.Changed += Wake;
+    }
 
-                wasReady = isReady;
-                if (status.HasQuorum || hadQuorum)
-                {
-                    apart.Restart();
-                }
-
-                hadQuorum = status.HasQuorum;
-                Volatile.Write(ref _apartTicks, apart.Look().Ticks);
-                if (status.IsWaitingForOthers)
-                {
-                    await ResumeAsync(stoppingToken);
-                }
-                else if (Loss() is { } loss)
-                {
-                    await FenceLostAsync(loss.Node, loss.Reason, stoppingToken);
-                }
-                else if (status.HasQuorum)
-                {
-                    await ForgetFailuresAsync(stoppingToken);
-                }
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        var status = raft.Status;
+        var isPair = TakeoverPolicy.Other(status) is not null;
+        var isReady = isPair && TakeoverPolicy.HasAll(status);
+        if (isReady && !_wasReady)
         {
-            // The core stops.
+            LogReady(logger);
         }
+
+        _wasReady = isReady;
+        _withoutQuorum = status.HasQuorum ? null : _withoutQuorum ?? new PauseAwareStopwatch(time, IdleInterval);
+        _apart = _withoutQuorum?.Look() ?? TimeSpan.Zero;
+        if (status.IsWaitingForOthers)
+        {
+            await ResumeAsync(ct);
+        }
+        else if (Loss() is { } loss)
+        {
+            await FenceLostAsync(loss.Node, loss.Reason, ct);
+        }
+        else if (status.HasQuorum)
+        {
+            _failure = null;
+            await fencing.RecordUnwrittenAsync(ct);
+        }
+
+        return isPair && !status.HasQuorum ? PollInterval : isPair || status.Voters.Count <= 2 ? IdleInterval : null;
     }
 
     private async Task ResumeAsync(CancellationToken ct)
     {
-        if (_failure is { } before && time.GetElapsedTime(before.At) < RetryMin || Look() is not { } input ||
+        if (_failure is { } before && time.GetElapsedTime(before.At) < RetryMin || Observe() is not { } input ||
             TakeoverPolicy.Restraint(input) is not null)
         {
             return;
@@ -227,15 +209,9 @@ internal sealed partial class TwoNodeTakeover(
         LogFailed(logger, node, problem, wait);
     }
 
-    private Task ForgetFailuresAsync(CancellationToken ct)
-    {
-        _failure = null;
-        return fencing.RecordUnwrittenAsync(ct);
-    }
-
     private async Task<string?> TryAsync(string node, string reason, Func<bool> isWanted, CancellationToken ct)
     {
-        if (Look() is not { } input)
+        if (Observe() is not { } input)
         {
             return "it is no longer one of two";
         }
@@ -284,13 +260,13 @@ internal sealed partial class TwoNodeTakeover(
 
     /// <summary>The other node and why it is to be fenced; null when it is not.</summary>
     private (string Node, string Reason)? Loss() =>
-        Look() is { } input && TakeoverPolicy.Loss(input) is { } reason && TakeoverPolicy.Objection(input) is null
+        Observe() is { } input && TakeoverPolicy.Loss(input) is { } reason && TakeoverPolicy.Objection(input) is null
             // A fencing that was asked for ends the quorum before it is recorded.
             ? (input.Other, input.Snapshot.FenceRequests.GetValueOrDefault(input.Other)?.Reason ?? reason)
             : null;
 
     /// <summary>What is known now; null where this node is not one of two.</summary>
-    private TakeoverInput? Look()
+    private TakeoverInput? Observe()
     {
         var status = raft.Status;
         if (TakeoverPolicy.Other(status) is not { } id || members.Find(id)?.Name is not { } other)
@@ -302,7 +278,7 @@ internal sealed partial class TwoNodeTakeover(
             status, tracker.Current, self.Node, other, peers.Find(other)?.Change,
             peers.ListeningSince is { } since ? time.GetElapsedTime(since) : null, quorum.SinceAnswer(other),
             // A follower whose disk hangs answers its leader, and lets it commit nothing.
-            status.HasQuorum ? cores.Of(other)?.For ?? TimeSpan.Zero : new TimeSpan(Volatile.Read(ref _apartTicks)))
+            status.HasQuorum ? cores.Of(other)?.For ?? TimeSpan.Zero : _apart)
         {
             Standing = lease.Standing,
             LeaseRefusal = lease.Refusal,
@@ -310,4 +286,13 @@ internal sealed partial class TwoNodeTakeover(
     }
 
     private sealed record Failure(string Problem, long At, TimeSpan Wait);
+
+    [LoggerMessage(1520, LogLevel.Warning, "Not taken over from {Node}: {Reason}; tried again after {Wait}",
+        EventName = "TakeoverFailed")]
+    private static partial void LogFailed(ILogger logger, string node, string reason, TimeSpan wait);
+
+    [LoggerMessage(
+        1521, LogLevel.Information, "Both voters have met: this node can take over when the other is verified off",
+        EventName = "TakeoverReady")]
+    private static partial void LogReady(ILogger logger);
 }

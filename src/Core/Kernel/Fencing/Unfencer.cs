@@ -1,12 +1,7 @@
-using System.Collections.Concurrent;
-using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
-using Microkernel.Node.V1;
-using Microkernel.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Fencing;
 
@@ -15,125 +10,71 @@ namespace Microkernel.Kernel.Fencing;
 /// that node's own key that is registered.
 /// </summary>
 internal sealed partial class Unfencer(
-    FenceDeviceClient deviceClient, UnfencedDevices unfenced, PeerTable peers, INodeClients nodes, NodeIdentity self,
-    EventRecorder events,
-    TimeProvider time, ILogger<Unfencer> logger)
+    FenceDeviceDispatcher devices, LeaderToken leader, PeerTable peers, NodeIdentity self, EventRecorder events,
+    KernelContext context, TimeProvider time, ILogger<Unfencer> logger)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentDictionary<string, long> _busyUntil = new();
-    private readonly ConcurrentDictionary<string, byte> _told = new();
+    private readonly HashSet<string> _busy = [];
+    private readonly HashSet<string> _failing = [];
 
     /// <summary>Begins what can be begun now; it does not wait for the end.</summary>
-    public void Dispatch(ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
+    public void Dispatch(ClusterSnapshot snapshot, CancellationToken ct)
     {
         foreach (var (node, report) in snapshot.Reports)
         {
-            if (report.Left || UnfencingPolicy.MustReboot(snapshot, node)
-                || !UnfencingPolicy.Missing(snapshot, node).Any())
+            var isDue = !report.Left && !UnfencingPolicy.MustReboot(snapshot, node)
+                && UnfencingPolicy.Missing(snapshot, node).Any();
+            if (isDue && (node == self.Node || peers.Find(node)?.Change.State == PeerState.Heard) && _busy.Add(node))
             {
-                continue;
+                context.Spawn(UnfenceAsync(snapshot, node, ct));
             }
-
-            if (node != self.Node && peers.Find(node)?.Change.State != PeerState.Heard)
-            {
-                continue;
-            }
-
-            if (_busyUntil.TryGetValue(node, out var until) && time.GetTimestamp() < until)
-            {
-                continue;
-            }
-
-            _busyUntil[node] = long.MaxValue;
-            UnfenceNodeAsync(snapshot, node, leader, ct).Detach(logger);
         }
     }
 
-    private async Task UnfenceNodeAsync(ClusterSnapshot snapshot, string node, LeaderToken leader, CancellationToken ct)
+    private async Task UnfenceAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)
     {
         try
         {
             var missing = UnfencingPolicy.Missing(snapshot, node).ToHashSet();
             foreach (var level in FencingLevels.Of(snapshot, node))
             {
-                for (var index = 0; index < level.FencingLevel.Devices.Count; index++)
+                foreach (var (index, step) in level.FencingLevel.Devices.Index())
                 {
-                    if (missing.Remove(level.FencingLevel.Devices[index].Device))
+                    if (missing.Remove(step.Device))
                     {
-                        await UnfenceNodeAsync(snapshot, node, level, index, leader, ct);
+                        Report(await devices.RunAsync(snapshot, node, level, index, powerOn: true, leader, ct, node));
                     }
                 }
             }
         }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
-        {
-            // This node leads no more.
-        }
         finally
         {
-            _busyUntil[node] = time.GetTimestamp() + (long)(RetryInterval.TotalSeconds * time.TimestampFrequency);
+            await Task.Delay(RetryInterval, time, ct).Ended();
+            _busy.Remove(node);
         }
     }
 
-    private async Task UnfenceNodeAsync(
-        ClusterSnapshot snapshot, string node, Object level, int index, LeaderToken leader, CancellationToken ct)
+    private void Report(V1.FenceShot shot)
     {
-        var device = level.FencingLevel.Devices[index].Device;
-        var problem = await UseAsync(snapshot, node, level, index, leader, ct);
-        if (problem is null)
+        if (shot.Succeeded)
         {
-            LogLetIn(logger, device, node);
-            _told.TryRemove(node, out _);
+            LogUnfenced(logger, shot.Device, shot.By);
+            _failing.Remove(shot.By);
             return;
         }
-        LogNotLetIn(logger, device, node, problem);
-        if (_told.TryAdd(node, 0))
+
+        LogNotUnfenced(logger, shot.Device, shot.By, shot.Reason);
+        if (_failing.Add(shot.By))
         {
-            events.Record(EventFactory.About("Node", node, "UnfencingFailed", Severity.Critical,
-                $"{node} could not be unfenced by {device} and runs nothing: {problem}"));
+            events.Record(EventFactory.About("Node", shot.By, "UnfencingFailed", V1.Severity.Critical,
+                $"{shot.By} could not be unfenced by {shot.Device} and runs nothing: {shot.Reason}"));
         }
     }
 
-    /// <summary>Answers null, or why it did not succeed.</summary>
-    private async Task<string?> UseAsync(
-        ClusterSnapshot snapshot, string node, Object level, int index, LeaderToken leader, CancellationToken ct)
-    {
-        var step = level.FencingLevel.Devices[index];
-        var token = leader.Next();
-        var operationId = $"unfence-{token.Term}-{token.Step}";
-        try
-        {
-            if (node == self.Node)
-            {
-                var answer = await deviceClient.UseAsync(snapshot, node, step, FenceAction.On, operationId, token, ct);
-                if (answer.Succeeded)
-                {
-                    unfenced.Add(step.Device, UnfencingPolicy.Fingerprint(snapshot, node, step));
-                }
+    [LoggerMessage(1530, LogLevel.Information, "{Device} has unfenced {Node}", EventName = "LetIn")]
+    private static partial void LogUnfenced(ILogger logger, string device, string node);
 
-                return answer.Succeeded ? null : answer.Reason;
-            }
-            var timeout = FencingTimeouts.Of(snapshot, step).Timeout + FencingTimeouts.AnswerMargin
-                + FencingTimeouts.RelayMargin;
-            var response = await nodes.For(node).ShootAsync(
-                new ShootRequest
-                {
-                    OperationId = operationId,
-                    Term = token.Term,
-                    Step = token.Step,
-                    Target = node,
-                    Level = level.Metadata.Name,
-                    DeviceIndex = (uint)index,
-                    Revision = snapshot.Revision,
-                    PowerOn = true,
-                },
-                deadline: time.DeadlineAfter(timeout), cancellationToken: ct);
-            return response.Succeeded ? null : response.Reason;
-        }
-        catch (RpcException e) when (!ct.IsCancellationRequested)
-        {
-            return e.Status.Detail;
-        }
-    }
+    [LoggerMessage(1531, LogLevel.Error, "{Device} could not unfence {Node}: {Reason}", EventName = "NotLetIn")]
+    private static partial void LogNotUnfenced(ILogger logger, string device, string node, string reason);
 }

@@ -58,23 +58,23 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
            }
            from change in new[]
            {
-               StateWriter.Put(
-                   StateKeys.FenceResult(node),
+               Tables.FenceResults.Put(
+                   node,
                    new FenceResultRecord { RequestId = request.Value.Id, Proof = proof, Time = proof.Time }),
-               StateWriter.Delete(StateKeys.FenceRequest(node)),
-               StateWriter.Delete(StateKeys.InFlightFencing(node)),
+               Tables.FenceRequests.Delete(node),
+               Tables.InFlightFencings.Delete(node),
            }
            select change,
     ];
 
     /// <summary>Waits until the node is surely reset; answers whether it is, or why that cannot be said.</summary>
-    public async Task<(bool Succeeded, string Reason)> WaitAsync(
+    public async Task<ShootResponse> WaitAsync(
         string node, string device, bool powerOn, LeaderToken leader, CancellationToken ct)
     {
         // A node that its watchdog has reset starts by itself.
         if (powerOn)
         {
-            return (true, "");
+            return new ShootResponse { Succeeded = true };
         }
 
         var snapshot = tracker.Current;
@@ -84,14 +84,14 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
             && (snapshot.Arbiter.Use != ArbiterUse.Unspecified || ArbiterPolicy.DeviceOf(snapshot)?.Name() == device);
         if (isPair && snapshot.Arbiter.Use != ArbiterUse.InUse)
         {
-            return (false, "the arbiter is not in use");
+            return Failure("the arbiter is not in use");
         }
 
         for (var attempt = 0; attempt < RevocationsMax; attempt++)
         {
             if (snapshot.Reports.GetValueOrDefault(node) is not { Watchdog: { } watchdog } report)
             {
-                return (false, $"{node} has reported no armed watchdog");
+                return Failure($"{node} has reported no armed watchdog");
             }
 
             if (await RevokeGrantAsync(snapshot, node, leader, ct))
@@ -99,17 +99,16 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
                 // From here, by this node's own clock: whatever was granted, was granted before.
                 var wait = WatchdogTiming.SureAfter(watchdog.Grant.ToTimeSpan(), WatchdogTiming.ResetBound(watchdog));
                 await Task.Delay(wait, time, ct);
-                return isPair ? (false, $"the watchdog of {node} has not reset it")
+                return isPair ? Failure($"the watchdog of {node} has not reset it")
                     : MayHaveDisarmed(report, tracker.Current.Reports.GetValueOrDefault(node))
-                        ? (false, $"the core of {node} was stopped meanwhile, and may have disarmed its watchdog")
-                    : (true, "");
+                        ? Failure($"the core of {node} was stopped meanwhile, and may have disarmed its watchdog")
+                    : new ShootResponse { Succeeded = true };
             }
 
-            await tracker.WaitForAsync(snapshot.Revision + 1, ct);
-            snapshot = tracker.Current;
+            snapshot = await tracker.WaitForAsync(snapshot.Revision + 1, ct);
         }
 
-        return (false, $"the grant of {node} was not revoked: its report keeps changing, or this node no longer leads");
+        return Failure($"the grant of {node} was not revoked: its report keeps changing, or this node no longer leads");
     }
 
     /// <summary>A core of an earlier version disarms its watchdog even after its grant was revoked.</summary>
@@ -132,15 +131,10 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
         }
 
         // Written also when it is unclean already: what an earlier leader wrote may still be on its way here.
-        var written = await writer.TryAsync(
-            [leader.Comparison, StateWriter.NotAfter(StateKeys.Report(node), snapshot.Revision)],
-            [StateWriter.Put(StateKeys.Member(node), member)], ct);
-        if (written is not { } revision)
-        {
-            return false;
-        }
-
-        await tracker.WaitForAsync(revision, ct);
-        return true;
+        var revocation = new Transaction().If(leader.Comparison, Tables.Reports.NotAfter(node, snapshot.Revision))
+            .Put(Tables.Members, node, member);
+        return await writer.CommitAndWaitAsync(revocation, ct) is not null;
     }
+
+    private static ShootResponse Failure(string reason) => new() { Reason = reason };
 }

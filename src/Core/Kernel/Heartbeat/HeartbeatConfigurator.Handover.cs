@@ -9,57 +9,43 @@ internal sealed partial class HeartbeatConfigurator
     async Task<string> IHeartbeatHandover.HandOverAsync(
         DriverConnection old, DriverConnection successor, CancellationToken ct)
     {
-        await _configuring.WaitAsync(ct);
-        try
+        using var turn = await _configuring.EnterAsync(ct);
+        if (Build(tracker.Current) is not { } request)
         {
-            if (Build(_tracker.Current) is not { } request)
-            {
-                return "there are no rings yet";
-            }
+            return "there are no rings yet";
+        }
 
-            var wanted = _peers.All.Where(peer => peer.Change.State == PeerState.Heard)
-                .Select(peer => peer.Change.Node).Where(node => PeersOf(request)?.Contains(node) != false).ToHashSet();
-            _listeningTo = null;
-            await ConfigureAsync(successor, request, ct);
-            await WaitUntilHeardAsync(successor, wanted, request.Timeout.ToTimeSpan(), ct);
-            // A swap may begin before the core has listened to anybody.
-            ListenTo(successor, request, anew: false);
-            _listeningTo = successor;
-            return wanted.Count == 0 ? "no peer is heard"
-                : $"{string.Join(", ", wanted.Order())} heard by the new instance";
-        }
-        finally
-        {
-            _configuring.Release();
-        }
+        var wanted = peers.All.Where(peer => peer.Change.State == PeerState.Heard)
+            .Select(peer => peer.Change.Node).Where(node => PeersOf(request)?.Contains(node) != false).ToHashSet();
+        _listeningTo = null;
+        await ConfigureAsync(successor, request, ct);
+        await WaitUntilHeardAsync(successor, wanted, request.Timeout.ToTimeSpan(), ct);
+        // A swap may begin before the core has listened to anybody.
+        ListenTo(successor, request, reset: false);
+        _listeningTo = successor;
+        return wanted.Count == 0 ? "no peer is heard"
+            : $"{string.Join(", ", wanted.Order())} heard by the new instance";
     }
 
     async Task IHeartbeatHandover.TakeBackAsync(DriverConnection old, CancellationToken ct)
     {
-        await _configuring.WaitAsync(ct);
-        try
+        using var turn = await _configuring.EnterAsync(ct);
+        Wake();
+        _listeningTo = old;
+        if (Build(tracker.Current) is not { } request)
         {
-            _listeningTo = old;
-            if (Build(_tracker.Current) is not { } request)
-            {
-                return;
-            }
+            return;
+        }
 
-            await ConfigureAsync(old, request, ct);
-            ListenTo(old, request, anew: false);
-        }
-        finally
-        {
-            _configuring.Release();
-            _signal.Set();
-        }
+        await ConfigureAsync(old, request, ct);
+        ListenTo(old, request, reset: false);
     }
 
     private async Task WaitUntilHeardAsync(
         DriverConnection driver, IReadOnlySet<string> wanted, TimeSpan silence, CancellationToken ct)
     {
         var limit = silence * 2 > HandoverMin ? silence * 2 : HandoverMin;
-        using var over = new CancellationTokenSource(limit, _time);
+        using var over = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, over.Token);
         while (true)
         {

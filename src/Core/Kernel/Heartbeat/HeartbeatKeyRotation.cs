@@ -65,7 +65,9 @@ internal static class HeartbeatKeyRotation
             after.Former = null;
             return after;
         }
-        (after.Former, after.Current, after.Next) = (record.Current, next, null);
+        after.Former = record.Current;
+        after.Current = next;
+        after.Next = null;
         after.Created = now.ToTimestamp();
         return after;
     }

@@ -26,7 +26,8 @@ internal static class HeartbeatTopology
             return null;
         }
 
-        var (leader, isVoter) = (snapshot.Leader?.Node, votes(node));
+        var leader = snapshot.Leader?.Node;
+        var isVoter = votes(node);
         return snapshot.OfKind(Object.SpecOneofCase.Node).Select(other => other.Name())
             .Where(other => other != node && (node == leader || other == leader || isVoter && votes(other)))
             .Concat(ObserversOf(snapshot, node)).ToHashSet();

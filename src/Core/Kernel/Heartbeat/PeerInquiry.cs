@@ -11,7 +11,7 @@ internal sealed class PeerInquiry(INodeClients nodes, NodeIdentity self, TimePro
     /// <summary>Cores that are asked at the same time.</summary>
     private const int AtOnce = 8;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Asks a core whether it hears a peer, or only for an answer; null when it gives none.</summary>
     public async Task<CheckResponse?> AskAsync(string node, string peer, CancellationToken ct)
@@ -19,7 +19,7 @@ internal sealed class PeerInquiry(INodeClients nodes, NodeIdentity self, TimePro
         try
         {
             return await nodes.For(node).CheckAsync(
-                new CheckRequest { Peer = peer }, deadline: time.DeadlineAfter(Patience), cancellationToken: ct);
+                new CheckRequest { Peer = peer }, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
         }
         catch (Exception e) when (e is RpcException or OperationCanceledException or KeyNotFoundException
             or ObjectDisposedException)

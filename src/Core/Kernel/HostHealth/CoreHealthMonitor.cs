@@ -1,7 +1,7 @@
 using Etcdserverpb;
-using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Throttling;
@@ -16,10 +16,7 @@ namespace Microkernel.Kernel.HostHealth;
 /// </summary>
 internal sealed class CoreHealthMonitor(
     IQuorum quorum, MemberDirectory members, INodeClients nodes, IKeyValueStore store, ClusterTracker tracker,
-    NodeIdentity self,
-    TimeProvider time,
-    ILogger<CoreHealthMonitor> logger)
-    : BackgroundService, IReportSource
+    NodeIdentity self, KernelContext context, TimeProvider time) : Controller, IReportSource
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -29,87 +26,62 @@ internal sealed class CoreHealthMonitor(
     /// <summary>A core that is replaced, or started again, is back in less: the status says nothing of it.</summary>
     private static readonly TimeSpan ReportedAfter = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan PatienceMin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(2);
 
-    private readonly Lock _lock = new();
     private readonly Dictionary<string, Watched> _watched = [];
+    private readonly PauseAwareStopwatch _stopwatch = new(time, Interval);
     private TimeSpan _awake;
-    private volatile Dictionary<string, FailingCore> _told = [];
+    private Dictionary<string, FailingCore> _reported = [];
 
     public event Action? Changed;
 
     /// <summary>The online nodes whose cores do not work, as this node's own checks or the leader's have it.</summary>
-    public IDictionary<string, FailingCore> Failing => quorum.IsLeader ? _told
+    public IDictionary<string, FailingCore> Failing => quorum.IsLeader ? _reported
         : tracker.Current.Reports.GetValueOrDefault(quorum.Leader)?.FailingCores ?? [];
 
-    public void AddTo(NodeReport report) => report.FailingCores.Add(_told);
+    public void AddTo(NodeReport report) => report.FailingCores.Add(_reported);
 
     /// <summary>What is known of the core that a node last reported; null before its first check has ended.</summary>
     public CoreCondition? Of(string node)
     {
-        lock (_lock)
-        {
-            return _watched.GetValueOrDefault(node) is not { IsChecked: true } watched
-                || watched.Incarnation != IncarnationOf(node) ? null
-                : watched.Failing is { } failing ? new CoreCondition(failing.Reason, _awake - watched.FailingSince)
-                : CoreCondition.Works;
-        }
+        return _watched.GetValueOrDefault(node) is not { IsChecked: true } watched
+            || watched.Incarnation != IncarnationOf(node) ? null
+            : watched.Failing is { } failing ? new CoreCondition(failing.Reason, _awake - watched.FailingSince)
+            : CoreCondition.Works;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        var stopwatch = new PauseAwareStopwatch(time, Interval);
-        var changed = new Signal();
-        quorum.Changed += changed.Set;
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            var leads = quorum.IsLeader;
-            foreach (var (node, watched) in Due(stopwatch.Look()))
-            {
-                _ = CheckAsync(node, watched, stoppingToken);
-            }
+    public override void Watch(Triggers on) => on.Leadership();
 
-            Tell();
-            await (leads
-                ? Task.Delay(Interval, time, stoppingToken)
-                : changed.WaitAsync(Timeout.InfiniteTimeSpan, time, stoppingToken)).Ended();
+    public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        _awake = _stopwatch.Look();
+        var names = members.All.Select(member => member.Name)
+            .Where(node => quorum.IsLeader && snapshot.Reports.GetValueOrDefault(node) is not { Left: true }).ToList();
+        foreach (var (node, watched) in _watched)
+        {
+            if (!names.Contains(node) || watched.Incarnation != IncarnationOf(node))
+            {
+                _watched.Remove(node);
+            }
         }
+
+        foreach (var node in names)
+        {
+            _watched.TryAdd(node, new Watched(IncarnationOf(node)) { AskedAt = _awake });
+            var watched = _watched[node];
+            if (watched.Check.IsCompleted && !(ClusterSize.IsLarge(snapshot) && CanWait(node, watched)))
+            {
+                watched.AskedAt = _awake;
+                watched.Check = CheckAsync(node, watched, ct);
+                context.Spawn(watched.Check);
+            }
+        }
+
+        Report();
+        return Task.FromResult<TimeSpan?>(quorum.IsLeader ? Interval : null);
     }
 
     private string IncarnationOf(string node) => tracker.Current.Reports.GetValueOrDefault(node)?.Incarnation ?? "";
-
-    private List<(string Node, Watched Watched)> Due(TimeSpan awake)
-    {
-        var (reports, isLarge) = (tracker.Current.Reports, ClusterSize.IsLarge(tracker.Current));
-        List<string> names = quorum.IsLeader
-            ? [.. members.All.Select(member => member.Name)
-                .Where(node => reports.GetValueOrDefault(node) is not { Left: true })]
-            : [];
-        lock (_lock)
-        {
-            _awake = awake;
-            foreach (var (node, watched) in _watched.ToList())
-            {
-                if (!names.Contains(node) || watched.Incarnation != IncarnationOf(node))
-                {
-                    _watched.Remove(node);
-                }
-            }
-
-            foreach (var node in names)
-            {
-                _watched.TryAdd(node, new Watched(IncarnationOf(node)) { AskedAt = awake });
-            }
-
-            List<(string, Watched Watched)> due =
-            [
-                .. _watched.Where(pair => !pair.Value.IsAsked && !(isLarge && CanWait(pair.Key, pair.Value)))
-                    .Select(pair => (pair.Key, pair.Value)),
-            ];
-            due.ForEach(one => (one.Watched.IsAsked, one.Watched.AskedAt) = (true, awake));
-            return due;
-        }
-    }
 
     /// <summary>One that was never asked waits too: a new leader has more urgent work than to connect to all.</summary>
     private bool CanWait(string node, Watched watched) =>
@@ -118,13 +90,14 @@ internal sealed class CoreHealthMonitor(
 
     private async Task CheckAsync(string node, Watched watched, CancellationToken ct)
     {
-        var (began, since) = (_awake, time.GetUtcNow().ToTimestamp());
+        var began = _awake;
+        var since = time.GetUtcNow().ToTimestamp();
         // No upper bound: a slow answer is an answer, and slow hosts are what the timeout is raised for.
-        var patience = TimeSpan.FromTicks(Math.Max(tracker.Current.Cluster.CoreTimeout.Ticks / 3, PatienceMin.Ticks));
+        var timeout = TimeSpan.FromTicks(Math.Max(tracker.Current.Cluster.CoreTimeout.Ticks / 3, TimeoutMin.Ticks));
         string? fault;
         try
         {
-            using var limit = new CancellationTokenSource(patience, time);
+            using var limit = new CancellationTokenSource(timeout, time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
             fault = node == self.Node ? await ReadAsync(either.Token) : await AskAsync(node, watched, either.Token);
         }
@@ -133,43 +106,36 @@ internal sealed class CoreHealthMonitor(
         {
             fault = node == self.Node ? "cannot read the store" : "does not answer";
         }
-        catch (Exception e)
-        {
-            // An error of this core says nothing of the other one, which is asked again.
-            DetachedTasks.LogFailed(logger, e, $"the check of {node}");
-            fault = watched.Failing?.Reason;
-        }
+
         // The leader's calls and the node's own take different connections.
-        if (fault is null && node != self.Node && quorum.SinceAnswer(node) > patience)
+        if (fault is null && node != self.Node && quorum.SinceAnswer(node) > timeout)
         {
             fault = "does not answer the leader's entries";
         }
 
-        lock (_lock)
+        if (watched.Failing is null)
         {
-            if (watched.Failing is null)
-            {
-                watched.FailingSince = began;
-            }
-
-            watched.Failing = fault is null
-                ? null
-                : new FailingCore { Since = watched.Failing?.Since ?? since, Reason = fault };
-            (watched.IsAsked, watched.IsChecked) = (false, true);
+            watched.FailingSince = began;
         }
+
+        watched.Failing = fault is null
+            ? null
+            : new FailingCore { Since = watched.Failing?.Since ?? since, Reason = fault };
+        watched.IsChecked = true;
     }
 
     /// <summary>A linearizable read ends when this node has applied all that is committed.</summary>
     private async Task<string?> ReadAsync(CancellationToken ct)
     {
         await store.RangeAsync(
-            new RangeRequest { Key = ByteString.CopyFromUtf8(StateKeys.Leader), CountOnly = true }, ct);
+            new RangeRequest { Key = Tables.Leader.Begin, CountOnly = true }, ct);
         return null;
     }
 
     private async Task<string?> AskAsync(string node, Watched watched, CancellationToken ct)
     {
-        var (wanted, before) = (tracker.LastChange, watched.Revision);
+        var wanted = tracker.LastChange;
+        var before = watched.Revision;
         try
         {
             var answer = await nodes.For(node).CheckAsync(new CheckRequest(), cancellationToken: ct);
@@ -185,24 +151,20 @@ internal sealed class CoreHealthMonitor(
         }
     }
 
-    private void Tell()
+    private void Report()
     {
         var online = tracker.Current.Members;
-        Dictionary<string, FailingCore> failing;
-        lock (_lock)
-        {
-            failing = _watched
-                .Where(pair => pair.Value.Failing is not null && _awake - pair.Value.FailingSince >= ReportedAfter &&
-                    online.GetValueOrDefault(pair.Key)?.State == MemberState.Online)
-                .ToDictionary(pair => pair.Key, pair => pair.Value.Failing!);
-        }
+        var failing = _watched
+            .Where(pair => pair.Value.Failing is not null && _awake - pair.Value.FailingSince >= ReportedAfter &&
+                online.GetValueOrDefault(pair.Key)?.State == MemberState.Online)
+            .ToDictionary(pair => pair.Key, pair => pair.Value.Failing!);
 
-        if (failing.Count == _told.Count && failing.All(pair => pair.Value.Equals(_told.GetValueOrDefault(pair.Key))))
+        if (failing.Count == _reported.Count && failing.All(pair => pair.Value.Equals(_reported.GetValueOrDefault(pair.Key))))
         {
             return;
         }
 
-        _told = failing;
+        _reported = failing;
         Changed?.Invoke();
     }
 
@@ -210,7 +172,7 @@ internal sealed class CoreHealthMonitor(
     {
         public string Incarnation => incarnation;
 
-        public bool IsAsked { get; set; }
+        public Task Check { get; set; } = Task.CompletedTask;
 
         public TimeSpan AskedAt { get; set; }
 

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Grpc.Health.V1;
 using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -9,39 +10,29 @@ namespace Microkernel.Kernel.HostHealth;
 
 /// <summary>Detects host problems before they cause harm: a full disk and, on the leader, clock skew.</summary>
 internal sealed partial class HostHealthMonitor(
-    CoreOptions options, IQuorum quorum, INodeClients nodes, ClusterTracker tracker, NodeIdentity self,
-    TimeProvider time,
-    ILogger<HostHealthMonitor> logger)
-    : ReportingService(time, logger), IReportSource
+    CoreOptions options, IQuorum quorum, INodeClients nodes, NodeIdentity self, KernelContext context,
+    TimeProvider time, ILogger<HostHealthMonitor> logger) : Controller, IReportSource
 {
     /// <summary>With less a log that is compacted no longer fits beside the old one.</summary>
     private const long FreeBytesMin = 256L << 20;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1), CallTimeout = TimeSpan.FromSeconds(2);
 
-    private volatile Findings _found = new(false, []);
+    private NodeReport _found = new();
 
-    /// <inheritdoc/>
     public event Action? Changed;
 
-    /// <inheritdoc/>
-    public void AddTo(NodeReport report)
-    {
-        var found = _found;
-        report.DiskFull = found.DiskFull;
-        report.ClockOffsets.Add(found.ClockOffsets);
-    }
+    public void AddTo(NodeReport report) => report.MergeFrom(_found);
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var found = new Findings(
-            IsDiskFull(), quorum is { IsLeader: true, HasQuorum: true } ? await CompareClocksAsync(ct) : []);
-        if (found.DiskFull != _found.DiskFull || !found.HasClocksOf(_found))
+        _found = new NodeReport
         {
-            _found = found;
-            Changed?.Invoke();
-        }
-        await Task.Delay(Interval, Time, ct);
+            DiskFull = await context.OffloadAsync(IsDiskFull),
+            ClockOffsets = { quorum.IsLeader && quorum.HasQuorum ? await CompareClocksAsync(snapshot, ct) : [] },
+        };
+        Changed?.Invoke();
+        return Interval;
     }
 
     private bool IsDiskFull()
@@ -53,14 +44,14 @@ internal sealed partial class HostHealthMonitor(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            LogUnseen(Logger, options.DataDirectory, e.Message);
+            LogUnseen(logger, options.DataDirectory, e.Message);
             return false;
         }
     }
 
-    private async Task<Dictionary<string, long>> CompareClocksAsync(CancellationToken ct)
+    private async Task<Dictionary<string, long>> CompareClocksAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var online = tracker.Current.Members.Where(m => m.Value.State == MemberState.Online && m.Key != self.Node);
+        var online = snapshot.Members.Where(m => m.Value.State == MemberState.Online && m.Key != self.Node);
         var offsets = await Task.WhenAll(online.Select(async member =>
             (Node: member.Key, Offset: await OffsetAsync(member.Key, ct))));
         return offsets.Where(found => found.Offset != 0).ToDictionary(found => found.Node, found => found.Offset);
@@ -72,9 +63,9 @@ internal sealed partial class HostHealthMonitor(
         try
         {
             using var call = new Health.HealthClient(nodes.To(node)).CheckAsync(
-                new HealthCheckRequest(), deadline: Time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+                new HealthCheckRequest(), deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
             var date = (await call.ResponseHeadersAsync).GetValue("date");
-            return ClockOffset.Of(date, Time.GetUtcNow());
+            return ClockOffset.Of(date, time.GetUtcNow());
         }
         catch (Exception e) when (e is RpcException or KeyNotFoundException or OperationCanceledException)
         {
@@ -85,10 +76,4 @@ internal sealed partial class HostHealthMonitor(
     [LoggerMessage(1800, LogLevel.Warning, "The free space of {Directory} cannot be read: {Reason}",
         EventName = "DiskUnseen")]
     private static partial void LogUnseen(ILogger logger, string directory, string reason);
-
-    private sealed record Findings(bool DiskFull, Dictionary<string, long> ClockOffsets)
-    {
-        public bool HasClocksOf(Findings other) => ClockOffsets.Count == other.ClockOffsets.Count &&
-            ClockOffsets.All(pair => other.ClockOffsets.TryGetValue(pair.Key, out var offset) && offset == pair.Value);
-    }
 }

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -12,28 +13,14 @@ namespace Microkernel.Kernel.Membership;
 /// Makes this node leave gracefully when its Node object asks for it: once it runs nothing, and another node leads or
 /// none is left, it records that it has left, and is not fenced.
 /// </summary>
-internal sealed partial class GracefulLeave : BackgroundService, IReportSource
+internal sealed partial class GracefulLeave(
+    IQuorum quorum, LocalResources local, NodeIdentity self, TimeProvider time, ILogger<GracefulLeave> logger)
+    : Controller, IReportSource
 {
     /// <summary>What was dispatched before the leader knew of the request has begun by then, and shows.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
 
-    private readonly IQuorum _quorum;
-    private readonly ClusterTracker _tracker;
-    private readonly LocalResources _local;
-    private readonly NodeIdentity _self;
-    private readonly TimeProvider _time;
-    private readonly ILogger<GracefulLeave> _logger;
-    private readonly Signal _signal = new();
-
-    public GracefulLeave(
-        IQuorum quorum, ClusterTracker tracker, LocalResources local, NodeIdentity self, TimeProvider time,
-        ILogger<GracefulLeave> logger)
-    {
-        (_quorum, _tracker, _local, _self, _time, _logger) = (quorum, tracker, local, self, time, logger);
-        _quorum.Changed += _signal.Set;
-        _tracker.FollowWhile(now => IsWantedOf(now, self.Node), _signal.Set);
-        _local.Changed += _signal.Set;
-    }
+    private long? _emptySince;
 
     /// <summary><see cref="HasLeft"/> changed.</summary>
     public event Action? Changed;
@@ -43,36 +30,40 @@ internal sealed partial class GracefulLeave : BackgroundService, IReportSource
 
     public void AddTo(NodeReport report) => report.Left = HasLeft;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override TimeSpan RetryInterval => Quiet;
+
+    public override void Watch(Triggers on)
     {
-        long? quietSince = null;
-        try
+        on.Quorum().While(now => IsWantedOf(now, self.Node));
+        local.Changed += Wake;
+    }
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        if (!IsWantedOf(snapshot, self.Node) || local.MaybeActive().Count > 0 || GroupsOf(snapshot, self.Node).Any()
+            || (!HasLeft && !IsProbed(snapshot)))
         {
-            while (true)
-            {
-                var wait = Timeout.InfiniteTimeSpan;
-                if (!IsWanted() || _local.MaybeActive().Count > 0 || GroupsOf(_tracker.Current, _self.Node).Any()
-                    || (!HasLeft && !IsProbed(_tracker.Current)))
-                {
-                    quietSince = null;
-                    Become(left: false);
-                }
-                else if (!HasLeft || _quorum.IsLeader)
-                {
-                    quietSince ??= _time.GetTimestamp();
-                    wait = Quiet - _time.GetElapsedTime(quietSince.Value);
-                    if (wait <= TimeSpan.Zero)
-                    {
-                        wait = await TryLeaveAsync(stoppingToken) ? Timeout.InfiniteTimeSpan : Quiet;
-                    }
-                }
-                await _signal.WaitAsync(wait, _time, stoppingToken);
-            }
+            _emptySince = null;
+            Become(left: false);
+            return null;
         }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+
+        _emptySince ??= time.GetTimestamp();
+        var wait = Quiet - time.GetElapsedTime(_emptySince.Value);
+        if (wait > TimeSpan.Zero)
         {
-            // The core stops; what was said of this node stays true.
+            return wait;
         }
+
+        // A leader must hear the others: it is a member until another one leads.
+        var successor = LeadershipTransfer.Candidates(snapshot, self.Node, quorum).FirstOrDefault();
+        Become(left: !quorum.IsLeader || successor is null);
+        if (!HasLeft && successor is { Node.Leave: false })
+        {
+            await quorum.HandOverAsync(successor.Name(), ct);
+        }
+
+        return HasLeft ? null : Quiet;
     }
 
     /// <summary>Whether a node is to leave.</summary>
@@ -86,36 +77,10 @@ internal sealed partial class GracefulLeave : BackgroundService, IReportSource
         .Where(group => group.Value.Members.Any(member => member.Node == node))
         .Select(group => group.Key).Order(StringComparer.Ordinal);
 
-    private bool IsWanted() => IsWantedOf(_tracker.Current, _self.Node);
-
     /// <summary>A node does not count as empty while the state of a resource on it is unknown.</summary>
-    private bool IsProbed(ClusterSnapshot snapshot) => snapshot.Members.GetValueOrDefault(_self.Node) is { } member
+    private bool IsProbed(ClusterSnapshot snapshot) => snapshot.Members.GetValueOrDefault(self.Node) is { } member
         && (member.State == MemberState.Offline
-            || (member.Incarnation == _self.Incarnation && !Claims.UnknownOn(snapshot, _self.Node).Any()));
-
-    private async Task<bool> TryLeaveAsync(CancellationToken ct)
-    {
-        var successor = LeadershipTransfer.Candidates(_tracker.Current, _self.Node, _quorum).FirstOrDefault();
-        if (!_quorum.IsLeader || successor is null)
-        {
-            Become(left: true);
-            return true;
-        }
-        // A leader must hear the others: it is a member until another one leads.
-        Become(left: false);
-        try
-        {
-            if (!successor.Node.Leave)
-            {
-                await _quorum.HandOverAsync(successor.Name(), ct);
-            }
-        }
-        catch (RpcException e)
-        {
-            LogStays(_logger, e.Status.Detail);
-        }
-        return false;
-    }
+            || (member.Incarnation == self.Incarnation && !Claims.UnknownOn(snapshot, self.Node).Any()));
 
     private void Become(bool left)
     {
@@ -125,7 +90,10 @@ internal sealed partial class GracefulLeave : BackgroundService, IReportSource
         }
 
         HasLeft = left;
-        LogChanged(_logger, left ? "has left: it runs nothing" : "joins");
+        LogChanged(logger, left ? "has left: it runs nothing" : "joins");
         Changed?.Invoke();
     }
+
+    [LoggerMessage(1630, LogLevel.Information, "This node {What}", EventName = "DepartureChanged")]
+    private static partial void LogChanged(ILogger logger, string what);
 }

@@ -17,7 +17,7 @@ internal static class LeaderFitness
     /// <param name="self">The leader.</param>
     /// <param name="candidates">Who can lead, the best first.</param>
     /// <param name="core">What the leader's checks say of a node's core.</param>
-    public static (string Heir, string Reason)? Successor(
+    public static (string Node, string Reason)? Successor(
         ClusterSnapshot snapshot, string self, IEnumerable<Object> candidates, Func<string, CoreCondition?> core)
     {
         var staying = candidates.Where(successor => !successor.Node.Leave

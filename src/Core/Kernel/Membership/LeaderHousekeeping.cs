@@ -2,8 +2,8 @@ using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Membership;
@@ -12,95 +12,50 @@ namespace Microkernel.Kernel.Membership;
 /// While this node leads: advances the rotation of the heartbeat key, records how the cluster formed, clears the
 /// attributes that drivers reported of nodes that are off, and trims events.
 /// </summary>
-internal sealed partial class LeaderHousekeeping : RetryingService
+internal sealed partial class LeaderHousekeeping(
+    LeaderWriter writer, SecretVault vault, EventRecorder events, EventTrimmer trimmer, TimeProvider time,
+    ILogger<LeaderHousekeeping> logger) : Controller(minInterval: TimeSpan.FromMilliseconds(100))
 {
     /// <summary>A key grows old without anything else happening.</summary>
     private static readonly TimeSpan TurnInterval = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
+    public override void Watch(Triggers on) => on.Store();
 
-    private readonly IQuorum _quorum;
-    private readonly ClusterTracker _tracker;
-    private readonly SecretVault _vault;
-    private readonly StateWriter _writer;
-    private readonly NodeIdentity _self;
-    private readonly EventRecorder _events;
-    private readonly EventTrimmer _trimmer;
-    private readonly TimeProvider _time;
-    private readonly ILogger<LeaderHousekeeping> _logger;
-    private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(100));
-
-    public LeaderHousekeeping(
-        IQuorum quorum, ClusterTracker tracker, SecretVault vault, StateWriter writer, NodeIdentity self,
-        EventRecorder events, EventTrimmer trimmer, TimeProvider time, ILogger<LeaderHousekeeping> logger)
-        : base(time, RetryInterval)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        (_quorum, _tracker, _writer, _self, _time, _logger) = (quorum, tracker, writer, self, time, logger);
-        (_vault, _events, _trimmer) = (vault, events, trimmer);
-        _quorum.Changed += _signal.Set;
-        _tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
+        await UpdateRecordsAsync(snapshot, ct);
+        await trimmer.TrimIfDueAsync(ct);
+        return TurnInterval;
     }
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    private async Task UpdateRecordsAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        await KeepAsync(ct);
-        if (_quorum.IsLeader)
-        {
-            await _trimmer.TrimIfDueAsync(ct);
-        }
-
-        await _signal.WaitAsync(TurnInterval, _time, ct);
-    }
-
-    protected override void Report(Exception failure) => LogUnwritten(_logger, failure.Message);
-
-    private async Task KeepAsync(CancellationToken ct)
-    {
-        var snapshot = _tracker.Current;
-        if (!_quorum.IsLeader || snapshot.Leader is not { } office || office.Node != _self.Node ||
-            office.Term != _quorum.Term)
-        {
-            return;
-        }
-
-        var changes = new List<Etcdserverpb.RequestOp>();
-        var key = HeartbeatKeyRotation.Next(snapshot, _time.GetUtcNow(), _vault.CreateHeartbeatKey);
+        var changes = new Transaction();
+        var key = HeartbeatKeyRotation.Next(snapshot, time.GetUtcNow(), vault.CreateHeartbeatKey);
         if (key is not null)
         {
-            changes.Add(StateWriter.Put(StateKeys.HeartbeatKey, key));
+            changes.Add(Tables.HeartbeatKey.Put(key));
         }
 
         if (ClusterFormation.Next(snapshot) is { } formation)
         {
-            changes.Add(StateWriter.Put(StateKeys.Formation, formation));
+            changes.Add(Tables.Formation.Put(formation));
         }
 
-        changes.AddRange(snapshot.Attributes
+        changes.Add(snapshot.Attributes
             .Where(attribute => !NodeAttributes.IsCurrent(snapshot, attribute.Key.Node, attribute.Value))
-            .Select(attribute => StateWriter.Delete(StateKeys.Attribute(attribute.Key.Node, attribute.Key.Name))));
-        changes.AddRange(EarlierFiles.Forget(snapshot));
-        changes.AddRange(EarlierDefinitions.Forget(snapshot));
-        if (changes.Count == 0)
+            .Select(attribute => Tables.Attributes.Delete(attribute.Key)));
+        changes.Add(EarlierFiles.Forget(snapshot));
+        changes.Add(EarlierDefinitions.Forget(snapshot));
+        if (changes.Writes.Count == 0 || await writer.CommitAndWaitAsync(changes, ct) is null || key is null)
         {
             return;
         }
 
-        var leader = new LeaderToken(office.Term, snapshot.LeaderRevision);
-        if (await _writer.TryAsync([leader.Comparison], changes, ct) is not { } revision)
-        {
-            return;
-        }
-
-        await _tracker.WaitForAsync(revision, ct);
-        if (key is null)
-        {
-            return;
-        }
-
-        LogKey(_logger, StepOf(key), key.Current.Id);
+        LogKey(logger, StepOf(key), key.Current.Id);
         if (snapshot.HeartbeatKey?.Former is not null && key.Former is null)
         {
-            _events.Record(MembershipEvents.HeartbeatKeyReplaced(key.Current.Id));
+            events.Record(MembershipEvents.HeartbeatKeyReplaced(key.Current.Id));
         }
     }
 
@@ -108,4 +63,8 @@ internal sealed partial class LeaderHousekeeping : RetryingService
         key.Next is { } next ? $"each node learns to open with key {next.Id}"
         : key.Former is { } former ? $"key {former.Id} is accepted as long as a node encrypts with it"
         : "no other key is opened";
+
+    [LoggerMessage(1621, LogLevel.Information, "Heartbeats are encrypted with key {Key}; {Step}",
+        EventName = "HeartbeatKeyStep")]
+    private static partial void LogKey(ILogger logger, string step, uint key);
 }

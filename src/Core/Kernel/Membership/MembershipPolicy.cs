@@ -15,7 +15,7 @@ namespace Microkernel.Kernel.Membership;
 /// <param name="Listening">How long this node's heartbeat driver has listened; null when it does not.</param>
 /// <param name="Leading">How long this node has led.</param>
 /// <param name="Peer">What the rings say of a node; null when nothing.</param>
-/// <param name="Straggles">Whether what they last heard of a node may be from before it was proven off.</param>
+/// <param name="HasStaleHeartbeat">Whether what they last heard of a node may be from before it was proven off.</param>
 /// <param name="CoreDetached">How long a node's heartbeats have come without its core; null when its core is
 /// there.</param>
 /// <param name="SinceAnswer">How long ago a node's core last answered this leader; null when it never has.</param>
@@ -23,7 +23,7 @@ namespace Microkernel.Kernel.Membership;
 /// <param name="Core">What this leader's checks say of a node's core; null when nothing.</param>
 internal sealed record MembershipInput(
     ClusterSnapshot Snapshot, string Self, DateTimeOffset Now, TimeSpan? Listening, TimeSpan Leading,
-    Func<string, PeerChange?> Peer, Func<string, bool> Straggles, Func<string, TimeSpan?> CoreDetached,
+    Func<string, PeerChange?> Peer, Func<string, bool> HasStaleHeartbeat, Func<string, TimeSpan?> CoreDetached,
     Func<string, TimeSpan?> SinceAnswer,
     Func<string, bool> Fencing, Func<string, CoreCondition?> Core)
 {
@@ -144,7 +144,7 @@ internal static class MembershipPolicy
         }
 
         var peer = input.Peer(name);
-        return peer is { State: PeerState.Heard } && !(before.Proof is not null && input.Straggles(name))
+        return peer is { State: PeerState.Heard } && !(before.Proof is not null && input.HasStaleHeartbeat(name))
             ? mayJoin ? JudgeHeard(input, name, before, report, peer!, witness) : null
             : JudgeSilent(input, name, before, peer, listening, witness);
     }

@@ -26,12 +26,13 @@ internal static class NewNode
     /// <summary>
     /// What is written as it joins; nothing where an earlier machine of its name may still run something.
     /// </summary>
-    public static IEnumerable<RequestOp> Joins(ClusterSnapshot snapshot, string node, TimeProvider time) =>
-        snapshot.Members.GetValueOrDefault(node) is var before
-            && before is { State: not MemberState.Offline, Incarnation.Length: > 0 }
+    public static IEnumerable<RequestOp> Joins(ClusterSnapshot snapshot, string node, TimeProvider time)
+    {
+        var before = snapshot.Members.GetValueOrDefault(node);
+        return before is { State: not MemberState.Offline, Incarnation.Length: > 0 }
             ? []
-            : [StateWriter.Put(
-                StateKeys.Member(node), Record("it has joined, and its core has yet to start", time, before))];
+            : [Tables.Members.Put(node, Record("it has joined, and its core has yet to start", time, before))];
+    }
 
     public static bool Is(ClusterSnapshot snapshot, string node) =>
         snapshot.Members.GetValueOrDefault(node)

@@ -9,7 +9,6 @@ namespace Microkernel.Kernel.Membership;
 /// <summary>A request to leave or rejoin that this node received while the store was unavailable.</summary>
 internal sealed class PendingLeave(ClusterTracker tracker, NodeIdentity self)
 {
-    private readonly Lock _lock = new();
     private bool? _leaves;
 
     /// <summary><see cref="Leaves"/> was set.</summary>
@@ -18,21 +17,10 @@ internal sealed class PendingLeave(ClusterTracker tracker, NodeIdentity self)
     /// <summary>Whether this node is to leave; null when the store has the last word.</summary>
     public bool? Leaves
     {
-        get
-        {
-            lock (_lock)
-            {
-                return _leaves;
-            }
-        }
-
+        get => _leaves;
         set
         {
-            lock (_lock)
-            {
-                _leaves = value;
-            }
-
+            _leaves = value;
             Changed?.Invoke();
         }
     }
@@ -62,15 +50,12 @@ internal sealed class PendingLeave(ClusterTracker tracker, NodeIdentity self)
         }
     }
 
-    /// <summary>The store has taken a wish; one that was made since stays.</summary>
+    /// <summary>The store has taken a request; one that was made since stays.</summary>
     public void Recorded(bool leaves)
     {
-        lock (_lock)
+        if (_leaves == leaves)
         {
-            if (_leaves == leaves)
-            {
-                _leaves = null;
-            }
+            _leaves = null;
         }
     }
 

@@ -41,12 +41,10 @@ internal static class QuorumLossPolicy
             return snapshot.Cluster.QuorumLossTimeout ?? TimeSpan.MaxValue;
         }
 
-        var patience = snapshot.Cluster.QuorumLossTimeout
+        var timeout = snapshot.Cluster.QuorumLossTimeout
             ?? (UnfencingPolicy.StepsOf(snapshot, node).Any() ? CutOffPatience : Defaults.QuorumLossTimeout);
         // An armed watchdog resets the host unless all has stopped by the time that the last grant ends.
-        return snapshot.Reports.GetValueOrDefault(node)?.Watchdog is { } watchdog &&
-            watchdog.Grant.ToTimeSpan() / 2 is var half && half < patience
-            ? half
-            : patience;
+        var half = snapshot.Reports.GetValueOrDefault(node)?.Watchdog?.Grant.ToTimeSpan() / 2;
+        return half < timeout ? half.Value : timeout;
     }
 }

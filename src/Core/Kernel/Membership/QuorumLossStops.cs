@@ -26,10 +26,12 @@ internal static class QuorumLossStops
             .Select(pair => pair.Key).ToHashSet();
         var needed = StopSequence.Below(snapshot, active, stay);
         var actions = new List<ExecuteRequest>();
-        var (stopped, ended) = (new HashSet<string>(), new HashSet<string>());
+        var stopped = new HashSet<string>();
+        var ended = new HashSet<string>();
         foreach (var instance in StopSequence.Sort(snapshot, active).Reverse())
         {
-            var (resource, record) = (InstanceNames.ResourceOf(instance), records[instance]);
+            var resource = InstanceNames.ResourceOf(instance);
+            var record = records[instance];
             if (stay.Contains(instance) || needed.Contains(resource))
             {
                 continue;

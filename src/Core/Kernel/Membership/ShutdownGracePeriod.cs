@@ -18,13 +18,13 @@ internal static class ShutdownGracePeriod
     /// <summary>Says why a node that seems lost is waited for; null when it is not.</summary>
     public static string? WaitFor(MembershipInput input, string node, MemberRecord record)
     {
-        var patience = input.Snapshot.Cluster.PostJoinDelay > BootTime
+        var timeout = input.Snapshot.Cluster.PostJoinDelay > BootTime
             ? input.Snapshot.Cluster.PostJoinDelay
             : BootTime;
         return record is { MayBeShutDown: true, State: MemberState.Online or MemberState.Unspecified } &&
             !input.Snapshot.FenceRequests.ContainsKey(node) && !(input.SinceAnswer(node) < input.Leading)
-            && input.Leading < patience && WaitingHosts.ObstacleOf(input.Snapshot, node) is null
-            ? $"it may have been shut down after the others, and has {DurationText.Format(patience)} to boot"
+            && input.Leading < timeout && WaitingHosts.ObstacleOf(input.Snapshot, node) is null
+            ? $"it may have been shut down after the others, and has {DurationText.Format(timeout)} to boot"
             : null;
     }
 

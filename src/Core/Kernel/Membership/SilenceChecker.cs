@@ -14,12 +14,11 @@ namespace Microkernel.Kernel.Membership;
 /// </summary>
 internal sealed class SilenceChecker(
     PeerInquiry inquiry, PeerTable peers, IQuorum quorum, ClusterTracker tracker, NodeIdentity self, TimeProvider time,
-    ILogger<SilenceChecker> logger)
+    KernelContext context)
 {
     /// <summary>Between rounds about a node that has given no sign of life.</summary>
     private static readonly TimeSpan SlowInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Lock _lock = new();
     private readonly Dictionary<string, SilenceCheck> _checks = [];
 
     /// <summary>A finding changed.</summary>
@@ -34,29 +33,24 @@ internal sealed class SilenceChecker(
             ? snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name())
                 .Where(node => IsInDoubt(snapshot, node)).ToList()
             : [];
-        lock (_lock)
+        foreach (var node in _checks.Keys.Except(doubted).ToList())
         {
-            foreach (var node in _checks.Keys.Except(doubted).ToList())
-            {
-                _checks.Remove(node);
-            }
+            _checks.Remove(node);
+        }
 
-            foreach (var node in doubted.Except(_checks.Keys).ToList())
-            {
-                CheckAsync(node, _checks[node] = new SilenceCheck(), ct).Detach(logger);
-            }
+        foreach (var node in doubted.Except(_checks.Keys).ToList())
+        {
+            _checks[node] = new SilenceCheck();
+            context.Spawn(CheckAsync(node, _checks[node], ct));
         }
     }
 
     /// <summary>What is known of a node; null where nobody is asked about it.</summary>
     public SilenceFinding? Of(ClusterSnapshot snapshot, string node)
     {
-        lock (_lock)
-        {
-            // It may have fallen silent just after the last look.
-            return _checks.GetValueOrDefault(node)?.Finding
-                ?? (ClusterSize.IsLarge(snapshot) && !quorum.Votes(node) ? SilenceFinding.MayLive : null);
-        }
+        // It may have fallen silent just after the last look.
+        return _checks.GetValueOrDefault(node)?.Finding
+            ?? (ClusterSize.IsLarge(snapshot) && !quorum.Votes(node) ? SilenceFinding.MayLive : null);
     }
 
     private bool IsInDoubt(ClusterSnapshot snapshot, string node) =>
@@ -89,47 +83,31 @@ internal sealed class SilenceChecker(
 
             var isOpen = Of(tracker.Current, node) == SilenceFinding.MayLive;
             await Task.Delay(isOpen ? timeout / SilenceCheck.Rounds : SlowInterval, time, ct).Ended();
-            Note(check, check.EndRound);
+            Record(check, check.EndRound);
         }
     }
 
-    private bool Continues(string node, SilenceCheck check, CancellationToken ct)
-    {
-        lock (_lock)
-        {
-            if (ct.IsCancellationRequested && _checks.GetValueOrDefault(node) == check)
-            {
-                _checks.Remove(node);
-            }
-
-            return _checks.GetValueOrDefault(node) == check;
-        }
-    }
+    private bool Continues(string node, SilenceCheck check, CancellationToken ct) =>
+        !ct.IsCancellationRequested && _checks.GetValueOrDefault(node) == check;
 
     private async Task AskAsync(string other, string node, SilenceCheck check, CancellationToken ct)
     {
         var answer = await inquiry.AskAsync(other, node, ct);
         if (answer is not null && other == node)
         {
-            Note(check, check.CoreAnswered);
+            Record(check, check.CoreAnswered);
         }
         else if (answer is { HasHearsPeer: true })
         {
-            Note(check, () => check.ObserverAnswered(other, answer.HearsPeer));
+            Record(check, () => check.ObserverAnswered(other, answer.HearsPeer));
         }
     }
 
-    private void Note(SilenceCheck check, Action news)
+    private void Record(SilenceCheck check, Action update)
     {
-        bool hasChanged;
-        lock (_lock)
-        {
-            var before = check.Finding;
-            news();
-            hasChanged = check.Finding != before;
-        }
-
-        if (hasChanged)
+        var before = check.Finding;
+        update();
+        if (check.Finding != before)
         {
             Changed?.Invoke();
         }

@@ -10,7 +10,7 @@ namespace Microkernel.Kernel.Membership;
 /// </summary>
 internal sealed class StaleHeartbeatFilter(PeerTable peers, TimeProvider time)
 {
-    private static readonly TimeSpan StraggleMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan InFlightMax = TimeSpan.FromSeconds(1);
     private readonly Dictionary<string, (FenceProof Proof, long Seen)> _proofs = [];
 
     /// <summary>Takes in the proofs that are new.</summary>
@@ -32,5 +32,5 @@ internal sealed class StaleHeartbeatFilter(PeerTable peers, TimeProvider time)
     /// <summary>Whether what was last heard of a node may be from before it was proven off.</summary>
     public bool Include(string node) =>
         _proofs.TryGetValue(node, out var proof) &&
-        (peers.Find(node)?.HeardAt is not { } heard || time.GetElapsedTime(proof.Seen, heard) <= StraggleMax);
+        (peers.Find(node)?.HeardAt is not { } heard || time.GetElapsedTime(proof.Seen, heard) <= InFlightMax);
 }

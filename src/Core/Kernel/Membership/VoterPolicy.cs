@@ -56,16 +56,19 @@ internal static class VoterPolicy
     /// <summary>Each replacement makes the rank better, so they come to an end.</summary>
     private static VoterChange? Replace(List<VoterCandidate> voters, List<VoterCandidate> spares, VoterRanking ranking)
     {
-        var (best, change) = (ranking.Of(voters), (VoterChange?)null);
+        var best = ranking.Of(voters);
+        VoterChange? change = null;
         foreach (var voter in voters.Where(voter => !voter.Leads))
         {
             var others = voters.FindAll(other => other.Name != voter.Name);
             // Of equals the newest: it stays the longest in its range of numbers while the cluster grows.
             foreach (var spare in spares.Where(spare => spare.Stays).Reverse())
             {
-                if (ranking.Of([.. others, spare]) is var rank && ranking.Compare(rank, best) < 0)
+                var rank = ranking.Of([.. others, spare]);
+                if (ranking.Compare(rank, best) < 0)
                 {
-                    (best, change) = (rank, new VoterChange(spare.Name, [voter.Name], ReasonOf(voter, spare)));
+                    best = rank;
+                    change = new VoterChange(spare.Name, [voter.Name], ReasonOf(voter, spare));
                 }
             }
         }

@@ -17,7 +17,8 @@ internal sealed class VoterRanking : IComparer<int[]>
     /// <param name="wanted">How many are to vote.</param>
     public VoterRanking(IReadOnlyList<VoterCandidate> nodes, int wanted)
     {
-        (_wanted, _witnessesMax) = (wanted, wanted / 2);
+        _wanted = wanted;
+        _witnessesMax = wanted / 2;
         var depth = nodes.Select(node => node.Domain.Split('/').Length).DefaultIfEmpty().Max();
         _levels =
         [

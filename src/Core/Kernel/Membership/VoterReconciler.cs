@@ -1,6 +1,7 @@
 using Microkernel.Consensus;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
@@ -9,49 +10,35 @@ namespace Microkernel.Kernel.Membership;
 
 /// <summary>On the leader, gives and takes votes as <see cref="VoterPolicy"/> says.</summary>
 internal sealed partial class VoterReconciler(
-    IRaftMember raft, IQuorum quorum, FencingCoordinator fencing, ClusterTracker tracker, EventRecorder events,
-    TimeProvider time, ILogger<VoterReconciler> logger)
-    : BackgroundService
+    IRaftMember raft, IQuorum quorum, FencingCoordinator fencing, EventRecorder events, ILogger<VoterReconciler> logger)
+    : Controller(minInterval: TimeSpan.FromMilliseconds(200))
 {
     /// <summary>No event says that a fencing has ended or that a voter answers again.</summary>
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Signal _signal = new(rest: TimeSpan.FromMilliseconds(200));
     private (List<VoterCandidate> Nodes, int Wanted)? _settled;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        raft.StatusChanged += _ => _signal.Set();
-        tracker.FollowWhile(_ => quorum.IsLeader, _signal.Set);
-        try
-        {
-            while (true)
-            {
-                var isSettled = raft.Status is not { IsQuorateLeader: true, OutgoingVoters.Count: 0 } status
-                    || await LookAsync(status, stoppingToken);
-                await _signal.WaitAsync(isSettled ? Timeout.InfiniteTimeSpan : LookInterval, time, stoppingToken);
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops.
-        }
-    }
+    public override void Watch(Triggers on) => on.Quorum().While(_ => quorum.IsLeader);
 
-    /// <summary>Makes the next change; answers whether only an event can call for another.</summary>
-    private async Task<bool> LookAsync(RaftStatus status, CancellationToken ct)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var snapshot = tracker.Current;
+        if (raft.Status is not { IsQuorateLeader: true, OutgoingVoters.Count: 0 } status)
+        {
+            return null;
+        }
+
         // etcd's clients can add members that have no name.
         var members = status.Members.Where(member => member is { Name.Length: > 0, NeverVotes: false })
             .OrderBy(member => snapshot.Find(Object.SpecOneofCase.Node, member.Name)?.Node.Id ?? member.Id).ToList();
         var nodes = members.ConvertAll(member => Describe(member, status, snapshot));
         var wanted = ClusterSize.VotersOf(snapshot, nodes.Count);
-        if (_settled is var (before, wantedBefore) && wanted == wantedBefore && nodes.SequenceEqual(before)
+        if (_settled is { } before && wanted == before.Wanted && nodes.SequenceEqual(before.Nodes)
             || VoterPolicy.Next(nodes, wanted) is not { } change)
         {
             _settled = (nodes, wanted);
-            return nodes.Count(node => node.Votes) == wanted && !nodes.Exists(node => fencing.IsUnderWay(node.Name));
+            return nodes.Count(node => node.Votes) == wanted && !nodes.Exists(node => fencing.IsUnderWay(node.Name))
+                ? null
+                : PollInterval;
         }
 
         var transition = new MembershipChange();
@@ -63,19 +50,21 @@ internal sealed partial class VoterReconciler(
         try
         {
             await raft.ChangeMembershipAsync(transition, ct);
-            Tell(change, isChoice: wanted < nodes.Count);
+            Report(change, isChoice: wanted < nodes.Count);
         }
         catch (Exception e) when (e is ProposalException or InvalidMembershipChangeException)
         {
             LogUnchanged(logger, e.Message);
         }
 
-        return false;
+        return PollInterval;
     }
 
     private VoterCandidate Describe(RaftPeer member, RaftStatus status, ClusterSnapshot snapshot)
     {
-        var (name, votes, leads) = (member.Name, status.Voters.Contains(member.Id), member.Id == status.Id);
+        var name = member.Name;
+        var votes = status.Voters.Contains(member.Id);
+        var leads = member.Id == status.Id;
         var spec = snapshot.Find(Object.SpecOneofCase.Node, name)?.Node;
         var record = snapshot.Members.GetValueOrDefault(name);
         var saysItLeft = snapshot.Reports.GetValueOrDefault(name)?.Left ?? false;
@@ -95,7 +84,7 @@ internal sealed partial class VoterReconciler(
         };
     }
 
-    private void Tell(VoterChange change, bool isChoice)
+    private void Report(VoterChange change, bool isChoice)
     {
         if (isChoice)
         {
@@ -110,4 +99,14 @@ internal sealed partial class VoterReconciler(
             LogLeft(logger, change.Demoted[0]);
         }
     }
+
+    [LoggerMessage(
+        1620, LogLevel.Information, "{Node} has caught up and votes from now on", EventName = "VoterReturned")]
+    private static partial void LogReturned(ILogger logger, string node);
+
+    [LoggerMessage(1621, LogLevel.Information, "{Node} has left gracefully and votes no more", EventName = "VoterLeft")]
+    private static partial void LogLeft(ILogger logger, string node);
+
+    [LoggerMessage(1622, LogLevel.Warning, "Who votes could not be changed: {Reason}", EventName = "VotersUnchanged")]
+    private static partial void LogUnchanged(ILogger logger, string reason);
 }

@@ -27,7 +27,11 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
     private readonly SafeFileHandle _device;
     private readonly string _path;
 
-    private LinuxWatchdog(SafeFileHandle device, string path) => (_device, _path) = (device, path);
+    private LinuxWatchdog(SafeFileHandle device, string path)
+    {
+        _device = device;
+        _path = path;
+    }
 
     public string Identity { get; private set; } = "";
 

@@ -42,7 +42,7 @@ internal static class SelfFencePolicy
     /// allowed to join again.
     /// </summary>
     public static string? WhyNotWhenFenced(ClusterSnapshot snapshot, NodeIdentity self) =>
-        IsAwaited(snapshot, self.Node) && snapshot.Members[self.Node] is var member
+        IsAwaited(snapshot, self.Node) && snapshot.Members.TryGetValue(self.Node, out var member)
         && member.Incarnation == self.Incarnation
         && (member.Proof is not null || snapshot.InFlightFencings.ContainsKey(self.Node))
             ? $"the cluster has fenced this node ({member.Reason})"

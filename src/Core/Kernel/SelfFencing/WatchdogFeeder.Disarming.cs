@@ -11,7 +11,7 @@ internal sealed partial class WatchdogFeeder
     private bool _isWithdrawn;
 
     /// <summary>A node that runs nothing and whose core has ended is as good as reset.</summary>
-    private bool MayDisarm => _isWithdrawn || _local.MaybeActive().Count == 0;
+    private bool MayDisarm => _isWithdrawn || local.MaybeActive().Count == 0;
 
     /// <summary>
     /// An orderly stop leaves resources running, as for an upgrade. The watchdog is stopped only once nobody counts on
@@ -22,38 +22,38 @@ internal sealed partial class WatchdogFeeder
         await WithdrawAsync(ct);
         if (!MayDisarm)
         {
-            LogLeftArmed(_logger, device.Timeout.TotalSeconds, "the cluster still relies on it to fence this node");
+            LogLeftArmed(logger, device.Timeout.TotalSeconds, "the cluster still relies on it to fence this node");
             return;
         }
         try
         {
             if (!device.Disarm())
             {
-                LogLeftArmed(_logger, device.Timeout.TotalSeconds, "its driver cannot be stopped (nowayout)");
+                LogLeftArmed(logger, device.Timeout.TotalSeconds, "its driver cannot be stopped (nowayout)");
                 return;
             }
 
             _device = null;
-            _note.Take();
-            LogDisarmed(_logger);
+            note.Take();
+            LogDisarmed(logger);
         }
         catch (IOException e)
         {
-            LogLeftArmed(_logger, device.Timeout.TotalSeconds, e.Message);
+            LogLeftArmed(logger, device.Timeout.TotalSeconds, e.Message);
         }
     }
 
     /// <summary>Takes the watchdog out of this node's report, unless the leader has revoked the grant first.</summary>
     private async Task WithdrawAsync(CancellationToken ct)
     {
-        if (SelfFencePolicy.IsAwaited(_tracker.Current, _self.Node))
+        if (SelfFencePolicy.IsAwaited(tracker.Current, self.Node))
         {
             return;
         }
 
         _report = null;
         Changed?.Invoke();
-        using var timeout = new CancellationTokenSource(ReportTimeout, _time);
+        using var timeout = new CancellationTokenSource(ReportTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         try
         {
@@ -62,16 +62,13 @@ internal sealed partial class WatchdogFeeder
                 return;
             }
 
-            var snapshot = _tracker.Current;
-            while (snapshot.Reports.GetValueOrDefault(_self.Node)?.Watchdog is not null
-                || snapshot.Arbiter.Use != ArbiterUse.Unspecified)
-            {
-                await _tracker.WaitForAsync(snapshot.Revision + 1, limit.Token);
-                snapshot = _tracker.Current;
-            }
+            var snapshot = await tracker.WaitUntilAsync(
+                now => now.Reports.GetValueOrDefault(self.Node)?.Watchdog is null
+                    && now.Arbiter.Use == ArbiterUse.Unspecified,
+                limit.Token);
 
             // A revocation is either in this snapshot, or fails because the report has changed.
-            _isWithdrawn = !SelfFencePolicy.IsAwaited(snapshot, _self.Node);
+            _isWithdrawn = !SelfFencePolicy.IsAwaited(snapshot, self.Node);
         }
         catch (OperationCanceledException)
         {
@@ -82,15 +79,15 @@ internal sealed partial class WatchdogFeeder
     /// <summary>Retries until it is cancelled, so that an election at this moment does not reset the host.</summary>
     private async Task<bool> HandBackGrantAsync(CancellationToken ct)
     {
-        while (SelfFencePolicy.IsFenceDevice(_tracker.Current, _self.Node))
+        while (SelfFencePolicy.IsFenceDevice(tracker.Current, self.Node))
         {
             try
             {
-                return await _grants.HandBackAsync(ct);
+                return await grants.HandBackAsync(ct);
             }
             catch (RpcException)
             {
-                await Task.Delay(ReportTimeout / 20, _time, ct);
+                await Task.Delay(ReportTimeout / 20, time, ct);
             }
         }
 

@@ -14,19 +14,11 @@ namespace Microkernel.Kernel.SelfFencing;
 /// Feeds this node's watchdog while the node may keep running. It is armed with the first grant or lease, never before:
 /// after a core has died, the one that follows must not prolong the time that the cluster counts on.
 /// </summary>
-internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportSource, IDisposable
+internal sealed partial class WatchdogFeeder(
+    CoreOptions options, Func<IWatchdogDevice> open, GrantRenewer grants, ILeaseHolder lease, LocalResources local,
+    ClusterTracker tracker, IQuorum quorum, SelfFenceNote note, NodeIdentity self, EventRecorder events,
+    TimeProvider time, ILogger<WatchdogFeeder> logger) : IHostedLifecycleService, IReportSource, IDisposable
 {
-    private readonly Func<IWatchdogDevice> _open;
-    private readonly GrantRenewer _grants;
-    private readonly ILeaseHolder _lease;
-    private readonly LocalResources _local;
-    private readonly ClusterTracker _tracker;
-    private readonly IQuorum _quorum;
-    private readonly SelfFenceNote _note;
-    private readonly NodeIdentity _self;
-    private readonly EventRecorder _events;
-    private readonly TimeProvider _time;
-    private readonly ILogger<WatchdogFeeder> _logger;
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool _wasFed = true;
@@ -36,36 +28,25 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     private volatile IWatchdogDevice? _device;
     private volatile WatchdogReport? _report;
 
-    public WatchdogFeeder(
-        CoreOptions options, Func<IWatchdogDevice> open, GrantRenewer grants, ILeaseHolder lease, LocalResources local,
-        ClusterTracker tracker, IQuorum quorum, SelfFenceNote note, NodeIdentity self, EventRecorder events,
-        TimeProvider time,
-        ILogger<WatchdogFeeder> logger)
-    {
-        (_open, _grants, _local, _tracker, _quorum, _note) = (open, grants, local, tracker, quorum, note);
-        (_lease, _self, _events, _time, _logger) = (lease, self, events, time, logger);
-        Interval = options.WatchdogTimeout / 10;
-    }
-
     /// <summary>It was armed, or is about to be disarmed.</summary>
     public event Action? Changed;
 
     /// <summary>The armed watchdog; null when there is none.</summary>
     public WatchdogReport? Report => _report;
 
-    /// <summary>Time between two calls of <see cref="Tend"/>.</summary>
-    public TimeSpan Interval { get; }
+    /// <summary>Time between two calls of <see cref="Reconcile"/>.</summary>
+    public TimeSpan Interval => options.WatchdogTimeout / 10;
 
     public void AddTo(NodeReport report) => report.Watchdog = Report;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        if (_note.Take() is { } reason)
+        if (note.Take() is { } reason)
         {
-            _events.Record(SelfFenceEvents.ResetItself(_self.Node, reason));
+            events.Record(SelfFenceEvents.ResetItself(self.Node, reason));
         }
 
-        if (!_grants.IsNeeded)
+        if (!grants.IsNeeded)
         {
             return Task.CompletedTask;
         }
@@ -122,7 +103,7 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     /// Arms the watchdog once there is a grant, and feeds it while this node may keep running. The next call retries
     /// after a failure: a BMC can be busy, and another program can release the device.
     /// </summary>
-    public void Tend()
+    public void Reconcile()
     {
         try
         {
@@ -132,8 +113,8 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
         {
             if (!_isFailing)
             {
-                LogFailed(_logger, e.Message);
-                _events.Record(SelfFenceEvents.WatchdogFailed(_self.Node, e.Message));
+                LogFailed(logger, e.Message);
+                events.Record(SelfFenceEvents.WatchdogFailed(self.Node, e.Message));
             }
 
             _isFailing = true;
@@ -142,7 +123,7 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
 
     private void ArmAndFeed()
     {
-        if (_stop.IsCancellationRequested || new[] { _grants.SinceGrant, _lease.SinceLease }.Min() is not { } since)
+        if (_stop.IsCancellationRequested || new[] { grants.SinceGrant, lease.SinceLease }.Min() is not { } since)
         {
             return;
         }
@@ -162,12 +143,12 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
         }
         else if (_wasFed)
         {
-            TellWhyNot(whyNot, device.Timeout * WatchdogTiming.TimeoutsUntilReset);
+            ReportWithheld(whyNot, device.Timeout * WatchdogTiming.TimeoutsUntilReset);
         }
 
         if (whyNot is null && !_wasFed)
         {
-            Reprieve();
+            ResumeFeeding();
         }
 
         _wasFed = whyNot is null;
@@ -179,7 +160,7 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
         {
             do
             {
-                Tend();
+                Reconcile();
             }
             while (!_stop.Token.WaitHandle.WaitOne(Interval));
         }
@@ -191,7 +172,7 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
 
     private string? WhyNot(TimeSpan since)
     {
-        var state = _lease.Standing;
+        var state = lease.Standing;
         if (state is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease)
         {
             return SelfFencePolicy.WhyNotWithoutLease(since);
@@ -199,14 +180,14 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
 
         // Nobody waits for this watchdog, so a reset would only end what the other cannot take over.
         if (state == TwoNodeState.Unarbitrated && !Fences() &&
-            ArbiterPolicy.LevelOf(_tracker.Current, _self.Node, BuiltInDevices.Watchdog) is null)
+            ArbiterPolicy.LevelOf(tracker.Current, self.Node, BuiltInDevices.Watchdog) is null)
         {
             return null;
         }
 
-        string[] active = [.. _local.MaybeActive().Select(resource => resource.Resource)];
+        string[] active = [.. local.MaybeActive().Select(resource => resource.Resource)];
         return SelfFencePolicy.WhyNot(active, since, GrantRenewer.Lifetime, Fences())
-            ?? (since < GrantRenewer.Lifetime ? null : SelfFencePolicy.WhyNotWhenFenced(_tracker.Current, _self));
+            ?? (since < GrantRenewer.Lifetime ? null : SelfFencePolicy.WhyNotWhenFenced(tracker.Current, self));
     }
 
     /// <summary>
@@ -214,16 +195,16 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     /// </summary>
     private bool Fences()
     {
-        var snapshot = _tracker.Current;
-        return snapshot.Cluster.NoQuorumPolicy == NoQuorumPolicy.Fence && !_quorum.HasQuorum &&
-            snapshot.Find(Object.SpecOneofCase.Node, _self.Node) is not { Node.Leave: true };
+        var snapshot = tracker.Current;
+        return snapshot.Cluster.NoQuorumPolicy == NoQuorumPolicy.Fence && !quorum.HasQuorum &&
+            snapshot.Find(Object.SpecOneofCase.Node, self.Node) is not { Node.Leave: true };
     }
 
     private IWatchdogDevice Arm()
     {
-        var device = _open();
+        var device = open();
         _device = device;
-        LogArmed(_logger, device.Identity, device.Timeout.TotalSeconds);
+        LogArmed(logger, device.Identity, device.Timeout.TotalSeconds);
         _report = WatchdogTiming.Report(device.Identity, device.Timeout);
         Changed?.Invoke();
         return device;
@@ -232,17 +213,17 @@ internal sealed partial class WatchdogFeeder : IHostedLifecycleService, IReportS
     /// <summary>
     /// On disk before the reset: the next core tells it, and the others have it from here if they still hear.
     /// </summary>
-    private void TellWhyNot(string reason, TimeSpan timeout)
+    private void ReportWithheld(string reason, TimeSpan timeout)
     {
-        _note.Write(reason);
-        LogWithheld(_logger, timeout.TotalSeconds, reason);
-        _events.Record(SelfFenceEvents.WillReset(_self.Node, timeout, reason));
+        note.Write(reason);
+        LogWithheld(logger, timeout.TotalSeconds, reason);
+        events.Record(SelfFenceEvents.WillReset(self.Node, timeout, reason));
     }
 
     /// <summary>The note must not be taken for the cause of a later reset.</summary>
-    private void Reprieve()
+    private void ResumeFeeding()
     {
-        _note.Take();
-        LogFedAgain(_logger);
+        note.Take();
+        LogFedAgain(logger);
     }
 }

@@ -13,7 +13,7 @@ internal readonly record struct ResourceOnNode(string Node, string Resource);
 internal readonly record struct AttributeOfNode(string Node, string Name);
 
 /// <summary>All that the core keeps in the store, as of one revision. Immutable.</summary>
-internal sealed record ClusterSnapshot
+internal sealed partial record ClusterSnapshot
 {
     public static readonly ClusterSnapshot Empty = new();
 
@@ -29,9 +29,6 @@ internal sealed record ClusterSnapshot
     /// <summary>Revision of the last change of an object: plans made from the same objects can share work.</summary>
     public long ObjectsRevision { get; init; }
 
-    /// <summary>Revision of the key that changes with every change of any object; 0 before the first.</summary>
-    public long ObjectsGuardRevision { get; init; }
-
     /// <summary>Declared objects by store key.</summary>
     public ImmutableSortedDictionary<string, Object> Objects
     {
@@ -45,77 +42,6 @@ internal sealed record ClusterSnapshot
         get;
         init => (field, _index, _resources) = (value, null, null);
     } = ImmutableSortedDictionary.Create<string, DeletionRecord>(StringComparer.Ordinal);
-
-    /// <summary>
-    /// Revision at which probes were last asked for; an empty name of a node or resource stands for all.
-    /// </summary>
-    public ImmutableDictionary<ResourceOnNode, long> Refreshes { get; init; } =
-        ImmutableDictionary<ResourceOnNode, long>.Empty;
-
-    /// <summary>Replaced Files that something active was started with, by their digests.</summary>
-    public ImmutableDictionary<string, Microkernel.V1.FileSpec> EarlierFiles { get; init; } =
-        ImmutableDictionary<string, Microkernel.V1.FileSpec>.Empty;
-
-    /// <summary>Replaced definitions that all nodes are being probed for, by "INSTANCE/NODE".</summary>
-    public ImmutableDictionary<string, ResourceRecord> EarlierDefinitions { get; init; } =
-        ImmutableDictionary<string, ResourceRecord>.Empty;
-
-    /// <summary>Names the history, and the revision at which it began; empty and 0 for the first.</summary>
-    public (string Id, long Revision) History { get; init; } = ("", 0);
-
-    public LeaderRecord? Leader { get; init; }
-
-    /// <summary>Revision of the leader's key, which each write of the leader compares.</summary>
-    public long LeaderRevision { get; init; }
-
-    public HeartbeatKeyRecord? HeartbeatKey { get; init; }
-
-    public FormationRecord? Formation { get; init; }
-
-    /// <summary>The last drill; null before the first.</summary>
-    public Microkernel.V1.DrillReport? Drill { get; init; }
-
-    /// <summary>What the notify drivers have reported, and have yet to.</summary>
-    public Notify.V1.NotifyState? Notifications { get; init; }
-
-    /// <summary>Revision of the key of <see cref="Notifications"/>; 0 without.</summary>
-    public long NotificationsRevision { get; init; }
-
-    /// <summary>What two nodes have agreed about their arbiter.</summary>
-    public ArbiterState Arbiter { get; init; } = new();
-
-    /// <summary>Revision of the key of <see cref="Arbiter"/>; 0 without.</summary>
-    public long ArbiterRevision { get; init; }
-
-    /// <summary>The highest number that a removed node had; 0 when none was removed.</summary>
-    public uint HighestRemovedId { get; init; }
-
-    /// <summary>The cluster's own authorities; null where the operator's PKI is used.</summary>
-    public AuthorityRecord? Authority { get; init; }
-
-    /// <summary>Revision of the key of <see cref="Authority"/>; 0 without.</summary>
-    public long AuthorityRevision { get; init; }
-
-    public ImmutableDictionary<string, TokenRecord> Tokens { get; init; } =
-        ImmutableDictionary<string, TokenRecord>.Empty;
-
-    public ImmutableDictionary<string, IssuedRecord> Issued { get; init; } =
-        ImmutableDictionary<string, IssuedRecord>.Empty;
-
-    public ImmutableDictionary<string, RevocationRecord> Revoked { get; init; } =
-        ImmutableDictionary<string, RevocationRecord>.Empty;
-
-    public ImmutableDictionary<string, TrustRecord> Trust { get; init; } =
-        ImmutableDictionary<string, TrustRecord>.Empty;
-
-    public ImmutableDictionary<string, NodeReport> Reports { get; init; } =
-        ImmutableDictionary<string, NodeReport>.Empty;
-
-    public ImmutableDictionary<string, MemberRecord> Members { get; init; } =
-        ImmutableDictionary<string, MemberRecord>.Empty;
-
-    /// <summary>Revision of the last change of each member record, for writes that depend on it.</summary>
-    public ImmutableDictionary<string, long> MemberRevisions { get; init; } = ImmutableDictionary<string, long>.Empty;
 
     /// <summary>What nodes recorded of resources, by the names that agents know them by, as in the store.</summary>
     public ResourceRecords StoredResources
@@ -134,49 +60,8 @@ internal sealed record ClusterSnapshot
     /// <summary>Resources whose agents know them by another name.</summary>
     public RenamedResources Renamed => Index.Renamed;
 
-    /// <summary>What drivers told of nodes; what operators declared of them is in the Node objects.</summary>
-    public ImmutableDictionary<AttributeOfNode, AttributeRecord> Attributes { get; init; } =
-        ImmutableDictionary<AttributeOfNode, AttributeRecord>.Empty;
-
-    public ImmutableDictionary<string, MoveRecord> Moves { get; init; } = ImmutableDictionary<string, MoveRecord>.Empty;
-
-    /// <summary>Restarts that were asked for, by store key.</summary>
-    public ImmutableDictionary<string, RestartRecord> Restarts { get; init; } =
-        ImmutableDictionary<string, RestartRecord>.Empty;
-
-    /// <summary>Nodes that are to be taken out, each with the revision of its key.</summary>
-    public ImmutableDictionary<string, (RemovalRecord Record, long Revision)> Removals { get; init; } =
-        ImmutableDictionary<string, (RemovalRecord, long)>.Empty;
-
-    public ImmutableDictionary<ResourceOnNode, CleanupRecord> Cleanups { get; init; } =
-        ImmutableDictionary<ResourceOnNode, CleanupRecord>.Empty;
-
-    public ImmutableDictionary<string, FenceRequestRecord> FenceRequests { get; init; } =
-        ImmutableDictionary<string, FenceRequestRecord>.Empty;
-
-    public ImmutableDictionary<string, FenceResultRecord> FenceResults { get; init; } =
-        ImmutableDictionary<string, FenceResultRecord>.Empty;
-
-    public ImmutableDictionary<string, DeviceCheckRecord> DeviceChecks { get; init; } =
-        ImmutableDictionary<string, DeviceCheckRecord>.Empty;
-
-    /// <summary>What fence agents say of themselves, by name without the class.</summary>
-    public ImmutableDictionary<string, FenceAgentRecord> FenceAgents { get; init; } =
-        ImmutableDictionary<string, FenceAgentRecord>.Empty;
-
-    /// <summary>What drivers have declared of agents, where the shipped traits do not say the same.</summary>
-    public ImmutableDictionary<string, Microkernel.V1.AgentTraitsInfo> AgentTraits { get; init; } =
-        ImmutableDictionary<string, Microkernel.V1.AgentTraitsInfo>.Empty;
-
     /// <summary>The traits of all agents.</summary>
     public AgentTraitsTable Agents => new(AgentTraits);
-
-    public ImmutableDictionary<string, ShotRecord> InFlightFencings { get; init; } =
-        ImmutableDictionary<string, ShotRecord>.Empty;
-
-    /// <summary>Groups of nodes that drivers have made, by name.</summary>
-    public ImmutableDictionary<string, GroupRecord> Groups { get; init; } =
-        ImmutableDictionary<string, GroupRecord>.Empty;
 
     /// <summary>Objects of one kind, by name.</summary>
     public IEnumerable<Object> OfKind(Object.SpecOneofCase kind) => Index.ByKind[kind];

@@ -1,20 +1,12 @@
 using Etcdserverpb;
-using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Kernel.Threading;
 using Microkernel.Store;
 
 namespace Microkernel.Kernel.State;
 
-/// <summary>Follows the store and keeps the <see cref="ClusterSnapshot"/> of this node current.</summary>
-internal sealed partial class ClusterTracker(
-    IKeyValueStore store, StoreHistory history, TimeProvider time, ILogger<ClusterTracker> logger)
-    : RetryingService(time, RetryInterval)
+/// <summary>Holds this node's <see cref="ClusterSnapshot"/>. Any thread may read it and wait for it.</summary>
+internal sealed class ClusterTracker(IKeyValueStore store, ClusterSnapshot empty, TimeProvider time)
 {
-    private static readonly ByteString RootKey = ByteString.CopyFromUtf8(StateKeys.Root);
-    private static readonly ByteString RootEnd = KeyPrefix.EndOf(RootKey);
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
-
     /// <summary>
     /// A revision that the store has had for so long, while the watch was silent, is of a key that is not followed.
     /// </summary>
@@ -22,14 +14,16 @@ internal sealed partial class ClusterTracker(
 
     private readonly Lock _lock = new();
     private readonly List<(long Revision, Signal Reached)> _waiters = [];
-    private volatile ClusterSnapshot _current = ClusterSnapshot.Empty;
-    private CancellationTokenSource _overdue = new();
-    private long _lastChange;
+    private volatile ClusterSnapshot _current = empty;
 
     /// <summary>The snapshot changed.</summary>
     public event Action? Changed;
 
-    private event Action<ClusterSnapshot, ClusterSnapshot>? Replaced;
+    /// <summary>The same, with the snapshots before and after.</summary>
+    public event Action<ClusterSnapshot, ClusterSnapshot>? Replaced;
+
+    /// <summary>A caller waits for a revision that the watch will not bring.</summary>
+    public event Action? Overdue;
 
     /// <summary>What this node has of the store.</summary>
     public ClusterSnapshot Current => _current;
@@ -37,7 +31,7 @@ internal sealed partial class ClusterTracker(
     /// <summary>
     /// Revision of the last change that was followed: every node gets that far, unlike to the store's newest.
     /// </summary>
-    public long LastChange => Volatile.Read(ref _lastChange);
+    public long LastChange { get; set; }
 
     /// <summary>
     /// Calls back when a part of the snapshot changes. Most writes of a large cluster concern neither this node nor
@@ -73,6 +67,18 @@ internal sealed partial class ClusterTracker(
         return await WaitForAsync(revision, ct);
     }
 
+    /// <summary>Waits for the first snapshot of which a condition holds.</summary>
+    public async Task<ClusterSnapshot> WaitUntilAsync(Func<ClusterSnapshot, bool> holds, CancellationToken ct)
+    {
+        var snapshot = _current;
+        while (!holds(snapshot))
+        {
+            snapshot = await WaitForAsync(snapshot.Revision + 1, ct);
+        }
+
+        return snapshot;
+    }
+
     /// <summary>Waits until this node has a revision.</summary>
     public async Task<ClusterSnapshot> WaitForAsync(long revision, CancellationToken ct)
     {
@@ -84,12 +90,14 @@ internal sealed partial class ClusterTracker(
                 return _current;
             }
 
-            _waiters.Add((revision, reached = new Signal()));
+            reached = new Signal();
+            _waiters.Add((revision, reached));
         }
-        for (var isStored = false; ; isStored = !(await TryReadRevisionAsync(linearizable: false, ct) < revision))
+        var isStored = false;
+        while (true)
         {
             var before = _current.Revision;
-            await reached.WaitAsync(OverdueAfter, Time, ct);
+            await reached.WaitAsync(OverdueAfter, time, ct);
             if (_current.Revision >= revision)
             {
                 return _current;
@@ -98,79 +106,21 @@ internal sealed partial class ClusterTracker(
             // To read all again would put a node that is only behind further behind.
             if (isStored && _current.Revision == before)
             {
-                _overdue.Cancel();
+                Overdue?.Invoke();
             }
+
+            isStored = await TryReadRevisionAsync(linearizable: false, ct) is not { } stored || stored >= revision;
         }
-    }
-
-    protected override void Report(Exception failure) => LogRestart(logger, failure.Message);
-
-    /// <summary>Reads all and follows the changes until the watch ends.</summary>
-    protected override async Task TurnAsync(CancellationToken ct)
-    {
-        var all = await store.RangeAsync(
-            new RangeRequest { Key = RootKey, RangeEnd = RootEnd, Serializable = true }, ct);
-        var snapshot = ClusterSnapshot.Empty;
-        foreach (var pair in all.Kvs)
-        {
-            snapshot = snapshot.With(pair.Key.ToStringUtf8(), history.ValueOf(pair), pair.ModRevision);
-        }
-
-        Publish(snapshot with { Revision = all.Header.Revision, ContentRevision = all.Header.Revision });
-
-        var watch = new WatchCreateRequest
-        {
-            Key = RootKey,
-            RangeEnd = RootEnd,
-            StartRevision = all.Header.Revision + 1,
-            ProgressNotify = true,
-        };
-        using var watching = CancellationTokenSource.CreateLinkedTokenSource(ct, (_overdue = new()).Token);
-        await foreach (var response in store.WatchAsync(watch, watching.Token))
-        {
-            if (response.Canceled)
-            {
-                throw new InvalidOperationException(response.CancelReason);
-            }
-
-            // It names the store's newest revision, whose changes are yet to come.
-            if (response.Created)
-            {
-                continue;
-            }
-
-            snapshot = _current;
-            foreach (var change in response.Events)
-            {
-                snapshot = snapshot.With(
-                    change.Kv.Key.ToStringUtf8(),
-                    change.Type == Mvccpb.Event.Types.EventType.Put ? change.Kv.Value : null,
-                    change.Kv.ModRevision);
-            }
-
-            if (response.Events.Count > 0)
-            {
-                Volatile.Write(ref _lastChange, response.Events[^1].Kv.ModRevision);
-            }
-
-            var revision = Math.Max(snapshot.Revision, response.Header.Revision);
-            Publish(snapshot with
-            {
-                Revision = revision,
-                ContentRevision = ReferenceEquals(snapshot, _current) ? snapshot.ContentRevision : LastChange,
-            });
-        }
-        throw new InvalidOperationException("the watch ended");
     }
 
     /// <summary>The store's revision; null where it does not answer soon.</summary>
     private async Task<long?> TryReadRevisionAsync(bool linearizable, CancellationToken ct)
     {
-        using var overdue = new CancellationTokenSource(OverdueAfter, Time);
+        using var overdue = new CancellationTokenSource(OverdueAfter, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, overdue.Token);
         try
         {
-            var request = new RangeRequest { Key = RootKey, CountOnly = true, Serializable = !linearizable };
+            var request = new RangeRequest { Key = Tables.Leader.Begin, CountOnly = true, Serializable = !linearizable };
             return (await store.RangeAsync(request, limit.Token)).Header.Revision;
         }
         catch (Exception e) when (e is RpcException or OperationCanceledException)
@@ -179,7 +129,7 @@ internal sealed partial class ClusterTracker(
         }
     }
 
-    private void Publish(ClusterSnapshot snapshot)
+    public void Publish(ClusterSnapshot snapshot)
     {
         var before = _current;
         lock (_lock)

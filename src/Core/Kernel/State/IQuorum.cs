@@ -23,6 +23,10 @@ internal interface IQuorum
     /// <summary>How long ago a node's core last answered this leader; null when it never has.</summary>
     TimeSpan? SinceAnswer(string node);
 
+    bool AnsweredWithin(string node, TimeSpan time) => SinceAnswer(node) < time;
+
+    bool LeadsIn(ulong term) => IsLeader && Term == term;
+
     /// <summary>Has another node lead instead of this one.</summary>
     Task HandOverAsync(string node, CancellationToken ct);
 

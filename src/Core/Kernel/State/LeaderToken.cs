@@ -18,16 +18,20 @@ internal sealed class LeaderToken(ulong term, long leaderRevision)
     public static LeaderToken Alone(ulong term) => new(term, 0) { _step = 1UL << 62 };
 
     /// <summary>The same authority, entered in the store again; its actions continue above those of before.</summary>
-    public LeaderToken Renewed(long revision) => new(term, revision) { _step = Interlocked.Read(ref _step) + Gap };
+    public LeaderToken Renewed(long revision) => new(term, revision) { _step = _step + Gap };
 
     public ulong Term => term;
 
-    /// <summary>Revision at which this leader took office.</summary>
+    /// <summary>Revision at which this leader was recorded.</summary>
     public long Revision => leaderRevision;
 
-    /// <summary>Holds only while no other leader has taken office.</summary>
+    /// <summary>Holds only while no other leader has been recorded.</summary>
     public Compare Comparison { get; } = StateWriter.AtRevision(StateKeys.Leader, leaderRevision);
 
     /// <summary>The token of the next action.</summary>
-    public FencingToken Next() => new() { Term = term, Step = Interlocked.Increment(ref _step) };
+    public FencingToken Next()
+    {
+        _step++;
+        return new FencingToken { Term = term, Step = _step };
+    }
 }

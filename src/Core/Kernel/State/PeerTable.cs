@@ -1,9 +1,10 @@
+using System.Collections.Immutable;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Kernel.State;
 
 /// <summary>What this node's heartbeat driver last reported of a peer.</summary>
-/// <param name="Change">Its words.</param>
+/// <param name="Change">The driver's message.</param>
 /// <param name="CoreDetachedSince">Monotonic time since which its heartbeats come without its core; else null.</param>
 /// <param name="HeardAt">Monotonic time at which it was last heard on any ring; null when it never was.</param>
 internal sealed record PeerView(PeerChange Change, long? CoreDetachedSince, long? HeardAt);
@@ -11,9 +12,9 @@ internal sealed record PeerView(PeerChange Change, long? CoreDetachedSince, long
 /// <summary>The state of the peers on the rings, as this node's active heartbeat driver reports it.</summary>
 internal sealed class PeerTable(TimeProvider time)
 {
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, PeerView> _peers = [];
-    private long? _listeningSince;
+    /// <summary>Immutable, since the status reads it from other threads.</summary>
+    private ImmutableSortedDictionary<string, PeerView> _peers =
+        ImmutableSortedDictionary.Create<string, PeerView>(StringComparer.Ordinal);
 
     /// <summary>Since when each node is a peer; null where all nodes are.</summary>
     private Dictionary<string, long>? _expected;
@@ -25,86 +26,47 @@ internal sealed class PeerTable(TimeProvider time)
     /// Monotonic time since which a configured driver listens without a break; null while none does, when nothing may
     /// be concluded from silence.
     /// </summary>
-    public long? ListeningSince
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _listeningSince;
-            }
-        }
-    }
+    public long? ListeningSince { get; private set; }
 
     /// <summary>What is known of a peer; null when nothing is.</summary>
-    public PeerView? Find(string node)
-    {
-        lock (_lock)
-        {
-            return _peers.GetValueOrDefault(node);
-        }
-    }
+    public PeerView? Find(string node) => _peers.GetValueOrDefault(node);
 
     /// <summary>What is known of all peers.</summary>
-    public IReadOnlyList<PeerView> All
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return [.. _peers.Values];
-            }
-        }
-    }
+    public IReadOnlyList<PeerView> All => [.. _peers.Values];
 
     /// <summary>Whether a node should be heard here: it is a peer, and has had some time to learn that.</summary>
     public bool Expects(string node, TimeSpan grace)
     {
-        lock (_lock)
-        {
-            return _expected is null || _expected.TryGetValue(node, out var since)
-                && (time.GetElapsedTime(since) > grace || _peers.GetValueOrDefault(node)?.HeardAt is not null);
-        }
+        return _expected is not { } expected || expected.TryGetValue(node, out var since)
+            && (time.GetElapsedTime(since) > grace || _peers.GetValueOrDefault(node)?.HeardAt is not null);
     }
 
     /// <summary>Forgets all but some nodes, and takes no report of the others; null stands for all nodes.</summary>
     public void Expect(IReadOnlySet<string>? nodes)
     {
-        lock (_lock)
-        {
-            var now = time.GetTimestamp();
-            _expected = nodes?.ToDictionary(node => node, node => _expected?.GetValueOrDefault(node, now) ?? now);
-            foreach (var node in _peers.Keys.Where(node => nodes?.Contains(node) == false).ToList())
-            {
-                _peers.Remove(node);
-            }
-        }
+        var now = time.GetTimestamp();
+        _expected = nodes?.ToDictionary(node => node, node => _expected?.GetValueOrDefault(node, now) ?? now);
+        _peers = _peers.RemoveRange(_peers.Keys.Where(node => nodes?.Contains(node) == false));
     }
 
     /// <summary>The driver was configured and listens from now on.</summary>
     public void StartListening()
     {
-        lock (_lock)
-        {
-            _peers.Clear();
-            _listeningSince = time.GetTimestamp();
-        }
+        _peers = _peers.Clear();
+        ListeningSince = time.GetTimestamp();
         Changed?.Invoke();
     }
 
     /// <summary>No driver listens any more.</summary>
     public void StopListening()
     {
-        lock (_lock)
+        if (ListeningSince is null)
         {
-            if (_listeningSince is null)
-            {
-                return;
-            }
-
-            _listeningSince = null;
-            _peers.Clear();
+            return;
         }
+
+        ListeningSince = null;
+        _peers = _peers.Clear();
         Changed?.Invoke();
     }
 
@@ -112,20 +74,17 @@ internal sealed class PeerTable(TimeProvider time)
     public void Update(IEnumerable<PeerChange> changes)
     {
         var matters = false;
-        lock (_lock)
+        foreach (var change in changes.Where(change => _expected?.ContainsKey(change.Node) != false))
         {
-            foreach (var change in changes.Where(change => _expected?.ContainsKey(change.Node) != false))
-            {
-                var before = _peers.GetValueOrDefault(change.Node);
-                matters |= before is null || before.Change.State != change.State ||
-                    before.Change.CoreAttached != change.CoreAttached || before.Change.Deaf != change.Deaf ||
-                    before.Change.CoreEpoch != change.CoreEpoch ||
-                    !before.Change.Rings.Select(ring => ring.Heard)
-                        .SequenceEqual(change.Rings.Select(ring => ring.Heard));
-                var isDetached = change is { State: PeerState.Heard, CoreAttached: false };
-                _peers[change.Node] = new PeerView(
-                    change, isDetached ? before?.CoreDetachedSince ?? time.GetTimestamp() : null, HeardAt(change));
-            }
+            var before = _peers.GetValueOrDefault(change.Node);
+            matters |= before is null || before.Change.State != change.State ||
+                before.Change.CoreAttached != change.CoreAttached || before.Change.Deaf != change.Deaf ||
+                before.Change.CoreEpoch != change.CoreEpoch ||
+                !before.Change.Rings.Select(ring => ring.Heard)
+                    .SequenceEqual(change.Rings.Select(ring => ring.Heard));
+            var isDetached = change is { State: PeerState.Heard, CoreAttached: false };
+            _peers = _peers.SetItem(change.Node, new PeerView(
+                change, isDetached ? before?.CoreDetachedSince ?? time.GetTimestamp() : null, HeardAt(change)));
         }
         if (matters)
         {

@@ -4,70 +4,55 @@ using Microkernel.Store;
 
 namespace Microkernel.Kernel.State;
 
-/// <summary>Writes what the core keeps in the store.</summary>
-internal sealed class StateWriter(IKeyValueStore store)
+/// <summary>Commits transactions to the store. It has no state, so any thread may call it.</summary>
+internal sealed class StateWriter(IKeyValueStore store, ClusterTracker tracker)
 {
     /// <summary>
     /// Bytes of a request that the store takes for sure; an external etcd may have been told to take more.
     /// </summary>
     public int RequestBytes { get; init; } = Limits.StoreRequestBytes;
 
-    /// <summary>Puts a value; answers the revision from which on it is seen.</summary>
-    public async Task<long> PutAsync(string key, IMessage value, CancellationToken ct)
+    /// <summary>Returns the revision of the commit; null if a condition does not hold.</summary>
+    public async Task<long?> CommitAsync(Transaction transaction, CancellationToken ct)
     {
-        var response = await store.PutAsync(
-            new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = value.ToByteString() }, ct);
-        return response.Header.Revision;
-    }
-
-    /// <summary>Carries out changes, all or none, if every comparison holds; answers null where one does not.</summary>
-    public async Task<long?> TryAsync(
-        IEnumerable<Compare> comparisons, IEnumerable<RequestOp> changes, CancellationToken ct)
-    {
-        var response = await store.TxnAsync(new TxnRequest { Compare = { comparisons }, Success = { changes } }, ct);
+        var request = new TxnRequest { Compare = { transaction.Conditions }, Success = { transaction.Writes } };
+        var response = await store.TxnAsync(request, ct);
         return response.Succeeded ? response.Header.Revision : null;
     }
 
-    /// <summary>A put within a transaction.</summary>
+    /// <summary>Commits, and returns a snapshot that shows the writes; null if a condition does not hold.</summary>
+    public async Task<ClusterSnapshot?> CommitAndWaitAsync(Transaction transaction, CancellationToken ct) =>
+        await CommitAsync(transaction, ct) is { } revision ? await tracker.WaitForAsync(revision, ct) : null;
+
+    /// <summary>Writes one row without a condition, and returns its revision.</summary>
+    public async Task<long> PutAsync<TKey, TRecord>(
+        Table<TKey, TRecord> table, TKey key, TRecord record, CancellationToken ct)
+        where TKey : notnull
+        where TRecord : class, IMessage<TRecord> =>
+        (await store.PutAsync(table.Put(key, record).RequestPut, ct)).Header.Revision;
+
+    /// <summary>Returns a snapshot that shows all that was committed before the call.</summary>
+    public async Task<ClusterSnapshot> ReadBarrierAsync(CancellationToken ct) =>
+        (await CommitAndWaitAsync(new Transaction(), ct))!;
+
+    // The members below take plain keys. Tables replace them.
+    public async Task<long> PutAsync(string key, IMessage value, CancellationToken ct) =>
+        (await store.PutAsync(Put(key, value).RequestPut, ct)).Header.Revision;
+
+    public Task<long?> TryAsync(IEnumerable<Compare> conditions, IEnumerable<RequestOp> writes, CancellationToken ct) =>
+        CommitAsync(new Transaction(writes).If(conditions), ct);
+
     public static RequestOp Put(string key, IMessage value) => Put(key, value.ToByteString());
 
-    /// <summary>A put of plain bytes within a transaction.</summary>
-    public static RequestOp Put(string key, ByteString value) => new()
-    {
-        RequestPut = new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = value },
-    };
+    public static RequestOp Put(string key, ByteString value) => StoreOperations.Put(key, value);
 
-    /// <summary>A deletion within a transaction.</summary>
-    public static RequestOp Delete(string key) => new()
-    {
-        RequestDeleteRange = new DeleteRangeRequest { Key = ByteString.CopyFromUtf8(key) },
-    };
+    public static RequestOp Delete(string key) => StoreOperations.Delete(key);
 
-    /// <summary>A deletion of all keys from one on, up to but without another, within a transaction.</summary>
-    public static RequestOp DeleteRange(ByteString begin, ByteString end) => new()
-    {
-        RequestDeleteRange = new DeleteRangeRequest { Key = begin, RangeEnd = end },
-    };
+    public static RequestOp DeleteRange(ByteString begin, ByteString end) => StoreOperations.DeleteRange(begin, end);
 
-    /// <summary>Holds when the key does not exist, or was not changed after a revision.</summary>
-    public static Compare NotAfter(string key, long revision) => new()
-    {
-        Key = ByteString.CopyFromUtf8(key),
-        Target = Compare.Types.CompareTarget.Mod,
-        Result = Compare.Types.CompareResult.Less,
-        ModRevision = revision + 1,
-    };
+    public static Compare NotAfter(string key, long revision) => StoreOperations.NotAfter(key, revision);
 
-    /// <summary>The same of all keys with a prefix.</summary>
-    public static Compare NoneAfter(string prefix, long revision) =>
-        new(NotAfter(prefix, revision)) { RangeEnd = KeyPrefix.EndOf(ByteString.CopyFromUtf8(prefix)) };
+    public static Compare NoneAfter(string prefix, long revision) => StoreOperations.NoneAfter(prefix, revision);
 
-    /// <summary>Holds when the key was last changed at a revision; 0: when it does not exist.</summary>
-    public static Compare AtRevision(string key, long modRevision) => new()
-    {
-        Key = ByteString.CopyFromUtf8(key),
-        Target = Compare.Types.CompareTarget.Mod,
-        Result = Compare.Types.CompareResult.Equal,
-        ModRevision = modRevision,
-    };
+    public static Compare AtRevision(string key, long revision) => StoreOperations.AtRevision(key, revision);
 }

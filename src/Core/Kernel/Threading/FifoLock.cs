@@ -7,6 +7,13 @@ internal sealed class FifoLock
     private readonly Queue<TaskCompletionSource> _waiting = new();
     private bool _isTaken;
 
+    /// <summary>Waits for the turn, which lasts until the result is disposed.</summary>
+    public async Task<IDisposable> EnterAsync(CancellationToken ct = default)
+    {
+        await WaitAsync(ct);
+        return new Turn(this);
+    }
+
     /// <summary>Waits for the turn; <see cref="Release"/> ends it.</summary>
     /// <exception cref="OperationCanceledException">It is no longer wanted.</exception>
     public async Task WaitAsync(CancellationToken ct = default)
@@ -42,5 +49,10 @@ internal sealed class FifoLock
 
             _isTaken = false;
         }
+    }
+
+    private sealed class Turn(FifoLock held) : IDisposable
+    {
+        public void Dispose() => held.Release();
     }
 }

@@ -16,6 +16,10 @@ internal static class Waits
     public static DateTime DeadlineAfter(this TimeProvider time, TimeSpan limit) =>
         time.GetUtcNow().UtcDateTime + limit;
 
+    /// <summary>The wait after some failures in a row: it doubles with each, up to a limit.</summary>
+    public static TimeSpan BackOff(TimeSpan first, int failures, TimeSpan max) =>
+        TimeSpan.FromTicks(Math.Min(first.Ticks << Math.Clamp(failures - 1, 0, 16), Math.Max(first.Ticks, max.Ticks)));
+
     /// <summary>Reads the monotonic clock, which all processes of one boot share.</summary>
     public static TimeSpan Uptime(this TimeProvider time) => time.GetElapsedTime(0);
 

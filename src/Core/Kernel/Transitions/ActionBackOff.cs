@@ -1,5 +1,5 @@
-using System.Collections.Concurrent;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Transitions;
@@ -14,24 +14,20 @@ internal sealed class ActionBackOff(TimeProvider time)
 
     public static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
-    private readonly ConcurrentDictionary<ActionKey, Failure> _failures = new();
+    private readonly Dictionary<ActionKey, Failure> _failures = [];
 
-    /// <summary>Notes a failure; answers how long the action is not to be repeated.</summary>
+    /// <summary>Records a failure, and returns how long the action is not to be repeated.</summary>
     public TimeSpan Failed(ActionKey key, ClusterSnapshot snapshot)
     {
         var count = _failures.TryGetValue(key, out var before) && before.IsOf(key, snapshot) ? before.Count + 1 : 1;
-        var wait = First * Math.Pow(2, Math.Min(count - 1, 10));
-        if (wait > Longest)
-        {
-            wait = Longest;
-        }
+        var wait = Waits.BackOff(First, count, Longest);
 
         _failures[key] = new Failure(
             count, time.GetTimestamp(), wait, snapshot.ObjectsRevision, snapshot.Reports.GetValueOrDefault(key.Node));
         return wait;
     }
 
-    public void Succeeded(ActionKey key) => _failures.TryRemove(key, out _);
+    public void Succeeded(ActionKey key) => _failures.Remove(key);
 
     /// <summary>Whether an action is still to wait.</summary>
     public bool Holds(ActionKey key, ClusterSnapshot snapshot) =>

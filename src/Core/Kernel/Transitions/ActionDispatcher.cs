@@ -9,7 +9,7 @@ namespace Microkernel.Kernel.Transitions;
 /// Dispatches actions to the nodes' cores, including this one, and waits until their results are visible here.
 /// </summary>
 internal sealed class ActionDispatcher(
-    ClusterTracker tracker, INodeClients nodes, NodeActionLimits limits, LocalNode local, NodeIdentity self,
+    ClusterTracker tracker, INodeClients nodes, LeaderToken leader, LocalNode local, NodeIdentity self,
     TimeProvider time)
 {
     /// <summary>
@@ -18,11 +18,20 @@ internal sealed class ActionDispatcher(
     /// </summary>
     private static readonly TimeSpan AnswerMargin = TimeSpan.FromSeconds(30);
 
+    /// <summary>For a node that has not answered yet, or whose core reports no limit.</summary>
+    private const int LimitDefault = 4;
+
+    private readonly Dictionary<string, uint> _limits = [];
+
+    /// <summary>How many actions a node accepts at one time, as it last reported.</summary>
+    public int LimitOf(string node) =>
+        _limits.TryGetValue(node, out var limit) && limit > 0 ? int.CreateSaturating(limit) : LimitDefault;
+
     /// <summary>Dispatches one action with the leader's authority; answers how it ended.</summary>
     /// <exception cref="RpcException">It was not carried out, or nobody knows.</exception>
     /// <exception cref="KeyNotFoundException">The node is not a member.</exception>
     public async Task<ExecuteResponse> SendAsync(
-        string node, ExecuteRequest action, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
+        string node, ExecuteRequest action, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var token = leader.Next();
         var request = new ExecuteRequest(action)
@@ -36,30 +45,30 @@ internal sealed class ActionDispatcher(
         };
         if (node == self.Node)
         {
-            return Noted(node, await local.ExecuteAsync(request, ct));
+            return RecordLimit(node, await local.ExecuteAsync(request, ct));
         }
 
         var at = new ResourceOnNode(node, action.Resource);
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        using var call = nodes.For(node).ExecuteAsync(request, cancellationToken: patience.Token);
+        using var abandon = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        using var call = nodes.For(node).ExecuteAsync(request, cancellationToken: abandon.Token);
         var answer = call.ResponseAsync;
         var wait = AnswerMargin + TimeoutOf(snapshot, at, action.Order);
         // Only the node knows how long its agent advises; its record says that the action is still under way.
         while (!await EndsWithinAsync(answer, wait, ct))
         {
             wait = AnswerMargin;
-            if (IsUnderWay(at, request.Incarnation))
+            if (IsUnderWay(tracker.Current, at, request.Incarnation))
             {
                 continue;
             }
 
-            patience.Cancel();
+            abandon.Cancel();
             throw new RpcException(new Status(StatusCode.DeadlineExceeded, $"{node} did not answer in time"));
         }
         var response = await answer;
         // What the node recorded must be seen before the next plan is made.
         await tracker.WaitForAsync(response.Revision, ct);
-        return Noted(node, response);
+        return RecordLimit(node, response);
     }
 
     private static TimeSpan TimeoutOf(ClusterSnapshot snapshot, ResourceOnNode at, Order kind)
@@ -68,7 +77,7 @@ internal sealed class ActionDispatcher(
         return ActionTimeouts.OfUnfinished(record) + ActionTimeouts.Of(snapshot, at.Resource, kind, record);
     }
 
-    private bool IsUnderWay(ResourceOnNode at, string incarnation) => tracker.Current is var now &&
+    private static bool IsUnderWay(ClusterSnapshot now, ResourceOnNode at, string incarnation) =>
         now.Members.GetValueOrDefault(at.Node) is { State: MemberState.Online } member
         && member.Incarnation == incarnation &&
         now.Resources.GetValueOrDefault(at) is { Pending: not PendingOrder.Unspecified } record
@@ -87,9 +96,9 @@ internal sealed class ActionDispatcher(
         }
     }
 
-    private ExecuteResponse Noted(string node, ExecuteResponse response)
+    private ExecuteResponse RecordLimit(string node, ExecuteResponse response)
     {
-        limits.Set(node, response.OrdersMax);
+        _limits[node] = response.OrdersMax;
         return response;
     }
 }

@@ -18,7 +18,7 @@ internal static class ActionSelector
         End,
         Recover,
         Begin,
-        Look,
+        Probe,
     }
 
     /// <summary>Those of some actions that have room on their node, the most urgent first.</summary>
@@ -66,7 +66,7 @@ internal static class ActionSelector
         // Until it is known what still runs on a node, everything there waits.
         ActionKind.Probe => RecordOf(action.Node, action, snapshot) is { State: not RecordedState.Stopped }
             ? Rank.Recover
-            : Rank.Look,
+            : Rank.Probe,
         _ => snapshot.Members.Keys.Any(node => RecordOf(node, action, snapshot) is { StartSequence: > 0 })
             ? Rank.Recover
             : Rank.Begin,

@@ -20,8 +20,8 @@ internal static class FailedStops
             return false;
         }
 
-        var (resource, timeout) =
-            (InstanceNames.ResourceOf(at.Resource), FailureCounts.TimeoutOf(snapshot, at.Resource));
+        var resource = InstanceNames.ResourceOf(at.Resource);
+        var timeout = FailureCounts.TimeoutOf(snapshot, at.Resource);
         var records = snapshot.Resources
             .Where(pair => InstanceNames.ResourceOf(pair.Key.Resource) == resource
                 && (pair.Key == at || !snapshot.Cleanups.ContainsKey(pair.Key)))

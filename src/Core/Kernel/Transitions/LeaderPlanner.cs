@@ -1,5 +1,6 @@
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 
 namespace Microkernel.Kernel.Transitions;
@@ -9,12 +10,12 @@ namespace Microkernel.Kernel.Transitions;
 /// </summary>
 internal sealed class LeaderPlanner(
     Planner planner, IQuorum quorum, TransitionExecutor executor, TransitionPublisher publisher, PlanFaults faults,
-    PlanHistory history, TimeProvider time, ILogger<LeaderPlanner> logger)
+    PlanHistory history, KernelContext context, InternalErrors errors, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     private readonly SchedulerInputs _inputs = new();
-    private RecordClock _records = new(time);
+    private readonly RecordClock _records = new(time);
     private (long Revision, IReadOnlySet<ActionKey> UnderWay, Plan Plan, long At, TimeSpan? Lasts)? _last;
 
     /// <summary>How long until time alone may change the last plan; null: never.</summary>
@@ -23,7 +24,7 @@ internal sealed class LeaderPlanner(
     /// <summary>
     /// Plans, unless all that the last plan was made from is as it was: an idle cluster costs nothing.
     /// </summary>
-    public Plan PlanOf(ClusterSnapshot snapshot)
+    public async Task<(Plan Plan, TimeSpan Took)> PlanAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         var now = time.GetUtcNow();
         var underWay = publisher.UnderWayKeys;
@@ -33,35 +34,43 @@ internal sealed class LeaderPlanner(
             && last.UnderWay.SetEquals(underWay) && holds.SetEquals(publisher.Holds) && !_inputs.IsAnythingHeldBack
             && RecheckIn is null or { Ticks: > 0 })
         {
-            return last.Plan;
+            return (last.Plan, TimeSpan.Zero);
         }
 
-        Plan plan;
+        var (plan, failure, took) = await context.OffloadAsync(() => Compute(snapshot, quorate, underWay, holds, now));
+        ct.ThrowIfCancellationRequested();
+        faults.Planned(plan.Actions, failure);
+        _last = quorate ? (snapshot.ContentRevision, underWay, plan, time.GetTimestamp(), plan.RecheckAt - now) : null;
+        publisher.Planned(plan, [.. holds]);
+        return (plan, took);
+    }
+
+    /// <summary>The term has ended.</summary>
+    public void Dispose()
+    {
+        publisher.Clear();
+        faults.Planned([], failure: "");
+    }
+
+    /// <summary>Runs off the kernel's context. Nothing else uses the caches meanwhile.</summary>
+    private (Plan Plan, string Failure, TimeSpan Took) Compute(
+        ClusterSnapshot snapshot, bool quorate, IReadOnlySet<ActionKey> underWay, HashSet<Hold> holds,
+        DateTimeOffset now)
+    {
+        var began = time.GetTimestamp();
         try
         {
             var input = _inputs.Build(_records.Correct(snapshot, now), quorate, underWay, now, time.Uptime());
             input = input with { Holds = [.. holds] };
-            plan = planner(input);
+            var plan = planner(input);
             history.Planned(input, plan, snapshot);
-            faults.Planned(plan.Actions, failure: "");
+            return (plan, "", time.GetElapsedTime(began));
         }
         catch (Exception e)
         {
-            DetachedTasks.LogFailed(logger, e, "the planner");
-            plan = FencingOnlyPlan.Of(snapshot, quorate, holds) with { RecheckAt = now + RetryInterval };
-            faults.Planned(plan.Actions, e.Message);
+            errors.Log("the planner", e);
+            var plan = FencingOnlyPlan.Of(snapshot, quorate, holds) with { RecheckAt = now + RetryInterval };
+            return (plan, e.Message, time.GetElapsedTime(began));
         }
-        _last = quorate ? (snapshot.ContentRevision, underWay, plan, time.GetTimestamp(), plan.RecheckAt - now) : null;
-        publisher.Planned(plan, [.. holds]);
-        return plan;
-    }
-
-    /// <summary>This node leads no more.</summary>
-    public void Clear()
-    {
-        publisher.Clear();
-        faults.Planned([], failure: "");
-        _last = null;
-        _records = new RecordClock(time);
     }
 }

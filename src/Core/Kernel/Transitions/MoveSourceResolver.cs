@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;

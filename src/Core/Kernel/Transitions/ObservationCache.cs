@@ -23,8 +23,9 @@ internal sealed class ObservationCache
         if (!_nodes.TryGetValue(node, out var kept) || !kept.Basis.Equals(basis)
             || !kept.Attributes.SequenceEqual(attributes))
         {
-            _nodes[node] = kept = new Kept(basis, attributes, [.. records.Select(pair =>
+            kept = new Kept(basis, attributes, [.. records.Select(pair =>
                 ResourceObservations.Of(snapshot, pair.Key, pair.Value, member, attributes, [], now: default))]);
+            _nodes[node] = kept;
         }
 
         return kept.Observations;

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Observation;
@@ -12,8 +11,8 @@ internal delegate Plan Planner(SchedulerInput input);
 /// <summary>What is wrong with the leader's plans. It goes into the leader's report, so every node shows it.</summary>
 internal sealed class PlanFaults : IReportSource
 {
-    private readonly ConcurrentDictionary<ActionKey, string> _refused = new();
-    private volatile string _failure = "";
+    private readonly Dictionary<ActionKey, string> _refused = [];
+    private string _failure = "";
 
     public event Action? Changed;
 
@@ -31,11 +30,12 @@ internal sealed class PlanFaults : IReportSource
     /// <param name="failure">Why the planner failed; empty where it did not.</param>
     public void Planned(IEnumerable<PlannedAction> actions, string failure)
     {
-        var hasChanged = Interlocked.Exchange(ref _failure, failure) != failure;
+        var hasChanged = _failure != failure;
+        _failure = failure;
         var waiting = actions.Where(action => !action.UnderWay).Select(ActionKey.Of);
-        foreach (var action in _refused.IsEmpty ? [] : _refused.Keys.Except(waiting))
+        foreach (var action in _refused.Count == 0 ? [] : _refused.Keys.Except(waiting))
         {
-            hasChanged |= _refused.TryRemove(action, out _);
+            hasChanged |= _refused.Remove(action);
         }
         if (hasChanged)
         {

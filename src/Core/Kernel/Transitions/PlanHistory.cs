@@ -27,7 +27,8 @@ internal sealed class PlanHistory(IHistory history, NodeIdentity self)
 
         var decisions = DigestOf(plan);
         var isRest = decisions == _decisions && plan.Actions.All(action => _actions.Contains(KeyOf(action)));
-        (_decisions, _actions) = (decisions, [.. plan.Actions.Select(KeyOf)]);
+        _decisions = decisions;
+        _actions = [.. plan.Actions.Select(KeyOf)];
         if (isRest)
         {
             return;

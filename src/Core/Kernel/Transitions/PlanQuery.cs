@@ -65,7 +65,8 @@ internal sealed class PlanQuery(
             return publisher.HeldUpResources;
         }
 
-        var (snapshot, now) = (tracker.Current, time.GetUtcNow());
+        var snapshot = tracker.Current;
+        var now = time.GetUtcNow();
         var basis = (snapshot.ContentRevision, quorum.HasQuorum);
         if (_heldUp is not { } last || last.Basis != basis || now < last.From || now >= last.Until)
         {

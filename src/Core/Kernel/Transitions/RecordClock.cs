@@ -24,8 +24,9 @@ internal sealed class RecordClock(TimeProvider time)
     /// </summary>
     public ClusterSnapshot Correct(ClusterSnapshot snapshot, DateTimeOffset now)
     {
-        var (known, uptime, records) =
-            (new Dictionary<(ResourceOnNode, Timestamp), TimeSpan>(), time.Uptime(), snapshot.Resources);
+        var known = new Dictionary<(ResourceOnNode, Timestamp), TimeSpan>();
+        var uptime = time.Uptime();
+        var records = snapshot.Resources;
         foreach (var (at, record) in snapshot.Resources.Notable)
         {
             var recorded = (record.LastFailure?.Time, record.LeftAt, record.FencedForStop);
@@ -34,15 +35,17 @@ internal sealed class RecordClock(TimeProvider time)
                 continue;
             }
 
-            var (failed, left, fenced) =
-                (Date(at, recorded.Time), Date(at, recorded.LeftAt), Date(at, recorded.FencedForStop));
+            var failed = Date(at, recorded.Time);
+            var left = Date(at, recorded.LeftAt);
+            var fenced = Date(at, recorded.FencedForStop);
             if ((failed, left, fenced) == recorded)
             {
                 continue;
             }
 
             var corrected = record.Clone();
-            (corrected.LeftAt, corrected.FencedForStop) = (left, fenced);
+            corrected.LeftAt = left;
+            corrected.FencedForStop = fenced;
             corrected.LastFailure?.Time = failed;
             records = records.SetItem(at, corrected);
         }
@@ -57,8 +60,9 @@ internal sealed class RecordClock(TimeProvider time)
             }
 
             var age = now - recorded.ToDateTimeOffset();
-            var when = known[(at, recorded)] = _known is null ? uptime - (age > TimeSpan.Zero ? age : TimeSpan.Zero)
+            var when = _known is null ? uptime - (age > TimeSpan.Zero ? age : TimeSpan.Zero)
                 : _known.GetValueOrDefault((at, recorded), uptime);
+            known[(at, recorded)] = when;
             return (uptime - when - age).Duration() < Tolerance ? recorded : (now - (uptime - when)).ToTimestamp();
         }
     }

@@ -3,6 +3,7 @@ using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Configuration;
 using Microkernel.Scheduling.Observation;

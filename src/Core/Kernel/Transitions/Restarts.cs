@@ -1,6 +1,5 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
@@ -13,9 +12,6 @@ namespace Microkernel.Kernel.Transitions;
 /// </summary>
 internal static class Restarts
 {
-    /// <summary>Restarts that are forgotten in one transaction; an external etcd takes few operations in one.</summary>
-    private const int BatchMax = 64;
-
     /// <summary>The restart of all that runs of a resource, or of the members of a group.</summary>
     public static RestartRecord Of(
         ClusterSnapshot snapshot, string name, IReadOnlySet<string> members, DateTimeOffset now) => new()
@@ -51,7 +47,7 @@ internal static class Restarts
     public static IReadOnlyList<RequestOp> Forget(ClusterSnapshot snapshot, Plan plan)
     {
         return [.. snapshot.Restarts.Where(restart => !restart.Value.Copies.Any(IsOpen))
-            .Select(restart => StateWriter.Delete(restart.Key)).Take(BatchMax)];
+            .Select(restart => Tables.Restarts.Delete(restart.Key)).Take(Transaction.BatchMax)];
 
         bool IsOpen(RunningCopy copy) =>
             snapshot.Resources.GetValueOrDefault(

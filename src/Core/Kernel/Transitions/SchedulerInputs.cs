@@ -38,7 +38,8 @@ internal sealed class SchedulerInputs
     {
         if (_cached is not { } cached || cached.Revision != snapshot.ObjectsRevision)
         {
-            _cached = cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
+            cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
+            _cached = cached;
             _observations = new();
         }
 

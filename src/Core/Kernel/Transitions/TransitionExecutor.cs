@@ -19,9 +19,9 @@ namespace Microkernel.Kernel.Transitions;
 /// action always follows from the actual state, never from an expected one.
 /// </summary>
 internal sealed partial class TransitionExecutor(
-    ActionDispatcher dispatcher, NodeActionLimits limits, CloneNotifier notifier, FencingCoordinator fencing,
-    TransitionPublisher publisher, PlanFaults faults,
-    IQuorum quorum, NodeIdentity self, TimeProvider time, ILogger<TransitionExecutor> logger)
+    ActionDispatcher dispatcher, CloneNotifier notifier, FencingCoordinator fencing, TransitionPublisher publisher,
+    PlanFaults faults, LeaderToken leader, IQuorum quorum, NodeIdentity self, KernelContext context,
+    InternalErrors errors, TimeProvider time, ILogger<TransitionExecutor> logger)
 {
     private static readonly Dictionary<string, string> NoLists = [];
 
@@ -56,11 +56,9 @@ internal sealed partial class TransitionExecutor(
     /// <param name="dispatched">
     /// What was under way just before that. The plan may still have an action that has ended since.
     /// </param>
-    /// <param name="leader">This leader's authority.</param>
     /// <param name="ct">Ends with the leadership.</param>
     public void Dispatch(
-        Plan plan, ClusterSnapshot snapshot, IReadOnlySet<ActionKey> dispatched, LeaderToken leader,
-        CancellationToken ct)
+        Plan plan, ClusterSnapshot snapshot, IReadOnlySet<ActionKey> dispatched, CancellationToken ct)
     {
         _planned = plan.Actions;
         var underWay = publisher.UnderWayKeys;
@@ -69,17 +67,17 @@ internal sealed partial class TransitionExecutor(
         // What is told to all instances of a clone happens to all of them at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
         foreach (var action in Bounded(
-            ActionSelector.Next(accompanied[false], snapshot, underWay, limits.Of), snapshot.Cluster.BatchLimit,
+            ActionSelector.Next(accompanied[false], snapshot, underWay, dispatcher.LimitOf), snapshot.Cluster.BatchLimit,
             underWay.Count))
         {
             publisher.Began(ActionKey.Of(action), action.Reason);
-            RunAsync(ActionKey.Of(action), action, NoLists, snapshot, leader, ct).Detach(logger);
+            context.Spawn(RunAsync(action, NoLists, snapshot, ct));
         }
         foreach (var clone in accompanied[true].GroupBy(action => InstanceNames.ResourceOf(action.Resource)))
         {
             if (!notifier.IsBusy(clone.Key))
             {
-                Accompany(clone.Key, clone.ToList(), plan, snapshot, leader, ct);
+                Accompany(clone.Key, clone.ToList(), plan, snapshot, ct);
             }
         }
     }
@@ -103,8 +101,7 @@ internal sealed partial class TransitionExecutor(
 
     /// <summary>Does with a clone's instances what comes first, at once, and has them told of it.</summary>
     private void Accompany(
-        string resource, List<PlannedAction> actions, Plan plan, ClusterSnapshot snapshot, LeaderToken leader,
-        CancellationToken ct)
+        string resource, List<PlannedAction> actions, Plan plan, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var kind = actions[0].Kind;
         var now = actions.Where(action => action.Kind == kind).ToList();
@@ -113,78 +110,75 @@ internal sealed partial class TransitionExecutor(
             publisher.Began(ActionKey.Of(action), action.Reason);
         }
 
-        AccompanyAsync().Detach(logger);
-
-        async Task AccompanyAsync()
-        {
-            await notifier.AccompanyAsync(resource, kind, plan.Actions, leader, lists => Task.WhenAll(
-                now.Select(action => RunAsync(ActionKey.Of(action), action, lists, snapshot, leader, ct))), ct);
-            Progressed?.Invoke();
-        }
+        context.Spawn(WakeAfterAsync(notifier.AccompanyAsync(resource, kind, plan.Actions,
+            lists => Task.WhenAll(now.Select(action => RunAsync(action, lists, snapshot, ct))), ct)));
     }
 
     private async Task RunAsync(
-        ActionKey key, PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot,
-        LeaderToken leader, CancellationToken ct)
+        PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var succeeded = false;
-        try
+        var key = ActionKey.Of(action);
+        var attempt = key.Kind == ActionKind.Fence
+            ? FenceAsync(action, snapshot, ct)
+            : DispatchAsync(action, lists, snapshot, ct);
+        await attempt.Ended();
+        // The next term may already have dispatched the same action.
+        ct.ThrowIfCancellationRequested();
+        var failure = attempt.Exception?.InnerException;
+        if (attempt.IsCompletedSuccessfully)
         {
-            if (key.Kind != ActionKind.Fence)
-            {
-                await DispatchAsync(action, lists, snapshot, leader, ct);
-            }
-            else if (key.Node == self.Node)
-            {
-                await HandOverAsync(snapshot, ct);
-            }
-            else
-            {
-                await FenceAsync(action, snapshot, leader, ct);
-            }
-
-            succeeded = true;
             _backOff.Succeeded(key);
-            WakeAfter(fencing.Wait(key.Node), ct);
         }
-        catch (Exception e) when (e is RpcException or KeyNotFoundException)
+        else if (failure is RpcException or KeyNotFoundException)
         {
-            LogNotDone(logger, key, e is RpcException rpc ? rpc.Status.Detail : e.Message);
-            WakeAfter(_backOff.Failed(key, snapshot), ct);
+            LogNotDone(logger, key, failure is RpcException rpc ? rpc.Status.Detail : failure.Message);
         }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        else if (failure is not null)
         {
-            // This node leads no more.
+            errors.Report(nameof(TransitionExecutor), failure);
         }
-        catch (Exception e)
-        {
-            DetachedTasks.LogFailed(logger, e, $"{key}");
-            WakeAfter(_backOff.Failed(key, snapshot), ct);
-        }
-        finally
-        {
-            publisher.Ended(key, succeeded);
-            Progressed?.Invoke();
-        }
+
+        var wait = attempt.IsCompletedSuccessfully ? fencing.Wait(key.Node) : _backOff.Failed(key, snapshot);
+        publisher.Ended(key, attempt.IsCompletedSuccessfully);
+        Progressed?.Invoke();
+        context.Spawn(WakeAfterAsync(Task.Delay(wait, time, ct)));
     }
 
-    private async Task FenceAsync(
-        PlannedAction action, ClusterSnapshot snapshot, LeaderToken leader, CancellationToken ct)
+    private async Task FenceAsync(PlannedAction action, ClusterSnapshot snapshot, CancellationToken ct)
     {
+        if (action.Node == self.Node)
+        {
+            await HandOverAsync(snapshot, ct);
+            return;
+        }
+
         await fencing.FenceAsync(action.Node, leader, action.Reason, ct);
         // Begun before the next plan is made, and not waited for: what else ran there starts meanwhile.
-        TellOfLossAsync().Detach(logger);
+        context.Spawn(WakeAfterAsync(notifier.NotifyOfLossAsync(action.Node, snapshot, ct)));
+    }
 
-        async Task TellOfLossAsync()
+    /// <summary>A request to fence this node takes another leader. Returns whether there is one now.</summary>
+    public async Task<bool> HandOverIfRequestedAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        try
         {
-            await notifier.TellOfLossAsync(action.Node, snapshot, leader, ct);
-            Progressed?.Invoke();
+            if (snapshot.FenceRequests.ContainsKey(self.Node))
+            {
+                await HandOverAsync(snapshot, ct);
+                return true;
+            }
         }
+        catch (RpcException e)
+        {
+            LogNotDone(logger, new ActionKey(ActionKind.Fence, self.Node, ""), e.Status.Detail);
+        }
+
+        return false;
     }
 
     /// <summary>A node does not fence itself: the next leader does.</summary>
     /// <exception cref="RpcException">Nobody else is online, or did not take over.</exception>
-    public async Task HandOverAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    private async Task HandOverAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         // One that is to be fenced too would hand it back.
         var successor = LeadershipTransfer.Candidates(snapshot, self.Node, quorum).Select(node => node.Name())
@@ -200,11 +194,9 @@ internal sealed partial class TransitionExecutor(
     /// <param name="action">What is dispatched.</param>
     /// <param name="lists">What agents of notified clones learn with the action; empty for others.</param>
     /// <param name="snapshot">The store that it was planned from.</param>
-    /// <param name="leader">This leader's authority.</param>
     /// <param name="ct">Ends with the leadership.</param>
     private async Task DispatchAsync(
-        PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot, LeaderToken leader,
-        CancellationToken ct)
+        PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var request = new ExecuteRequest
         {
@@ -230,12 +222,12 @@ internal sealed partial class TransitionExecutor(
 
         await Task.WhenAll(check.ToProbeFirst.Select(at => dispatcher.SendAsync(
             at.Node, new() { Resource = at.Resource, Order = Order.Probe, Reason = "its node is in maintenance" },
-            snapshot, leader, ct)));
+            snapshot, ct)));
         if (expect is not null)
         {
-            await dispatcher.SendAsync(action.Peer, expect, snapshot, leader, ct);
+            await dispatcher.SendAsync(action.Peer, expect, snapshot, ct);
         }
-        await dispatcher.SendAsync(action.Node, request, snapshot, leader, ct);
+        await dispatcher.SendAsync(action.Node, request, snapshot, ct);
     }
 
     /// <summary>Whether the plan itself deals with a claim, so that an action is only early and not wrong.</summary>
@@ -243,21 +235,18 @@ internal sealed partial class TransitionExecutor(
         action.Node == claim.Node && ActionKey.Of(action) != ActionKey.Of(refused)
         && (action.Kind == ActionKind.Fence || action.Resource == claim.Resource));
 
-    /// <summary>Nothing else may happen meanwhile, so the loop is woken when the wait is over.</summary>
-    private void WakeAfter(TimeSpan wait, CancellationToken ct)
+    /// <summary>Nothing else may happen meanwhile, so the controller is woken when the task has ended.</summary>
+    private async Task WakeAfterAsync(Task task)
     {
-        if (wait > TimeSpan.Zero)
-        {
-            WakeAsync().Detach(logger);
-        }
-
-        async Task WakeAsync()
-        {
-            await Task.Delay(wait, time, ct).Ended();
-            if (!ct.IsCancellationRequested)
-            {
-                Progressed?.Invoke();
-            }
-        }
+        await task;
+        Progressed?.Invoke();
     }
+
+    [LoggerMessage(1700, LogLevel.Warning, "{Action} could not be carried out and is tried again: {Reason}",
+        EventName = "OrderNotDone")]
+    private static partial void LogNotDone(ILogger logger, ActionKey action, string reason);
+
+    [LoggerMessage(1701, LogLevel.Warning, "This node is to be fenced; it hands leadership over to {Successor}",
+        EventName = "HandOver")]
+    private static partial void LogHandOver(ILogger logger, string successor);
 }

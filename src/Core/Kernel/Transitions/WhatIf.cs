@@ -15,7 +15,9 @@ internal static class WhatIf
     /// <exception cref="RpcException">A name is not known, or the objects would not be accepted.</exception>
     public static ClusterSnapshot Apply(ClusterSnapshot snapshot, GetPlanRequest request, ObjectMerger merger)
     {
-        var (objects, members, moves) = (snapshot.Objects, snapshot.Members, snapshot.Moves);
+        var objects = snapshot.Objects;
+        var members = snapshot.Members;
+        var moves = snapshot.Moves;
         foreach (var declared in request.Objects)
         {
             // A preview overwrites nothing, so it does not matter who has changed the object since it was read.
@@ -44,7 +46,8 @@ internal static class WhatIf
         {
             NodeOf(snapshot, name);
             var member = members.GetValueOrDefault(name)?.Clone() ?? new MemberRecord();
-            (member.State, member.Reason) = (MemberState.Unclean, $"node {name} is supposed to be lost");
+            member.State = MemberState.Unclean;
+            member.Reason = $"node {name} is supposed to be lost";
             members = members.SetItem(name, member);
         }
         foreach (var move in request.Moves)

@@ -8,19 +8,18 @@ using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Core.Hosting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
-using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
-using Microkernel.Kernel.Heartbeat;
-using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.ProcessGroups;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.SelfFencing;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Throttling;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
@@ -53,6 +52,7 @@ internal sealed class SimulatedCore
     private readonly ServiceProvider _services;
     private readonly List<Task> _loops = [];
     private readonly CancellationTokenSource _stopping = new();
+    private Exception? _internalError;
 
     public SimulatedCore(
         ClusterWorld world, SimulatedHost host, SimulatedProcess process, HostTime time, StoreStateMachine machine,
@@ -82,7 +82,16 @@ internal sealed class SimulatedCore
 
         var services = new ServiceCollection();
         services.AddSingleton(world.Loggers(host.Name)).AddSingleton(typeof(ILogger<>), typeof(Logger<>));
-        CoreServices.Add(services, options, identity, time);
+        Tls = world.Tls is null ? null : TlsIdentity.Load(options.TlsFiles, time);
+        CoreServices.Add(services, options, identity, Tls is null ? null : new(Tls, Cluster, world.Tls!.Metrics), time);
+        CoreServices.AddRaft(services);
+        if (world.Misreading.Mistake == PlantedMistake.UnfitLeaderStays)
+        {
+            services.Remove(services.Single(one =>
+                (one.ImplementationInstance as ControllerEntry)?.Type == typeof(LeadershipTransferGuard)));
+        }
+
+        services.AddSingleton<SynchronizationContext>(process);
         services.AddSingleton(new Random(world.Random.Next())).AddSingleton<IDriverSockets>(Sockets)
             .AddSingleton<INodeClients>(new SimulatedNodes(world, host, time))
             .AddSingleton<Func<IWatchdogDevice>>(() => host.Watchdog.Open(process))
@@ -92,24 +101,14 @@ internal sealed class SimulatedCore
                     ? limit
                     : 4,
                 time))
-            .AddSingleton<IRaftMember>(Raft).AddSingleton(lastContact).AddSingleton<IQuorum, RaftQuorum>()
+            .AddSingleton<IRaftMember>(Raft).AddSingleton(lastContact)
             .AddSingleton<IMemberLog>(new RaftMemberLog(Raft, host.RestoredRevision)).AddSingleton<MemberDirectory>()
             .AddSingleton(StoreOf(world, log, machine))
             .AddSingleton(new DataKeyRing(options.Insecure ? [] : DataKeyFile.Read(options.Pki.DataKeys)))
-            .AddSingleton<SecretVault>().AddSingleton<AuditTrail>()
-            .AddSingleton<NodeRemoval>().AddSingleton<RemovalRequests>().AddSingleton<NodeRemovalController>()
-            .AddSingleton<ArbitratedTakeover>().AddSingleton<TwoNodeTakeover>().AddSingleton<VoterReconciler>();
+            .AddSingleton<AuditTrail>().AddSingleton<IncomingConnections>();
         services.AddSingleton<Planner>(input => world.Planner(input));
-        if (world.Tls is { } tls)
-        {
-            Tls = TlsIdentity.Load(options.TlsFiles, time);
-            services.AddSingleton(new TlsOptionsFactory(Tls, Cluster, tls.Metrics)).AddSingleton<IncomingConnections>()
-                .AddSingleton<DataKeyHolder>()
-                .AddSingleton<CertificateAuthorityStore>().AddSingleton<NodeCertificateRenewer>()
-                .AddSingleton<TrustReloader>().AddSingleton<SecurityHousekeeping>();
-        }
 
-        _services = services.BuildServiceProvider();
+        _services = services.BuildServiceProvider(validateScopes: true);
         NodeService.BindService(Calls, ActivatorUtilities.CreateInstance<NodeServiceImpl>(_services));
         Microkernel.V1.NodeDriverService.BindService(Calls, Create<SimulatedAgentService>());
         GroupService.BindService(Calls, ActivatorUtilities.CreateInstance<GroupServiceImpl>(_services));
@@ -152,9 +151,10 @@ internal sealed class SimulatedCore
     /// <summary>Makes a part of the product that this core does not run by itself.</summary>
     public T Create<T>() => ActivatorUtilities.CreateInstance<T>(_services);
 
-    /// <summary>What ended a loop that never must end; null while all continue.</summary>
-    public Exception? Failure =>
-        _stopping.IsCancellationRequested ? null : _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
+    /// <summary>Its first internal error; null while it has had none.</summary>
+    public Exception? Failure => _stopping.IsCancellationRequested
+        ? null
+        : _internalError ?? _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "ExecuteAsync")]
     private static extern Task Execute(BackgroundService service, CancellationToken ct);
@@ -171,22 +171,15 @@ internal sealed class SimulatedCore
     /// <summary>In the order in which the product starts them.</summary>
     private void Start(ClusterWorld world)
     {
+        Get<InternalErrors>().Reported += error => _internalError ??= error;
+        _loops.Add(Get<ControllerRuntime>().RunAsync(_services, ControllerScope.Node, _stopping.Token));
         Get<DriverSwapper>();
         Run<DriverRegistry>();
-        Run<ClusterTracker>();
         Run<EventRecorder>();
         Run<LocalResources>();
         Run<AttributeWriter>();
-        Run<HeartbeatConfigurator>();
-        Run<GracefulLeave>();
         Run<LeaveRequests>();
-        if (world.Misreading.Mistake != PlantedMistake.UnfitLeaderStays)
-        {
-            Run<LeadershipTransferGuard>();
-        }
 
-        Run<LeaderHousekeeping>();
-        Run<CoreHealthMonitor>();
         if (world.Misreading.Mistake != PlantedMistake.NobodyWatches)
         {
             Run<RecurringMonitors>();
@@ -197,27 +190,13 @@ internal sealed class SimulatedCore
         Get<ReprobeOnDriverStart>().Listen();
         Run<FileReconciler>();
         Run<NodeRemovalController>();
-        Run<QuorumGuard>();
-        Run<StorageFencedGuard>();
-        Run<FenceDeviceMonitor>();
-        Run<LeaderController>();
         Run<GroupMemberEvictor>();
-        Run<NodeReporter>();
         if (Get<GrantRenewer>().IsNeeded)
         {
             Run<GrantRenewer>();
             _loops.Add(FeedAsync());
         }
 
-        if (world.HasArbiter)
-        {
-            Run<ArbiterLease>();
-            Run<ArbiterMonitor>();
-            Run<ArbiterController>();
-        }
-
-        Run<TwoNodeTakeover>();
-        Run<VoterReconciler>();
         if (Tls is not null)
         {
             Run<SecurityHousekeeping>();
@@ -231,7 +210,7 @@ internal sealed class SimulatedCore
         var feeder = Get<WatchdogFeeder>();
         while (true)
         {
-            feeder.Tend();
+            feeder.Reconcile();
             await Task.Delay(feeder.Interval, Get<TimeProvider>());
         }
     }
