@@ -15,7 +15,7 @@ internal static class EmptyNodeRule
     private const int NamedMax = 5;
 
     public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) =>
-        before.Members.Keys.Where(node => RunsResources(before, node) && !RunsResources(after, node))
+        before.Members.Keys.Where(node => before.RunsResources(node) && !after.RunsResources(node))
             .Select(node => Against(before, node)).OfType<Objection>().MinBy(objection => objection.IsRisk)
         ?? before.Members.Keys.Where(node => !IsDrained(before, node) && IsDrained(after, node))
             .Select(node => OrphanOn(after, node)).OfType<string>().Select(why => new Objection(why)).FirstOrDefault();
@@ -54,7 +54,4 @@ internal static class EmptyNodeRule
                 $"{unmanaged.Name()} is not managed on {node}, and may have been started there by hand. Run 'mkctl node down {node} --wait' first")
             : null;
     }
-
-    private static bool RunsResources(ClusterSnapshot snapshot, string node) =>
-        snapshot.Find(Kind.Node, node) is { Node.Role: not V1.NodeRole.Witness };
 }

@@ -15,6 +15,7 @@ using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
@@ -91,6 +92,9 @@ internal static class CoreServices
         services.AddSingleton<ResourceLocks>().AddSingleton<ResourceRunner>().AddSingleton<MonitorRunner>();
         services.AddSingleton<AgentCommandRunner>();
         services.AddSingleton<LocalNode>();
+        services.AddSingleton<HostClaims>().AddSingleton<ClaimRestorer>().AddSingleton<HiddenCopies>();
+        services.AddSingleton<IClaimFolder>(
+            new ClaimFolder(Path.Join(Path.GetDirectoryName(options.Socket), "claims", self.Node)));
         services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>();
         services.AddSingleton<RemoteAgentLookup>();
         services.AddSingleton<AgentTraitsLookup>();

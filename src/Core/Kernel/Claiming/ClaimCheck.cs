@@ -28,7 +28,7 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     [
         StateWriter.NotAfter(StateKeys.ObjectsGuard, snapshot.Revision),
         StateWriter.NotAfter(StateKeys.Member(node), snapshot.Revision),
-        .. Nodes.Where(other => Limit is not null || other == Own.ExpectedFrom).Select(Unchanged),
+        .. (Limit is null ? Nodes.Intersect([Own.ExpectedFrom]) : Nodes).Select(Unchanged),
     ];
 
     /// <summary>
@@ -63,7 +63,7 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     /// <summary>What is known of the other nodes holds only for a start with the definition of this snapshot.</summary>
     public Refusal? AgainstDefinition(ResourceRecord begun) => action.Order == Order.Start
         && (snapshot.Find(Kind.Resource, _resource) is not { } declared
-            || snapshot.FingerprintOf(declared) != Fingerprints.Of(begun.Digest, begun.Files))
+            || snapshot.FingerprintOf(declared) != Claims.FingerprintOf(begun))
         ? new Refusal(_at, "its definition has just changed")
         : null;
 
@@ -175,8 +175,8 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
 
     private bool IsOnline(string other) => snapshot.Members.GetValueOrDefault(other)?.State == MemberState.Online;
 
-    private bool IsDeclared() => snapshot.Find(Kind.Node, node) is { Node.Role: not V1.NodeRole.Witness }
-        && snapshot.InstancesOf(_resource).Contains(action.Resource);
+    private bool IsDeclared() =>
+        snapshot.RunsResources(node) && snapshot.InstancesOf(_resource).Contains(action.Resource);
 
     private static bool IsExpectedOnly(ResourceRecord record, string source) =>
         source.Length > 0 && record.ExpectedFrom == source && record.Unfinished is null;

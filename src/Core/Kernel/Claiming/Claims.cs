@@ -19,6 +19,12 @@ internal static class Claims
     /// <summary>Whether the claim of a record includes the promoted role.</summary>
     public static bool IncludesRole(ResourceRecord record) => record.Promoted || record.Kept == KeptClaim.Promoted;
 
+    /// <summary>Stands for the agent, parameters and Files that the claim of a record is about.</summary>
+    public static ulong FingerprintOf(ResourceRecord record) => Fingerprints.Of(record.Digest, record.Files);
+
+    public static bool IsSameDefinition(ResourceRecord one, ResourceRecord other) =>
+        one.Digest == other.Digest && one.Files.Equals(other.Files);
+
     /// <summary>Whether a node holds a claim now.</summary>
     public static bool IsHeld(ClusterSnapshot snapshot, ResourceOnNode at)
     {
@@ -77,24 +83,29 @@ internal static class Claims
     /// <summary>Whether an instance may be active on a node without a record that says so.</summary>
     public static bool IsUnknown(ClusterSnapshot snapshot, ResourceOnNode at)
     {
+        // A node may have served since the backup, whatever that says of its role.
+        var member = snapshot.Members.GetValueOrDefault(at.Node);
+        if (StoreHistory.IsUnmet(member) && snapshot.Find(Kind.Node, at.Node) is not null)
+        {
+            return true;
+        }
+
         // A leader of an earlier version would not order the probe.
         if (!IsLookedFor(snapshot, at) || !KeepsClaims(snapshot, snapshot.Leader?.Node ?? ""))
         {
             return false;
         }
-        var member = snapshot.Members.GetValueOrDefault(at.Node);
         return member?.State switch
         {
             MemberState.Offline => false,
-            null or MemberState.Unspecified =>
-                snapshot.Cluster is { FencingEnabled: true, StartupFencing: true } || StoreHistory.IsUnmet(member),
+            null or MemberState.Unspecified => snapshot.Cluster is { FencingEnabled: true, StartupFencing: true },
             _ => snapshot.Resources.GetValueOrDefault(at) is not { } record || !IsCurrent(snapshot, at, record),
         };
     }
 
     /// <summary>Whether the configuration has a node probed for an instance that it has no claim on.</summary>
     public static bool IsLookedFor(ClusterSnapshot snapshot, ResourceOnNode at) =>
-        snapshot.Find(Kind.Node, at.Node) is { Node.Role: not V1.NodeRole.Witness }
+        snapshot.RunsResources(at.Node)
         && !snapshot.NotProbedOn(at.Node).Contains(InstanceNames.ResourceOf(at.Resource));
 
     /// <summary>The instances that keep a node from counting as empty.</summary>

@@ -1,3 +1,4 @@
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -11,7 +12,8 @@ namespace Microkernel.Kernel.Membership;
 /// Keeps this node's report in the store: which incarnation of the core acts, and which drivers it has.
 /// </summary>
 internal sealed class NodeReporter(
-    IEnumerable<IReportSource> sources, InternalErrors errors, StateWriter writer, NodeIdentity self) : Controller
+    IEnumerable<IReportSource> sources, InternalErrors errors, StateWriter writer, NodeIdentity self,
+    ClaimRestorer? claims = null) : Controller
 {
     // Of the report that was written last.
     private long _revision = long.MaxValue;
@@ -61,6 +63,11 @@ internal sealed class NodeReporter(
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        if (_written is null && claims is not null)
+        {
+            await claims.RestoreAsync(ct);
+        }
+
         var report = Build();
         if (report.Equals(_written) && !IsForgotten(snapshot))
         {

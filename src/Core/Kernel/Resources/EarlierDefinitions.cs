@@ -16,8 +16,7 @@ internal static class EarlierDefinitions
         from pair in after.Resources.Notable
         where pair.Value.Agent.Length > 0 && Refreshes.IsDue(after, pair.Key, pair.Value)
             && Claims.IsHeld(after, pair.Key)
-            && Fingerprints.Of(pair.Value.Digest, pair.Value.Files)
-                != after.FingerprintOf(after.DeclarationOf(pair.Key.Resource)!)
+            && Claims.FingerprintOf(pair.Value) != after.FingerprintOf(after.DeclarationOf(pair.Key.Resource)!)
         select StateWriter.Put(
             $"{StateKeys.EarlierDefinitions}{after.Renamed.InstanceNameOf(pair.Key.Resource)}/{pair.Key.Node}",
             pair.Value);

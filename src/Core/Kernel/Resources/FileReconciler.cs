@@ -3,7 +3,6 @@ using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
-using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Resources;
@@ -47,8 +46,7 @@ internal sealed partial class FileReconciler(
         }
 
         Volatile.Write(ref _seenRevision, snapshot.ObjectsRevision);
-        if (snapshot.Find(Object.SpecOneofCase.Node, self.Node) is not { Node.Role: not NodeRole.Witness } ||
-            snapshot.IsInMaintenance(self.Node) || !files.IsSettled)
+        if (!snapshot.RunsResources(self.Node) || snapshot.IsInMaintenance(self.Node) || !files.IsSettled)
         {
             return;
         }

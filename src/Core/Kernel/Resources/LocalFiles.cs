@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
@@ -17,8 +19,7 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Has a driver write the declared Files on this host, and reports those that it cannot (ADR 0036).</summary>
 internal sealed class LocalFiles(
     DriverRegistry drivers, DriverGracePeriod gracePeriod, ClusterTracker tracker, SecretVault vault,
-    EventRecorder events, NodeIdentity self,
-    TimeProvider time) : IReportSource
+    HostClaims claims, EventRecorder events, CoreOptions options, NodeIdentity self, TimeProvider time) : IReportSource
 {
     /// <summary>The driver of these agents is the one that writes files.</summary>
     private const string DriverClass = "ocf";
@@ -97,22 +98,57 @@ internal sealed class LocalFiles(
     }
 
     /// <summary>
-    /// Calls an agent with the Files that a resource was started with, and then puts the declared ones back. A file can
-    /// name the service, as a guest's definition does. Null where none has changed: the agent is not called then.
+    /// Writes stand-ins for the Files of a resource that are not known to be in place, and returns a definition whose
+    /// parameters name those instead. Null where there is none.
     /// </summary>
-    public async Task<ExecuteResponse?> WithEarlierAsync(
-        IReadOnlyList<string> digests, Func<Task<ExecuteResponse?>> call)
+    public async Task<ResourceDefinition?> WithStandInsAsync(ResourceDefinition definition)
+    {
+        var paths = new Dictionary<string, string>();
+        foreach (var file in tracker.Current.FilesOf(definition.Name)
+            .Where(file => !IsInPlace(file) && definition.Parameters.Values.Contains(file.File.Path)))
+        {
+            using var lease = await UseDriverAsync(file.Name(), CancellationToken.None);
+            var (snapshot, sequence) = Newest();
+            var standIn = new V1.FileSpec(file.File) { Path = StandInOf(file), Owner = "", Group = "", Mode = "0700" };
+            if (lease is not null
+                && await CallAsync(lease.Driver, snapshot, standIn, sequence, CancellationToken.None) is { Error: "" })
+            {
+                paths[file.File.Path] = standIn.Path;
+            }
+        }
+
+        return paths.Count == 0 ? null : definition with
+        {
+            Parameters = definition.Parameters.ToDictionary(
+                pair => pair.Key, pair => paths.GetValueOrDefault(pair.Value, pair.Value)),
+        };
+    }
+
+    /// <summary>The Files that a resource was started with, as far as this host has other contents now.</summary>
+    public IEnumerable<Object> EarlierOf(ResourceDefinition definition, Dictionary<V1.SecretReference, string> secrets)
     {
         var snapshot = tracker.Current;
-        var changed = (
-            from file in digests.Count == 0 ? [] : snapshot.OfKind(Object.SpecOneofCase.File)
+        return
+            from file in definition.Files.Count == 0 ? [] : snapshot.OfKind(Object.SpecOneofCase.File)
             let declared = Fingerprints.OfFile(file)
-            from digest in digests
-            let earlier = digest == declared ? file.File : snapshot.EarlierFiles.GetValueOrDefault(digest)
+            from digest in definition.Files
+            let earlier = digest == declared
+                ? file.File
+                : snapshot.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(definition.InstanceName, digest)
             where earlier?.Path == file.File.Path
-            where digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
-            select new Object { Metadata = file.Metadata, File = earlier }).ToList();
-        return changed.Count == 0 ? null : await CallAsync(0);
+            let secret = earlier.Secret is null ? null : secrets.GetValueOrDefault(earlier.Secret)
+            where secret is not null || digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
+            select new Object
+            {
+                Metadata = file.Metadata,
+                File = secret is null ? earlier : new(earlier) { Text = secret, Mode = earlier.EffectiveMode() },
+            };
+    }
+
+    /// <summary>Calls an agent with earlier contents of some Files, and then puts the declared ones back.</summary>
+    public Task<ExecuteResponse?> WithEarlierAsync(List<Object> changed, Func<Task<ExecuteResponse?>> call)
+    {
+        return CallAsync(0);
 
         Task<ExecuteResponse?> CallAsync(int index) => index == changed.Count ? call() : _turns.RunAsync(
             changed[index].Name(),
@@ -148,7 +184,9 @@ internal sealed class LocalFiles(
             return;
         }
 
-        var keep = snapshot.OfKind(Object.SpecOneofCase.File).Select(file => file.File.Path).Concat(inUse)
+        var keep = snapshot.OfKind(Object.SpecOneofCase.File)
+            .SelectMany(file => new[] { file.File.Path, StandInOf(file) })
+            .Concat(inUse)
             .Concat(snapshot.OfKind(Object.SpecOneofCase.Resource)
                 .SelectMany(resource => resource.Resource.Parameters.Values));
         await driver.Files.PruneFilesAsync(
@@ -161,14 +199,24 @@ internal sealed class LocalFiles(
             deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
     }
 
+    private bool IsInPlace(Object file) => LastError([file]) is null && (!tracker.Current.IsInMaintenance(self.Node)
+        || _placed.GetValueOrDefault(file.Name()) == Fingerprints.OfFile(file));
+
+    /// <summary>It keeps its name, from which some agents take that of the service.</summary>
+    private string StandInOf(Object file) =>
+        Path.Join(Path.GetDirectoryName(options.Socket), "files", file.Name(), Path.GetFileName(file.File.Path));
+
+    private async Task<DriverLease?> UseDriverAsync(string name, CancellationToken ct)
+    {
+        var lease = await drivers.UseAsync(registry => registry.Active(Capability.Files), "file " + name, ct);
+        return lease is null && gracePeriod.Of(DriverClass) == AbsenceKind.Brief
+            ? throw new NoDriverException(self.Node, $"File/{name}")
+            : lease;
+    }
+
     private async Task PutOneAsync(string name, CancellationToken ct, Object? earlier = null)
     {
-        using var lease = await drivers.UseAsync(registry => registry.Active(Capability.Files), "file " + name, ct);
-        if (lease is null && gracePeriod.Of(DriverClass) == AbsenceKind.Brief)
-        {
-            throw new NoDriverException(self.Node, $"File/{name}");
-        }
-
+        using var lease = await UseDriverAsync(name, ct);
         var (snapshot, sequence) = Newest();
         if ((earlier ?? snapshot.Find(Object.SpecOneofCase.File, name)) is not { File: var file } version)
         {

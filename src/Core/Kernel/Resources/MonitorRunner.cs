@@ -12,7 +12,7 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Runs one monitor of a resource on this node, and records what it found.</summary>
 internal sealed partial class MonitorRunner(
     ResourceLocks locks, AgentCaller agents, ResourceAgentMetadata agentMetadata, ClusterTracker tracker,
-    SecretVault vault, LocalResources local,
+    SecretVault vault, LocalResources local, HiddenCopies hidden,
     NodeIdentity self, EventRecorder events, TimeProvider time, ILogger<MonitorRunner> logger)
 {
     /// <summary>Looks at a resource; a failure is counted and reported.</summary>
@@ -58,7 +58,13 @@ internal sealed partial class MonitorRunner(
             var definition = ResourceDefinition.Started(began, vault, resource, record)!;
             var timeout = ActionTimeouts.WithAdvice(
                 began, resource, Order.Probe, monitor.Timeout, agentMetadata.AdviceOf(definition.Agent, Order.Probe));
-            var response = await agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout), TimeSpan.Zero, ct);
+            HiddenCopies.Call call = (one, _) => agents.CallAsync(one, MonitorCalls.Of(monitor, timeout), default, ct);
+            var response = await call(definition, "");
+            if (response.Outcome is not (Driver.V1.Outcome.Ok or Driver.V1.Outcome.TimedOut))
+            {
+                response = await hidden.FindDeclaredAsync(definition, call) ?? response;
+            }
+
             var context = ActionContext.Of(began, tracker.Current, resource, self, time);
             if (!IsWatched(tracker.Current, resource, record))
             {

@@ -237,6 +237,10 @@ internal static class ResourceOutcome
         return next;
     }
 
+    /// <summary>The record for a claim that the store had lost: only its definition is known.</summary>
+    public static ResourceRecord Reclaimed(ResourceRecord claim) =>
+        new(NotKnown(Forgiven(claim))) { Unfinished = null, ExpectedFrom = "", LookedRevision = 0 };
+
     /// <summary>Name of an action as agents and people know it, as "migrate_to".</summary>
     public static string Name(Order kind) => kind switch
     {
@@ -303,7 +307,7 @@ internal static class ResourceOutcome
         }
         else if (next.State != RecordedState.Stopped
             && (next.Agent.Length == 0
-                || (kind == Order.Probe && Fingerprints.Of(next.Digest, next.Files) != definition.Fingerprint)))
+                || (kind == Order.Probe && Claims.FingerprintOf(next) != definition.Fingerprint)))
         {
             // Found active though this cluster never started it here: take it as started by today's declaration.
             definition.WriteTo(next);

@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
@@ -18,7 +19,7 @@ namespace Microkernel.Kernel.Resources;
 internal sealed partial class ResourceRunner(
     ResourceLocks locks, AgentCaller agents, UnansweredActionPolicy unanswered, ResourceAgentMetadata agentMetadata,
     ClusterTracker tracker, SecretVault vault, LocalResources local, LocalFiles files, NodeIdentity self,
-    EventRecorder events, TimeProvider time, ILogger<ResourceRunner> logger)
+    HiddenCopies hidden, HostClaims claims, EventRecorder events, TimeProvider time, ILogger<ResourceRunner> logger)
 {
     /// <summary>Carries out an action of the leader to its end, whatever becomes of that leader.</summary>
     /// <param name="request">What to do.</param>
@@ -131,7 +132,7 @@ internal sealed partial class ResourceRunner(
             var moved = probe.Then(Order.Probe, "it may have been moved here", $"{earlier.Fingerprint:x}");
             moved = moved with { Definition = earlier };
             var found = await FindAsync(moved);
-            if (MayRun(found))
+            if (HiddenCopies.MayRun(found))
             {
                 return (moved, found);
             }
@@ -144,7 +145,7 @@ internal sealed partial class ResourceRunner(
         }
 
         var again = probe.Then(Order.Probe, "it is declared otherwise now") with { Definition = declared };
-        return (again, await CallAsync(again));
+        return (again, await FindAsync(again));
     }
 
     private Task<ExecuteResponse> StopAsync(Step stop) => ChangeAsync(stop, async () =>
@@ -156,10 +157,16 @@ internal sealed partial class ResourceRunner(
         }
 
         var response = await CallAsync(stop);
-        if (response.Outcome is Outcome.Ok or Outcome.NotRunning)
+        if (response.Outcome != Outcome.TimedOut)
         {
-            return await files.WithEarlierAsync(stop.Definition.Files, () => StopEarlierAsync(stop)) ?? response;
+            var probe = CallOf(stop, Order.Probe);
+            var earlier = await hidden.FindEarlierAsync(stop.Definition, probe, CallOf(stop, Order.Stop));
+            response = earlier is { Outcome: not (Outcome.Ok or Outcome.NotRunning) }
+                ? earlier
+                : await hidden.FindDeclaredAsync(stop.Definition, probe, CallOf(stop, Order.Stop))
+                    ?? earlier ?? response;
         }
+
         return ResourceOutcome.NeverRan(before, response) &&
             await CallAsync(
                 stop.Then(Order.Probe, "its agent refuses start and stop")) is { Outcome: Outcome.NotRunning } nothing
@@ -171,23 +178,18 @@ internal sealed partial class ResourceRunner(
     private async Task<ExecuteResponse> FindAsync(Step probe)
     {
         var response = await CallAsync(probe);
-        return response.Outcome != Outcome.NotRunning || tracker.Current.IsInMaintenance(self.Node) ? response
-            : await files.WithEarlierAsync(probe.Definition.Files, () => FindEarlierAsync(probe)) ?? response;
+        if (response.Outcome == Outcome.NotRunning && !tracker.Current.IsInMaintenance(self.Node))
+        {
+            response = await hidden.FindEarlierAsync(probe.Definition, CallOf(probe, Order.Probe)) ?? response;
+        }
+
+        return response.Outcome is Outcome.Ok or Outcome.TimedOut
+            ? response
+            : await hidden.FindDeclaredAsync(probe.Definition, CallOf(probe, Order.Probe)) ?? response;
     }
 
-    private async Task<ExecuteResponse?> FindEarlierAsync(Step step)
-    {
-        var found = await CallAsync(step.Then(Order.Probe, "its Files have changed", "earlier"));
-        return MayRun(found) ? found : null;
-    }
-
-    /// <summary>An earlier definition that the agent refuses was most likely replaced for that reason.</summary>
-    private static bool MayRun(ExecuteResponse probe) =>
-        probe.Outcome is not (Outcome.NotRunning or Outcome.FailedHere or Outcome.FailedEverywhere);
-
-    private async Task<ExecuteResponse?> StopEarlierAsync(Step stop) => await FindEarlierAsync(stop) is null
-        ? null
-        : await CallAsync(stop.Then(Order.Stop, "it still runs with its earlier Files"));
+    private HiddenCopies.Call CallOf(Step step, Order kind) =>
+        (definition, name) => CallAsync(step.Then(kind, step.Request.Reason, name) with { Definition = definition });
 
     /// <summary>No agent has to stop what is promoted. Whether this works or not, a stop follows.</summary>
     private async Task DemoteAsync(Step demote)
@@ -247,6 +249,8 @@ internal sealed partial class ResourceRunner(
             return;
         }
         await RecordAsync(request, before, began);
+        claims.Save(tracker.Current, step.Definition.InstanceName, before ?? new());
+        claims.Save(tracker.Current, step.Definition.InstanceName, began);
     }
 
     private async Task RecordAsync(ExecuteRequest request, ResourceRecord? before, ResourceRecord began)
@@ -306,6 +310,11 @@ internal sealed partial class ResourceRunner(
         }
 
         local.SetUnflushed(resource, next);
+        if (step.IsOfLeader)
+        {
+            claims.Save(began, step.Definition.InstanceName, next);
+        }
+
         // That a probe found nothing is written before the leader gets its answer, with other such results.
         if (!(step.IsOfLeader && kind == Order.Probe && next.State == RecordedState.Stopped))
         {

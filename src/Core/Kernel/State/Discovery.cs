@@ -11,6 +11,10 @@ internal static class Discovery
     /// <summary>By a node's records: each status asks for all nodes, and few have changed since the last.</summary>
     private static readonly ConditionalWeakTable<object, Finding> Found = [];
 
+    /// <summary>Whether a node is declared, and is no witness.</summary>
+    public static bool RunsResources(this ClusterSnapshot snapshot, string node) =>
+        snapshot.Find(Object.SpecOneofCase.Node, node) is { Node.Role: not NodeRole.Witness };
+
     /// <summary>Declared resources that the core that acts on a node now has yet to look at there.</summary>
     public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node) =>
         Unprobed(snapshot, node, snapshot.Members.GetValueOrDefault(node)?.Incarnation);

@@ -30,6 +30,6 @@ internal static class FencingOnlyPlan
 
     private static bool IsDue(ClusterSnapshot snapshot, string node) =>
         snapshot.Members[node].State == MemberState.Unclean && snapshot.Cluster.FencingEnabled
-        && snapshot.Find(Kind.Node, node) is { Node.Role: not V1.NodeRole.Witness }
+        && snapshot.RunsResources(node)
         && !snapshot.IsInMaintenance(node) && !ClusterFormation.Waits(snapshot);
 }

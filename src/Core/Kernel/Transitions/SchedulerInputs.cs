@@ -51,8 +51,7 @@ internal sealed class SchedulerInputs
             Time = now,
             Quorate = quorate,
             Forming = ClusterFormation.Waits(snapshot) || snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
-                node.Node.Role != NodeRole.Witness
-                && StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
+                StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
             Configuration = cached.Configuration,
             Nodes =
             [

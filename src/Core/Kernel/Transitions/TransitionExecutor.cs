@@ -227,8 +227,19 @@ internal sealed partial class TransitionExecutor(
         {
             await dispatcher.SendAsync(action.Peer, expect, snapshot, ct);
         }
-        await dispatcher.SendAsync(action.Node, request, snapshot, ct);
+        var response = await dispatcher.SendAsync(action.Node, request, snapshot, ct);
+        if (!response.Succeeded && IgnoresFailure(snapshot, action))
+        {
+            // The next plan has the same action again, so it needs the back-off.
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, response.Reason));
+        }
     }
+
+    private static bool IgnoresFailure(ClusterSnapshot snapshot, PlannedAction action) =>
+        action.Kind is not (ActionKind.Probe or ActionKind.Reload)
+        && snapshot.DeclarationOf(action.Resource) is { } declared
+        && declared.Resource.Operations.Any(operation =>
+            operation.OnFail == V1.OnFail.Ignore && operation.Operation == ActionKindMap.Of(action.Kind).Declared);
 
     /// <summary>Whether the plan itself deals with a claim, so that an action is only early and not wrong.</summary>
     private bool IsBeingResolved(ResourceOnNode claim, PlannedAction refused) => _planned.Any(action =>

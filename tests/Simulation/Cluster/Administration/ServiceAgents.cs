@@ -14,16 +14,20 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Actions that fail, each once.</summary>
     public List<(SimulatedHost Host, ResourceAction Action)> Failures { get; } = [];
 
+    /// <summary>A secret value with which every action fails.</summary>
+    public string? Revoked { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
 
     public async Task<ExecuteResponse> ActAsync(SimulatedHost host, ExecuteRequest request, TimeProvider time)
     {
-        var id = IdOf(host, request.Parameters);
+        var id = request.SecretParameters.GetValueOrDefault("id") ?? IdOf(host, request.Parameters);
         var half = TimeSpan.FromMilliseconds(10 + world.Random.Next(world.Random.OneIn(6) ? 800 : 100));
         await Task.Delay(half, time);
-        var response = Failures.Remove((host, request.Action)) || !TryAct(host, request, id)
+        var response = Failures.Remove((host, request.Action)) || request.SecretParameters.Any(p => p.Value == Revoked)
+            || !TryAct(host, request, id)
             ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }
             : Describe(Services.Find(host, request.Resource, id), request);
         await Task.Delay(half, time);

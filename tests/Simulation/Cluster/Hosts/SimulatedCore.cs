@@ -9,6 +9,7 @@ using Microkernel.Core.Hosting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
@@ -95,7 +96,7 @@ internal sealed class SimulatedCore
         services.AddSingleton(new Random(world.Random.Next())).AddSingleton<IDriverSockets>(Sockets)
             .AddSingleton<INodeClients>(new SimulatedNodes(world, host, time))
             .AddSingleton<Func<IWatchdogDevice>>(() => host.Watchdog.Open(process))
-            .AddSingleton(new SelfFenceNote(Nowhere, time))
+            .AddSingleton(new SelfFenceNote(Nowhere, time)).AddSingleton<IClaimFolder>(host.Claims)
             .AddSingleton(provider => new ActionThrottle(
                 () => provider.GetRequiredService<ClusterTracker>().Current.Cluster.NodeActionLimit is > 0 and var limit
                     ? limit

@@ -8,10 +8,11 @@ internal sealed class SimulatedFiles(SimulatedHost host) : FileService.FileServi
 {
     public override Task<PutFileResponse> PutFile(PutFileRequest request, ServerCallContext context)
     {
-        if (request.Path.StartsWith("/read-only/", StringComparison.Ordinal))
+        if (request.Path.StartsWith(host.ReadOnlyPath ?? "/read-only/", StringComparison.Ordinal))
         {
             return Task.FromResult(new PutFileResponse { Error = "read-only file system" });
         }
+
         var content = request.Content.ToStringUtf8();
         var isNew = host.Files.GetValueOrDefault(request.Path) != content;
         host.Files[request.Path] = content;

@@ -79,6 +79,11 @@ internal sealed class SimulatedHost
     /// <summary>The contents of its files, by path.</summary>
     public Dictionary<string, string> Files { get; } = [];
 
+    /// <summary>The beginning of the paths that cannot be written; null where all can.</summary>
+    public string? ReadOnlyPath { get; set; }
+
+    public SimulatedClaimFolder Claims { get; } = new();
+
     /// <summary>Revision of the backup that its data directory was made of; 0 for none.</summary>
     public long RestoredRevision { get; set; }
 

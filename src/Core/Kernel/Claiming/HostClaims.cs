@@ -1,0 +1,162 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using Google.Protobuf;
+using Google.Protobuf.Collections;
+using Grpc.Core;
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Microkernel.Security.Sealing;
+using Microkernel.V1;
+
+namespace Microkernel.Kernel.Claiming;
+
+/// <summary>
+/// This host's own copy of its claims, with the Files and secret values that each instance was started with. The store
+/// keeps no earlier value of a Secret, and loses the claims themselves when a backup is restored (ADR 0044).
+/// </summary>
+internal sealed partial class HostClaims(
+    IClaimFolder folder, SecretVault vault, DataKeyRing keys, NodeIdentity self, ILogger<HostClaims> logger)
+{
+    private const string Purpose = "host claim";
+
+    private readonly ConcurrentDictionary<string, Entry> _entries = Load(folder, keys, self, logger);
+
+    /// <summary>The records by instance name, as they were when the claims were made.</summary>
+    public Dictionary<string, ResourceRecord> Records =>
+        _entries.ToDictionary(pair => pair.Key, pair => pair.Value.Claim.Record);
+
+    /// <summary>A File that an instance was started with; null where it had none with that digest.</summary>
+    public FileSpec? FileOf(string instance, string digest) =>
+        _entries.GetValueOrDefault(instance)?.Claim.Files.GetValueOrDefault(digest);
+
+    /// <summary>The secret values that an instance was started with, as far as they have changed since.</summary>
+    public Dictionary<SecretReference, string> ReplacedSecrets(ClusterSnapshot snapshot, string instance)
+    {
+        if (!_entries.TryGetValue(instance, out var entry))
+        {
+            return [];
+        }
+
+        var references = SecretsOf(entry.Claim);
+        return entry.Secrets.Values.Except(Resolve(snapshot, references))
+            .ToDictionary(pair => references[pair.Key], pair => pair.Value);
+    }
+
+    /// <summary>Follows a record. It writes only when the claim, its definition or the data key has changed.</summary>
+    public void Save(ClusterSnapshot snapshot, string instance, ResourceRecord record)
+    {
+        var known = _entries.GetValueOrDefault(instance);
+        if (record.Agent.Length == 0)
+        {
+            if (_entries.TryRemove(instance, out _))
+            {
+                Write(instance, null);
+            }
+        }
+        else if (known is null || !Claims.IsSameDefinition(known.Claim.Record, record))
+        {
+            _entries[instance] = Capture(snapshot, instance, record, known);
+            Write(instance, _entries[instance]);
+        }
+        else if (DataKeyRing.KeyOf(known.Claim.SealedSecrets.Span) is { } key && key != keys.NewestId)
+        {
+            Write(instance, known);
+        }
+    }
+
+    private Entry Capture(ClusterSnapshot snapshot, string instance, ResourceRecord record, Entry? reloaded)
+    {
+        var claim = new HostClaim { Record = new ResourceRecord(record) { BootId = self.BootId } };
+        var declared = snapshot.FilesOf(snapshot.Renamed.NameOf(instance));
+        foreach (var digest in record.Files)
+        {
+            var file = declared.FirstOrDefault(one => Fingerprints.OfFile(one) == digest)?.File
+                ?? snapshot.EarlierFiles.GetValueOrDefault(digest);
+            if (file is not null)
+            {
+                claim.Files[digest] = file;
+            }
+        }
+
+        var secrets = new SecretSpec();
+        foreach (var (name, value) in Resolve(snapshot, SecretsOf(claim)))
+        {
+            secrets.Values[name] = reloaded?.Secrets.Values.GetValueOrDefault(name) ?? value;
+        }
+
+        return new Entry(claim, secrets);
+    }
+
+    private Dictionary<string, string> Resolve(ClusterSnapshot snapshot, MapField<string, SecretReference> references)
+    {
+        try
+        {
+            return vault.Resolve(snapshot, references);
+        }
+        catch (RpcException)
+        {
+            // The File that needs the value reports it, and a stop does not wait for a File.
+            return [];
+        }
+    }
+
+    private void Write(string instance, Entry? entry)
+    {
+        if (entry is { Secrets.Values.Count: > 0 } && keys.CanSeal)
+        {
+            entry.Claim.SealedSecrets = ByteString.CopyFrom(keys.Seal(entry.Secrets.ToByteArray(), Purpose));
+        }
+
+        try
+        {
+            folder.Write(instance, entry?.Claim.ToByteArray());
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The store has the claim, so a full file system does not prevent a failover.
+            LogNotKept(logger, instance, e.Message);
+        }
+    }
+
+    private static ConcurrentDictionary<string, Entry> Load(
+        IClaimFolder folder, DataKeyRing keys, NodeIdentity self, ILogger logger)
+    {
+        var entries = new ConcurrentDictionary<string, Entry>();
+        foreach (var (instance, content) in folder.ReadAll())
+        {
+            try
+            {
+                var claim = HostClaim.Parser.ParseFrom(content);
+                if (claim.Record?.BootId != self.BootId)
+                {
+                    continue;
+                }
+
+                entries[instance] = new Entry(claim, new SecretSpec());
+                if (!claim.SealedSecrets.IsEmpty)
+                {
+                    entries[instance].Secrets.MergeFrom(keys.Open(claim.SealedSecrets.Span, Purpose));
+                }
+            }
+            catch (Exception e) when (e is InvalidProtocolBufferException or CryptographicException)
+            {
+                LogNotKept(logger, instance, e.Message);
+            }
+        }
+
+        return entries;
+    }
+
+    private static MapField<string, SecretReference> SecretsOf(HostClaim claim) => new()
+    {
+        claim.Record.SecretParameters.Values.Union(claim.Files.Values.Select(file => file.Secret))
+            .OfType<SecretReference>().ToDictionary(reference => $"{reference.Secret}/{reference.Key}"),
+    };
+
+    [LoggerMessage(1340, LogLevel.Warning, "This host cannot keep what {Resource} was started with: {Reason}",
+        EventName = "HostClaimNotKept")]
+    private static partial void LogNotKept(ILogger logger, string resource, string reason);
+
+    /// <summary>A claim, and its secret values in clear text.</summary>
+    private sealed record Entry(HostClaim Claim, SecretSpec Secrets);
+}

@@ -1,0 +1,170 @@
+using Microkernel.V1;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Scenarios;
+using static Simulation.Cluster.Scenarios.Script;
+using ResourceAction = Microkernel.Driver.V1.ResourceAction;
+
+namespace Simulation.Cluster.Administration;
+
+/// <summary>Copies that the declaration, or the files on their host, do not describe.</summary>
+internal sealed partial class Mistakes
+{
+    private const string ByFile = "parameters: { config: /etc/one }";
+    private const string Guest = "File b = path: /etc/two, text: k; Resource guest = parameters: { config: /etc/two }";
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Backup_FromBeforeAParameterChanged_TheRunningCopyIsStoppedFirst(Script script)
+    {
+        var site = new Mistakes(script);
+        site.RestoreAfter("Resource db = parameters: { id: y }");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Backup_FromBeforeAFileChanged_TheRunningCopyIsFoundWithItsFile(Script script)
+    {
+        var site = new Mistakes(script, ByFile);
+        site.RestoreAfter("File a = path: /etc/one, text: y");
+    }
+
+    [Scenario(4, Hazards.Administration)]
+    public static void Backup_InWhichTheServingNodeIsAWitness_ItsCopyIsStoppedFirst(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply("Node n2 = role: Witness"));
+        site.RestoreAfter("Node n2 =");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Backup_FromBeforeAResourceWasDeclared_LeavesItRunning(Script script)
+    {
+        var site = new Mistakes(script);
+        var disasters = new Disasters(site._site, site._commands);
+        disasters.BackUp();
+        site.Apply("Resource later = parameters: { id: y }");
+        disasters.Restore(_ => 0);
+        script.Throughout(30, () => site.Services.Copies.Count() == 2);
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Secret_NamesAnotherService_TheEarlierOneIsStoppedWithTheEarlierValue(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Secret s = values: { k: one }; Resource db = secretParameters: { id: { secret: s, key: k } }");
+        site.MoveAfterTheSecretChanged();
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Secret_InAFileNamesAnotherService_TheEarlierOneIsStoppedWithTheEarlierValue(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Secret s = values: { k: one }; File a = path: /etc/one, secret: { secret: s, key: k }; "
+            + $"Resource db = {ByFile}");
+        site.MoveAfterTheSecretChanged();
+        Expect(site.First.Files["/etc/one"] == "two");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Secret_WhoseEarlierValueIsRevoked_DoesNotFailTheStop(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Secret s = values: { k: one }; "
+            + "Resource db = parameters: { id: x }, secretParameters: { password: { secret: s, key: k } }");
+        site.Apply("Secret s = values: { k: two }");
+        script.World.Agents!.Revoked = "one";
+        site.Call(new MoveRequest { Resource = "db", Node = "n2" });
+        Expect(site.Places == "x@n2" && site.First is { HasPower: true, Boots: 1 });
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void File_NotWrittenOnANodeInMaintenance_ItsServiceIsFoundThere(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n2 = maintenance: true");
+        site.Services.Start(site.Second, "guest", "k");
+        Expect(site.Apply(Guest));
+        script.Throughout(30, () => site.Places == "x@n1 k@n2" && !site.Second.Files.ContainsKey("/etc/two"));
+        site.Apply("Node n2 =");
+        script.Throughout(20, () => site.Places == "x@n1 k@n2");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void File_ThatAHostCannotWrite_ItsServiceIsFoundAndStoppedThere(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Second.ReadOnlyPath = "/etc";
+        site.Services.Start(site.Second, "guest", "k");
+        Expect(site.Apply(Guest));
+        script.Throughout(30, () => site.Places == "x@n1 k@n2");
+        site.Call(new MoveRequest { Resource = "guest", Node = "n1" });
+        Expect(site.Places == "x@n1 k@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void File_WrittenAtLastByAHostThatCouldWriteNothing_HasItProbedAgain(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Second.ReadOnlyPath = "";
+        site.Services.Start(site.Second, "guest", "k");
+        Expect(site.Apply($"{Guest}, targetRole: Stopped"));
+        site.Second.ReadOnlyPath = null;
+        script.Within(30, () => site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Node_RebootedInMaintenance_GivesUpItsServices(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n1 = maintenance: true");
+        Break(site.First);
+        script.Repair(site.First);
+        script.Within(60, () => site.Places is "x@n2" or "x@n3");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Discovery_Never_AlsoHoldsAtTheEndOfAMaintenance(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Location not-there = resource: db, node: n2, score: -INFINITY, discovery: Never");
+        site.Apply("Resource db = parameters: { id: x }, maintenance: true");
+        script.World.Agents!.Failures.Add((site.Second, ResourceAction.Monitor));
+        site.Apply("Resource db = parameters: { id: x }");
+        Expect(script.World.Agents.Failures.Count == 1 && site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Demote_WhoseFailureIsIgnored_IsRepeatedWithGrowingPauses(Script script)
+    {
+        const string Promotable =
+            "parameters: { id: x }, clone: { promotable: {} }, operations: [{ operation: Demote, onFail: Ignore }]";
+        var site = new Mistakes(script, Promotable);
+        script.Within(20, () => site.Services.Copies.Any(copy => copy.IsPromoted));
+        var primary = site.Services.Copies.Single(copy => copy.IsPromoted);
+        var failures = script.World.Agents!.Failures;
+        failures.AddRange(Enumerable.Repeat((primary.Host, ResourceAction.Demote), 100));
+        site.Apply($"Resource db = {Promotable}, targetRole: Unpromoted");
+        script.Wait(30);
+        Expect(100 - failures.Count is > 1 and < 10);
+        failures.Clear();
+        script.Within(40, () => !primary.IsPromoted);
+    }
+
+    /// <summary>Backs up, makes a change, moves db to n2, and restores; n2 comes last.</summary>
+    private void RestoreAfter(string change)
+    {
+        var disasters = new Disasters(_site, _commands);
+        disasters.BackUp();
+        Expect(Apply(change) && Call(new MoveRequest { Resource = "db", Node = "n2" }));
+        _site.Script.Within(20, () => Places is "x@n2" or "y@n2");
+        var running = Services.Copies.Single();
+        disasters.Restore(host => host == Second ? 4000 : 0);
+        _site.Script.Throughout(40, () => Services.Copies.Count() <= 1);
+        Expect(Services.Stopped.Contains(running) && Services.Copies.ToList() is [{ Id: "x" }]);
+    }
+
+    private void MoveAfterTheSecretChanged()
+    {
+        Expect(Places == "one@n1" && Apply("Secret s = values: { k: two }"));
+        Call(new MoveRequest { Resource = "db", Node = "n2" });
+        _site.Script.Within(20, () => Places == "two@n2");
+    }
+}
