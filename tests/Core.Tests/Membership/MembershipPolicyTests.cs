@@ -193,7 +193,7 @@ public class MembershipPolicyTests
         Assert.Equal(
             "b",
             LeaderFitness.Successor(snapshot, "a", LeadershipTransfer.Candidates(
-                snapshot, "a", new ManualQuorum()), node => node == "a" ? null : failing)?.Heir);
+                snapshot, "a", new ManualQuorum()), node => node == "a" ? null : failing)?.Node);
         Assert.Equal(MemberState.Unclean, WithCore(snapshot, failing with { For = TimeSpan.FromSeconds(60) }));
     }
 

@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Api;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel.State;
@@ -63,22 +64,19 @@ public sealed class DrillSummaryTests
         var snapshot = Snapshots.Online("a", "b");
         snapshot.Reports["a"].Drivers.Add(
             new DriverReport { State = (int)DriverState.Active, Capabilities = { (int)Driver.V1.Capability.Drill } });
-        return snapshot with
+        return snapshot.With(ApiTables.Drill, new DrillReport
         {
-            Drill = new DrillReport
+            Time = Began.ToTimestamp(),
+            Took = new Duration(),
+            Interval = TimeSpan.FromMinutes(5).ToDuration(),
+            Basis = DrillInputs.Of(snapshot, _quorum),
+            Losses = { new DrillLoss
             {
-                Time = Began.ToTimestamp(),
-                Took = new Duration(),
-                Interval = TimeSpan.FromMinutes(5).ToDuration(),
-                Basis = DrillInputs.Of(snapshot, _quorum),
-                Losses = { new DrillLoss
-                {
-                    Node = "a",
-                    Verdict = findings.Length == 0 ? DrillVerdict.Survives : DrillVerdict.Fails,
-                } },
-                Findings = { findings },
-            },
-        };
+                Node = "a",
+                Verdict = findings.Length == 0 ? DrillVerdict.Survives : DrillVerdict.Fails,
+            } },
+            Findings = { findings },
+        });
     }
 
     private GetStatusResponse StatusOf(ClusterSnapshot snapshot, int minutes = 4, bool quorate = true)
