@@ -1,6 +1,7 @@
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Supervision;
 using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Core.Tests.State;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -11,23 +12,24 @@ namespace Microkernel.Core.Tests.Drivers;
 /// folders.</summary>
 internal sealed class CoreBench : IAsyncDisposable, IResourceInventory, IHeartbeatHandover
 {
-    private CoreBench(string folder, ulong epoch, bool automatic)
+    private readonly DriverDirectory _sockets;
+
+    private CoreBench(TestState state, string folder, ulong epoch, bool automatic)
     {
-        Host = new DriverRegistry(
-            new DriverDirectory(Path.Combine(folder, "run"), TimeProvider.System),
-            new CoreHandshake("c", "n1", epoch, "0.0.0", ""), Random.Shared, TimeProvider.System,
-            NullLogger<DriverRegistry>.Instance);
+        State = state;
+        _sockets = new DriverDirectory(Path.Combine(folder, "run"), TimeProvider.System);
+        Host = state.DriversIn(_sockets, epoch);
+        var events = new DriverEvents(state.Events, state.Self);
         var metrics = new DriverMetrics(Host);
         var launcher = new DriverLauncher(
             Host, new ControlGroups(NullLogger<ControlGroups>.Instance), NullLogger<DriverLauncher>.Instance);
         Swapper = new DriverSwapper(
-            Host, launcher, this, this, new SwapPolicy(automatic), metrics, TimeProvider.System,
+            Host, launcher, this, this, new SwapPolicy(automatic), metrics, events, state.Context, TimeProvider.System,
             NullLogger<DriverSwapper>.Instance);
-        Factory = new SupervisedDriverFactory(
-            Host, launcher, Swapper, metrics, TimeProvider.System, NullLogger<SupervisedDriver>.Instance);
         Supervisor = new DriverSupervisor(
-            new SupervisorOptions(Path.Combine(folder, "drivers.d"), TimeSpan.FromMilliseconds(50)), Factory,
-            TimeProvider.System, NullLogger<DriverSupervisor>.Instance);
+            new SupervisorOptions(Path.Combine(folder, "drivers.d"), TimeSpan.FromMilliseconds(50)), Host, launcher,
+            Swapper, metrics, events, state.Context, TimeProvider.System, NullLogger<DriverSupervisor>.Instance);
+        state.Run(Host, Swapper, Supervisor);
     }
 
     public DriverRegistry Host { get; }
@@ -36,26 +38,18 @@ internal sealed class CoreBench : IAsyncDisposable, IResourceInventory, IHeartbe
 
     public DriverSupervisor Supervisor { get; }
 
-    public SupervisedDriverFactory Factory { get; }
+    public TestState State { get; }
 
     public int ActingProcess => Host.Active("test")?.ServedBy ?? 0;
 
-    public static async Task<CoreBench> StartAsync(string folder, ulong epoch = 1, bool automatic = true)
-    {
-        var core = new CoreBench(folder, epoch, automatic);
-        await core.Host.StartAsync(TestContext.Current.CancellationToken);
-        await core.Supervisor.StartAsync(TestContext.Current.CancellationToken);
-        return core;
-    }
+    public static async Task<CoreBench> StartAsync(string folder, ulong epoch = 1, bool automatic = true) =>
+        new(await TestState.StartAsync(), folder, epoch, automatic);
 
     /// <summary>The core ends; what it started continues.</summary>
     public async ValueTask DisposeAsync()
     {
-        await Supervisor.StopAsync(CancellationToken.None);
-        Swapper.Dispose();
-        await Host.StopAsync(CancellationToken.None);
-        Supervisor.Dispose();
-        Host.Dispose();
+        await State.DisposeAsync();
+        _sockets.Dispose();
     }
 
     IReadOnlyList<AdoptedResource> IResourceInventory.ActiveBy(IReadOnlyCollection<string> agentClasses) => [];

@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Core.Tests.State;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
@@ -13,14 +14,17 @@ namespace Microkernel.Core.Tests.Drivers;
 internal sealed class DriverBench : IAsyncDisposable, IResourceInventory, IHeartbeatHandover
 {
     private readonly List<Microkernel.Driver.DriverHost> _instances = [];
+    private readonly DriverDirectory _sockets;
 
-    public DriverBench()
+    private DriverBench(TestState state)
     {
-        Host = new DriverRegistry(
-            new DriverDirectory(Folder, TimeProvider.System), new CoreHandshake("c", "n1", 1, "0.0.0", ""),
-            Random.Shared,
-            TimeProvider.System, NullLogger<DriverRegistry>.Instance);
+        State = state;
+        _sockets = new DriverDirectory(Folder, TimeProvider.System);
+        Host = state.DriversIn(_sockets);
+        state.Run(Host);
     }
+
+    public TestState State { get; }
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("mkc").FullName;
 
@@ -41,12 +45,8 @@ internal sealed class DriverBench : IAsyncDisposable, IResourceInventory, IHeart
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static async Task<DriverBench> StartAsync(string? ringsFail = null)
-    {
-        var bench = new DriverBench { RingsFail = ringsFail };
-        await bench.Host.StartAsync(Cancel);
-        return bench;
-    }
+    public static async Task<DriverBench> StartAsync(string? ringsFail = null) =>
+        new(await TestState.StartAsync()) { RingsFail = ringsFail };
 
     /// <summary>Starts an instance of a driver and waits until the core has greeted it.</summary>
     public async Task<DriverConnection> AddAsync(
@@ -83,18 +83,15 @@ internal sealed class DriverBench : IAsyncDisposable, IResourceInventory, IHeart
     public DriverConnection? Find(string instance) =>
         Host.Drivers.FirstOrDefault(driver => driver.InstanceName == instance);
 
-    public async Task<SwapResult> SwapAsync(DriverConnection old, DriverConnection successor)
+    public Task<SwapResult> SwapAsync(DriverConnection old, DriverConnection successor, Func<Task>? first = null)
     {
-        Host.TryBeginSwap("world");
-        try
+        var swap = new DriverSwap(old, successor, Host, this, this, Options, TimeProvider.System, NullLogger.Instance);
+        var ct = Cancel;
+        return State.Context.InvokeAsync(() => Host.RunSwapAsync("world", async () =>
         {
-            return await new DriverSwap(Host, this, this, Options, TimeProvider.System, NullLogger.Instance)
-                .RunAsync(old, successor, Cancel);
-        }
-        finally
-        {
-            await Host.EndSwapAsync("world");
-        }
+            await (first?.Invoke() ?? Task.CompletedTask);
+            return await swap.RunAsync(ct);
+        }));
     }
 
     /// <summary>Carries out one operation as the core does.</summary>
@@ -118,8 +115,8 @@ internal sealed class DriverBench : IAsyncDisposable, IResourceInventory, IHeart
 
     public async ValueTask DisposeAsync()
     {
-        await Host.StopAsync(CancellationToken.None);
-        Host.Dispose();
+        await State.DisposeAsync();
+        _sockets.Dispose();
         foreach (var instance in _instances)
         {
             await instance.DisposeAsync();

@@ -1,3 +1,4 @@
+using Microkernel.Api;
 using Microkernel.Core.Tests.State;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
@@ -10,6 +11,8 @@ namespace Microkernel.Core.Tests.Drivers;
 
 public sealed class DriverDemandTests
 {
+    private static readonly DriverDemand Demand = new(SidecarClients.NeededBy);
+
     [Theory]
     [InlineData(Capability.Resources, "Resource", "{agent: 'drbd:resource'}", true)]
     [InlineData(Capability.Resources, "Resource", "{agent: 'ocf:linbit:drbd'}", false)]
@@ -29,7 +32,7 @@ public sealed class DriverDemandTests
         var declared = ManifestReader.Read($"kind: {kind}\nmetadata: {{name: x}}\nspec: {spec}\n")[0].Object;
         await state.PutAsync(ObjectCodec.Key(declared), declared);
 
-        Assert.Equal(needed, DriverDemand.IsNeeded(Drbd(capability), state.Tracker.Current, "a"));
+        Assert.Equal(needed, Demand.IsNeeded(Drbd(capability), state.Tracker.Current, "a"));
     }
 
     [Theory]
@@ -43,7 +46,7 @@ public sealed class DriverDemandTests
         await state.PutAsync(
             StateKeys.Resource(node, "disk"), new ResourceRecord { Agent = "drbd:resource", State = found });
 
-        Assert.Equal(needed, DriverDemand.IsNeeded(Drbd(Capability.Resources), state.Tracker.Current, "a"));
+        Assert.Equal(needed, Demand.IsNeeded(Drbd(Capability.Resources), state.Tracker.Current, "a"));
     }
 
     private static HandshakeResponse Drbd(Capability capability) =>

@@ -28,12 +28,12 @@ public sealed class DriverSupervisorTests : IDisposable
         Manifest();
         await using var core = await CoreBench.StartAsync(_folder);
         var told = new List<string>();
-        core.Factory.Ended += (name, reason, _) => told.Add($"{name} {reason}");
+        core.State.Events.Recorded += happened => told.Add(happened.Message);
         await ActsAsync(core, "1.0.0");
         var first = core.ActingProcess;
         Kill(first);
         await Eventually.TrueAsync(() => core.ActingProcess is > 0 and var now && now != first, "another process acts");
-        Assert.Contains(told, line => line.StartsWith($"test (pid {first})", StringComparison.Ordinal));
+        Assert.Contains(told, line => line.StartsWith($"driver test on a (pid {first})", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
 using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Core.Tests.Drivers;
@@ -117,11 +118,21 @@ public sealed class DriverSwapTests
         await using var bench = await DriverBench.StartAsync();
         var old = await bench.AddAsync("a");
         var successor = await bench.AddAsync("b");
-        Assert.True(bench.Host.TryBeginSwap("world"));
-        await bench.RemoveAsync("a");
-        var result = await bench.SwapAsync(old, successor);
+        var result = await bench.SwapAsync(old, successor, first: () => bench.RemoveAsync("a"));
         Assert.NotNull(result);
         await Eventually.TrueAsync(() => bench.Host.Active("world") == successor, "the successor acts");
+    }
+
+    [Fact]
+    public async Task Subscriber_ThatThrows_IsReportedAndTheDriverActs()
+    {
+        await using var bench = await DriverBench.StartAsync();
+        bench.Host.Changed += () => throw new InvalidOperationException("planted");
+
+        await bench.AddAsync("a");
+
+        await StartAsync(bench, "web");
+        Assert.Equal([nameof(DriverRegistry)], bench.State.Errors.Recent);
     }
 
     private static async Task StartAsync(DriverBench bench, string resource)

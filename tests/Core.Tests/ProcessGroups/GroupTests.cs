@@ -23,7 +23,7 @@ public sealed class GroupTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _state = await TestState.StartAsync();
-        _groups = new GroupStore(_state.Store, _state.Writer, _state.Tracker);
+        _groups = new GroupStore(_state.Store, _state.Writer);
     }
 
     public ValueTask DisposeAsync() => _state.DisposeAsync();
@@ -164,7 +164,7 @@ public sealed class GroupTests : IAsyncLifetime
             StateKeys.Member(name), new MemberRecord { State = MemberState.Online, Incarnation = $"{name}{boot}" });
         return new GroupMembers(
             _groups, _state.Tracker, new NodeIdentity("test", name, $"{name}{boot}", 1, "1.0", boot),
-            TimeProvider.System);
+            _state.Context);
     }
 
     private async Task<List<GroupEvent>> EventsAsync(ulong after, int count)

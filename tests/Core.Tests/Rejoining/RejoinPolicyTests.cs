@@ -1,5 +1,6 @@
 using Microkernel.Api.StatusReporting;
 using Microkernel.Consensus;
+using Microkernel.Core.Tests.State;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
@@ -75,19 +76,20 @@ public sealed class RejoinPolicyTests
     }
 
     [Fact]
-    public void WaitingHost_StopsAsking_IsNoLongerReported()
+    public async Task WaitingHost_StopsAsking_IsNoLongerReported()
     {
         var time = new ManualTime();
-        var waiting = new WaitingHosts(time);
-        waiting.Note("off", "why");
-        waiting.Note("on", "why");
-        time.Advance(WaitingHosts.Memory / 2);
-        waiting.Note("on", "why");
+        await using var state = await TestState.StartAsync();
+        var waiting = new WaitingHosts(state.Context, time);
+        waiting.Record("off", "why");
+        waiting.Record("on", "why");
+        await state.Context.InvokeAsync(() => time.Advance(WaitingHosts.Memory / 2));
+        waiting.Record("on", "why");
 
-        time.Advance(WaitingHosts.Memory / 2);
+        await state.Context.InvokeAsync(() => time.Advance(WaitingHosts.Memory / 2));
 
         var report = new NodeReport();
-        waiting.AddTo(report);
+        await state.Context.InvokeAsync(() => waiting.AddTo(report));
         Assert.Equal(["on"], report.WaitingHosts.Keys);
     }
 

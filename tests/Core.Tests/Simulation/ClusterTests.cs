@@ -66,6 +66,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Requests")]
     [InlineData("LargeClusters")]
     [InlineData("Traits")]
+    [InlineData("IdleDrivers")]
     [InlineData("Mistakes")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));

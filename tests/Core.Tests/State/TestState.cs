@@ -35,13 +35,11 @@ internal sealed class TestState : IAsyncDisposable
         Context = new KernelContext(new SynchronizationContext(), Errors, TimeProvider.System);
         Run(new StoreFollower(Store, new StoreHistory(Store, new FixedMembers()), Tracker.Current, Tracker, Context));
         // Nobody starts it: there is no journal.
-        _drivers = new DriverRegistry(
-            new DriverDirectory("/nowhere", TimeProvider.System), new CoreHandshake("test", "a", 1, "1.0", ""),
-            Random.Shared,
-            TimeProvider.System, NullLogger<DriverRegistry>.Instance);
+        _drivers = DriversIn(new DriverDirectory("/nowhere", TimeProvider.System));
         _history = new HistoryRecorder(
             _drivers, Self, new HistoryMetrics(), TimeProvider.System, NullLogger<HistoryRecorder>.Instance);
-        Events = new EventRecorder(Writer, _history, Self, TimeProvider.System, NullLogger<EventRecorder>.Instance);
+        Events = new EventRecorder(
+            Writer, _history, Self, Context, TimeProvider.System, NullLogger<EventRecorder>.Instance);
         Local = new LocalResources(
             Tracker, Writer, Self, TimeProvider.System, NullLogger<LocalResources>.Instance);
     }
@@ -79,6 +77,10 @@ internal sealed class TestState : IAsyncDisposable
         return state;
     }
 
+    public DriverRegistry DriversIn(IDriverSockets sockets, ulong epoch = 1) => new(
+        sockets, new CoreHandshake("c", "n1", epoch, "0.0.0", ""), Context, Errors, Random.Shared, TimeProvider.System,
+        NullLogger<DriverRegistry>.Instance);
+
     /// <summary>Runs controllers until the test ends.</summary>
     public void Run(params Controller[] controllers) => _controllers.Add(
         new ControllerRuntime(Context, Tracker, Quorum, Errors, TimeProvider.System)
@@ -108,8 +110,6 @@ internal sealed class TestState : IAsyncDisposable
         await Task.WhenAll(_controllers);
         Local.Dispose();
         _stopping.Dispose();
-        Events.Dispose();
         _history.Dispose();
-        _drivers.Dispose();
     }
 }

@@ -58,7 +58,7 @@ internal sealed class RejoinHandler(
 
         if (request.MemberId == 0)
         {
-            waiting.Note(answer.Node, answer.Obstacle.Length > 0 ? answer.Obstacle : null);
+            waiting.Record(answer.Node, answer.Obstacle.Length > 0 ? answer.Obstacle : null);
         }
 
         return answer;

@@ -82,7 +82,7 @@ internal sealed class DriverDetails(DriverRegistry registry, DriverSupervisor su
             Socket = driver.SocketPath,
             ProtocolVersion = driver.Handshake?.ProtocolVersion ?? 0,
             Health = health.State == Health.Types.State.Unspecified ? "" : health.State.ToString().ToLowerInvariant(),
-            Heard = driver.Known.Heard?.ToTimestamp(),
+            Heard = driver.Known.Heard,
         };
         instance.Status.Capabilities.Add(
             driver.Handshake?.Capabilities.Select(capability => capability.ToString().ToLowerInvariant()) ?? []);

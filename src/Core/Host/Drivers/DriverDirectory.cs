@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
 using Microkernel.Kernel.Drivers;
@@ -8,12 +7,16 @@ using Microkernel.Rpc;
 namespace Microkernel.Core.Drivers;
 
 /// <summary>The drivers' sockets in a directory of this host.</summary>
-internal sealed class DriverDirectory(string directory, TimeProvider time) : IDriverSockets
+internal sealed class DriverDirectory(string directory, TimeProvider time) : IDriverSockets, IDisposable
 {
+    public const UnixFileMode FolderMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+        | UnixFileMode.GroupRead | UnixFileMode.GroupExecute;
+
     private const int ResponseBytesMax = 16 * 1024 * 1024;
 
-    /// <summary>inotify can lose events when its queue overflows; a slow rescan finds what it missed.</summary>
-    private static readonly TimeSpan RescanInterval = TimeSpan.FromSeconds(5);
+    private FileSystemWatcher? _watcher;
+
+    public event Action? Changed;
 
     public string Folder => directory;
 
@@ -32,43 +35,11 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
         return new DriverChannel(new UntypedCallInvoker(channel.Intercept(new MonotonicDeadlines(time))), channel);
     }
 
-    public async IAsyncEnumerable<IReadOnlySet<string>> WatchAsync(
-        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken ct)
-    {
-        Directory.CreateDirectory(directory,
-            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute |
-            UnixFileMode.GroupRead | UnixFileMode.GroupExecute);
-        var changes = Channel.CreateBounded<bool>(
-            new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-        using var watcher = new FileSystemWatcher(directory) { IncludeSubdirectories = true };
-        watcher.Created += Changed;
-        watcher.Deleted += Changed;
-        watcher.Renamed += Changed;
-        watcher.Error += (_, _) => changes.Writer.TryWrite(true);
-        watcher.EnableRaisingEvents = true;
-        while (true)
-        {
-            yield return Scan();
-            using var rescan = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            var timer = Task.Delay(RescanInterval, time, rescan.Token);
-            await Task.WhenAny(changes.Reader.WaitToReadAsync(ct).AsTask(), timer);
-            await rescan.CancelAsync();
-            ct.ThrowIfCancellationRequested();
-            changes.Reader.TryRead(out _);
-        }
+    public IIdleLine ListenForIdle(string path) => new IdleSocket(Path.ChangeExtension(path, ".idle"));
 
-        // Deeper than NAME/INSTANCE.sock are the records of actions, which come and go with every monitor.
-        void Changed(object sender, FileSystemEventArgs change)
-        {
-            if (change.Name.AsSpan().Count('/') < 2)
-            {
-                changes.Writer.TryWrite(true);
-            }
-        }
-    }
-
-    private HashSet<string> Scan()
+    public IReadOnlySet<string> Scan()
     {
+        _watcher ??= CreateWatcher();
         var found = new HashSet<string>();
         foreach (var driver in Directory.EnumerateDirectories(directory))
         {
@@ -82,5 +53,28 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
             }
         }
         return found;
+    }
+
+    public void Dispose() => _watcher?.Dispose();
+
+    private FileSystemWatcher CreateWatcher()
+    {
+        Directory.CreateDirectory(directory, FolderMode);
+        var watcher = new FileSystemWatcher(directory) { IncludeSubdirectories = true };
+        watcher.Created += OnChanged;
+        watcher.Deleted += OnChanged;
+        watcher.Renamed += OnChanged;
+        watcher.Error += (_, _) => Changed?.Invoke();
+        watcher.EnableRaisingEvents = true;
+        return watcher;
+    }
+
+    private void OnChanged(object sender, FileSystemEventArgs change)
+    {
+        // Deeper than NAME/INSTANCE.sock are the records of actions, which come and go with every monitor.
+        if (change.Name.AsSpan().Count('/') < 2)
+        {
+            Changed?.Invoke();
+        }
     }
 }

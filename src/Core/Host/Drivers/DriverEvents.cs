@@ -1,23 +1,36 @@
+using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Drivers;
 
-/// <summary>Events about drivers.</summary>
-internal static class DriverEvents
+/// <summary>Records what happens to drivers as events of the cluster.</summary>
+internal sealed class DriverEvents(EventRecorder events, NodeIdentity self)
 {
-    public static Event Swapped(string node, string driver, string from, string to, TimeSpan took) =>
-        EventFactory.About(
-        "Node", node, "DriverSwapped", Severity.Info,
-        $"driver {driver} on {node} was replaced while it worked: version {from} by {to}",
-        ("driver", driver), ("from", from), ("to", to), ("duration_ms", EventFactory.Milliseconds(took)));
+    public void SwapEnded(string driver, string from, string to, SwapResult result)
+    {
+        if (!result.Swapped)
+        {
+            Record(driver, "DriverSwapFailed", Severity.Warning,
+                $"was not replaced, the old one stays active: {result.Reason}");
+            return;
+        }
 
-    public static Event SwapFailed(string node, string driver, string reason) => EventFactory.About(
-        "Node", node, "DriverSwapFailed", Severity.Warning,
-        $"driver {driver} on {node} was not replaced, the old one stays active: {reason}", ("driver", driver));
+        var took = result.Steps.Aggregate(TimeSpan.Zero, (sum, step) => sum + step.Duration);
+        Record(driver, "DriverSwapped", Severity.Info, $"was replaced while it worked: version {from} by {to}",
+            ("from", from), ("to", to), ("duration_ms", EventFactory.Milliseconds(took)));
+    }
 
-    public static Event Ended(string node, string driver, string reason, TimeSpan wait) => EventFactory.About(
-        "Node", node, "DriverEnded", Severity.Warning,
-        $"driver {driver} on {node} {reason}; it is started again in {EventFactory.Milliseconds(wait)} ms",
-        ("driver", driver), ("wait_ms", EventFactory.Milliseconds(wait)));
+    public void Ended(string driver, string reason, TimeSpan wait)
+    {
+        var ms = EventFactory.Milliseconds(wait);
+        Record(driver, "DriverEnded", Severity.Warning, $"{reason}; it is started again in {ms} ms", ("wait_ms", ms));
+    }
+
+    private void Record(string driver, string code, Severity severity, string what, params (string, string)[] more) =>
+        events.Record(EventFactory.About(
+            "Node", self.Node, code, severity, $"driver {driver} on {self.Node} {what}",
+            [("driver", driver), .. more]));
 }

@@ -112,11 +112,11 @@ internal static class CoreServices
             .AddSingleton<AlertReceivers>();
         AddHosted<ProblemLog>(services);
         services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));
-        services.AddSingleton<IDriverSockets>(new DriverDirectory(options.DriverDirectory, time));
-        AddHosted<DriverRegistry>(services);
+        services.AddSingleton<IDriverSockets>(_ => new DriverDirectory(options.DriverDirectory, time));
+        services.AddController<DriverRegistry>();
         AddHistory(services);
-        AddHosted<EventRecorder>(services);
-        services.AddSingleton<EventTrimmer>();
+        services.AddController<EventRecorder>();
+        services.AddLeaderController<TableTrimmer>();
         AddHosted<LocalResources>(services);
         AddHosted<AttributeWriter>(services);
         services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, "self-fencing"), time));
@@ -141,7 +141,7 @@ internal static class CoreServices
         services.AddLeaderController<FenceDeviceMonitor>();
         services.AddLeaderController<LeaderController>();
         services.AddSingleton<GroupStore>().AddSingleton<GroupMembers>();
-        AddHosted<GroupMemberEvictor>(services);
+        services.AddLeaderController<GroupMemberEvictor>();
         AddDriverCare(services, options);
         services.AddController<NodeReporter>();
         AddHosted<WatchdogFeeder>(services);
@@ -156,7 +156,6 @@ internal static class CoreServices
     {
         services.GetRequiredService<AsyncMonitorTrigger>().Listen();
         services.GetRequiredService<ReprobeOnDriverStart>().Listen();
-        services.GetRequiredService<DriverEventReporter>().Listen();
     }
 
     private static void AddArbitration(IServiceCollection services)
@@ -202,12 +201,12 @@ internal static class CoreServices
         services.AddSingleton<IResourceInventory, ResourceInventory>();
         services.AddAlias<IHeartbeatHandover, HeartbeatConfigurator>();
         services.AddSingleton(new SwapPolicy(options.SwapsDriversByItself));
-        services.AddSingleton<DriverSwapper>();
-        services.AddSingleton<SupervisedDriverFactory>();
+        services.AddController<DriverSwapper>();
+        services.AddSingleton(new DriverDemand(SidecarClients.NeededBy));
         services.AddSingleton(new SupervisorOptions(options.DriverManifests, SupervisorOptions.LookIntervalDefault));
-        services.AddSingleton<DriverEventReporter>();
-        AddHosted<DriverSupervisor>(services);
-        AddHosted<IdleDrivers>(services);
+        services.AddSingleton<DriverEvents>();
+        services.AddController<DriverSupervisor>();
+        services.AddController<IdleDrivers>();
     }
 
     /// <summary>What puts its part into this node's report.</summary>

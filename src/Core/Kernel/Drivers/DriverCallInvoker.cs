@@ -8,8 +8,8 @@ namespace Microkernel.Kernel.Drivers;
 /// has died, gets the same error as for any driver that is gone.
 /// </summary>
 /// <param name="channel">The way to the driver.</param>
-/// <param name="gate">Wakes an idle driver for a unary call: drivers that can be idle have no others.</param>
-internal sealed class DriverCallInvoker(CallInvoker channel, IdleGate? gate = null) : CallInvoker
+/// <param name="wake">Wakes an idle driver for a unary call: drivers that can be idle have no others.</param>
+internal sealed class DriverCallInvoker(CallInvoker channel, Func<Task>? wake = null) : CallInvoker
 {
     public override TResponse BlockingUnaryCall<TRequest, TResponse>(
         Method<TRequest, TResponse> method, string? host, CallOptions options, TRequest request) =>
@@ -19,7 +19,7 @@ internal sealed class DriverCallInvoker(CallInvoker channel, IdleGate? gate = nu
         Method<TRequest, TResponse> method, string? host, CallOptions options, TRequest request)
     {
         // What is asked of every driver at intervals would keep all of them running.
-        if (request is GetMetricsRequest or PruneFilesRequest || gate?.UseAsync() is not { IsCompleted: false } awake)
+        if (request is GetMetricsRequest or PruneFilesRequest || wake?.Invoke() is not { IsCompleted: false } awake)
         {
             return Begin(() => channel.AsyncUnaryCall(method, host, options, request));
         }

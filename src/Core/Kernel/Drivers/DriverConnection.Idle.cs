@@ -12,29 +12,29 @@ internal sealed partial class DriverConnection
     /// <summary>One that takes longer is unreachable, and is dialled like any other.</summary>
     private static readonly TimeSpan WakeTimeout = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan WakeLookInterval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan WakePollInterval = TimeSpan.FromMilliseconds(10);
 
-    private readonly IdleGate _gate;
-    private TaskCompletionSource<TimeSpan> _idleOffered = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile bool _isIdle;
+    private readonly IdleGate _gate = new(time);
+    private TaskCompletionSource<TimeSpan> _idleOffered = new();
 
     /// <summary>Whether its program has ended until it is needed.</summary>
-    public bool IsIdle => _isIdle;
+    public bool IsIdle { get; private set; }
 
-    /// <summary>Has it become idle, unless it was called within some time or refuses.</summary>
-    public void OfferIdle(TimeSpan unused) => _idleOffered.TrySetResult(unused);
+    /// <summary>Makes it idle, unless it was called within some time or refuses.</summary>
+    public void OfferIdle(TimeSpan unused) => context.Post(() => _idleOffered.TrySetResult(unused));
 
-    /// <summary>Starts it if it is idle; counts as a call.</summary>
-    public Task WakeAsync() => _gate.UseAsync();
+    /// <summary>Starts it if it is idle; counts as a call. The calls of other threads enter the kernel here.</summary>
+    public Task WakeAsync() => context.InvokeAsync(_gate.UseAsync);
 
     /// <summary>Watches as <see cref="WatchAsync"/> does; also returns when the driver was idle and is back.</summary>
-    private async Task WatchOrIdleAsync()
+    private async Task WatchOrIdleAsync(CancellationToken ct)
     {
-        var watch = WatchAsync();
+        using var watching = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var watch = WatchAsync(watching.Token);
         while (Handshake!.CanIdle && await Task.WhenAny(watch, _idleOffered.Task) != watch)
         {
             var unused = await _idleOffered.Task;
-            _idleOffered = new TaskCompletionSource<TimeSpan>(TaskCreationOptions.RunContinuationsAsynchronously);
+            _idleOffered = new TaskCompletionSource<TimeSpan>();
             if (State != DriverState.Active || !_gate.TryClose(unused))
             {
                 continue;
@@ -42,96 +42,95 @@ internal sealed partial class DriverConnection
 
             try
             {
-                if (await AskToIdleAsync() is { } line)
+                if (await TryIdleAsync(watching.Cancel, ct))
                 {
-                    // The watch fails as the driver stops, which means nothing now.
-                    await IdleAsync(line);
-                    await ResumeAsync();
+                    await ResumeAsync(ct);
                     return;
                 }
             }
             finally
             {
-                _isIdle = false;
+                IsIdle = false;
                 _gate.Open();
             }
         }
         await watch;
     }
 
-    /// <summary>Returns the connection on which the driver waits; null when it keeps running.</summary>
-    private async Task<Socket?> AskToIdleAsync()
+    /// <summary>Returns false if the driver keeps running, and otherwise true once it is wanted again.</summary>
+    /// <exception cref="IOException">Its process has ended.</exception>
+    private async Task<bool> TryIdleAsync(Action endWatch, CancellationToken ct)
     {
-        var path = Path.ChangeExtension(SocketPath, ".idle");
-        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        using var line = await RequestIdleAsync(ct);
+
+        // The connection decides, not the answer: a driver that has connected stops even if its answer is lost.
+        if (line is null || !await context.OffloadAsync(line.TryAccept))
+        {
+            return false;
+        }
+
+        endWatch();
+        IsIdle = true;
+        LogIdle(logger, Name);
+        registry.OnChanged(this);
+        var exit = line.WaitForExitAsync(ct);
+        if (await Task.WhenAny(exit, _gate.Wanted.WaitHereAsync(ct)) == exit)
+        {
+            throw new IOException("its process ended while it was idle");
+        }
+
+        return true;
+    }
+
+    private async Task<IIdleLine?> RequestIdleAsync(CancellationToken ct)
+    {
+        IIdleLine? line = null;
         try
         {
-            _sockets.Delete(path);
-            listener.Bind(new UnixDomainSocketEndPoint(path));
-            listener.Listen();
-            await _ungated.IdleAsync(
-                new IdleRequest { DriverGeneration = Generation }, deadline: _time.DeadlineAfter(CallTimeout),
-                cancellationToken: _stop.Token);
-            return listener.Poll(TimeSpan.Zero, SelectMode.SelectRead) ? await listener.AcceptAsync(_stop.Token) : null;
+            line = await context.OffloadAsync(() => sockets.ListenForIdle(SocketPath));
+            var request = new IdleRequest { DriverGeneration = Generation };
+            await Ungated.IdleAsync(request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
         }
         catch (Exception e) when (e is RpcException or SocketException or IOException or UnauthorizedAccessException)
         {
-            LogNotIdle(_logger, Name, e.Message);
-            return null;
+            LogNotIdle(logger, Name, e.Message);
         }
+
+        return line;
     }
 
-    /// <summary>Waits until the driver is wanted, and then closes the line, which starts it.</summary>
-    /// <exception cref="IOException">Its process has ended.</exception>
-    private async Task IdleAsync(Socket line)
+    private async Task ResumeAsync(CancellationToken ct)
     {
-        using (line)
+        var began = time.GetTimestamp();
+        var former = Handshake!.InstanceId;
+        while (!await TryGreetSuccessorAsync(former, ct))
         {
-            _isIdle = true;
-            LogIdle(_logger, Name);
-            _observer.OnChanged(this);
-            var ended = line.ReceiveAsync(new byte[1], _stop.Token).AsTask();
-            if (await Task.WhenAny(ended, _gate.Wanted) == ended)
-            {
-                throw new IOException("its process ended while it was idle");
-            }
-
-            // To dispose of it during a read would reset the connection.
-            line.Shutdown(SocketShutdown.Both);
-        }
-    }
-
-    private async Task ResumeAsync()
-    {
-        var (began, former) = (_time.GetTimestamp(), Handshake!.InstanceId);
-        while (!await TryGreetSuccessorAsync(former))
-        {
-            if (_time.GetElapsedTime(began) > WakeTimeout)
+            if (time.GetElapsedTime(began) > WakeTimeout)
             {
                 throw new IOException($"it did not start within {WakeTimeout.TotalSeconds} s after it was idle");
             }
 
-            // On a busy host the looks must leave the processor to the driver.
-            await Task.Delay(WakeLookInterval + (_time.GetElapsedTime(began) / 10), _time, _stop.Token);
+            // On a busy host, polling must leave the processor to the driver.
+            await Task.Delay(WakePollInterval + (time.GetElapsedTime(began) / 10), time, ct);
         }
-        await _ungated.ActivateAsync(
+        await Ungated.ActivateAsync(
             new ActivateRequest { Generation = Generation, Activation = Activation.Active },
-            deadline: _time.DeadlineAfter(CallTimeout), cancellationToken: _stop.Token);
-        _isIdle = false;
-        _observer.OnChanged(this);
+            deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+        IsIdle = false;
+        registry.OnChanged(this);
     }
 
     /// <summary>A driver that is wanted at once may still be stopping.</summary>
-    private async Task<bool> TryGreetSuccessorAsync(string former)
+    private async Task<bool> TryGreetSuccessorAsync(string former, CancellationToken ct)
     {
-        if (!_sockets.Exists(SocketPath))
+        if (!await context.OffloadAsync(() => sockets.Exists(SocketPath)))
         {
             return false;
         }
 
         try
         {
-            await HandshakeAsync();
+            await HandshakeAsync(ct);
             return Handshake!.InstanceId != former;
         }
         catch (RpcException)
@@ -139,4 +138,10 @@ internal sealed partial class DriverConnection
             return false;
         }
     }
+
+    [LoggerMessage(1008, LogLevel.Information, "Driver {Name} is idle: nothing needs it", EventName = "DriverIdle")]
+    private static partial void LogIdle(ILogger logger, string name);
+
+    [LoggerMessage(1009, LogLevel.Debug, "Driver {Name} keeps running: {Reason}", EventName = "DriverNotIdle")]
+    private static partial void LogNotIdle(ILogger logger, string name, string reason);
 }

@@ -2,13 +2,15 @@ using System.Net.Sockets;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Threading;
-using Microkernel.Notify.V1;
 using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Kernel.Drivers;
 
 /// <summary>The connection to one driver instance: connect, handshake, activate, watch, and reconnect.</summary>
-internal sealed partial class DriverConnection : IAsyncDisposable
+/// <remarks>It changes only on the kernel's context. Any thread may read it and call the driver.</remarks>
+internal sealed partial class DriverConnection(
+    string socketPath, IDriverSockets sockets, CoreHandshake core, DriverRegistry registry, KernelContext context,
+    Random random, TimeProvider time, ILogger logger)
 {
     /// <summary>Versions of the protocol that this core speaks, the preferred first.</summary>
     private static readonly uint[] ProtocolVersions = [1];
@@ -19,57 +21,12 @@ internal sealed partial class DriverConnection : IAsyncDisposable
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly IDisposable _channel;
-    private readonly IDriverSockets _sockets;
+    private CallInvoker _channel = null!;
 
-    /// <summary>For the calls that keep up the connection: they neither wake the driver nor count as use.</summary>
-    private readonly DriverService.DriverServiceClient _ungated;
-
-    private readonly IDriverObserver _observer;
-    private readonly CoreHandshake _core;
-    private readonly Random _random;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _run;
-    private volatile DriverConnectionState _connectionState;
-
-    public DriverConnection(
-        string socketPath, IDriverSockets sockets, CoreHandshake core, IDriverObserver observer, Random random,
-        TimeProvider time, ILogger logger)
-    {
-        SocketPath = socketPath;
-        _sockets = sockets;
-        _core = core;
-        _random = random;
-        _observer = observer;
-        _time = time;
-        _logger = logger;
-        Name = Path.GetFileName(Path.GetDirectoryName(socketPath)) ?? "";
-        _connectionState = new DriverConnectionState(
-            DriverState.Unreachable, "not greeted yet", time.GetUtcNow(), 0, time.GetTimestamp());
-        Known = new DriverStateCache(time);
-        (var line, _channel) = sockets.Open(socketPath, process => ServedBy = process);
-        _gate = new IdleGate(time);
-        _ungated = new DriverService.DriverServiceClient(new DriverCallInvoker(line));
-        var invoker = new DriverCallInvoker(line, _gate);
-        Control = new DriverService.DriverServiceClient(invoker);
-        Resources = new ResourceService.ResourceServiceClient(invoker);
-        Fencing = new FencingService.FencingServiceClient(invoker);
-        Drill = new Microkernel.V1.DrillService.DrillServiceClient(invoker);
-        Heartbeat = new HeartbeatService.HeartbeatServiceClient(invoker);
-        Arbiter = new ArbiterService.ArbiterServiceClient(invoker);
-        Files = new FileService.FileServiceClient(invoker);
-        Journal = new JournalService.JournalServiceClient(invoker);
-        Notify = new NotifyService.NotifyServiceClient(invoker);
-        Authentication = new AuthenticationService.AuthenticationServiceClient(invoker);
-        _run = RunAsync();
-    }
-
-    public string SocketPath { get; }
+    public string SocketPath => socketPath;
 
     /// <summary>Name that the socket's directory gives it; the handshake must say the same.</summary>
-    public string Name { get; }
+    public string Name { get; } = Path.GetFileName(Path.GetDirectoryName(socketPath)) ?? "";
 
     /// <summary>Name of the instance: its socket's without ".sock".</summary>
     public string InstanceName => Path.GetFileNameWithoutExtension(SocketPath);
@@ -80,121 +37,121 @@ internal sealed partial class DriverConnection : IAsyncDisposable
     /// <summary>What the driver said of itself; null until the first handshake.</summary>
     public HandshakeResponse? Handshake { get; private set; }
 
-    /// <summary>How it stands, all at one moment; the properties below are its parts.</summary>
-    public DriverConnectionState Current => _connectionState;
+    /// <summary>Its state at one moment; the properties below are its parts.</summary>
+    public DriverConnectionState Current { get; private set; } =
+        new(DriverState.Unreachable, "not greeted yet", time.GetUtcNow(), 0, time.GetTimestamp());
 
-    public DriverState State => _connectionState.State;
+    public DriverState State => Current.State;
 
-    public string Reason => _connectionState.Reason;
+    public bool IsAttached => State is DriverState.Active or DriverState.Observer;
 
-    public DateTimeOffset Since => _connectionState.Since;
+    public string Reason => Current.Reason;
 
-    public ulong Generation => _connectionState.Generation;
+    public DateTimeOffset Since => Current.Since;
 
-    /// <summary>What the driver told on its stream; it stays, with its age, when the stream breaks.</summary>
-    public DriverStateCache Known { get; }
+    public ulong Generation => Current.Generation;
 
-    public DriverService.DriverServiceClient Control { get; }
+    /// <summary>What the driver reported on its stream; it stays, with its age, when the stream breaks.</summary>
+    public DriverStateCache Known { get; } = new(time);
 
-    public ResourceService.ResourceServiceClient Resources { get; }
+    /// <summary>Calls any service of the driver, and wakes the driver for that if it is idle.</summary>
+    public CallInvoker Invoker => field ??= new DriverCallInvoker(_channel, WakeAsync);
 
-    public FencingService.FencingServiceClient Fencing { get; }
+    public DriverService.DriverServiceClient Control => field ??= new(Invoker);
 
-    public Microkernel.V1.DrillService.DrillServiceClient Drill { get; }
+    public ResourceService.ResourceServiceClient Resources => field ??= new(Invoker);
 
-    public HeartbeatService.HeartbeatServiceClient Heartbeat { get; }
+    public FencingService.FencingServiceClient Fencing => field ??= new(Invoker);
 
-    public ArbiterService.ArbiterServiceClient Arbiter { get; }
+    public HeartbeatService.HeartbeatServiceClient Heartbeat => field ??= new(Invoker);
 
-    public FileService.FileServiceClient Files { get; }
+    public ArbiterService.ArbiterServiceClient Arbiter => field ??= new(Invoker);
 
-    public JournalService.JournalServiceClient Journal { get; }
-
-    public NotifyService.NotifyServiceClient Notify { get; }
-
-    public AuthenticationService.AuthenticationServiceClient Authentication { get; }
+    public FileService.FileServiceClient Files => field ??= new(Invoker);
 
     /// <summary>Nobody listens on the socket: the process that made it is gone.</summary>
     public bool IsAbandoned { get; private set; }
 
-    public bool Has(Capability capability) => Handshake?.Capabilities.Contains(capability) == true;
+    /// <summary>For the calls that keep up the connection: they neither wake the driver nor count as use.</summary>
+    private DriverService.DriverServiceClient Ungated => field ??= new(new DriverCallInvoker(_channel));
 
-    public async ValueTask DisposeAsync()
-    {
-        Stop();
-        await _run;
-        _channel.Dispose();
-        _stop.Dispose();
-    }
+    public bool Has(Capability capability) => Handshake?.Capabilities.Contains(capability) == true;
 
     /// <summary>Activates the instance, or makes it an observer.</summary>
     public async Task ActivateAsync(ulong generation, Activation activation, CancellationToken ct)
     {
         await Control.ActivateAsync(
             new ActivateRequest { Generation = generation, Activation = activation },
-            deadline: _time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+            deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
         Become(activation == Activation.Active ? DriverState.Active : DriverState.Observer, "", generation);
     }
 
-    private void Stop() => _stop.Cancel();
-
-    private async Task RunAsync()
+    /// <summary>Keeps the connection up until it is cancelled.</summary>
+    public async Task RunAsync(InternalErrors errors, CancellationToken ct)
     {
-        // The caller continues first.
+        var opened = sockets.Open(SocketPath, process => ServedBy = process);
+        using var closing = opened.Channel;
+        _channel = opened.Invoker;
+
+        // The registry lists all new instances before any of them is greeted.
         await Task.Yield();
-        var delay = RedialMin;
-        while (!_stop.IsCancellationRequested)
+        for (var failures = 1; !ct.IsCancellationRequested; failures++)
         {
             try
             {
-                await HandshakeAsync();
-                await _observer.OnGreetedAsync(this, _stop.Token);
+                await HandshakeAsync(ct);
+                await registry.OnGreetedAsync(this, ct);
                 IsAbandoned = false;
-                delay = RedialMin;
-                while (true)
+                failures = 1;
+                while (!ct.IsCancellationRequested)
                 {
-                    await WatchOrIdleAsync();
+                    await WatchOrIdleAsync(ct);
                 }
             }
-            catch (Exception) when (_stop.IsCancellationRequested)
+            catch (Exception) when (ct.IsCancellationRequested)
             {
                 break;
             }
             catch (DriverRefusedException e)
             {
                 Become(DriverState.Refused, e.Message);
-                delay = RedialMax;
             }
             catch (RpcException e)
             {
                 IsAbandoned = IsRefused(e);
                 Become(DriverState.Unreachable, IsAbandoned ? "no process listens on its socket" : e.Status.Detail);
             }
-            catch (Exception e) when (e is IOException or UnauthorizedAccessException or HttpRequestException)
+            catch (Exception e)
             {
+                if (e is not (IOException or UnauthorizedAccessException or HttpRequestException))
+                {
+                    errors.Report(nameof(DriverConnection), e);
+                }
+
                 Become(DriverState.Unreachable, e.Message);
             }
-            await Task.Delay(delay * (1 + _random.NextDouble() / 4), _time, _stop.Token).Ended();
-            delay = delay * 2 < RedialMax ? delay * 2 : RedialMax;
+
+            var delay = State == DriverState.Refused ? RedialMax : Waits.BackOff(RedialMin, failures, RedialMax);
+            await Task.Delay(delay * (1 + random.NextDouble() / 4), time, ct).Ended();
         }
     }
 
-    private async Task HandshakeAsync()
+    private async Task HandshakeAsync(CancellationToken ct)
     {
         var request = new HandshakeRequest
         {
-            Cluster = _core.Cluster,
-            Node = _core.Node,
-            CoreEpoch = _core.CoreEpoch,
-            CoreVersion = _core.CoreVersion,
-            CoreSocket = _core.CoreSocket,
+            Cluster = core.Cluster,
+            Node = core.Node,
+            CoreEpoch = core.CoreEpoch,
+            CoreVersion = core.CoreVersion,
+            CoreSocket = core.CoreSocket,
             ProtocolVersions = { ProtocolVersions },
         };
         HandshakeResponse response;
         try
         {
-            response = await _ungated.HandshakeAsync(
-                request, deadline: _time.DeadlineAfter(CallTimeout), cancellationToken: _stop.Token);
+            response = await Ungated.HandshakeAsync(
+                request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.FailedPrecondition or StatusCode.InvalidArgument)
         {
@@ -213,31 +170,32 @@ internal sealed partial class DriverConnection : IAsyncDisposable
         }
 
         Handshake = response;
-        LogGreeted(_logger, Name, response.Version, response.InstanceId, response.Pid);
+        LogGreeted(logger, Name, response.Version, response.InstanceId, response.Pid);
     }
 
-    /// <summary>Takes what the driver tells until the stream breaks, which throws, or has been silent, which does not
-    /// when the driver answers: one that lacks processor time beats late.</summary>
-    private async Task WatchAsync()
+    /// <summary>
+    /// Reads the state stream, and throws when it breaks. Returns if the stream is silent although the driver answers:
+    /// one that lacks processor time beats late.
+    /// </summary>
+    private async Task WatchAsync(CancellationToken ct)
     {
-        using var stream = _ungated.WatchState(
+        using var stream = Ungated.WatchState(
             new WatchStateRequest { BeatInterval = Google.Protobuf.WellKnownTypes.Duration.FromTimeSpan(BeatInterval) },
-            cancellationToken: _stop.Token);
-        var isFirst = true;
-        while (true)
+            cancellationToken: ct);
+        for (var isFirst = true; ; isFirst = false)
         {
-            using var over = new CancellationTokenSource(SilenceMax, _time);
-            using var silence = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token, over.Token);
+            using var over = new CancellationTokenSource(SilenceMax, time);
+            using var silence = CancellationTokenSource.CreateLinkedTokenSource(ct, over.Token);
             bool more;
             try
             {
                 more = await stream.ResponseStream.MoveNext(silence.Token);
             }
-            catch (Exception e) when (silence.IsCancellationRequested && !_stop.IsCancellationRequested
+            catch (Exception e) when (silence.IsCancellationRequested && !ct.IsCancellationRequested
                 && e is RpcException or OperationCanceledException)
             {
-                await _ungated.GetHealthAsync(
-                    new GetHealthRequest(), deadline: _time.DeadlineAfter(CallTimeout), cancellationToken: _stop.Token);
+                await Ungated.GetHealthAsync(
+                    new GetHealthRequest(), deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
                 return;
             }
             if (!more)
@@ -246,9 +204,8 @@ internal sealed partial class DriverConnection : IAsyncDisposable
             }
 
             var message = stream.ResponseStream.Current;
-            Known.Take(message, isFirst);
-            isFirst = false;
-            _observer.OnState(this, message);
+            Known.Apply(message, isFirst);
+            registry.OnState(this, message);
         }
     }
 
@@ -267,21 +224,27 @@ internal sealed partial class DriverConnection : IAsyncDisposable
 
     private void Become(DriverState state, string reason, ulong? generation = null)
     {
-        var before = _connectionState;
-        var now = new DriverConnectionState(
-            state, reason, state == before.State ? before.Since : _time.GetUtcNow(), generation ?? before.Generation,
-            state == before.State ? before.Began : _time.GetTimestamp());
-        if (now == before)
-        {
-            return;
-        }
-
-        _connectionState = now;
+        var before = Current;
+        var now = before with { Reason = reason, Generation = generation ?? before.Generation };
         if (state != before.State)
         {
-            LogStateChanged(_logger, Name, SocketPath, state, reason);
+            now = now with { State = state, Since = time.GetUtcNow(), Began = time.GetTimestamp() };
+            LogStateChanged(logger, Name, SocketPath, state, reason);
         }
 
-        _observer.OnChanged(this);
+        if (now != before)
+        {
+            Current = now;
+            registry.OnChanged(this);
+        }
     }
+
+    [LoggerMessage(1000, LogLevel.Information, "Driver {Name} {Version} (instance {Instance}, pid {Pid}) greeted",
+        EventName = "DriverGreeted")]
+    private static partial void LogGreeted(ILogger logger, string name, string version, string instance, long pid);
+
+    [LoggerMessage(1001, LogLevel.Information, "Driver {Name} at {SocketPath} is {State}: {Reason}",
+        EventName = "DriverStateChanged")]
+    private static partial void LogStateChanged(
+        ILogger logger, string name, string socketPath, DriverState state, string reason);
 }

@@ -10,9 +10,10 @@ namespace Microkernel.Kernel.Drivers;
 /// Says which drivers a node needs. It goes by what is declared, wherever that runs: no probe, failover or fencing
 /// waits for a driver to start. Pure.
 /// </summary>
-internal static class DriverDemand
+/// <param name="sidecars">For capabilities that the kernel does not use: the kind of object that needs each.</param>
+internal sealed class DriverDemand(Dictionary<Capability, Kind> sidecars)
 {
-    public static bool IsNeeded(HandshakeResponse driver, ClusterSnapshot snapshot, string node) =>
+    public bool IsNeeded(HandshakeResponse driver, ClusterSnapshot snapshot, string node) =>
         driver.Capabilities.Any(capability => capability switch
         {
             Capability.Resources => AgentsOn(snapshot, node).Any(
@@ -22,8 +23,7 @@ internal static class DriverDemand
             Capability.Arbiter => snapshot.OfKind(Kind.FenceDevice).Any(
                 device => device.FenceDevice.Agent == BuiltInDevices.Arbiter),
             Capability.Files => snapshot.OfKind(Kind.File).Any(),
-            Capability.Notify => snapshot.OfKind(Kind.Alert).Any(),
-            _ => true,
+            _ => !sidecars.TryGetValue(capability, out var kind) || snapshot.OfKind(kind).Any(),
         });
 
     /// <summary>What was deleted has yet to be stopped.</summary>

@@ -1,5 +1,3 @@
-using DriverState = Microkernel.V1.DriverState;
-
 namespace Microkernel.Kernel.Drivers;
 
 /// <summary>Why no driver runs an agent.</summary>
@@ -48,8 +46,7 @@ internal sealed class DriverGracePeriod(DriverRegistry drivers, TimeProvider tim
         var agentClass = agent.Split(':')[0];
         var now = time.GetUtcNow();
         var absent = drivers.Drivers
-            .Where(driver => driver.State is not (DriverState.Active or DriverState.Observer) &&
-                driver.Handshake?.AgentClasses.Contains(agentClass) != false)
+            .Where(driver => !driver.IsAttached && driver.Handshake?.AgentClasses.Contains(agentClass) != false)
             .Select(driver => new AbsentDriver(
                 driver.Handshake is null || driver.IsAbandoned || !drivers.HasSocket(driver),
                 now - time.GetElapsedTime(driver.Current.Began)));

@@ -1,9 +1,9 @@
 namespace Microkernel.Kernel.Drivers;
 
 /// <summary>A call to the active instance of a driver: until it is disposed, a swap waits for it.</summary>
-internal sealed class DriverLease(DriverConnection driver, IDisposable place) : IDisposable
+internal sealed class DriverLease(DriverConnection driver, Action leave) : IDisposable
 {
     public DriverConnection Driver => driver;
 
-    public void Dispose() => place.Dispose();
+    public void Dispose() => leave();
 }

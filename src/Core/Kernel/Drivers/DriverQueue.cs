@@ -7,169 +7,64 @@ namespace Microkernel.Kernel.Drivers;
 /// Queues the calls to a driver's instances while a swap is in progress. A call that is running for a key on one
 /// instance keeps calls for that key from every other instance.
 /// </summary>
-internal sealed class DriverQueue
+internal sealed class DriverQueue(KernelContext context)
 {
     /// <summary>Calls that may wait; more than a node has resources.</summary>
-    public const int WaitingMax = 8192;
+    private const int WaitingMax = 8192;
 
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, Busy> _busy = new(StringComparer.Ordinal);
+    private readonly List<(string Key, DriverConnection Driver, Task Ended)> _calls = [];
     private TaskCompletionSource? _held;
-    private readonly Dictionary<object, TaskCompletionSource> _awaited = [];
-    private int _waiting;
 
-    /// <summary>Whether nothing passes.</summary>
-    public bool IsHeld => Volatile.Read(ref _held) is not null;
+    public bool IsHeld => _held is not null;
 
-    /// <summary>Calls under way.</summary>
-    public int UnderWay
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _busy.Values.Sum(busy => busy.Count);
-            }
-        }
-    }
+    public int UnderWay => _calls.Count;
 
-    /// <summary>Calls held back.</summary>
-    public int Waiting
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _waiting;
-            }
-        }
-    }
+    public int Waiting { get; private set; }
 
-    /// <summary>Enters when nothing holds the queue and no other instance works on the key; leave by
-    /// disposing.</summary>
+    /// <summary>Waits until the queue is not held and no other instance works on the key.</summary>
     /// <exception cref="RpcException">RESOURCE_EXHAUSTED: too many wait already.</exception>
-    public async Task<IDisposable> EnterAsync(string key, object instance, CancellationToken ct)
+    public async Task<DriverLease> EnterAsync(string key, DriverConnection driver, CancellationToken ct)
     {
-        while (true)
+        while ((_held?.Task ?? _calls.Find(call => call.Key == key && call.Driver != driver).Ended) is { } obstacle)
         {
-            Task wait;
-            lock (_lock)
+            if (Waiting >= WaitingMax)
             {
-                var busy = _busy.GetValueOrDefault(key);
-                if (_held is null && (busy is null || busy.Instance == instance))
-                {
-                    _busy[key] = busy ??= new Busy(instance);
-                    busy.Count++;
-                    return new Place(this, key);
-                }
-                if (_waiting >= WaitingMax)
-                {
-                    throw new RpcException(new Status(
-                        StatusCode.ResourceExhausted,
-                            $"{WaitingMax} operations wait for a driver that is being replaced"));
-                }
+                throw new RpcException(new Status(
+                    StatusCode.ResourceExhausted, $"{WaitingMax} operations wait for a driver that is being replaced"));
+            }
 
-                _waiting++;
-                wait = _held?.Task ?? busy!.Ended.Task;
-            }
-            try
-            {
-                await wait.WaitHereAsync(ct);
-            }
-            finally
-            {
-                lock (_lock)
-                {
-                    _waiting--;
-                }
-            }
+            Waiting++;
+            await obstacle.WaitHereAsync(ct).Ended();
+            Waiting--;
+            ct.ThrowIfCancellationRequested();
+        }
+
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _calls.Add((key, driver, ended.Task));
+        return new DriverLease(driver, () => context.Spawn(context.InvokeAsync(Leave)));
+
+        void Leave()
+        {
+            _calls.RemoveAll(call => call.Ended == ended.Task);
+            ended.TrySetResult();
         }
     }
 
     /// <summary>Lets nothing pass until <see cref="Release"/>.</summary>
-    public void Hold()
-    {
-        lock (_lock)
-        {
-            _held ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        }
-    }
+    public void Hold() => _held ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Lets calls pass again.</summary>
     public void Release()
     {
-        TaskCompletionSource? held;
-        lock (_lock)
-        {
-            (held, _held) = (_held, null);
-        }
-
-        held?.SetResult();
+        _held?.SetResult();
+        _held = null;
     }
 
     /// <summary>Waits until nothing is under way at an instance that gets no new calls.</summary>
-    public Task WaitIdleAsync(object instance, CancellationToken ct)
+    public async Task DrainAsync(DriverConnection driver, CancellationToken ct)
     {
-        lock (_lock)
+        while (_calls.Find(call => call.Driver == driver).Ended is { } ended)
         {
-            if (!IsBusy(instance))
-            {
-                return Task.CompletedTask;
-            }
-
-            if (!_awaited.TryGetValue(instance, out var idle))
-            {
-                _awaited[instance] = idle =
-                    new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            }
-
-            return idle.Task.WaitHereAsync(ct);
-        }
-    }
-
-    private bool IsBusy(object instance) => _busy.Values.Any(busy => busy.Instance == instance);
-
-    private void Leave(string key)
-    {
-        lock (_lock)
-        {
-            var busy = _busy[key];
-            if (--busy.Count > 0)
-            {
-                return;
-            }
-
-            _busy.Remove(key);
-            busy.Ended.SetResult();
-            if (_awaited.Count > 0 && !IsBusy(busy.Instance) && _awaited.Remove(busy.Instance, out var idle))
-            {
-                idle.SetResult();
-            }
-        }
-    }
-
-    private sealed class Busy(object instance)
-    {
-        public object Instance => instance;
-
-        public TaskCompletionSource Ended { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public int Count { get; set; }
-    }
-
-    private sealed class Place(DriverQueue queue, string key) : IDisposable
-    {
-        private bool _left;
-
-        public void Dispose()
-        {
-            if (_left)
-            {
-                return;
-            }
-
-            _left = true;
-            queue.Leave(key);
+            await ended.WaitHereAsync(ct);
         }
     }
 }

@@ -1,6 +1,10 @@
-using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Runtime;
+using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Scheduling;
 using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Kernel.Drivers;
@@ -9,32 +13,22 @@ namespace Microkernel.Kernel.Drivers;
 /// Attaches and detaches drivers as their sockets come and go, and keeps one active instance of each by name.
 /// Losing a driver loses nothing that it manages.
 /// </summary>
-internal sealed partial class DriverRegistry : BackgroundService, IDriverObserver
+/// <remarks>Any thread may find and use drivers. Swaps, activations and events stay on the kernel's context.</remarks>
+internal sealed partial class DriverRegistry(
+    IDriverSockets sockets, CoreHandshake core, KernelContext context, InternalErrors errors, Random random,
+    TimeProvider time, ILogger<DriverRegistry> logger) : Controller
 {
-    private readonly IDriverSockets _sockets;
-    private readonly CoreHandshake _core;
-    private readonly TimeProvider _time;
-    private readonly Random _random;
-    private readonly ILogger<DriverRegistry> _logger;
-    private readonly Lock _lock = new();
-    private readonly FifoLock _activation = new();
-    private readonly Dictionary<string, DriverConnection> _drivers = [];
-    private readonly ConcurrentDictionary<string, DriverQueue> _queues = new();
-    private readonly ConcurrentDictionary<string, byte> _swapping = new();
-    private DriverConnection[] _sorted = [];
-    private ulong _lastGeneration;
+    /// <summary>inotify can lose events when its queue overflows; a slow rescan finds what it missed.</summary>
+    private static readonly TimeSpan RescanInterval = TimeSpan.FromSeconds(5);
 
-    public DriverRegistry(
-        IDriverSockets sockets, CoreHandshake core, Random random, TimeProvider time, ILogger<DriverRegistry> logger)
-    {
-        _sockets = sockets;
-        _core = core;
-        _random = random;
-        _time = time;
-        _logger = logger;
-        // Above any generation that an earlier core of this node gave: the epoch is in the upper half.
-        _lastGeneration = core.CoreEpoch << 32;
-    }
+    private readonly FifoLock _activation = new();
+    private readonly Dictionary<string, CancellationTokenSource> _connections = [];
+    private ImmutableDictionary<string, DriverQueue> _queues = [];
+    private ImmutableHashSet<string> _swapping = [];
+    private IReadOnlySet<string> _scanned = ImmutableHashSet<string>.Empty;
+
+    /// <summary>Above any generation that an earlier core of this node gave: the epoch is in the upper half.</summary>
+    private ulong _lastGeneration = core.CoreEpoch << 32;
 
     /// <summary>Something about the set of drivers changed.</summary>
     public event Action? Changed;
@@ -46,22 +40,16 @@ internal sealed partial class DriverRegistry : BackgroundService, IDriverObserve
     public event Action<DriverConnection, WatchStateResponse>? StateReceived;
 
     /// <summary>Folder of the drivers' sockets.</summary>
-    public string Folder => _sockets.Folder;
+    public string Folder => sockets.Folder;
 
     /// <summary>Whether the socket of an instance is still there.</summary>
-    public bool HasSocket(DriverConnection driver) => _sockets.Exists(driver.SocketPath);
+    public bool HasSocket(DriverConnection driver) => _scanned.Contains(driver.SocketPath);
 
     /// <summary>All drivers that are attached or were and whose socket remains, by name.</summary>
-    public IReadOnlyList<DriverConnection> Drivers
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _sorted;
-            }
-        }
-    }
+    public IReadOnlyList<DriverConnection> Drivers { get; private set; } = [];
+
+    public DriverConnection? Find(string name, string instance) =>
+        Drivers.FirstOrDefault(driver => driver.Name == name && driver.InstanceName == instance);
 
     /// <summary>The active driver with a capability; null when there is none.</summary>
     public DriverConnection? Active(Capability capability) => Newest(driver => driver.Has(capability));
@@ -78,111 +66,147 @@ internal sealed partial class DriverRegistry : BackgroundService, IDriverObserve
             driver.Has(Capability.Resources) && driver.Handshake!.AgentClasses.Contains(agentClass));
     }
 
-    /// <summary>What stands before the instances of a driver.</summary>
-    public DriverQueue QueueOf(string name) => _queues.GetOrAdd(name, _ => new DriverQueue());
+    /// <summary>The queue of a driver that is or was attached.</summary>
+    public DriverQueue QueueOf(string name) => _queues[name];
 
-    /// <summary>Has the active instance of a driver for one call, when no swap holds it back.</summary>
+    /// <summary>Leases the active instance of a driver for one call, when no swap holds it back.</summary>
     /// <param name="find">Finds the instance to call.</param>
     /// <param name="key">Resource or device: never at two instances at once.</param>
     /// <param name="ct">Ends the waiting.</param>
     /// <returns>Null when no driver fits.</returns>
-    public async Task<DriverLease?> UseAsync(
-        Func<DriverRegistry, DriverConnection?> find, string key, CancellationToken ct)
-    {
-        while (find(this) is { } driver)
+    public Task<DriverLease?> UseAsync(
+        Func<DriverRegistry, DriverConnection?> find, string key, CancellationToken ct) =>
+        context.InvokeAsync(async () =>
         {
-            var place = await QueueOf(driver.Name).EnterAsync(key, driver, ct);
-            // While it waited another instance may have become the active one.
-            if (find(this) == driver)
+            while (find(this) is { } driver)
             {
-                return new DriverLease(driver, place);
-            }
+                var lease = await QueueOf(driver.Name).EnterAsync(key, driver, ct);
+                // While it waited another instance may have become the active one.
+                if (find(this) == driver)
+                {
+                    return lease;
+                }
 
-            place.Dispose();
-        }
-        return null;
-    }
+                lease.Dispose();
+            }
+            return null;
+        });
 
     /// <summary>Gives an instance the right to act, or takes it, under a new generation.</summary>
     public async Task ActivateAsync(DriverConnection driver, Activation activation, CancellationToken ct)
     {
-        await _activation.WaitAsync(ct);
+        using var turn = await _activation.EnterAsync(ct);
+        await driver.ActivateAsync(++_lastGeneration, activation, ct);
+    }
+
+    public bool IsSwapping(string name) => _swapping.Contains(name);
+
+    /// <summary>Runs a swap. No successor is promoted meanwhile, and afterwards one is if no instance acts.</summary>
+    public async Task<T> RunSwapAsync<T>(string name, Func<Task<T>> swap)
+    {
+        Invariant.Holds(context.IsCurrent, "a swap runs on the kernel's context");
+        if (IsSwapping(name))
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition, $"a swap of driver {name} is under way: wait for its end"));
+        }
+
+        _swapping = _swapping.Add(name);
         try
         {
-            await driver.ActivateAsync(++_lastGeneration, activation, ct);
+            return await swap();
         }
         finally
         {
-            _activation.Release();
+            _swapping = _swapping.Remove(name);
+            await PromoteSuccessorAsync(name);
+            Raise(Changed, handler => handler());
         }
     }
 
-    /// <summary>Keeps a driver's successors from being promoted while a swap decides; false when one is under
-    /// way.</summary>
-    public bool TryBeginSwap(string name) => _swapping.TryAdd(name, 0);
-
-    /// <summary>Whether a swap of a driver is under way.</summary>
-    public bool IsSwapping(string name) => _swapping.ContainsKey(name);
-
-    /// <summary>The swap has ended: whatever became of it, some instance shall act.</summary>
-    public async Task EndSwapAsync(string name)
+    /// <summary>Decides whether an instance acts or observes.</summary>
+    public async Task OnGreetedAsync(DriverConnection driver, CancellationToken ct)
     {
-        _swapping.TryRemove(name, out _);
-        await PromoteSuccessorAsync(name);
-        Changed?.Invoke();
-    }
-
-    async Task IDriverObserver.OnGreetedAsync(DriverConnection driver, CancellationToken ct)
-    {
-        await _activation.WaitAsync(ct);
-        try
-        {
-            await driver.ActivateAsync(
-                ++_lastGeneration, MayAct(driver) ? Activation.Active : Activation.Observer, ct);
-        }
-        finally
-        {
-            _activation.Release();
-        }
+        using var turn = await _activation.EnterAsync(ct);
+        await driver.ActivateAsync(++_lastGeneration, MayAct(driver) ? Activation.Active : Activation.Observer, ct);
         if (driver.State == DriverState.Observer)
         {
-            ObserverGreeted?.Invoke(driver);
+            Raise(ObserverGreeted, handler => handler(driver));
         }
     }
 
-    void IDriverObserver.OnState(DriverConnection driver, WatchStateResponse message)
+    public void OnState(DriverConnection driver, WatchStateResponse message)
     {
         if (driver.State == DriverState.Active)
         {
-            StateReceived?.Invoke(driver, message);
+            Raise(StateReceived, handler => handler(driver, message));
         }
     }
 
-    void IDriverObserver.OnChanged(DriverConnection driver)
+    public void OnChanged(DriverConnection driver)
     {
-        Changed?.Invoke();
-        if (driver.State is DriverState.Unreachable or DriverState.Refused)
+        Raise(Changed, handler => handler());
+        if (!driver.IsAttached)
         {
-            PromoteSuccessorAsync(driver.Name).Detach(_logger);
+            context.Spawn(PromoteSuccessorAsync(driver.Name));
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override void Watch(Triggers on) => sockets.Changed += Wake;
+
+    /// <summary>Dials new sockets, and forgets the instances that are gone and have a successor.</summary>
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        try
+        _scanned = await context.OffloadAsync(sockets.Scan);
+        var added = _scanned.Except(_connections.Keys).ToList().ConvertAll(path => Connect(path, ct));
+        var gone = Drivers.Where(driver => !driver.IsAttached && Active(driver.Name) is not null)
+            .Where(driver => driver.IsAbandoned || !HasSocket(driver)).ToList();
+        if (added.Count > 0 || gone.Count > 0)
         {
-            await foreach (var sockets in _sockets.WatchAsync(stoppingToken))
+            gone.ForEach(Disconnect);
+            Drivers = [.. Drivers.Except(gone).Concat(added).OrderBy(one => one.Name).ThenBy(one => one.SocketPath)];
+            Raise(Changed, handler => handler());
+        }
+
+        foreach (var driver in gone.Where(driver => driver.IsAbandoned))
+        {
+            await context.OffloadAsync(() => sockets.Delete(driver.SocketPath));
+        }
+
+        return RescanInterval;
+    }
+
+    private DriverConnection Connect(string path, CancellationToken ct)
+    {
+        var driver = new DriverConnection(path, sockets, core, this, context, random, time, logger);
+        _queues = _queues.SetItem(driver.Name, _queues.GetValueOrDefault(driver.Name) ?? new DriverQueue(context));
+        _connections[path] = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        context.Spawn(driver.RunAsync(errors, _connections[path].Token));
+        return driver;
+    }
+
+    private void Disconnect(DriverConnection driver)
+    {
+        LogForgotten(logger, driver.Name, driver.SocketPath);
+        using var connection = _connections[driver.SocketPath];
+        _connections.Remove(driver.SocketPath);
+        connection.Cancel();
+    }
+
+    /// <summary>A subscriber that fails costs neither the driver its connection nor the others the event.</summary>
+    private void Raise<T>(T? handlers, Action<T> call)
+        where T : Delegate
+    {
+        foreach (var handler in Delegate.EnumerateInvocationList(handlers))
+        {
+            try
             {
-                await ReconcileAsync(sockets);
+                call(handler);
             }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops; drivers and resources continue.
-        }
-        foreach (var driver in Drivers)
-        {
-            await driver.DisposeAsync();
+            catch (Exception e)
+            {
+                errors.Report(nameof(DriverRegistry), e);
+            }
         }
     }
 
@@ -219,81 +243,31 @@ internal sealed partial class DriverRegistry : BackgroundService, IDriverObserve
             others.All(other => other.Handshake is not null || other.IsAbandoned);
     }
 
-    /// <summary>Dials what is new and lets go of unreachable drivers whose socket is gone and that have a
-    /// successor.</summary>
-    private async Task ReconcileAsync(IReadOnlySet<string> sockets)
-    {
-        List<DriverConnection> gone;
-        var changed = false;
-        lock (_lock)
-        {
-            foreach (var socket in sockets.Where(socket => !_drivers.ContainsKey(socket)))
-            {
-                _drivers[socket] = new DriverConnection(socket, _sockets, _core, this, _random, _time, _logger);
-                changed = true;
-            }
-            gone = [.. _drivers.Values.Where(driver =>
-                driver.State is not DriverState.Active and not DriverState.Observer &&
-                (driver.IsAbandoned || !sockets.Contains(driver.SocketPath)) &&
-                _drivers.Values.Any(other => other.Name == driver.Name && other.State == DriverState.Active))];
-            foreach (var driver in gone)
-            {
-                _drivers.Remove(driver.SocketPath);
-            }
-
-            _sorted = [.. _drivers.Values.OrderBy(driver => driver.Name).ThenBy(driver => driver.SocketPath)];
-        }
-        foreach (var driver in gone)
-        {
-            LogForgotten(_logger, driver.Name, driver.SocketPath);
-            if (driver.IsAbandoned)
-            {
-                _sockets.Delete(driver.SocketPath);
-            }
-
-            await driver.DisposeAsync();
-        }
-        if (changed || gone.Count > 0)
-        {
-            Changed?.Invoke();
-        }
-    }
-
     private async Task PromoteSuccessorAsync(string name)
     {
+        using var turn = await _activation.EnterAsync(CancellationToken.None);
+        var successor = Drivers.Where(driver => driver.Name == name && driver.State == DriverState.Observer)
+            .MaxBy(driver => driver.Generation);
+        if (successor is null || IsSwapping(name) || Active(name) is not null)
+        {
+            return;
+        }
+
         try
         {
-            await _activation.WaitAsync();
-            try
-            {
-                if (_swapping.ContainsKey(name))
-                {
-                    return;
-                }
-
-                var instances = Drivers.Where(other => other.Name == name).ToList();
-                if (instances.Any(other => other.State == DriverState.Active))
-                {
-                    return;
-                }
-
-                var successor = instances.Where(other => other.State == DriverState.Observer)
-                    .MaxBy(other => other.Generation);
-                if (successor is null)
-                {
-                    return;
-                }
-
-                await successor.ActivateAsync(++_lastGeneration, Activation.Active, CancellationToken.None);
-            }
-            finally
-            {
-                _activation.Release();
-            }
+            await successor.ActivateAsync(++_lastGeneration, Activation.Active, CancellationToken.None);
         }
-        catch (Grpc.Core.RpcException e)
+        catch (RpcException e)
         {
-            LogPromotionFailed(_logger, name, e.Status.Detail);
+            LogPromotionFailed(logger, name, e.Status.Detail);
         }
     }
+
+    [LoggerMessage(1010, LogLevel.Information, "Driver {Name} at {SocketPath} is gone and has a successor",
+        EventName = "DriverForgotten")]
+    private static partial void LogForgotten(ILogger logger, string name, string socketPath);
+
+    [LoggerMessage(1011, LogLevel.Warning, "No other instance of driver {Name} could be activated: {Reason}",
+        EventName = "DriverPromotionFailed")]
+    private static partial void LogPromotionFailed(ILogger logger, string name, string reason);
 }

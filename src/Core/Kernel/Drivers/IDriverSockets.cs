@@ -2,14 +2,17 @@ using Grpc.Core;
 
 namespace Microkernel.Kernel.Drivers;
 
-/// <summary>Where this node's drivers listen, and how they are reached.</summary>
+/// <summary>Where this node's drivers listen. Except for <see cref="Open"/>, its methods may block on files.</summary>
 internal interface IDriverSockets
 {
+    /// <summary>A socket may have come or gone. Raised on any thread.</summary>
+    event Action? Changed;
+
     /// <summary>Folder of the sockets, each <c>FOLDER/name/instance.sock</c>.</summary>
     string Folder { get; }
 
-    /// <summary>Yields the sockets there, first at once and then whenever something may have changed.</summary>
-    IAsyncEnumerable<IReadOnlySet<string>> WatchAsync(CancellationToken ct);
+    /// <summary>Lists the sockets.</summary>
+    IReadOnlySet<string> Scan();
 
     /// <summary>Whether a socket is there.</summary>
     bool Exists(string path);
@@ -23,6 +26,19 @@ internal interface IDriverSockets
     /// <param name="path">The socket.</param>
     /// <param name="served">Told the process that serves there, at each connection.</param>
     DriverChannel Open(string path, Action<int> served);
+
+    /// <summary>Listens beside a driver's socket, before the driver is asked to become idle.</summary>
+    IIdleLine ListenForIdle(string path);
+}
+
+/// <summary>The connection on which an idle driver waits. Disposing of it starts the driver again.</summary>
+internal interface IIdleLine : IDisposable
+{
+    /// <summary>Stops listening, and returns whether the driver has connected.</summary>
+    bool TryAccept();
+
+    /// <summary>Completes when the waiting process has ended.</summary>
+    Task WaitForExitAsync(CancellationToken ct);
 }
 
 /// <summary>A channel to a driver.</summary>

@@ -3,7 +3,6 @@ namespace Microkernel.Kernel.Drivers;
 /// <summary>Knows when a driver was last used, and holds its calls back while it is idle.</summary>
 internal sealed class IdleGate(TimeProvider time)
 {
-    private readonly Lock _lock = new();
     private long _usedAt = time.GetTimestamp();
     private TaskCompletionSource? _opened;
     private TaskCompletionSource _wanted = new();
@@ -14,38 +13,29 @@ internal sealed class IdleGate(TimeProvider time)
     /// <summary>Records a use; the task completes when the driver can be called, or has failed to start.</summary>
     public Task UseAsync()
     {
-        lock (_lock)
-        {
-            _usedAt = time.GetTimestamp();
-            _wanted.TrySetResult();
-            return _opened?.Task ?? Task.CompletedTask;
-        }
+        _usedAt = time.GetTimestamp();
+        _wanted.TrySetResult();
+        return _opened?.Task ?? Task.CompletedTask;
     }
 
     /// <summary>Closes, unless the driver was used within some time.</summary>
     public bool TryClose(TimeSpan unused)
     {
-        lock (_lock)
+        if (time.GetElapsedTime(_usedAt) < unused)
         {
-            if (time.GetElapsedTime(_usedAt) < unused)
-            {
-                return false;
-            }
-
-            _wanted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            _opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            return true;
+            return false;
         }
+
+        _wanted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        return true;
     }
 
     /// <summary>Lets the calls go that have waited.</summary>
     public void Open()
     {
-        lock (_lock)
-        {
-            _usedAt = time.GetTimestamp();
-            _opened?.SetResult();
-            _opened = null;
-        }
+        _usedAt = time.GetTimestamp();
+        _opened?.SetResult();
+        _opened = null;
     }
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Threading.Channels;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
@@ -11,96 +11,71 @@ namespace Microkernel.Kernel.Events;
 /// Queues events without blocking, and writes them to the store in order. While the store is unavailable they wait
 /// here; beyond a limit the oldest are dropped and counted.
 /// </summary>
-internal sealed partial class EventRecorder : BackgroundService
+internal sealed partial class EventRecorder(
+    StateWriter writer, IHistory history, NodeIdentity self, KernelContext context, TimeProvider time,
+    ILogger<EventRecorder> logger) : Controller
 {
     private const int QueueMax = 1000;
 
-    /// <summary>Events in one transaction; fewer than an etcd takes.</summary>
-    private const int BatchMax = 64;
+    private readonly Queue<Event> _queue = new();
 
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+    /// <summary>Stays until it is committed, so that a retry writes the same keys.</summary>
+    private Transaction _batch = new();
 
-    private readonly StateWriter _writer;
-    private readonly IHistory _history;
-    private readonly NodeIdentity _self;
-    private readonly TimeProvider _time;
-    private readonly ILogger<EventRecorder> _logger;
-    private readonly Channel<Event> _queue;
     private long _lastKey;
-    private long _dropped;
 
-    public EventRecorder(
-        StateWriter writer, IHistory history, NodeIdentity self, TimeProvider time,
-        ILogger<EventRecorder> logger)
-    {
-        (_writer, _history, _self, _time, _logger) = (writer, history, self, time, logger);
-        _queue = Channel.CreateBounded<Event>(
-            new BoundedChannelOptions(QueueMax) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true },
-            _ => Interlocked.Increment(ref _dropped));
-    }
-
-    /// <summary>This node has recorded an event, which nobody may change.</summary>
+    /// <summary>This node has recorded an event, which nobody may change. Raised on the kernel's context.</summary>
     public event Action<Event>? Recorded;
 
     /// <summary>Events that found no place since the start.</summary>
-    public long Dropped => Interlocked.Read(ref _dropped);
+    public long Dropped { get; private set; }
 
-    /// <summary>Takes an event; its time and node are filled in.</summary>
+    public override TimeSpan RetryInterval => TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Takes an event from any thread; its time and node are filled in.</summary>
     public void Record(Event happened)
     {
-        happened.Time = _time.GetUtcNow().ToTimestamp();
-        happened.Node = _self.Node;
+        happened.Time = time.GetUtcNow().ToTimestamp();
+        happened.Node = self.Node;
         // It may repeat what an agent, a device or another program said.
         happened.Message = PrintableText.Of(happened.Message);
         var level = LevelOf(happened.Severity);
-        if (_logger.IsEnabled(level))
+        if (logger.IsEnabled(level))
         {
-            LogEvent(_logger, level, happened.Code, happened.Message);
+            LogEvent(logger, level, happened.Code, happened.Message);
         }
 
-        _history.Record(new HistoryRecord { Event = happened });
-        _queue.Writer.TryWrite(happened);
+        history.Record(new HistoryRecord { Event = happened });
+        context.Post(() => Enqueue(happened));
+    }
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        while (_batch.Writes.Count < Transaction.BatchMax && _queue.TryDequeue(out var happened))
+        {
+            _batch.Put(Tables.Events, NextKey(happened), happened);
+        }
+
+        if (_batch.Writes.Count > 0)
+        {
+            await writer.CommitAsync(_batch, ct);
+            _batch = new Transaction();
+        }
+
+        return _queue.Count > 0 ? TimeSpan.Zero : null;
+    }
+
+    private void Enqueue(Event happened)
+    {
+        if (_queue.Count == QueueMax)
+        {
+            _queue.Dequeue();
+            Dropped++;
+        }
+
+        _queue.Enqueue(happened);
+        Wake();
         Recorded?.Invoke(happened);
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        try
-        {
-            var batch = new List<Event>(BatchMax);
-            while (await _queue.Reader.WaitToReadAsync(stoppingToken))
-            {
-                while (batch.Count < BatchMax && _queue.Reader.TryRead(out var happened))
-                {
-                    batch.Add(happened);
-                }
-
-                await WriteAsync(batch, stoppingToken);
-                batch.Clear();
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // What was not written is in the log.
-        }
-    }
-
-    private async Task WriteAsync(List<Event> batch, CancellationToken ct)
-    {
-        var changes = batch.ConvertAll(happened => StateWriter.Put(NextKey(happened), happened));
-        while (!ct.IsCancellationRequested)
-        {
-            try
-            {
-                await _writer.TryAsync([], changes, ct);
-                return;
-            }
-            catch (Exception e) when (!ct.IsCancellationRequested)
-            {
-                LogUnwritten(_logger, batch.Count, e.Message);
-                await Task.Delay(RetryInterval, _time, ct).Ended();
-            }
-        }
     }
 
     /// <summary>
@@ -109,7 +84,7 @@ internal sealed partial class EventRecorder : BackgroundService
     private string NextKey(Event happened)
     {
         _lastKey = Math.Max(_lastKey + 1, happened.Time.ToDateTimeOffset().ToUnixTimeMilliseconds() * 1000);
-        return StateKeys.Events + _lastKey.ToString("D18", CultureInfo.InvariantCulture) + "/" + _self.Node;
+        return _lastKey.ToString("D18", CultureInfo.InvariantCulture) + "/" + self.Node;
     }
 
     private static LogLevel LevelOf(Severity severity) => severity switch
@@ -118,4 +93,7 @@ internal sealed partial class EventRecorder : BackgroundService
         Severity.Warning => LogLevel.Warning,
         _ => LogLevel.Information,
     };
+
+    [LoggerMessage(EventId = 1400, Message = "{Code}: {Message}", EventName = "Event")]
+    private static partial void LogEvent(ILogger logger, LogLevel level, string code, string message);
 }

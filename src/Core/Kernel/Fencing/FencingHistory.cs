@@ -10,9 +10,6 @@ namespace Microkernel.Kernel.Fencing;
 /// <summary>Keeps the most recent fencings in the store.</summary>
 internal sealed partial class FencingHistory(IKeyValueStore store, ILogger<FencingHistory> logger)
 {
-    /// <summary>Fencings that are kept.</summary>
-    public const int KeptMax = 200;
-
     /// <summary>Adds a fencing; that it cannot be written is logged, since nothing may wait for it.</summary>
     public async Task AddAsync(FencingRecord fencing, CancellationToken ct)
     {
@@ -20,7 +17,6 @@ internal sealed partial class FencingHistory(IKeyValueStore store, ILogger<Fenci
         try
         {
             await store.PutAsync(Tables.FencingHistory.Put($"{ticks}-{fencing.Node}", fencing).RequestPut, ct);
-            await RetentionLimit.KeepAsync(store, Tables.FencingHistory.Begin, KeptMax, ct);
         }
         catch (RpcException e)
         {
@@ -37,6 +33,7 @@ internal sealed partial class FencingHistory(IKeyValueStore store, ILogger<Fenci
             {
                 Key = Tables.FencingHistory.Begin,
                 RangeEnd = Tables.FencingHistory.End,
+                Limit = Tables.FencingHistory.RowsMax!.Value,
                 SortOrder = RangeRequest.Types.SortOrder.Descend,
                 SortTarget = RangeRequest.Types.SortTarget.Key,
             },

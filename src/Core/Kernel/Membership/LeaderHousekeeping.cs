@@ -13,7 +13,7 @@ namespace Microkernel.Kernel.Membership;
 /// attributes that drivers reported of nodes that are off, and trims events.
 /// </summary>
 internal sealed partial class LeaderHousekeeping(
-    LeaderWriter writer, SecretVault vault, EventRecorder events, EventTrimmer trimmer, TimeProvider time,
+    LeaderWriter writer, SecretVault vault, EventRecorder events, TimeProvider time,
     ILogger<LeaderHousekeeping> logger) : Controller(minInterval: TimeSpan.FromMilliseconds(100))
 {
     /// <summary>A key grows old without anything else happening.</summary>
@@ -24,7 +24,6 @@ internal sealed partial class LeaderHousekeeping(
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         await UpdateRecordsAsync(snapshot, ct);
-        await trimmer.TrimIfDueAsync(ct);
         return TurnInterval;
     }
 

@@ -1,20 +1,21 @@
-using System.Collections.Concurrent;
+using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.ProcessGroups;
 
-/// <summary>Joins, leaves and sends to process groups on behalf of this node's drivers.</summary>
-internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, NodeIdentity self, TimeProvider time)
+/// <summary>Joins, leaves and sends to process groups on behalf of this node's drivers, from any thread.</summary>
+internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, NodeIdentity self, KernelContext context)
 {
     private const int GroupsMax = 1000, BarriersMax = 16;
 
     private readonly string _boot = ClusterFormation.BootOf(
         new NodeReport { BootId = self.BootId, Incarnation = self.Incarnation });
-    private readonly ConcurrentDictionary<string, long> _joinsAndLeaves = new();
+    private readonly Dictionary<string, long> _joinsAndLeaves = [];
 
     public async Task<JoinGroupResponse> JoinAsync(string group, ByteString data, CancellationToken ct)
     {
@@ -24,25 +25,12 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
                 new Status(StatusCode.ResourceExhausted, $"there are {GroupsMax} groups: use fewer names"));
         }
 
-        // Who is being judged lost does not slip in meanwhile.
-        var builder = await groups.ChangeAsync(
-            group, Latest(group, builder => builder.Join(self.Node, _boot, data)), () =>
-            {
-                var snapshot = tracker.Current;
-                if (snapshot.Members.GetValueOrDefault(self.Node) is not { State: MemberState.Online } member ||
-                    member.Incarnation != self.Incarnation)
-                {
-                    throw new RpcException(
-                        new Status(StatusCode.FailedPrecondition, $"{self.Node} is not online: try again when it is"));
-                }
-
-                return [StateWriter.AtRevision(StateKeys.Member(self.Node), snapshot.MemberRevisions[self.Node])];
-            }, ct);
+        var builder = await JoinOrLeaveAsync(group, builder => builder.Join(self.Node, _boot, data), StillOnline, ct);
         return new JoinGroupResponse { View = builder.View, Sequence = builder.Record.Sequence };
     }
 
     public Task LeaveAsync(string group, CancellationToken ct) =>
-        groups.ChangeAsync(group, Latest(group, builder => builder.Leave(self.Node)), ct);
+        JoinOrLeaveAsync(group, builder => builder.Leave(self.Node), () => [], ct);
 
     public async Task<ulong> SendAsync(string group, string id, ByteString payload, CancellationToken ct)
     {
@@ -73,42 +61,44 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
                     new Status(StatusCode.ResourceExhausted, $"a view has at most {BarriersMax} barriers"));
             }
         }, ct);
-        var signal = new Signal();
-        tracker.Changed += signal.Set;
-        try
+        var snapshot = await tracker.WaitUntilAsync(now => IsDecided(now.Groups.GetValueOrDefault(group)), ct);
+        if (snapshot.Groups[group].Epoch > epoch)
         {
-            while (true)
-            {
-                // It may be behind, never ahead of what this node has reached.
-                if (tracker.Current.Groups.GetValueOrDefault(group) is { } record && record.Epoch >= epoch)
-                {
-                    if (record.Epoch > epoch)
-                    {
-                        throw Over(epoch, record.Epoch);
-                    }
+            throw Over(epoch, snapshot.Groups[group].Epoch);
+        }
 
-                    if (GroupViewBuilder.IsPassed(record, barrier))
-                    {
-                        return;
-                    }
-                }
-                await signal.WaitAsync(Timeout.InfiniteTimeSpan, time, ct);
-            }
-        }
-        finally
-        {
-            tracker.Changed -= signal.Set;
-        }
+        // The snapshot may be behind the view that this node has reached.
+        bool IsDecided(GroupRecord? record) =>
+            record?.Epoch > epoch || (record?.Epoch == epoch && GroupViewBuilder.IsPassed(record, barrier));
+    }
+
+    /// <summary>Keeps a node from joining while it is being declared lost.</summary>
+    private Compare[] StillOnline()
+    {
+        var snapshot = tracker.Current;
+        var member = snapshot.Members.GetValueOrDefault(self.Node);
+        return member?.State == MemberState.Online && member.Incarnation == self.Incarnation
+            ? [Tables.Members.Unchanged(self.Node, snapshot)]
+            : throw new RpcException(
+                new Status(StatusCode.FailedPrecondition, $"{self.Node} is not online: try again when it is"));
     }
 
     /// <summary>
     /// Of a node's joins and leaves the last counts: an earlier one may be of a driver that has died, or has given it
     /// up.
     /// </summary>
-    private Action<GroupViewBuilder> Latest(string group, Action<GroupViewBuilder> change)
+    private Task<GroupViewBuilder> JoinOrLeaveAsync(
+        string group, Action<GroupViewBuilder> change, Func<Compare[]> conditions, CancellationToken ct)
     {
-        var number = _joinsAndLeaves.AddOrUpdate(group, 1, (_, before) => before + 1);
-        return builder =>
+        var number = 0L;
+        return context.InvokeAsync(() =>
+        {
+            number = _joinsAndLeaves.GetValueOrDefault(group) + 1;
+            _joinsAndLeaves[group] = number;
+            return groups.ChangeAsync(group, ChangeIfLatest, conditions, ct);
+        });
+
+        void ChangeIfLatest(GroupViewBuilder builder)
         {
             if (_joinsAndLeaves[group] != number)
             {
@@ -118,7 +108,7 @@ internal sealed class GroupMembers(GroupStore groups, ClusterTracker tracker, No
 
             change(builder);
             builder.Supersedes = true;
-        };
+        }
     }
 
     private void Require(GroupViewBuilder builder, string group)

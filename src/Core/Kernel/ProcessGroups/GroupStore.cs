@@ -13,7 +13,7 @@ namespace Microkernel.Kernel.ProcessGroups;
 /// <summary>
 /// Keeps process groups in the store: each change is a compare-and-swap, and their events are followed without a gap.
 /// </summary>
-internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, ClusterTracker tracker)
+internal sealed class GroupStore(IKeyValueStore store, StateWriter writer)
 {
     /// <summary>A member that falls further behind joins again.</summary>
     private const ulong EventsKept = 1000;
@@ -30,13 +30,12 @@ internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, Clust
     public async Task<GroupViewBuilder> ChangeAsync(
         string group, Action<GroupViewBuilder> change, Func<IEnumerable<Compare>> given, CancellationToken ct)
     {
-        var key = StateKeys.Group(group);
+        var key = ByteString.CopyFromUtf8(Tables.Groups.KeyOf(group));
         while (true)
         {
-            var conditions = given();
-            var found = (await store.RangeAsync(
-                new RangeRequest { Key = ByteString.CopyFromUtf8(key) }, ct)).Kvs.FirstOrDefault();
-            var before = found is null ? new GroupRecord { Oldest = 1 } : GroupRecord.Parser.ParseFrom(found.Value);
+            var transaction = new Transaction().If(given());
+            var found = (await store.RangeAsync(new RangeRequest { Key = key }, ct)).Kvs.FirstOrDefault();
+            var before = found is null ? new GroupRecord { Oldest = 1 } : Tables.Groups.Parse(found.Value);
             var builder = new GroupViewBuilder(before);
             change(builder);
             if (builder.Record.Equals(before) && (found is null || !builder.Supersedes))
@@ -44,18 +43,14 @@ internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, Clust
                 return builder;
             }
 
-            var changes = builder.Events.Select(added => StateWriter.Put(
-                StateKeys.GroupEvent(group, added.Sequence), added))
-                .Concat(Trim(group, builder.Record)).Append(StateWriter.Put(key, builder.Record));
-            var revision = await writer.TryAsync(
-                [StateWriter.AtRevision(key, found?.ModRevision ?? 0), .. conditions], changes, ct);
-            if (revision is null)
+            transaction.If(Tables.Groups.AtRevision(group, found?.ModRevision ?? 0))
+                .Add(builder.Events.Select(added => Tables.GroupEvents.Put(EventKey(group, added.Sequence), added)))
+                .Add(Trim(group, builder.Record))
+                .Put(Tables.Groups, group, builder.Record);
+            if (await writer.CommitAndWaitAsync(transaction, ct) is not null)
             {
-                continue;
+                return builder;
             }
-
-            await tracker.WaitForAsync(revision.Value, ct);
-            return builder;
         }
     }
 
@@ -64,8 +59,8 @@ internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, Clust
     public async IAsyncEnumerable<GroupEvent> FollowAsync(
         string group, ulong after, [EnumeratorCancellation] CancellationToken ct)
     {
-        var begin = ByteString.CopyFromUtf8(StateKeys.GroupEvent(group, after + 1));
-        var end = KeyPrefix.EndOf(ByteString.CopyFromUtf8(StateKeys.EventsOfGroup(group)));
+        var begin = StoreKey(group, after + 1);
+        var end = StoreKey(group, ulong.MaxValue);
         var kept = await store.RangeAsync(new RangeRequest { Key = begin, RangeEnd = end, Serializable = true }, ct);
         foreach (var pair in kept.Kvs)
         {
@@ -86,8 +81,9 @@ internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, Clust
 
         GroupEvent Next(KeyValue pair)
         {
-            var next = GroupEvent.Parser.ParseFrom(pair.Value);
-            if (next.Sequence != ++after)
+            var next = Tables.GroupEvents.Parse(pair.Value);
+            after++;
+            if (next.Sequence != after)
             {
                 throw new RpcException(new Status(
                     StatusCode.OutOfRange,
@@ -105,9 +101,14 @@ internal sealed class GroupStore(IKeyValueStore store, StateWriter writer, Clust
             return [];
         }
 
-        var begin = StateKeys.GroupEvent(group, record.Oldest);
+        var begin = StoreKey(group, record.Oldest);
         record.Oldest = record.Sequence - EventsKept + 1;
-        var end = StateKeys.GroupEvent(group, record.Oldest);
-        return [StateWriter.DeleteRange(ByteString.CopyFromUtf8(begin), ByteString.CopyFromUtf8(end))];
+        return [StoreOperations.DeleteRange(begin, StoreKey(group, record.Oldest))];
     }
+
+    /// <summary>Sorts as the number does.</summary>
+    private static string EventKey(string group, ulong sequence) => $"{group}/{sequence:D20}";
+
+    private static ByteString StoreKey(string group, ulong sequence) =>
+        ByteString.CopyFromUtf8(Tables.GroupEvents.KeyOf(EventKey(group, sequence)));
 }

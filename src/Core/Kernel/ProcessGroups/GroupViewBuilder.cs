@@ -93,7 +93,8 @@ internal sealed class GroupViewBuilder(GroupRecord before)
         var found = Record.Barriers.FirstOrDefault(other => other.Name == barrier);
         if (found is null)
         {
-            Record.Barriers.Add(found = new GroupBarrierRecord { Name = barrier });
+            found = new GroupBarrierRecord { Name = barrier };
+            Record.Barriers.Add(found);
         }
 
         if (!found.Nodes.Contains(node))
@@ -114,7 +115,8 @@ internal sealed class GroupViewBuilder(GroupRecord before)
         }
 
         Add(new GroupEvent { Message = new GroupMessage { Node = node, Payload = payload } });
-        (member.MessageId, member.MessageSequence) = (id, Record.Sequence);
+        member.MessageId = id;
+        member.MessageSequence = Record.Sequence;
         return Record.Sequence;
     }
 

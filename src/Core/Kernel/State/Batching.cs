@@ -19,7 +19,8 @@ internal static class Batching
             if (portion.Count == countMax || (portion.Count > 0 && bytes + size > Limits.PortionBytes))
             {
                 yield return portion;
-                (portion, bytes) = ([], 0);
+                portion = [];
+                bytes = 0;
             }
             portion.Add(one);
             bytes += size;

@@ -16,8 +16,14 @@ internal sealed partial record ClusterSnapshot
     private object?[] _slots = [];
 
     /// <summary>Creates an empty snapshot of the kernel's tables and of those that other projects declare.</summary>
-    public ClusterSnapshot(params IEnumerable<Table> others) =>
-        _tables = [.. Tables.All.Concat(others).Where(table => table.IsInSnapshot)];
+    public ClusterSnapshot(params IEnumerable<Table> others)
+    {
+        DeclaredTables = [.. Tables.All, .. others];
+        _tables = [.. DeclaredTables.Where(table => table.IsInSnapshot)];
+    }
+
+    /// <summary>All tables, including those whose rows it does not hold.</summary>
+    public IReadOnlyList<Table> DeclaredTables { get; }
 
     public Rows<AttributeOfNode, AttributeRecord> Attributes
     {

@@ -9,7 +9,7 @@ namespace Microkernel.Kernel.State;
 /// </summary>
 internal sealed class MemberDirectory(IMemberLog log, CoreOptions options)
 {
-    private (IReadOnlyList<RaftPeer> Peers, IReadOnlyList<ClusterMember> Members)? _known;
+    private Known? _known;
 
     /// <summary>
     /// Members that vote or will, by number; before this node has any log, those of its configuration.
@@ -24,9 +24,11 @@ internal sealed class MemberDirectory(IMemberLog log, CoreOptions options)
                 return options.InitialCluster;
             }
 
-            if (_known is not { } known || !ReferenceEquals(known.Peers, peers))
+            var known = _known;
+            if (known is null || !ReferenceEquals(known.Peers, peers))
             {
-                _known = known = (peers, [.. peers.Where(IsOurs).OrderBy(peer => peer.Id).Select(Describe)]);
+                known = new Known(peers, [.. peers.Where(IsOurs).OrderBy(peer => peer.Id).Select(Describe)]);
+                _known = known;
             }
 
             return known.Members;
@@ -53,4 +55,7 @@ internal sealed class MemberDirectory(IMemberLog log, CoreOptions options)
         var configured = options.InitialCluster.FirstOrDefault(member.IsSameNode) ?? member;
         return member with { Addresses = configured.Addresses, NeverVotes = peer.NeverVotes };
     }
+
+    /// <summary>One object, so that any thread reads both lists of the same moment.</summary>
+    private sealed record Known(IReadOnlyList<RaftPeer> Peers, IReadOnlyList<ClusterMember> Members);
 }

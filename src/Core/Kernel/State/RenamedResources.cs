@@ -17,8 +17,8 @@ internal sealed class RenamedResources
     {
         foreach (var resource in objects.Where(found => found.InstanceName() != found.Name()))
         {
-            (_instanceNames[resource.Name()], _names[resource.InstanceName()]) =
-                (resource.InstanceName(), resource.Name());
+            _instanceNames[resource.Name()] = resource.InstanceName();
+            _names[resource.InstanceName()] = resource.Name();
         }
     }
 
@@ -50,8 +50,9 @@ internal sealed class RenamedResources
             (records, pair) => records.SetItem(pair.Key with { Resource = NameOf(pair.Key.Resource) }, pair.Value));
     }
 
-    private static string Translate(Dictionary<string, string> names, string name) =>
-        names.Count > 0 && InstanceNames.ResourceOf(name) is var resource && names.TryGetValue(resource, out var other)
-            ? other + name[resource.Length..]
-            : name;
+    private static string Translate(Dictionary<string, string> names, string name)
+    {
+        var resource = names.Count > 0 ? InstanceNames.ResourceOf(name) : name;
+        return names.TryGetValue(resource, out var other) ? other + name[resource.Length..] : name;
+    }
 }

@@ -73,7 +73,7 @@ internal static class Tables
         new("fencing/grants/", Name, GrantRecord.Parser) { IsInSnapshot = false };
 
     public static readonly Table<string, V1.FencingRecord> FencingHistory =
-        new("fencing/history/", Name, V1.FencingRecord.Parser) { IsInSnapshot = false };
+        new("fencing/history/", Name, V1.FencingRecord.Parser) { IsInSnapshot = false, RowsMax = 200 };
 
     /// <summary>The process groups of drivers.</summary>
     public static readonly Table<string, GroupRecord> Groups = new("groups/heads/", Name, GroupRecord.Parser);

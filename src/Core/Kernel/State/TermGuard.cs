@@ -12,12 +12,12 @@ internal sealed class TermGuard(Func<ulong> raftTerm)
     /// <exception cref="RpcException">ABORTED: a newer leader dispatches actions.</exception>
     public void Check(ulong term)
     {
-        var seen = Math.Max(Interlocked.Read(ref _highest), raftTerm());
+        var seen = Math.Max(_highest, raftTerm());
         if (term < seen)
         {
             throw new RpcException(new Status(StatusCode.Aborted, $"term {term} has ended: this node has seen {seen}"));
         }
 
-        Interlocked.Exchange(ref _highest, term);
+        _highest = term;
     }
 }

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.State;
@@ -6,13 +8,12 @@ namespace Microkernel.Kernel.State;
 /// The hosts that have come without their state and ask this node to let them in. Their cores serve nothing
 /// yet, so only others can report them.
 /// </summary>
-internal sealed class WaitingHosts(TimeProvider time) : IReportSource
+internal sealed class WaitingHosts(KernelContext context, TimeProvider time) : IReportSource
 {
     /// <summary>A host asks every few seconds; one that has stopped asking is off, or was let in elsewhere.</summary>
     public static readonly TimeSpan Memory = TimeSpan.FromSeconds(30);
 
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, (string Obstacle, ITimer Expiry)> _waiting = [];
+    private ImmutableDictionary<string, (string Obstacle, ITimer Expiry)> _waiting = [];
 
     public event Action? Changed;
 
@@ -26,34 +27,24 @@ internal sealed class WaitingHosts(TimeProvider time) : IReportSource
 
     public void AddTo(NodeReport report)
     {
-        lock (_lock)
+        foreach (var (node, host) in _waiting)
         {
-            foreach (var (node, host) in _waiting)
-            {
-                report.WaitingHosts[node] = host.Obstacle;
-            }
+            report.WaitingHosts[node] = host.Obstacle;
         }
     }
 
-    /// <summary>Records why a host waits; null when it no longer does.</summary>
-    public void Note(string node, string? obstacle)
+    /// <summary>Records why a host waits; null when it no longer does. Any thread may call it.</summary>
+    public void Record(string node, string? obstacle) => context.Post(() =>
     {
-        (string? Obstacle, ITimer? Expiry) before;
-        lock (_lock)
-        {
-            _waiting.Remove(node, out var known);
-            before = known;
-            if (obstacle is not null)
-            {
-                _waiting[node] =
-                    (obstacle, time.CreateTimer(_ => Note(node, null), null, Memory, Timeout.InfiniteTimeSpan));
-            }
-        }
-
+        var before = _waiting.GetValueOrDefault(node);
         before.Expiry?.Dispose();
+        _waiting = obstacle is null ? _waiting.Remove(node) : _waiting.SetItem(node, (obstacle, ExpireLater(node)));
         if (before.Obstacle != obstacle)
         {
             Changed?.Invoke();
         }
-    }
+    });
+
+    private ITimer ExpireLater(string node) =>
+        time.CreateTimer(_ => Record(node, null), null, Memory, Timeout.InfiniteTimeSpan);
 }

@@ -23,6 +23,11 @@ internal sealed class ClusterFaults(ClusterWorld world)
             Repeat(world.HazardRandom, 20_000, host => Spoil(host, world.HazardRandom, () => AgentMood.Stuck));
         }
 
+        if (world.Has(Hazards.SeparateDrivers))
+        {
+            Repeat(world.HazardRandom, 20_000, host => host.IdleDrivers());
+        }
+
         if (world.Has(Hazards.Lies))
         {
             Repeat(world.HazardRandom, 6000, Lie);

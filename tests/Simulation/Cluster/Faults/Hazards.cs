@@ -23,7 +23,7 @@ internal enum Hazards
     /// <summary>Some agents take minutes, and some cannot be killed and finish late.</summary>
     SlowAgents = 16,
 
-    /// <summary>Heartbeats, fencing and agents each have a driver, which fails by itself.</summary>
+    /// <summary>Heartbeats, fencing, agents and Files each have a driver, which fails or idles by itself.</summary>
     SeparateDrivers = 32,
 
     /// <summary>

@@ -12,6 +12,11 @@ internal sealed record DriverKind(string Name, params Capability[] Capabilities)
 
     public static readonly DriverKind Arbiter = new("arbiter", Capability.Arbiter);
 
+    /// <summary>It is idle unless a File is declared.</summary>
+    public static readonly DriverKind Files = new("files", Capability.Files);
+
+    public bool CanIdle => !Capabilities.Contains(Capability.Heartbeat);
+
     public IEnumerable<string> AgentClasses =>
         Capabilities.Where(one => one is Capability.Resources or Capability.Fencing)
             .Select(one => one == Capability.Fencing ? "fence" : "model");

@@ -4,7 +4,6 @@ using Microkernel.Api.History;
 using Microkernel.Api.Security;
 using Microkernel.Api.Services;
 using Microkernel.Consensus;
-using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Core.Hosting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
@@ -12,10 +11,8 @@ using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
-using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
-using Microkernel.Kernel.ProcessGroups;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.SelfFencing;
@@ -69,6 +66,8 @@ internal sealed class SimulatedCore
             Insecure = world.Tls is null,
             Pki = world.Tls?.PkiOf(host) ?? new PkiDirectory(PkiDirectory.Default),
             SwapsDriversByItself = true,
+            DriverManifests = Nowhere,
+            DriverIdle = TimeSpan.FromSeconds(30),
             Watchdog = world.Has(Hazards.Watchdog) && !host.IsWitness ? "model" : "",
             WatchdogTimeout = host.Watchdog.Timeout,
             // As "mkctl join" writes it: without those that join later.
@@ -174,9 +173,6 @@ internal sealed class SimulatedCore
     {
         Get<InternalErrors>().Reported += error => _internalError ??= error;
         _loops.Add(Get<ControllerRuntime>().RunAsync(_services, ControllerScope.Node, _stopping.Token));
-        Get<DriverSwapper>();
-        Run<DriverRegistry>();
-        Run<EventRecorder>();
         Run<LocalResources>();
         Run<AttributeWriter>();
         Run<LeaveRequests>();
@@ -191,7 +187,6 @@ internal sealed class SimulatedCore
         Get<ReprobeOnDriverStart>().Listen();
         Run<FileReconciler>();
         Run<NodeRemovalController>();
-        Run<GroupMemberEvictor>();
         if (Get<GrantRenewer>().IsNeeded)
         {
             Run<GrantRenewer>();

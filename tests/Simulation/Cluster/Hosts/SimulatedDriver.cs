@@ -9,7 +9,7 @@ namespace Simulation.Cluster.Hosts;
 /// A driver of a host, as a model: its agents start and stop what the world knows to be active, its fence device
 /// switches the world's power, and its rings hear who is there.
 /// </summary>
-internal sealed class SimulatedDriver : DriverService.DriverServiceBase
+internal sealed partial class SimulatedDriver : DriverService.DriverServiceBase
 {
     private readonly ClusterWorld _world;
     private readonly SimulatedHost _host;
@@ -21,10 +21,12 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
     private ulong _changes;
     private bool _isDraining;
 
-    public SimulatedDriver(ClusterWorld world, SimulatedHost host, DriverKind kind, int start)
+    public SimulatedDriver(ClusterWorld world, SimulatedHost host, DriverKind kind, int start, int wakes = 0)
     {
         Kind = kind;
-        (_world, _host, _instance) = (world, host, $"{host.Name}-driver-{start}");
+        _start = start;
+        Wakes = wakes;
+        (_world, _host, _instance) = (world, host, $"{host.Name}-driver-{start}.{wakes}");
         Socket = $"/run/drivers/{kind.Name}/{start}.sock";
         Process = new SimulatedProcess(world, $"{host.Name}'s driver");
         _time = new HostTime(world, host, Process);
@@ -96,6 +98,7 @@ internal sealed class SimulatedDriver : DriverService.DriverServiceBase
             AgentClasses = { Kind.AgentClasses },
             Generation = Generation,
             Activation = Activation,
+            CanIdle = Kind.CanIdle,
         });
 
     public override Task<ActivateResponse> Activate(ActivateRequest request, ServerCallContext context)

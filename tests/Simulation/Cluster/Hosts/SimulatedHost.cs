@@ -1,4 +1,5 @@
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Drivers;
 using Simulation.Cluster.Faults;
 using Simulation.Members;
 
@@ -17,7 +18,7 @@ internal sealed class SimulatedHost
         Locks = new SimulatedLocks(world, this);
         Programs = new AgentPrograms(world, this);
         _kinds = world.Has(Hazards.SeparateDrivers)
-            ? [DriverKind.Agents, DriverKind.Fencing, DriverKind.Heartbeat]
+            ? [DriverKind.Agents, DriverKind.Fencing, DriverKind.Heartbeat, DriverKind.Files]
             : [DriverKind.All];
         if (world.HasArbiter)
         {
@@ -226,6 +227,16 @@ internal sealed class SimulatedHost
         EndSpareLater();
     }
 
+    /// <summary>Offers all drivers to become idle, as if the core did not yet know what needs them.</summary>
+    public void IdleDrivers()
+    {
+        Drivers.ForEach(driver => driver.LosesIdleAnswer = _world.HazardRandom.Next(4) == 0);
+        foreach (var connection in Core?.Get<DriverRegistry>().Drivers ?? [])
+        {
+            connection.OfferIdle(TimeSpan.FromSeconds(1));
+        }
+    }
+
     private bool HasSpare => Drivers.Exists(HasTwin);
 
     private bool HasTwin(SimulatedDriver driver) =>
@@ -247,7 +258,7 @@ internal sealed class SimulatedHost
 
     private void End(SimulatedDriver driver)
     {
-        driver.Process.End();
+        driver.Kill();
         Drivers.Remove(driver);
     }
 

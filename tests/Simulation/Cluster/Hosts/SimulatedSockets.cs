@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Microkernel.Kernel.Drivers;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Faults;
@@ -8,27 +7,33 @@ namespace Simulation.Cluster.Hosts;
 /// <summary>The socket of a host's driver, as its core sees it.</summary>
 internal sealed class SimulatedSockets(ClusterWorld world, SimulatedHost host, TimeProvider time) : IDriverSockets
 {
-    private readonly Signal _changed = new();
     private readonly HashSet<string> _left = [];
+
+    public event Action? Changed;
+
+    /// <summary>The last line that the core has listened on beside each socket.</summary>
+    public Dictionary<string, SimulatedIdleLine> IdleLines { get; } = [];
 
     public string Folder => "/run/drivers";
 
     /// <summary>Has the core see what is there.</summary>
-    public void Look() => _changed.Set();
+    public void Look() => Changed?.Invoke();
 
-    public async IAsyncEnumerable<IReadOnlySet<string>> WatchAsync([EnumeratorCancellation] CancellationToken ct)
+    public IReadOnlySet<string> Scan()
     {
-        while (true)
+        // The socket of a driver that was killed stays.
+        if (_left.Count == 0 || world.Misreading.Mistake != PlantedMistake.DriverNotFoundAgain)
         {
-            // The socket of a driver that was killed stays.
-            if (_left.Count == 0 || world.Misreading.Mistake != PlantedMistake.DriverNotFoundAgain)
-            {
-                _left.UnionWith(host.Drivers.Select(driver => driver.Socket));
-            }
-
-            yield return new HashSet<string>(_left);
-            await _changed.WaitAsync(TimeSpan.FromSeconds(5), time, ct);
+            _left.UnionWith(host.Drivers.Where(driver => !driver.IsIdle).Select(driver => driver.Socket));
         }
+
+        return new HashSet<string>(_left);
+    }
+
+    public IIdleLine ListenForIdle(string path)
+    {
+        IdleLines[path] = new SimulatedIdleLine(host.Core!.Process, time);
+        return IdleLines[path];
     }
 
     public bool Exists(string path) => _left.Contains(path);

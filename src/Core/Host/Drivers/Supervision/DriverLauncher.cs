@@ -6,9 +6,6 @@ namespace Microkernel.Core.Drivers.Supervision;
 internal sealed partial class DriverLauncher(
     DriverRegistry registry, ControlGroups groups, ILogger<DriverLauncher> logger)
 {
-    private const UnixFileMode FolderMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
-        | UnixFileMode.GroupRead | UnixFileMode.GroupExecute;
-
     /// <summary>Starts a process; the core finds its socket as it finds any other.</summary>
     /// <param name="name">Name of the driver.</param>
     /// <param name="program">What to run.</param>
@@ -18,7 +15,7 @@ internal sealed partial class DriverLauncher(
     public (DriverProcess Process, Task<int> Exited) Start(
         string name, DriverProgram program, IEnumerable<string> arguments, DriverManifest? manifest)
     {
-        Directory.CreateDirectory(Path.Combine(registry.Folder, name), FolderMode);
+        Directory.CreateDirectory(Path.Combine(registry.Folder, name), DriverDirectory.FolderMode);
         var instance = $"core-{Guid.NewGuid().ToString("N")[..8]}";
         var environment = ToolEnvironment.CreateForDotNet();
         foreach (var (variable, value) in manifest?.Environment ?? new Dictionary<string, string>())

@@ -1,4 +1,9 @@
 using System.Collections.Concurrent;
+using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Runtime;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 
 namespace Microkernel.Core.Drivers.Supervision;
 
@@ -7,9 +12,11 @@ namespace Microkernel.Core.Drivers.Supervision;
 /// core ends; the next one finds them.
 /// </summary>
 internal sealed partial class DriverSupervisor(
-    SupervisorOptions options, SupervisedDriverFactory factory, TimeProvider time, ILogger<DriverSupervisor> logger)
-    : BackgroundService
+    SupervisorOptions options, DriverRegistry registry, DriverLauncher launcher, DriverSwapper swapper,
+    DriverMetrics metrics, DriverEvents events, KernelContext context, TimeProvider time,
+    ILogger<DriverSupervisor> logger) : Controller
 {
+    // The passes run outside the kernel's context, and the API reads these meanwhile.
     private readonly ConcurrentDictionary<string, SupervisedDriver> _drivers = new();
     private readonly ConcurrentDictionary<string, (DateTime Written, string Problem)> _read = new();
 
@@ -25,32 +32,19 @@ internal sealed partial class DriverSupervisor(
             : _drivers.GetValueOrDefault(driver)?.Problem ?? "";
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        using var timer = new PeriodicTimer(options.LookInterval, time);
-        try
+        await context.OffloadAsync(() =>
         {
-            do
+            ReadManifests();
+            foreach (var driver in _drivers.Values)
             {
-                ReadManifests();
-                foreach (var driver in _drivers.Values)
-                {
-                    driver.Look(stoppingToken);
-                }
-
-                // Where systemd runs the drivers there is nothing to look for but a first manifest.
-                var period = options.LookInterval * (_drivers.IsEmpty ? 8 : 1);
-                if (timer.Period != period)
-                {
-                    timer.Period = period;
-                }
+                driver.Poll(ct);
             }
-            while (await timer.WaitForNextTickAsync(stoppingToken));
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops; drivers continue.
-        }
+        });
+
+        // Where systemd runs the drivers there is nothing to look for but a first manifest.
+        return options.LookInterval * (_drivers.IsEmpty ? 8 : 1);
     }
 
     private void ReadManifests()
@@ -74,8 +68,7 @@ internal sealed partial class DriverSupervisor(
             // Nobody said that it shall end: it is let go, not killed.
             if (_drivers.TryRemove(Path.GetFileNameWithoutExtension(gone), out var driver))
             {
-                LogLetGo(logger,
-                    driver.Manifest.Name);
+                LogLetGo(logger, driver.Manifest.Name);
             }
         }
     }
@@ -85,7 +78,9 @@ internal sealed partial class DriverSupervisor(
         try
         {
             var manifest = DriverManifestReader.Read(file);
-            _drivers.GetOrAdd(manifest.Name, _ => factory.Create(manifest)).Manifest = manifest;
+            var driver = _drivers.GetOrAdd(manifest.Name, _ => new SupervisedDriver(
+                manifest, registry, launcher, swapper, metrics, events, context, time, logger));
+            driver.Manifest = manifest;
             return "";
         }
         catch (DriverManifestException e)

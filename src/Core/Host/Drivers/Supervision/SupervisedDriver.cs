@@ -1,45 +1,31 @@
 using Grpc.Core;
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Threading;
 using DriverState = Microkernel.V1.DriverState;
 
 namespace Microkernel.Core.Drivers.Supervision;
 
 /// <summary>Keeps one driver running, and swaps in its newer program.</summary>
-internal sealed partial class SupervisedDriver
+internal sealed partial class SupervisedDriver(
+    DriverManifest manifest, DriverRegistry registry, DriverLauncher launcher, DriverSwapper swapper,
+    DriverMetrics metrics, DriverEvents events, KernelContext context, TimeProvider time, ILogger logger)
 {
-    private readonly DriverRegistry _registry;
-    private readonly DriverLauncher _launcher;
-    private readonly DriverSwapper _swapper;
-    private readonly DriverMetrics _metrics;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-    private readonly Action<string, TimeSpan> _ended;
-    private readonly RestartBackOff _backOff;
+    private readonly RestartBackOff _backOff = new(time);
     private DriverProcess? _process;
     private DriverProgram? _tried;
     private Task _swap = Task.CompletedTask;
     private Task<int>? _exited;
     private long? _silentSince;
 
-    public SupervisedDriver(
-        DriverManifest manifest, DriverRegistry registry, DriverLauncher launcher, DriverSwapper swapper,
-        DriverMetrics metrics,
-        TimeProvider time, ILogger logger, Action<string, TimeSpan> ended)
-    {
-        (Manifest, _registry, _launcher, _swapper, _metrics, _time, _logger, _ended) =
-            (manifest, registry, launcher, swapper, metrics, time, logger, ended);
-        _backOff = new RestartBackOff(time);
-    }
-
     /// <summary>What it is started from; may change at any time.</summary>
-    public DriverManifest Manifest { get; set; }
+    public DriverManifest Manifest { get; set; } = manifest;
 
     /// <summary>What is wrong, for people; empty when nothing is.</summary>
     public string Problem { get; private set; } = "";
 
-    /// <summary>Does what is due; returns at once.</summary>
-    public void Look(CancellationToken ct)
+    /// <summary>Does what is due. It reads files, so it runs outside the kernel's context.</summary>
+    public void Poll(CancellationToken ct)
     {
         if (!_swap.IsCompleted)
         {
@@ -53,7 +39,7 @@ internal sealed partial class SupervisedDriver
             {
                 Watch(ct);
             }
-            else if (_backOff.IsDue && _registry.Active(Manifest.Name) is null)
+            else if (_backOff.IsDue && registry.Active(Manifest.Name) is null)
             {
                 Start();
             }
@@ -62,7 +48,7 @@ internal sealed partial class SupervisedDriver
         {
             if (Problem != e.Message)
             {
-                LogProblem(_logger, Manifest.Name, e.Message);
+                LogProblem(logger, Manifest.Name, e.Message);
             }
 
             Problem = e.Message;
@@ -77,27 +63,28 @@ internal sealed partial class SupervisedDriver
     /// ended.</summary>
     private void Find()
     {
-        var all = DriverProcess.ReadAll(_registry.Folder, Manifest.Name);
+        var all = DriverProcess.ReadAll(registry.Folder, Manifest.Name);
         foreach (var dead in all.Where(process => !process.IsAlive))
         {
-            dead.Forget(_registry.Folder);
+            dead.Forget(registry.Folder);
         }
 
         var living = all.Where(process => process.IsAlive).ToList();
-        var acting = _registry.Active(Manifest.Name)?.InstanceName;
+        var acting = registry.Active(Manifest.Name)?.InstanceName;
         var found = living.FirstOrDefault(process => process.Instance == acting)
             ?? living.FirstOrDefault(process => process.Instance == _process?.Instance) ?? living.FirstOrDefault();
         if (found is null && _process is { } ended)
         {
             var code = _exited is { IsCompletedSuccessfully: true } ? $"ended with code {_exited.Result}" : "ended";
             var wait = _backOff.Ended(Manifest);
-            LogEnded(_logger, Manifest.Name, ended.ProcessId, code, wait.TotalSeconds);
-            _ended($"(pid {ended.ProcessId}) {code}", wait);
+            LogEnded(logger, Manifest.Name, ended.ProcessId, code, wait.TotalSeconds);
+            events.Ended(Manifest.Name, $"(pid {ended.ProcessId}) {code}", wait);
         }
         else if (found is not null && found.Instance != _process?.Instance)
         {
-            LogFound(_logger, Manifest.Name, found.Instance, found.ProcessId);
-            (_exited, _tried) = (null, found.Program);
+            LogFound(logger, Manifest.Name, found.Instance, found.ProcessId);
+            _exited = null;
+            _tried = found.Program;
         }
         _process = found;
     }
@@ -109,29 +96,30 @@ internal sealed partial class SupervisedDriver
         _backOff.Started();
         if (_backOff.Restarts > before)
         {
-            _metrics.Restarted(Manifest.Name);
+            metrics.Restarted(Manifest.Name);
         }
 
-        (_process, _exited) = _launcher.Start(Manifest.Name, program, Manifest.Arguments, Manifest);
-        (_tried, Problem, _silentSince) = (program, "", null);
+        (_process, _exited) = launcher.Start(Manifest.Name, program, Manifest.Arguments, Manifest);
+        _tried = program;
+        Problem = "";
+        _silentSince = null;
     }
 
     private void Watch(CancellationToken ct)
     {
-        var state = _registry.Drivers.FirstOrDefault(
-            driver => driver.Name == Manifest.Name && driver.InstanceName == _process!.Instance)?.State;
+        var state = registry.Find(Manifest.Name, _process!.Instance)?.State;
         if (state is DriverState.Active or DriverState.Observer)
         {
             _silentSince = null;
         }
         else
         {
-            _silentSince ??= _time.GetTimestamp();
+            _silentSince ??= time.GetTimestamp();
         }
 
-        if (_silentSince is { } since && _time.GetElapsedTime(since) >= Manifest.Unresponsive)
+        if (_silentSince is { } since && time.GetElapsedTime(since) >= Manifest.Unresponsive)
         {
-            LogUnresponsive(_logger, Manifest.Name, _process!.ProcessId, Manifest.Unresponsive.TotalSeconds);
+            LogUnresponsive(logger, Manifest.Name, _process!.ProcessId, Manifest.Unresponsive.TotalSeconds);
             ProcessTable.Kill(_process.ProcessId, _process.Started);
             _silentSince = null;
             return;
@@ -147,10 +135,11 @@ internal sealed partial class SupervisedDriver
         if (Manifest.SwapsByItself)
         {
             _swap = SwapAsync(wanted, ct);
+            context.Spawn(_swap);
         }
         else
         {
-            LogWaitsForOperator(_logger, Manifest.Name, wanted.Path);
+            LogWaitsForOperator(logger, Manifest.Name, wanted.Path);
         }
     }
 
@@ -158,7 +147,7 @@ internal sealed partial class SupervisedDriver
     {
         try
         {
-            var result = await _swapper.SwapAsync(
+            var result = await swapper.SwapAsync(
                 Manifest.Name, new SwapTarget(null, wanted), Manifest, onlyNewer: true, null, ct);
             Problem = result.Swapped ? "" : $"{wanted.Path} was not swapped in: {result.Reason}";
         }
@@ -166,7 +155,28 @@ internal sealed partial class SupervisedDriver
         {
             // Another swap is under way: look again after it.
             _tried = null;
-            LogProblem(_logger, Manifest.Name, e.Status.Detail);
+            LogProblem(logger, Manifest.Name, e.Status.Detail);
         }
     }
+
+    [LoggerMessage(1034, LogLevel.Warning, "Driver {Name} (pid {Pid}) {How}; started again in {Seconds} s",
+        EventName = "DriverEnded")]
+    private static partial void LogEnded(ILogger logger, string name, int pid, string how, double seconds);
+
+    [LoggerMessage(1035, LogLevel.Information, "Driver {Name} runs already: instance {Instance}, pid {Pid}",
+        EventName = "DriverFound")]
+    private static partial void LogFound(ILogger logger, string name, string instance, int pid);
+
+    [LoggerMessage(1036, LogLevel.Error, "Driver {Name}: {Problem}", EventName = "DriverProblem")]
+    private static partial void LogProblem(ILogger logger, string name, string problem);
+
+    [LoggerMessage(1037, LogLevel.Error,
+        "Driver {Name} (pid {Pid}) lives and has not answered for {Seconds} s: it is killed and started again",
+        EventName = "DriverUnresponsive")]
+    private static partial void LogUnresponsive(ILogger logger, string name, int pid, double seconds);
+
+    [LoggerMessage(1038, LogLevel.Information,
+        "Driver {Name}: there is another program, {Path}; swap it in with 'mkctl driver swap'",
+        EventName = "DriverSwapWaits")]
+    private static partial void LogWaitsForOperator(ILogger logger, string name, string path);
 }

@@ -7,8 +7,7 @@ namespace Microkernel.Core.Drivers.Swapping;
 
 /// <summary>
 /// Replaces the active instance of a driver by another one that is attached and observes. No resource is stopped; on
-/// any
-/// failure the old instance acts as before.
+/// any failure the old instance acts as before.
 /// </summary>
 /// <remarks>
 /// What runs resources holds new operations back until the old instance has finished; a fence device must never wait so
@@ -16,21 +15,17 @@ namespace Microkernel.Core.Drivers.Swapping;
 /// queue keeps one device from being used by both.
 /// </remarks>
 internal sealed partial class DriverSwap(
-    DriverRegistry registry, IResourceInventory inventory, IHeartbeatHandover heartbeat, SwapOptions options,
-    TimeProvider time,
-    ILogger logger)
+    DriverConnection old, DriverConnection successor, DriverRegistry registry, IResourceInventory inventory,
+    IHeartbeatHandover heartbeat, SwapOptions options, TimeProvider time, ILogger logger)
 {
     private readonly List<SwapStep> _steps = [];
-    private DriverConnection _old = null!;
-    private DriverConnection _new = null!;
     private bool _drained;
     private bool _activated;
     private bool _handingOver;
 
     /// <summary>Runs the swap to its end. Cancelling it early counts as a failure: the old instance stays.</summary>
-    public async Task<SwapResult> RunAsync(DriverConnection old, DriverConnection successor, CancellationToken ct)
+    public async Task<SwapResult> RunAsync(CancellationToken ct)
     {
-        (_old, _new) = (old, successor);
         var queue = registry.QueueOf(old.Name);
         try
         {
@@ -63,11 +58,14 @@ internal sealed partial class DriverSwap(
         {
             var reason = Reason(e);
             await GoBackAsync();
-            queue.Release();
             LogRolledBack(logger, old.Name, successor.InstanceName, reason);
             return new SwapResult(false, reason, _steps);
         }
-        queue.Release();
+        finally
+        {
+            queue.Release();
+        }
+
         await LetGoAsync();
         LogSwapped(logger, old.Name, old.InstanceName, successor.InstanceName);
         return new SwapResult(true, "", _steps);
@@ -90,7 +88,7 @@ internal sealed partial class DriverSwap(
         await StepAsync("compare", async () =>
         {
             var differences = await ResourceComparison.CompareAsync(
-                _old, _new, doubtful, options.LookTimeout, time, ct);
+                old, successor, doubtful, options.LookTimeout, time, ct);
             if (differences.Count > 0)
             {
                 throw new SwapFailedException(
@@ -110,7 +108,7 @@ internal sealed partial class DriverSwap(
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, over.Token);
         try
         {
-            await queue.WaitIdleAsync(_old, either.Token);
+            await queue.DrainAsync(old, either.Token);
         }
         catch (OperationCanceledException) when (over.IsCancellationRequested)
         {
@@ -119,22 +117,22 @@ internal sealed partial class DriverSwap(
         }
         // Also when it fails it may have been told: it is taken back by an activation.
         _drained = true;
-        await _old.Control.DrainAsync(
+        await old.Control.DrainAsync(
             new DrainRequest(), deadline: time.DeadlineAfter(options.DrainTimeout), cancellationToken: ct);
     }
 
     private async Task<string> ActivateAsync(CancellationToken ct)
     {
         _activated = true;
-        await registry.ActivateAsync(_new, Activation.Active, ct);
-        var health = await _new.Control.GetHealthAsync(
+        await registry.ActivateAsync(successor, Activation.Active, ct);
+        var health = await successor.Control.GetHealthAsync(
             new GetHealthRequest(), deadline: time.DeadlineAfter(options.CallTimeout), cancellationToken: ct);
         if (health.Health?.State == Health.Types.State.Unhealthy)
         {
             throw new SwapFailedException($"it is not healthy: {string.Join("; ", health.Health.Problems)}");
         }
 
-        return $"generation {_new.Generation}";
+        return $"generation {successor.Generation}";
     }
 
     /// <summary>Fences the new instance off where it may have been activated, and has the old one act as
@@ -143,19 +141,19 @@ internal sealed partial class DriverSwap(
     {
         if (_activated)
         {
-            await TryAsync("fence the new instance off", () => ObserveAsync(_new));
+            await TryAsync("fence the new instance off", () => ObserveAsync(successor));
         }
 
         if (_activated || _drained)
         {
             await TryAsync("activate the old instance again", () =>
-                registry.ActivateAsync(_old, Activation.Active, CancellationToken.None));
+                registry.ActivateAsync(old, Activation.Active, CancellationToken.None));
         }
 
         if (_handingOver)
         {
             await TryAsync("give the old instance its rings back", () =>
-                heartbeat.TakeBackAsync(_old, CancellationToken.None));
+                heartbeat.TakeBackAsync(old, CancellationToken.None));
         }
     }
 
@@ -167,10 +165,10 @@ internal sealed partial class DriverSwap(
             // Before it observes: what waits for its turn there would be refused afterwards.
             if (!_drained)
             {
-                await FinishAsync(registry.QueueOf(_old.Name), CancellationToken.None);
+                await FinishAsync(registry.QueueOf(old.Name), CancellationToken.None);
             }
 
-            await ObserveAsync(_old);
+            await ObserveAsync(old);
             return "the old instance has finished and only observes";
         }));
     }
@@ -183,7 +181,7 @@ internal sealed partial class DriverSwap(
         var began = time.GetTimestamp();
         var detail = await step();
         _steps.Add(new SwapStep(name, detail, time.GetElapsedTime(began)));
-        LogStep(logger, _old.Name, name, detail);
+        LogStep(logger, old.Name, name, detail);
     }
 
     private async Task TryAsync(string what, Func<Task> act)
@@ -194,7 +192,7 @@ internal sealed partial class DriverSwap(
         }
         catch (Exception e) when (e is RpcException or IOException or SwapFailedException)
         {
-            LogTrouble(logger, _old.Name, what, Reason(e));
+            LogTrouble(logger, old.Name, what, Reason(e));
         }
     }
 
@@ -204,4 +202,19 @@ internal sealed partial class DriverSwap(
         OperationCanceledException => "it was called off",
         _ => e.Message,
     };
+
+    [LoggerMessage(1020, LogLevel.Information, "Swap of driver {Name}: {Step}: {Detail}", EventName = "SwapStep")]
+    private static partial void LogStep(ILogger logger, string name, string step, string detail);
+
+    [LoggerMessage(1021, LogLevel.Information, "Driver {Name}: instance {Successor} acts in the place of {Old}",
+        EventName = "DriverSwapped")]
+    private static partial void LogSwapped(ILogger logger, string name, string old, string successor);
+
+    [LoggerMessage(1022, LogLevel.Warning, "Driver {Name} was not swapped for instance {Successor}: {Reason}",
+        EventName = "DriverSwapRolledBack")]
+    private static partial void LogRolledBack(ILogger logger, string name, string successor, string reason);
+
+    [LoggerMessage(1023, LogLevel.Warning, "Swap of driver {Name}: could not {What}: {Reason}", EventName =
+        "SwapTrouble")]
+    private static partial void LogTrouble(ILogger logger, string name, string what, string reason);
 }

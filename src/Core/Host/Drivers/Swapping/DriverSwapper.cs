@@ -1,7 +1,8 @@
-using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Core.Drivers.Supervision;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Runtime;
+using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
@@ -11,35 +12,25 @@ namespace Microkernel.Core.Drivers.Swapping;
 /// <summary>
 /// Swaps drivers, when an operator asks and by itself when a newer version is attached; one swap of a driver at a time.
 /// </summary>
-internal sealed partial class DriverSwapper : IDisposable
+internal sealed partial class DriverSwapper(
+    DriverRegistry registry, DriverLauncher launcher, IResourceInventory inventory, IHeartbeatHandover heartbeat,
+    SwapPolicy policy, DriverMetrics metrics, DriverEvents events, KernelContext context, TimeProvider time,
+    ILogger<DriverSwapper> logger) : Controller
 {
-    private readonly DriverRegistry _registry;
-    private readonly DriverLauncher _launcher;
-    private readonly IResourceInventory _inventory;
-    private readonly IHeartbeatHandover _heartbeat;
-    private readonly SwapPolicy _policy;
-    private readonly DriverMetrics _metrics;
-    private readonly TimeProvider _time;
-    private readonly ILogger<DriverSwapper> _logger;
-    private readonly CancellationTokenSource _stop = new();
-    private readonly ConcurrentDictionary<string, byte> _rejected = new();
+    private static readonly TimeSpan StartPollInterval = TimeSpan.FromMilliseconds(20);
 
-    public DriverSwapper(
-        DriverRegistry registry, DriverLauncher launcher, IResourceInventory inventory, IHeartbeatHandover heartbeat,
-        SwapPolicy policy, DriverMetrics metrics, TimeProvider time, ILogger<DriverSwapper> logger)
-    {
-        (_registry, _launcher, _inventory, _heartbeat, _policy, _metrics, _time, _logger) =
-            (registry, launcher, inventory, heartbeat, policy, metrics, time, logger);
-        _registry.ObserverGreeted += OnObserver;
-    }
+    /// <summary>Only a new arrival is swapped in by itself, so that an operator's downgrade stays.</summary>
+    private readonly Queue<DriverConnection> _arrived = new();
 
-    /// <summary>A swap has ended: the driver, its old and new version, and how it ended.</summary>
-    public event Action<string, string, string, SwapResult>? Ended;
+    /// <summary>Instances whose swap has failed, and would fail again. An operator can still try.</summary>
+    private readonly HashSet<string> _rejected = [];
+
+    private CancellationToken _stopping;
 
     /// <summary>How long the steps may take.</summary>
     public SwapOptions Options { get; init; } = new();
 
-    /// <summary>Swaps a driver; what comes of it is in the result.</summary>
+    /// <summary>Swaps a driver. Any thread may call it.</summary>
     /// <param name="name">The driver.</param>
     /// <param name="target">What shall act instead.</param>
     /// <param name="manifest">How its program is started; null: as the running one was.</param>
@@ -48,46 +39,48 @@ internal sealed partial class DriverSwapper : IDisposable
     /// <param name="ct">Calls it off; the old instance then stays.</param>
     /// <exception cref="RpcException">FAILED_PRECONDITION: no instance acts, or a swap is under way; nothing was begun.
     /// NOT_FOUND: no such instance.</exception>
-    public async Task<SwapResult> SwapAsync(
+    public Task<SwapResult> SwapAsync(
         string name, SwapTarget target, DriverManifest? manifest, bool onlyNewer, TimeSpan? drainTimeout,
-        CancellationToken ct)
-    {
-        if (!_registry.TryBeginSwap(name))
+        CancellationToken ct) => context.InvokeAsync(() => registry.RunSwapAsync(name, async () =>
         {
-            throw Refuse(StatusCode.FailedPrecondition, $"a swap of driver {name} is under way: wait for its end");
-        }
-
-        try
-        {
-            var old = _registry.Active(name)
+            var old = registry.Active(name)
                 ?? throw Refuse(StatusCode.FailedPrecondition,
                     $"no instance of driver {name} acts: there is nothing to swap");
             var options = Options with { DrainTimeout = drainTimeout ?? Options.DrainTimeout };
-            var began = _time.GetTimestamp();
+            var began = time.GetTimestamp();
             var (result, to) = target.Program is { } program
                 ? await StartAndSwapAsync(old, program, manifest, onlyNewer, options, ct)
                 : await SwapToAttachedAsync(old, target.Instance!, options, ct);
-            _metrics.SwapEnded(name, result.Swapped, _time.GetElapsedTime(began));
-            Ended?.Invoke(name, old.Handshake!.Version, to, result);
+            metrics.SwapEnded(name, result.Swapped, time.GetElapsedTime(began));
+            events.SwapEnded(name, old.Handshake!.Version, to, result);
             return result;
-        }
-        finally
-        {
-            await _registry.EndSwapAsync(name);
-        }
-    }
+        }));
 
-    public void Dispose()
+    public override void Watch(Triggers on) => registry.ObserverGreeted += observer =>
     {
-        _registry.ObserverGreeted -= OnObserver;
-        _stop.Cancel();
-        _stop.Dispose();
+        // A swap that is under way has most often started this very instance.
+        if (policy.IsAutomatic && !registry.IsSwapping(observer.Name))
+        {
+            _arrived.Enqueue(observer);
+            Wake();
+        }
+    };
+
+    public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        _stopping = ct;
+        while (_arrived.TryDequeue(out var observer))
+        {
+            context.Spawn(SwapIfNewerAsync(observer, ct));
+        }
+
+        return Task.FromResult<TimeSpan?>(null);
     }
 
     private async Task<(SwapResult, string)> SwapToAttachedAsync(
         DriverConnection old, string instance, SwapOptions options, CancellationToken ct)
     {
-        var successor = _registry.Drivers.FirstOrDefault(
+        var successor = registry.Drivers.FirstOrDefault(
                 driver => driver.Name == old.Name && driver.InstanceName == instance && driver != old)
             ?? throw Refuse(StatusCode.NotFound, $"driver {old.Name} has no other instance '{instance}'");
         // The supervisor of the old one ends it; until then it stands by.
@@ -104,7 +97,8 @@ internal sealed partial class DriverSwapper : IDisposable
         Task<int> exited;
         try
         {
-            (process, exited) = _launcher.Start(old.Name, program, manifest?.Arguments ?? ArgumentsOf(old), manifest);
+            (process, exited) = await context.OffloadAsync(
+                () => launcher.Start(old.Name, program, manifest?.Arguments ?? ArgumentsOf(old), manifest));
         }
         catch (ToolStartException e)
         {
@@ -129,12 +123,12 @@ internal sealed partial class DriverSwapper : IDisposable
         {
             if (!result.Swapped)
             {
-                ProcessTable.Terminate(process.ProcessId, process.Started);
+                await context.OffloadAsync(() => ProcessTable.Terminate(process.ProcessId, process.Started));
             }
         }
         if (result.Swapped)
         {
-            End(old);
+            await context.OffloadAsync(() => End(old));
         }
 
         return (result, version);
@@ -144,50 +138,39 @@ internal sealed partial class DriverSwapper : IDisposable
         DriverConnection old, DriverConnection successor, SwapOptions options, CancellationToken ct)
     {
         // The core's own end calls it off as well: the old instance stays.
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, _stop.Token);
-        return await new DriverSwap(_registry, _inventory, _heartbeat, options, _time, _logger)
-            .RunAsync(old, successor, either.Token);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, _stopping);
+        return await new DriverSwap(old, successor, registry, inventory, heartbeat, options, time, logger)
+            .RunAsync(either.Token);
     }
 
     private async Task<DriverConnection> WaitUntilGreetedAsync(
         DriverProcess process, Task<int> exited, SwapOptions options, CancellationToken ct)
     {
-        var changed = new Signal();
-        _registry.Changed += changed.Set;
-        try
+        var began = time.GetTimestamp();
+        while (time.GetElapsedTime(began) < options.StartTimeout)
         {
-            var began = _time.GetTimestamp();
-            while (_time.GetElapsedTime(began) is var waited && waited < options.StartTimeout)
+            var found = registry.Find(process.Name, process.Instance);
+            if (found?.State == DriverState.Observer)
             {
-                var found = _registry.Drivers.FirstOrDefault(
-                    driver => driver.Name == process.Name && driver.InstanceName == process.Instance);
-                if (found?.State == DriverState.Observer)
-                {
-                    return found;
-                }
-
-                if (found?.State == DriverState.Refused)
-                {
-                    throw new SwapFailedException($"it was refused: "
-                        + $"{found.Reason}");
-                }
-
-                if (exited.IsCompleted)
-                {
-                    throw new SwapFailedException(
-                        $"{process.Program.Path} ended with code {await exited}; its output is in the core's log");
-                }
-
-                var nextLook = TimeSpan.FromMilliseconds(100);
-                await changed.WaitAsync(nextLook, _time, ct);
+                return found;
             }
-            throw new SwapFailedException(
-                $"{process.Program.Path} was not attached within {options.StartTimeout.TotalSeconds} s of its start");
+
+            if (found?.State == DriverState.Refused)
+            {
+                throw new SwapFailedException($"it was refused: {found.Reason}");
+            }
+
+            if (exited.IsCompleted)
+            {
+                throw new SwapFailedException(
+                    $"{process.Program.Path} ended with code {await exited}; its output is in the core's log");
+            }
+
+            await Task.Delay(StartPollInterval, time, ct);
         }
-        finally
-        {
-            _registry.Changed -= changed.Set;
-        }
+
+        throw new SwapFailedException(
+            $"{process.Program.Path} was not attached within {options.StartTimeout.TotalSeconds} s of its start");
     }
 
     /// <summary>The options that the running instance was started with, without those that are its own.</summary>
@@ -219,46 +202,28 @@ internal sealed partial class DriverSwapper : IDisposable
             return;
         }
 
-        LogEnds(_logger, old.Name, old.InstanceName, processId);
+        LogEnds(logger, old.Name, old.InstanceName, processId);
         ProcessTable.Terminate(processId, started);
     }
 
-    private void OnObserver(DriverConnection observer)
+    private async Task SwapIfNewerAsync(DriverConnection observer, CancellationToken ct)
     {
-        if (!_policy.IsAutomatic || _registry.Active(observer.Name) is not { } acting ||
-            !SemanticVersion.IsNewer(observer.Handshake!.Version, acting.Handshake!.Version) ||
-            _rejected.ContainsKey(observer.Handshake.InstanceId))
+        var offered = observer.Handshake!;
+        if (registry.Active(observer.Name) is not { } acting || _rejected.Contains(offered.InstanceId)
+            || !SemanticVersion.IsNewer(offered.Version, acting.Handshake!.Version))
         {
             return;
         }
 
-        SwapByItselfAsync(observer).Detach(_logger);
-    }
-
-    private async Task SwapByItselfAsync(DriverConnection observer)
-    {
-        try
+        var target = new SwapTarget(observer.InstanceName, null);
+        var result = await SwapAsync(observer.Name, target, null, onlyNewer: true, null, ct);
+        if (!result.Swapped)
         {
-            var result = await SwapAsync(
-                observer.Name, new SwapTarget(observer.InstanceName, null), null, onlyNewer: true, null, _stop.Token);
-            // Not tried again by itself: what it lacks it will lack the next time. An operator still can.
-            if (!result.Swapped)
-            {
-                _rejected.TryAdd(observer.Handshake!.InstanceId, 0);
-            }
-        }
-        catch (RpcException e)
-        {
-            // Most often the swap that started this very instance is under way.
-            LogNotByItself(_logger, observer.Name, observer.InstanceName, e.Status.Detail);
+            _rejected.Add(offered.InstanceId);
         }
     }
 
     private static RpcException Refuse(StatusCode code, string message) => new(new Status(code, message));
-
-    [LoggerMessage(1024, LogLevel.Debug, "Driver {Name}: no swap to instance {Instance} by itself: {Reason}",
-        EventName = "NoSwapByItself")]
-    private static partial void LogNotByItself(ILogger logger, string name, string instance, string reason);
 
     [LoggerMessage(1025, LogLevel.Information, "Driver {Name}: instance {Instance} (pid {Pid}) may end",
         EventName = "OldInstanceEnds")]

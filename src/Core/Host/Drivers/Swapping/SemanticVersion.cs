@@ -32,7 +32,8 @@ internal static class SemanticVersion
 
         for (var i = 0; i < Math.Min(aPre.Length, bPre.Length); i++)
         {
-            if (CompareIdentifiers(aPre[i], bPre[i]) is var comparison and not 0)
+            var comparison = CompareIdentifiers(aPre[i], bPre[i]);
+            if (comparison != 0)
             {
                 return comparison;
             }
@@ -55,7 +56,8 @@ internal static class SemanticVersion
 
     private static bool TryParse(string text, out ulong[] numbers, out string[] preRelease)
     {
-        (numbers, preRelease) = ([], []);
+        numbers = [];
+        preRelease = [];
         var core = text.Split('+', 2)[0];
         var dash = core.IndexOf('-', StringComparison.Ordinal);
         if (dash >= 0)
