@@ -48,12 +48,8 @@ internal static class ApiTables
 
         public AuthorityRecord? Authority => snapshot.RowOf(Authority).Record;
 
-        public long AuthorityRevision => snapshot.RowOf(Authority).Revision;
-
         public V1.DrillReport? Drill => snapshot.RowOf(Drill).Record;
 
         public NotifyState? Notifications => snapshot.RowOf(Notify).Record;
-
-        public long NotificationsRevision => snapshot.RowOf(Notify).Revision;
     }
 }

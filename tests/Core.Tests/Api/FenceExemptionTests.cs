@@ -1,4 +1,4 @@
-using Microkernel.Api.Services;
+using Microkernel.Api.Operations;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.V1;

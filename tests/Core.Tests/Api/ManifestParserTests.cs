@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Api.Services;
+using Microkernel.Api.Objects;
 using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Api;

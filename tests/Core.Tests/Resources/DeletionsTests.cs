@@ -1,3 +1,4 @@
+using Microkernel.Api.Planning;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;

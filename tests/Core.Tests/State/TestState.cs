@@ -36,8 +36,7 @@ internal sealed class TestState : IAsyncDisposable
         Run(new StoreFollower(Store, new StoreHistory(Store, new FixedMembers()), Tracker.Current, Tracker, Context));
         // Nobody starts it: there is no journal.
         _drivers = DriversIn(new DriverDirectory("/nowhere", TimeProvider.System));
-        _history = new HistoryRecorder(
-            _drivers, Self, new HistoryMetrics(), TimeProvider.System, NullLogger<HistoryRecorder>.Instance);
+        _history = new HistoryRecorder(_drivers, Self, new HistoryMetrics(), TimeProvider.System, Context);
         Events = new EventRecorder(
             Writer, _history, Self, Context, TimeProvider.System, NullLogger<EventRecorder>.Instance);
         Local = new LocalResources(
@@ -110,6 +109,5 @@ internal sealed class TestState : IAsyncDisposable
         await Task.WhenAll(_controllers);
         Local.Dispose();
         _stopping.Dispose();
-        _history.Dispose();
     }
 }

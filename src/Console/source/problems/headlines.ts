@@ -46,6 +46,7 @@ const headlines: Record<string, string> = {
   "MK-NODE-QUARANTINED": "% is in quarantine",
   "MK-NODE-UNCLEAN": "% is lost and not yet fenced",
   "MK-PATHS-MISSING": "% has lost a path",
+  "MK-INTERNAL": "A core had an internal error",
   "MK-PLANNER": "The planner fails",
   "MK-QUORUM-LOST": "The quorum is lost",
   "MK-RESOURCE-DOWN": "% is down",

@@ -1,5 +1,6 @@
 using Etcdserverpb;
 using Grpc.Core;
+using Microkernel.Api.Planning;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
@@ -75,5 +76,6 @@ internal sealed class Admission(
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
     public async Task<long?> CommitAsync(
         ClusterSnapshot before, IEnumerable<Compare> conditions, IReadOnlyList<RequestOp> writes, bool force,
-        CancellationToken ct) => await writer.TryAsync(conditions, await AdmitAsync(before, writes, force, ct), ct);
+        CancellationToken ct) => await writer.CommitAsync(
+            new Transaction(await AdmitAsync(before, writes, force, ct)).If(conditions), ct);
 }

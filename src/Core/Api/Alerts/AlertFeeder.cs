@@ -7,6 +7,7 @@ using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
@@ -21,32 +22,25 @@ namespace Microkernel.Api.Alerts;
 /// Sends the cluster's status to this node's notify driver every second while an Alert is declared, and stores the
 /// driver's answer.
 /// </summary>
-internal sealed partial class AlertFeeder(
-    ClusterTracker tracker, IQuorum quorum, PeerTable peers, StatusBuilder status, AlertReceivers receivers,
+internal sealed class AlertFeeder(
+    ClusterTracker tracker, IQuorum quorum, PeerTable peers, StatusFeed feed, AlertReceivers receivers,
     DriverRegistry drivers, PeerInquiry inquiry,
     EventRecorder events, IKeyValueStore store, StateWriter writer, NodeIdentity self, TimeProvider time,
-    ILogger<AlertFeeder> logger)
-    : RetryingService(time, Interval)
+    KernelContext kernel) : Controller(Interval)
 {
     private const int OwnEventsMax = 2000;
 
-    /// <summary>The status of a large cluster takes its time: it may cost a twentieth of a processor.</summary>
-    private const int RestShare = 20;
-
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
-    private static readonly ByteString Events = ByteString.CopyFromUtf8(StateKeys.Events);
+    private static readonly ByteString Events = Tables.Events.Begin;
 
     private readonly Channel<Event> _own =
         Channel.CreateBounded<Event>(
             new BoundedChannelOptions(OwnEventsMax) { FullMode = BoundedChannelFullMode.DropOldest });
 
-    private readonly Signal _changed = new();
-    private TimeSpan _rest = Interval;
+    public override TimeSpan RetryInterval => Interval;
 
-    private bool IsIdle => tracker.Current is { Notifications: null } snapshot && !HasAlerts(snapshot);
-
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override void Watch(Triggers on)
     {
         events.Recorded += happened =>
         {
@@ -55,48 +49,43 @@ internal sealed partial class AlertFeeder(
                 _own.Writer.TryWrite(happened);
             }
         };
-        tracker.FollowWhile(_ => !IsIdle, _changed.Set);
-        return base.StartAsync(cancellationToken);
+        on.Change(now => (HasAlerts(now), now.Notifications is null));
     }
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        if (IsIdle)
+        if (HasAlerts(snapshot))
         {
-            await _changed.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
-        }
-
-        await Task.Delay(_rest, Time, ct);
-        using var timeout = new CancellationTokenSource(CallTimeout, Time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
-        var snapshot = tracker.Current;
-        if (!HasAlerts(snapshot))
-        {
-            // The next Alert is not to hear of what happened while there was none.
-            if (snapshot.Notifications is not null && quorum.IsLeader)
+            if (drivers.Active(Capability.Notify) is { } driver)
             {
-                await writer.TryAsync([], [StateWriter.Delete(StateKeys.Notify)], limit.Token);
+                await kernel.OffloadAsync(() => FeedAsync(snapshot, driver, ct));
             }
-
-            return;
+            return Interval;
         }
-        if (drivers.Active(Capability.Notify) is not { } driver)
+        if (snapshot.Notifications is null)
         {
-            return;
+            return null;
         }
 
-        var request = await RequestAsync(snapshot, limit.Token);
+        // The next Alert is not to hear of what happened while there was none.
+        await writer.CommitAsync(
+            new Transaction().IfUnchanged(Tables.ObjectsGuard, snapshot).Delete(ApiTables.Notify), ct);
+        return Interval;
+    }
+
+    private async Task FeedAsync(ClusterSnapshot snapshot, DriverConnection driver, CancellationToken ct)
+    {
+        var request = await RequestAsync(snapshot, ct);
+        using var timeout = new CancellationTokenSource(CallTimeout, time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         request.DriverGeneration = driver.Generation;
         if (await driver.Notify.ObserveAsync(request, cancellationToken: limit.Token) is { State: { } next }
             && request.State is not null)
         {
-            await writer.TryAsync(
-                [StateWriter.AtRevision(StateKeys.Notify, snapshot.NotificationsRevision)],
-                [StateWriter.Put(StateKeys.Notify, next)], limit.Token);
+            await writer.CommitAsync(
+                new Transaction().IfUnchanged(ApiTables.Notify, snapshot).Put(ApiTables.Notify, next), limit.Token);
         }
     }
-
-    protected override void Report(Exception failure) => LogNotFed(logger, failure.Message);
 
     private static bool HasAlerts(ClusterSnapshot snapshot) => snapshot.OfKind(Object.SpecOneofCase.Alert).Any();
 
@@ -120,13 +109,11 @@ internal sealed partial class AlertFeeder(
                 peers.Find(node)?.Change is { State: PeerState.Heard, CoreAttached: true })
                 && !(ClusterSize.HasPartialMesh(snapshot)
                     && await inquiry.DoesAnyAnswerAsync(NotifierElection.Before(snapshot, self.Node), ct));
-        var began = Time.GetTimestamp();
-        if (sends && status.Build() is var now && now.Quorate == hasQuorum)
+        if (sends && await feed.NextAsync(ct) is { } now && now.Quorate == hasQuorum)
         {
             request.Status = ProblemKind.OnlyKnown(now);
         }
 
-        _rest = TimeSpan.FromTicks(Math.Max(Interval.Ticks, Time.GetElapsedTime(began).Ticks * RestShare));
         if (request is { Status: { } shown, State: { } state })
         {
             foreach (var (node, report) in tracker.Current.Reports)
@@ -164,7 +151,4 @@ internal sealed partial class AlertFeeder(
         };
         return (await store.RangeAsync(range, ct)).Kvs.Select(pair => Event.Parser.ParseFrom(pair.Value));
     }
-
-    [LoggerMessage(2200, LogLevel.Warning, "Notifications wait: {Reason}", EventName = "NotificationsWait")]
-    private static partial void LogNotFed(ILogger logger, string reason);
 }

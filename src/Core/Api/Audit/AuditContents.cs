@@ -33,7 +33,8 @@ internal static class AuditContents
                 continue;
             }
 
-            (told[i], roomBytes) = (changes[i], roomBytes - more);
+            told[i] = changes[i];
+            roomBytes = roomBytes - more;
         }
         return told;
     }

@@ -73,7 +73,7 @@ internal sealed partial class AuditTrail(
     {
         var room = writer.RequestBytes - FrameBytes - with.Sum(write => write.CalculateSize() + 8L);
         var told = AuditContents.Fit([.. changes.Select(Redaction.WithoutSecrets)], room);
-        return Parts(record, told).Select(part => StateWriter.Put(NextKey(), part));
+        return Parts(record, told).Select(part => ApiTables.Audit.Put(NextKey(), part));
     }
 
     /// <summary>The transaction that made the changes is done: from now on they are history.</summary>
@@ -95,7 +95,7 @@ internal sealed partial class AuditTrail(
         using var deadline = new CancellationTokenSource(WriteTimeout, time);
         try
         {
-            await writer.PutAsync(NextKey(), record, deadline.Token);
+            await writer.PutAsync(ApiTables.Audit, NextKey(), record, deadline.Token);
         }
         catch (Exception e) when (e is RpcException or OperationCanceledException or Store.StoreException)
         {
@@ -124,7 +124,7 @@ internal sealed partial class AuditTrail(
             next = Math.Max(now, last + 1);
         }
         while (Interlocked.CompareExchange(ref _lastKey, next, last) != last);
-        return $"{StateKeys.Audit}{next.ToString("D19", CultureInfo.InvariantCulture)}/{self.Node}";
+        return $"{next.ToString("D19", CultureInfo.InvariantCulture)}/{self.Node}";
     }
 
     private static string Cut(string text) => text.Length <= DetailLengthMax ? text : text[..DetailLengthMax] + "...";

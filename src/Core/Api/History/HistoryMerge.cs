@@ -71,7 +71,8 @@ internal static class HistoryMerge
                 var reason = e is RpcException { StatusCode: not StatusCode.Cancelled, Status.DebugException: null } rpc
                     ? rpc.Status.Detail
                     : "its core does not answer";
-                (Current, Failure) = (null, $"the journal of {source.Node}: {reason}");
+                Current = null;
+                Failure = $"the journal of {source.Node}: {reason}";
             }
         }
 

@@ -3,6 +3,7 @@ using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model.History;
@@ -15,10 +16,9 @@ namespace Microkernel.Api.History;
 /// Hands what happens to this node's journal, in order. Nothing waits for it: while the journal does not answer,
 /// records wait in a bounded queue, and the oldest are dropped and counted.
 /// </summary>
-internal sealed partial class HistoryRecorder(
+internal sealed class HistoryRecorder(
     DriverRegistry drivers, NodeIdentity self, HistoryMetrics metrics, TimeProvider time,
-    ILogger<HistoryRecorder> logger)
-    : ReportingService(time, logger), IHistory
+    KernelContext kernel) : Controller(Gathering), IHistory
 {
     /// <summary>Only with a journal are plans recorded, and one of 64 nodes has megabytes.</summary>
     private const int QueueBytesMax = 2 << 20, QueueBytesMaxWithPlans = 12 << 20;
@@ -28,12 +28,9 @@ internal sealed partial class HistoryRecorder(
     /// <summary>A burst becomes one transaction, and a journal at rest is not woken for each record.</summary>
     private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(100);
 
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AppendTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly Lock _lock = new();
     private readonly Queue<JournalRecord> _queue = new();
-    private readonly Signal _signal = new();
     private int _bytes, _bytesMax = QueueBytesMax;
     private long _lastSequence;
     private long _dropped;
@@ -44,150 +41,80 @@ internal sealed partial class HistoryRecorder(
     /// </summary>
     public bool HasJournal => drivers.Drivers.Any(driver => driver.Has(Capability.Journal));
 
-    /// <summary>Takes a record; its node, number and time are filled in.</summary>
-    public void Record(HistoryRecord record)
+    public override TimeSpan RetryInterval => TimeSpan.FromSeconds(1);
+
+    /// <summary>Takes a record from any thread. An exception does not reach the caller.</summary>
+    public void Record(HistoryRecord record) => kernel.Spawn(kernel.InvokeAsync(() => Enqueue(record)));
+
+    public override void Watch(Triggers on)
     {
-        lock (_lock)
-        {
-            _bytesMax = record.Plan is null ? _bytesMax : QueueBytesMaxWithPlans;
-            record.Node = self.Node;
-            record.Sequence = _lastSequence = Math.Max(_lastSequence + 1, Sequence.Of(Time.GetUtcNow()));
-            var packed = HistoryRecords.Pack(record);
-            _queue.Enqueue(packed);
-            _bytes += packed.CalculateSize();
-            _isUrgent |= record.Event is { Severity: Severity.Critical };
-            while (_bytes > _bytesMax)
-            {
-                _bytes -= _queue.Dequeue().CalculateSize();
-                _dropped++;
-            }
-        }
-        _signal.Set();
+        drivers.Changed += Wake;
+
+        // A loss of all power leaves nobody to tell of it: what is left to see is that every core starts.
+        var booted = time.GetUtcNow() - TimeSpan.FromMilliseconds(Environment.TickCount64);
+        RecordEvent("CoreStarted", Severity.Info,
+            $"the core of {self.Node} started, version {self.Version}; its host booted at {booted:yyyy-MM-dd HH:mm:ss}Z");
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        RecordStart();
-        return base.ExecuteAsync(stoppingToken);
-    }
-
-    protected override async Task TurnAsync(CancellationToken ct)
-    {
-        await _signal.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
-        await Task.Delay(Gathering, Time, ct);
-        while (await SendAsync(ct))
+        while (_queue.Count > 0 && drivers.Active(Capability.Journal) is { State: DriverState.Active } journal)
         {
-        }
-    }
-
-    /// <summary>
-    /// A loss of all power leaves nobody to tell of it: what is left to see is that every core starts.
-    /// </summary>
-    private void RecordStart()
-    {
-        var booted = Time.GetUtcNow() - TimeSpan.FromMilliseconds(Environment.TickCount64);
-        Record(new HistoryRecord
-        {
-            Event = EventFactory.About("Node", self.Node, "CoreStarted", Severity.Info,
-                $"the core of {self.Node} started, version {self.Version}; its host booted at {booted:yyyy-MM-dd HH:mm:ss}Z"),
-        });
-    }
-
-    /// <summary>
-    /// Sends the oldest records, and forgets them when they are kept; answers whether there are more.
-    /// </summary>
-    private async Task<bool> SendAsync(CancellationToken ct)
-    {
-        if (IsEmpty)
-        {
-            return false;
-        }
-
-        // Most nodes without a journal never get one: nothing is put together for it before it is there.
-        if (drivers.Active(Capability.Journal) is not { State: DriverState.Active } journal)
-        {
-            await Task.Delay(RetryInterval, Time, ct);
-            return true;
-        }
-        var request = Next();
-        request.DriverGeneration = journal.Generation;
-        try
-        {
-            await journal.Journal.AppendAsync(
-                request, deadline: Time.DeadlineAfter(AppendTimeout), cancellationToken: ct);
-        }
-        catch (RpcException e) when (!ct.IsCancellationRequested)
-        {
-            LogWaits(Logger, e.Status.Detail);
-            await Task.Delay(RetryInterval, Time, ct);
-            return true;
-        }
-        Forget(request.Records);
-        return true;
-    }
-
-    private bool IsEmpty
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _queue.Count == 0;
-            }
-        }
-    }
-
-    private AppendRequest Next()
-    {
-        lock (_lock)
-        {
-            var request = new AppendRequest { Sync = _isUrgent };
+            var request = new AppendRequest { Sync = _isUrgent, DriverGeneration = journal.Generation };
             var bytes = 0;
-            foreach (var record in _queue)
+            foreach (var record in _queue.TakeWhile(_ => bytes <= BatchBytesMax))
             {
-                if (bytes > BatchBytesMax)
-                {
-                    break;
-                }
-
                 bytes += record.CalculateSize();
                 request.Records.Add(record);
             }
-            return request;
+            await journal.Journal.AppendAsync(
+                request, deadline: time.DeadlineAfter(AppendTimeout), cancellationToken: ct);
+            Forget(request.Records[^1].Sequence);
+            if (bytes <= BatchBytesMax)
+            {
+                break;
+            }
         }
+        return null;
     }
 
-    private void Forget(IReadOnlyList<JournalRecord> kept)
+    private void Enqueue(HistoryRecord record)
     {
-        long dropped;
-        lock (_lock)
+        _bytesMax = record.Plan is null ? _bytesMax : QueueBytesMaxWithPlans;
+        _lastSequence = Math.Max(_lastSequence + 1, Sequence.Of(time.GetUtcNow()));
+        record.Node = self.Node;
+        record.Sequence = _lastSequence;
+        var packed = HistoryRecords.Pack(record);
+        _queue.Enqueue(packed);
+        _bytes += packed.CalculateSize();
+        _isUrgent |= record.Event is { Severity: Severity.Critical };
+        while (_bytes > _bytesMax)
         {
-            // Some may have been dropped meanwhile.
-            while (_queue.TryPeek(out var first) && first.Sequence <= kept[^1].Sequence)
-            {
-                _bytes -= _queue.Dequeue().CalculateSize();
-            }
-
-            if (_queue.Count == 0)
-            {
-                _isUrgent = false;
-            }
-
-            (dropped, _dropped) = (_dropped, 0);
+            _bytes -= _queue.Dequeue().CalculateSize();
+            _dropped++;
         }
-        if (dropped == 0)
-        {
-            return;
-        }
-
-        metrics.Dropped(dropped);
-        Record(new HistoryRecord
-        {
-            Event = EventFactory.About("Node", self.Node, "HistoryIncomplete", Severity.Warning,
-                $"{dropped} records before this one are missing: the journal of {self.Node} did not take them"),
-        });
+        Wake();
     }
 
-    [LoggerMessage(2100, LogLevel.Debug, "Records wait for the journal: {Reason}", EventName = "HistoryWaits")]
-    private static partial void LogWaits(ILogger logger, string reason);
+    private void Forget(long lastKept)
+    {
+        // Some may have been dropped meanwhile.
+        while (_queue.TryPeek(out var first) && first.Sequence <= lastKept)
+        {
+            _bytes -= _queue.Dequeue().CalculateSize();
+        }
+
+        _isUrgent &= _queue.Count > 0;
+        var dropped = _dropped;
+        if (dropped > 0)
+        {
+            _dropped = 0;
+            metrics.Dropped(dropped);
+            RecordEvent("HistoryIncomplete", Severity.Warning,
+                $"{dropped} records before this one are missing: the journal of {self.Node} did not take them");
+        }
+    }
+
+    private void RecordEvent(string code, Severity severity, string message) =>
+        Record(new HistoryRecord { Event = EventFactory.About("Node", self.Node, code, severity, message) });
 }

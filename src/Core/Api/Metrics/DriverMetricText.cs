@@ -41,7 +41,8 @@ internal sealed partial class DriverMetricText(ExpositionFormat format)
             {
                 foreach (var sample in metric.Samples.Take(InstrumentMetric.SeriesMax))
                 {
-                    if (Labels(driver, sample.Labels) is var labels && written.Add(labels))
+                    var labels = Labels(driver, sample.Labels);
+                    if (written.Add(labels))
                     {
                         page.WriteSample(metric.Name, labels, sample);
                     }
@@ -58,7 +59,8 @@ internal sealed partial class DriverMetricText(ExpositionFormat format)
 
     private void WriteHead(Metric metric)
     {
-        var (name, type) = (metric.Name, metric.Type.ToString().ToLowerInvariant());
+        var name = metric.Name;
+        var type = metric.Type.ToString().ToLowerInvariant();
         var help = metric.Help.Replace(@"\", @"\\", StringComparison.Ordinal)
             .Replace("\n", @"\n", StringComparison.Ordinal);
         if (format == ExpositionFormat.OpenMetricsText)

@@ -89,7 +89,9 @@ internal sealed class InstrumentMetric
     {
         lock (_lock)
         {
-            (_series, _former) = (_former, _series);
+            var spare = _former;
+            _former = _series;
+            _series = spare;
             _series.Clear();
         }
     }

@@ -31,7 +31,7 @@ internal sealed class MetricsPage(ScrapedStatus status, MeterMetrics metrics, Dr
     {
         // Drivers answer while the core looks at itself.
         var measured = drivers.ReadAsync(ct);
-        status.Renew();
+        await status.RenewAsync();
         var page = new MemoryStream();
         await metrics.Registry.CollectAndExportAsTextAsync(page, format, ct);
         var text = DriverMetricText.Write(await measured, metrics.Names(), format);

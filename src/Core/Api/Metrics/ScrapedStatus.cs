@@ -7,14 +7,14 @@ namespace Microkernel.Api.Metrics;
 /// <summary>The status for one scrape, built once for all its gauges.</summary>
 internal sealed class ScrapedStatus(StatusBuilder builder)
 {
-    private volatile GetStatusResponse? _status;
+    private volatile GetStatusResponse _status = new();
 
-    public GetStatusResponse Current => _status ??= builder.Build();
+    public GetStatusResponse Current => _status;
 
     /// <summary>Measures what only a quorum knows; without one there is no value rather than an old one.</summary>
     public IEnumerable<Measurement<int>> WithQuorum(Func<GetStatusResponse, IEnumerable<Measurement<int>>> measure) =>
         Current is { Quorate: true } now ? measure(now) : [];
 
     /// <summary>A scrape begins.</summary>
-    public void Renew() => _status = builder.Build();
+    public async Task RenewAsync() => _status = await builder.BuildAsync();
 }

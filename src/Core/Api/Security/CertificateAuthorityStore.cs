@@ -49,7 +49,7 @@ internal sealed class CertificateAuthorityStore(
         using var authority = Open(stored);
         var certificate = authority.Issue(
             new CertificateSubject(self.Cluster, role, name), key, hosts, time.GetUtcNow(), lifetime);
-        return (certificate, StateWriter.Put(StateKeys.IssuedCertificate(certificate.SerialNumber), new IssuedRecord
+        return (certificate, ApiTables.Issued.Put(certificate.SerialNumber, new IssuedRecord
         {
             Role = role.Text(),
             Name = name,
@@ -73,9 +73,9 @@ internal sealed class CertificateAuthorityStore(
 
         // Where another was quicker, its authority is here once a later request has been answered.
         var record = new AuthorityRecord { Authorities = { Stored(founding, issues: true) } };
-        var revision = await writer.TryAsync(
-            [StateWriter.AtRevision(StateKeys.Authority, 0)], [StateWriter.Put(StateKeys.Authority, record)], ct);
-        await tracker.WaitForAsync(revision ?? await writer.TryAsync([], [], ct) ?? 0, ct);
+        await writer.CommitAsync(
+            new Transaction().If(ApiTables.Authority.AtRevision(0)).Put(ApiTables.Authority, record), ct);
+        await writer.ReadBarrierAsync(ct);
     }
 
     /// <summary>Makes an authority that is trusted beside the one that issues.</summary>

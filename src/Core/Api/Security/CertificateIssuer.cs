@@ -129,11 +129,7 @@ internal sealed class CertificateIssuer(
             throw CallErrors.NotFound($"no valid certificate '{wanted}'");
         }
 
-        var revision = await writer.TryAsync([], Revocations(found, request.Reason), ct);
-        if (revision is { } done)
-        {
-            await tracker.WaitForAsync(done, ct);
-        }
+        await writer.CommitAndWaitAsync(new Transaction(Revocations(found, request.Reason)), ct);
 
         return new RevokeCertificateResponse { Revoked = (uint)found.Count };
     }
@@ -141,8 +137,8 @@ internal sealed class CertificateIssuer(
     /// <summary>The writes that revoke.</summary>
     public static IEnumerable<RequestOp> Revocations(
         IEnumerable<KeyValuePair<string, IssuedRecord>> certificates, string reason) => certificates.Select(
-        pair => StateWriter.Put(
-            StateKeys.Revocation(pair.Key), new RevocationRecord { NotAfter = pair.Value.NotAfter, Reason = reason }));
+        pair => ApiTables.Revoked.Put(
+            pair.Key, new RevocationRecord { NotAfter = pair.Value.NotAfter, Reason = reason }));
 
     public async Task<RotateAuthorityResponse> RotateAsync(bool finish, Caller caller, CancellationToken ct)
     {
@@ -163,9 +159,8 @@ internal sealed class CertificateIssuer(
             record.Authorities.Add(authority.Create());
         }
 
-        var revision = await writer.TryAsync(
-            [StateWriter.AtRevision(StateKeys.Authority, snapshot.AuthorityRevision)],
-            [StateWriter.Put(StateKeys.Authority, record)], ct)
+        var revision = await writer.CommitAsync(
+            new Transaction().IfUnchanged(ApiTables.Authority, snapshot).Put(ApiTables.Authority, record), ct)
             ?? throw CallErrors.Aborted("the authority was changed at the same time");
         await tracker.WaitForAsync(revision, ct);
         return new RotateAuthorityResponse
@@ -211,10 +206,7 @@ internal sealed class CertificateIssuer(
         var (certificate, record) = authority.Issue(role, name, key, hosts ?? [], lifetime, selector: selector);
         using (certificate)
         {
-            if (await writer.TryAsync([], [record], ct) is { } revision)
-            {
-                await tracker.WaitForAsync(revision, ct);
-            }
+            await writer.CommitAndWaitAsync(new Transaction(record), ct);
 
             return certificate.ExportCertificatePem() + "\n";
         }

@@ -64,16 +64,17 @@ internal sealed class DataKeyRotation(
             }
 
             var count = (uint)changes.Count;
-            changes.Add(StateWriter.Put(StateKeys.ObjectsGuard, new Empty()));
-            var revision = await writer.TryAsync(
-                [
-                    StateWriter.AtRevision(StateKeys.ObjectsGuard, snapshot.ObjectsGuardRevision),
-                    StateWriter.AtRevision(StateKeys.Authority, snapshot.AuthorityRevision),
-                ], changes, ct);
+            changes.Add(Tables.ObjectsGuard.Put(new Empty()));
+            var revision = await writer.CommitAsync(
+                new Transaction(changes)
+                    .IfUnchanged(Tables.ObjectsGuard, snapshot)
+                    .IfUnchanged(ApiTables.Authority, snapshot),
+                ct);
             if (revision is { } done)
             {
                 await tracker.WaitForAsync(done, ct);
-                (all, attempt) = (all + count, -1);
+                all = all + count;
+                attempt = -1;
                 continue;
             }
             await Task.Delay(TimeSpan.FromMilliseconds(50), ct);
@@ -107,21 +108,20 @@ internal sealed class DataKeyRotation(
             resealed.Metadata.Revision = 0;
             if (vault.Reseal(secret.Metadata.Name, resealed.Secret))
             {
-                yield return StateWriter.Put(ObjectCodec.Key(resealed), resealed);
+                yield return Tables.Objects.Put(ObjectCodec.Key(resealed), resealed);
             }
         }
         if (snapshot.HeartbeatKey is { } key &&
             HeartbeatKeyRotation.InOrder(key)
                 .Any(material => DataKeyRing.KeyOf(material.SealedSecret.Span) != ring.NewestId))
         {
-            yield return StateWriter.Put(StateKeys.HeartbeatKey, vault.Reseal(key));
+            yield return Tables.HeartbeatKey.Put(vault.Reseal(key));
         }
 
         if (snapshot.Authority is { } record &&
             record.Authorities.Any(stored => DataKeyRing.KeyOf(stored.SealedKey.Span) != ring.NewestId))
         {
-            yield return StateWriter.Put(
-                StateKeys.Authority,
+            yield return ApiTables.Authority.Put(
                 new AuthorityRecord { Authorities = { record.Authorities.Select(authority.Reseal) } });
         }
     }

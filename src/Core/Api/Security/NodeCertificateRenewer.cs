@@ -86,14 +86,15 @@ internal sealed class NodeCertificateRenewer(
         var (issued, record) = authority.Issue(
             Role.Node, self.Node, request.PublicKey, Hosts, ClusterBootstrap.NodeLifetime, issuer);
         using var certificate = issued;
-        await writer.TryAsync([], [record], ct);
+        await writer.CommitAsync(new Transaction(record), ct);
         return PemFiles.Text([certificate]) + request.KeyPem + "\n";
     }
 
     private bool IsOld(X509Certificate2 certificate)
     {
-        var (begin, end, now) =
-            (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime(), time.GetUtcNow());
+        var begin = certificate.NotBefore.ToUniversalTime();
+        var end = certificate.NotAfter.ToUniversalTime();
+        var now = time.GetUtcNow();
         return now < begin || now > begin + ((end - begin) * 2 / 3);
     }
 

@@ -94,7 +94,9 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
     private static Object Switchless(Object item)
     {
         var copy = item.Clone();
-        (copy.Metadata.Revision, copy.Metadata.Generation, copy.Metadata.Created) = (0, 0, null);
+        copy.Metadata.Revision = 0;
+        copy.Metadata.Generation = 0;
+        copy.Metadata.Created = null;
         if (copy.Resource is { TargetRole: TargetRole.Started or TargetRole.Stopped })
         {
             copy.Resource.TargetRole = TargetRole.Unspecified;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Etcdserverpb;
 using Grpc.Core;
 using Microkernel.Kernel;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -13,10 +14,9 @@ namespace Microkernel.Api.Security;
 /// holds those that it opens in memory, shares them with the nodes that it reaches, and stores them when the quorum is
 /// back.
 /// </summary>
-internal sealed partial class Sessions(
+internal sealed class Sessions(
     ClusterTracker tracker, StateWriter writer, IQuorum quorum, MemberDirectory members, INodeClients nodes,
-    NodeIdentity self,
-    TimeProvider time, ILogger<Sessions> logger) : RetryingService(time, Interval)
+    NodeIdentity self, TimeProvider time) : Controller(Interval)
 {
     /// <summary>Beyond these, a sign-in ends the oldest session of its name and role.</summary>
     public const int PerNameMax = 20;
@@ -31,8 +31,6 @@ internal sealed partial class Sessions(
     private readonly ConcurrentDictionary<string, TokenRecord> _unstored = new();
     private readonly ConcurrentDictionary<string, (IDictionary<string, TokenRecord> Sessions, long Received)> _copies =
         new();
-
-    private readonly Signal _added = new();
 
     /// <summary>Finds a token of any kind by its number; null when there is none.</summary>
     public TokenRecord? FindToken(string id)
@@ -75,7 +73,7 @@ internal sealed partial class Sessions(
         }
 
         _unstored[id] = session;
-        _added.Set();
+        Wake();
         await ShareAsync(ct);
     }
 
@@ -98,10 +96,7 @@ internal sealed partial class Sessions(
             throw CallErrors.Unavailable("the session stays good");
         }
 
-        if (await writer.TryAsync([], [StateWriter.Delete(StateKeys.Token(id))], ct) is { } revision)
-        {
-            await tracker.WaitForAsync(revision, ct);
-        }
+        await writer.CommitAndWaitAsync(new Transaction().Delete(ApiTables.Tokens, id), ct);
 
         foreach (var (node, copies) in _copies)
         {
@@ -117,18 +112,18 @@ internal sealed partial class Sessions(
     {
         if (!quorum.HasQuorum && sessions.Values.All(session => session is { IsSession: true, NotAfter: not null }))
         {
-            _copies[node] = (sessions, Time.GetTimestamp());
-            _added.Set();
+            _copies[node] = (sessions, time.GetTimestamp());
+            Wake();
         }
     }
 
     /// <summary>Drops what is over, and stores or shares what is not in the store.</summary>
-    public async Task SettleAsync(CancellationToken ct)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         foreach (var (node, copies) in _copies)
         {
             if (copies.Sessions.Keys.All(tracker.Current.Tokens.ContainsKey) ||
-                quorum.HasQuorum && Time.GetElapsedTime(copies.Received) > StoreGrace)
+                quorum.HasQuorum && time.GetElapsedTime(copies.Received) > StoreGrace)
             {
                 _copies.TryRemove(node, out _);
             }
@@ -136,7 +131,7 @@ internal sealed partial class Sessions(
 
         foreach (var (id, session) in _unstored)
         {
-            if (session.NotAfter.ToDateTimeOffset() <= Time.GetUtcNow() || tracker.Current.Tokens.ContainsKey(id) ||
+            if (session.NotAfter.ToDateTimeOffset() <= time.GetUtcNow() || tracker.Current.Tokens.ContainsKey(id) ||
                 quorum.HasQuorum && await TryStoreAsync(id, session, ct))
             {
                 _unstored.TryRemove(id, out _);
@@ -147,20 +142,8 @@ internal sealed partial class Sessions(
         {
             await ShareAsync(ct);
         }
+        return _unstored.IsEmpty && _copies.IsEmpty ? null : Interval;
     }
-
-    protected override async Task TurnAsync(CancellationToken ct)
-    {
-        if (_unstored.IsEmpty && _copies.IsEmpty)
-        {
-            await _added.WaitAsync(Timeout.InfiniteTimeSpan, Time, ct);
-        }
-
-        await Task.Delay(Interval, Time, ct);
-        await SettleAsync(ct);
-    }
-
-    protected override void Report(Exception failure) => LogFailed(logger, failure.Message);
 
     /// <summary>The oldest sessions of the same person, which make room for one more.</summary>
     private static List<string> Surplus(IEnumerable<KeyValuePair<string, TokenRecord>> tokens, TokenRecord session) =>
@@ -172,23 +155,17 @@ internal sealed partial class Sessions(
 
     private async Task<bool> TryStoreAsync(string id, TokenRecord session, CancellationToken ct)
     {
-        using var timeout = new CancellationTokenSource(CallTimeout, Time);
+        using var timeout = new CancellationTokenSource(CallTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         RequestOp[] changes =
         [
-            StateWriter.Put(StateKeys.Token(id), session),
+            ApiTables.Tokens.Put(id, session),
             .. Surplus(tracker.Current.Tokens.Remove(id), session)
-                .Select(oldest => StateWriter.Delete(StateKeys.Token(oldest))),
+                .Select(oldest => ApiTables.Tokens.Delete(oldest)),
         ];
         try
         {
-            if (await writer.TryAsync([], changes, limit.Token) is not { } revision)
-            {
-                return false;
-            }
-
-            await tracker.WaitForAsync(revision, limit.Token);
-            return true;
+            return await writer.CommitAndWaitAsync(new Transaction(changes), limit.Token) is not null;
         }
         catch (Exception e) when (e is RpcException or OperationCanceledException or Store.StoreException)
         {
@@ -204,7 +181,7 @@ internal sealed partial class Sessions(
             try
             {
                 await new TrustService.TrustServiceClient(nodes.To(member.Name)).PutSessionsAsync(
-                    request, deadline: Time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+                    request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
             }
             catch (RpcException)
             {
@@ -212,8 +189,4 @@ internal sealed partial class Sessions(
             }
         }));
     }
-
-    [LoggerMessage(
-        1, LogLevel.Warning, "Sessions could not be stored or shared: {Reason}", EventName = "SessionsNotSettled")]
-    private static partial void LogFailed(ILogger logger, string reason);
 }

@@ -15,7 +15,7 @@ namespace Microkernel.Api.Security;
 /// <param name="trail">Finds the trail, which writes to the store that this gate is part of.</param>
 internal sealed class StoreAuthorizer(Func<AuditTrail> trail) : IStoreAuthorizer
 {
-    private static readonly ByteString Own = ByteString.CopyFromUtf8(StateKeys.Root);
+    private static readonly ByteString Own = ByteString.CopyFromUtf8(Table.Root);
 
     /// <inheritdoc/>
     public void Check(IMessage request, ServerCallContext context)

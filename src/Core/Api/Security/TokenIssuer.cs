@@ -38,7 +38,8 @@ internal sealed class TokenIssuer(
     public async Task<CreateTokenResponse> CreateAsync(
         CreateTokenRequest request, string createdBy, CancellationToken ct)
     {
-        var (role, isBoot) = (RoleNames.Parse(request.Role), request.Role == Boot);
+        var role = RoleNames.Parse(request.Role);
+        var isBoot = request.Role == Boot;
         if (role is Role.None or Role.Driver && !isBoot)
         {
             throw CallErrors.Invalid("role", request.Role, "node, boot, viewer, resource-operator, operator or admin");
@@ -84,7 +85,7 @@ internal sealed class TokenIssuer(
             CreatedBy = createdBy,
             Selector = request.Selector,
         };
-        var revision = await writer.PutAsync(StateKeys.Token(token.Id), record, ct);
+        var revision = await writer.PutAsync(ApiTables.Tokens, token.Id, record, ct);
         await tracker.WaitForAsync(revision, ct);
         return new CreateTokenResponse { Token = token.ToString(), NotAfter = record.NotAfter };
     }
@@ -117,10 +118,7 @@ internal sealed class TokenIssuer(
             throw CallErrors.NotFound($"there is no token {id}");
         }
 
-        if (await writer.TryAsync([], [StateWriter.Delete(StateKeys.Token(id))], ct) is { } revision)
-        {
-            await tracker.WaitForAsync(revision, ct);
-        }
+        await writer.CommitAndWaitAsync(new Transaction().Delete(ApiTables.Tokens, id), ct);
     }
 
     /// <summary>Checks a token that a host joins with.</summary>
@@ -147,7 +145,7 @@ internal sealed class TokenIssuer(
     /// <summary>Holds as long as a token was not used: for the transaction that uses it.</summary>
     public static Compare Unused(string id) => new()
     {
-        Key = ByteString.CopyFromUtf8(StateKeys.Token(id)),
+        Key = ByteString.CopyFromUtf8(ApiTables.Tokens.KeyOf(id)),
         Target = Compare.Types.CompareTarget.Version,
         Result = Compare.Types.CompareResult.Greater,
         Version = 0,

@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.V1;
@@ -10,7 +11,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Serves events from the store.</summary>
 internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.EventServiceBase
 {
-    private static readonly ByteString Begin = ByteString.CopyFromUtf8(StateKeys.Events);
+    private static readonly ByteString Begin = Tables.Events.Begin;
     private static readonly ByteString End = KeyPrefix.EndOf(Begin);
 
     public override async Task ListEvents(
@@ -34,13 +35,10 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
         {
             await foreach (var response in store.WatchAsync(watch, ct))
             {
-                foreach (var change in response.Events)
+                var added = response.Events.Where(change => change.Type == Mvccpb.Event.Types.EventType.Put);
+                foreach (var happened in added.Select(change => Read(change.Kv)).Where(Wanted))
                 {
-                    if (change.Type == Mvccpb.Event.Types.EventType.Put && Read(change.Kv) is var happened
-                        && Wanted(happened))
-                    {
-                        await responseStream.SendAsync(new ListEventsResponse { Event = happened }, ct);
-                    }
+                    await responseStream.SendAsync(new ListEventsResponse { Event = happened }, ct);
                 }
             }
         }

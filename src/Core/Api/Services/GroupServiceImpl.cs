@@ -1,6 +1,7 @@
 using System.Buffers;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Api.Calls;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.ProcessGroups;
 

@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
 using Microkernel.Api.History;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
@@ -57,7 +58,10 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
         {
             if (!mayReadTrail && answer.Record?.Change is { } change)
             {
-                (change.Who, change.Role, change.Serial, change.Origin) = ("", "", "", "");
+                change.Who = "";
+                change.Role = "";
+                change.Serial = "";
+                change.Origin = "";
             }
 
             return responseStream.SendAsync(answer, ct);

@@ -1,6 +1,9 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Drills;
+using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -24,7 +27,8 @@ internal sealed class ObjectServiceImpl(
         }
 
         ResourceScope.Of(Caller.Of(context), tracker.Current)?.Confine(request);
-        if (request.CalculateSize() is > Limits.ApplyBytes and var bytes)
+        var bytes = request.CalculateSize();
+        if (bytes > Limits.ApplyBytes)
         {
             throw CallErrors.Invalid(
                 $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time");
@@ -84,8 +88,6 @@ internal sealed class ObjectServiceImpl(
         WatchRequest request, IServerStreamWriter<WatchResponse> responseStream, ServerCallContext context)
     {
         var ct = context.CancellationToken;
-        var changed = new Signal();
-        tracker.Changed += changed.Set;
         try
         {
             var sent = new Dictionary<string, Object>();
@@ -127,17 +129,14 @@ internal sealed class ObjectServiceImpl(
                     }, ct);
                 }
 
-                (sent, synced) = (now, true);
-                await changed.WaitAsync(Timeout.InfiniteTimeSpan, TimeProvider.System, ct);
+                sent = now;
+                synced = true;
+                await tracker.WaitUntilAsync(next => next.Objects != snapshot.Objects, ct);
             }
         }
         catch (OperationCanceledException)
         {
             // The caller ended the stream.
-        }
-        finally
-        {
-            tracker.Changed -= changed.Set;
         }
     }
 

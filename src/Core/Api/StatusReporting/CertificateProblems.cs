@@ -19,7 +19,8 @@ internal static class CertificateProblems
             yield break;
         }
 
-        var (begin, end) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime());
+        var begin = own.NotBefore.ToUniversalTime();
+        var end = own.NotAfter.ToUniversalTime();
         if (now >= begin && end - now > (end - begin) * LateShare)
         {
             yield break;

@@ -18,6 +18,13 @@ internal static class HostProblems
         List<(string Node, Problem Problem)> reported = [];
         foreach (var (node, report) in OnlineNodes.Reports(snapshot))
         {
+            if (report.InternalErrors.Count > 0)
+            {
+                problems.Add(ProblemKind.Internal.About("Node", node,
+                    $"The core of {node} had an internal error in {string.Join(", ", report.InternalErrors)}.",
+                    "It keeps running and tries again. Its log has the details; please report them: mkctl report"));
+            }
+
             if (report.DiskFull)
             {
                 problems.Add(ProblemKind.DiskFull.About("Node", node,

@@ -119,8 +119,8 @@ internal sealed class PendingRequests(
         foreach (var resource in status.Resources.Where(
             resource => resource is { Disabled: true, Instances.Count: > 0 }))
         {
-            var (name, obstacle) =
-                (resource.Name, ObstacleOf(resource.Instances.Select(instance => (resource, instance))));
+            var name = resource.Name;
+            var obstacle = ObstacleOf(resource.Instances.Select(instance => (resource, instance)));
             var isOwn = snapshot.Find(Object.SpecOneofCase.Resource, name)?.Resource.TargetRole == TargetRole.Stopped;
             yield return resource.Deleted
                 ? Make(PendingKind.Deletion, "Resource", name, "is deleted, and is to stop", "", obstacle)
@@ -153,7 +153,8 @@ internal sealed class PendingRequests(
     private string? ObstacleOf(IEnumerable<(ResourceStatus Resource, InstanceStatus Instance)> copies) =>
         copies.Select(copy =>
         {
-            var (name, node) = (copy.Instance.Name, copy.Instance.Node);
+            var name = copy.Instance.Name;
+            var node = copy.Instance.Node;
             return status.Maintenance ? "the cluster is in maintenance"
                 : !copy.Resource.Managed ? $"{name} is unmanaged or in maintenance"
                 : !snapshot.IsManagedOn(name, node) ? $"{node} is in maintenance"

@@ -309,8 +309,8 @@ internal static class ProblemFinder
     }
 
     private static string TimesOf(ResourceFailure failure) =>
-        failure.OperationCount is > 0 and var own && own < failure.Count
-            ? $"{CountText.Times((int)own)} ({failure.Count} failures in all)"
+        failure.OperationCount > 0 && failure.OperationCount < failure.Count
+            ? $"{CountText.Times((int)failure.OperationCount)} ({failure.Count} failures in all)"
             : CountText.Times((int)failure.Count);
 
     /// <summary>Whether all that could be done has been done: what does not run then will not run by itself.</summary>

@@ -27,6 +27,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         ResourceMultiple = new("MK-RESOURCE-MULTIPLE", Severity.Critical),
         Planner = new("MK-PLANNER", Severity.Critical),
         ActionRefused = new("MK-ACTION-REFUSED", Severity.Critical),
+        Internal = new("MK-INTERNAL", Severity.Warning),
         ClaimKept = new("MK-CLAIM-KEPT", Severity.Warning),
         SharedIdentity = new("MK-SHARED-IDENTITY", Severity.Critical),
         NoLeader = new("MK-NO-LEADER", Severity.Warning),
@@ -65,7 +66,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Clock, KeyRotation, NodeLeft, FenceTarget, TwoNodes, Certificate, DataDirectory, StartsAtBoot,
         Alert,
         Arbiter, ArbiterDisk, File, FileReplaced,
-        Planner, ActionRefused, ClaimKept,
+        Planner, ActionRefused, ClaimKept, Internal,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

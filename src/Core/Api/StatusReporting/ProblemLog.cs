@@ -1,4 +1,5 @@
 using Microkernel.Api.History;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
@@ -11,42 +12,36 @@ namespace Microkernel.Api.StatusReporting;
 /// The store does not: it would fill with rings that come and go.
 /// </summary>
 internal sealed partial class ProblemLog(
-    StatusBuilder status, IQuorum quorum, HistoryRecorder history, TimeProvider time, ILogger<ProblemLog> logger)
-    : ReportingService(time, logger)
+    StatusFeed feed, LocalStatus local, IQuorum quorum, HistoryRecorder history, ILogger<ProblemLog> logger)
+    : Controller
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly LoggedProblems _logged = new();
 
-    protected override async Task TurnAsync(CancellationToken ct)
-    {
-        await Task.Delay(Interval, Time, ct);
-        Look();
-    }
-
-    /// <summary>Compares the status with what was logged last.</summary>
-    internal void Look()
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         // An election is not slowed by all nodes building a status that none of them would log.
-        if (status.WithoutQuorum < LoggedProblems.ElectionTime)
+        if ((snapshot.Revision == 0 && quorum.HasQuorum) || local.ObserveQuorum() < LoggedProblems.ElectionTime)
         {
-            return;
+            return Interval;
         }
 
         // The leader's log has them; to find them takes a while in a large cluster.
         var (appeared, gone) = _logged.Take(
-            quorum.HasQuorum && !quorum.IsLeader ? null : status.Build(), status.WithoutQuorum);
+            quorum.HasQuorum && !quorum.IsLeader ? null : await feed.NextAsync(ct), local.ObserveQuorum());
         foreach (var problem in appeared)
         {
             var level = LevelOf(problem.Severity);
-            LogAppeared(Logger, level, problem.Code, problem.Message, problem.Remedy);
+            LogAppeared(logger, level, problem.Code, problem.Message, problem.Remedy);
             Record(problem, problem.Severity, problem.Message);
         }
         foreach (var problem in gone)
         {
-            LogGone(Logger, problem.Code, problem.About.Kind, problem.About.Name);
+            LogGone(logger, problem.Code, problem.About.Kind, problem.About.Name);
             Record(problem, Severity.Info, $"resolved: {problem.Message}");
         }
+        return Interval;
     }
 
     private void Record(Problem problem, Severity severity, string message) => history.Record(

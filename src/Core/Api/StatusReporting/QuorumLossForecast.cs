@@ -24,7 +24,8 @@ internal static class QuorumLossForecast
         TimeSpan without,
         TwoNodeState state = TwoNodeState.None)
     {
-        var (node, policy) = (self.Node, snapshot.Cluster.NoQuorumPolicy);
+        var node = self.Node;
+        var policy = snapshot.Cluster.NoQuorumPolicy;
         if (state == TwoNodeState.HoldsLease)
         {
             return $"{node} holds the arbiter's lease: what runs on it keeps running.";

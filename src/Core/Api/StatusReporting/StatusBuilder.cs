@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Api.Planning;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Attributes;
@@ -7,6 +8,7 @@ using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -19,28 +21,34 @@ namespace Microkernel.Api.StatusReporting;
 
 /// <summary>Builds the cluster's status from what this node knows.</summary>
 internal sealed class StatusBuilder(
-    ClusterTracker tracker, IQuorum quorum, PeerTable peers, TransitionPublisher publisher, PlanQuery plans,
-    LocalStatus localStatus, CoreHealthMonitor cores, FencingCoordinator fencing, MemberDirectory members,
-    NodeIdentity self, TimeProvider time,
-    TwoNodeTakeover? takeover = null, TlsOptionsFactory? tls = null)
+    KernelContext kernel, LocalStatus local, IQuorum quorum, PeerTable peers, TransitionPublisher publisher,
+    PlanQuery plans, CoreHealthMonitor cores, MemberDirectory members, NodeIdentity self, TimeProvider time,
+    TlsOptionsFactory? tls = null)
 {
-    private readonly QuorumLoss _loss = new(quorum, time);
     private volatile IReadOnlySet<string>? _wereDown;
 
-    /// <summary>How long this node has had no quorum; null while it has one.</summary>
-    public TimeSpan? WithoutQuorum => _loss.Duration;
+    /// <summary>How long the last status took, without the wait for its turn.</summary>
+    public TimeSpan Took { get; private set; }
 
-    public GetStatusResponse Build()
+    /// <summary>Builds it outside the kernel's context, wherever it is called.</summary>
+    public async Task<GetStatusResponse> BuildAsync()
     {
-        var lost = _loss.Since;
-        var snapshot = lost is null ? tracker.Current : localStatus.AddTo(tracker.Current);
+        var view = await kernel.InvokeAsync(local.Read);
+        return await kernel.OffloadAsync(() => Build(view));
+    }
+
+    public GetStatusResponse Build(LocalView view)
+    {
+        var began = time.GetTimestamp();
+        var lost = view.QuorumLost;
+        var snapshot = view.Snapshot;
         var response = new GetStatusResponse
         {
             Cluster = self.Cluster,
             Node = self.Node,
             Quorate = lost is null,
             QuorumLost = lost?.ToTimestamp(),
-            QuorumLossOutlook = lost is null ? "" : localStatus.Outlook(_loss.Duration ?? TimeSpan.Zero),
+            QuorumLossOutlook = view.Outlook,
             Leader = quorum.Leader,
             Term = quorum.Term,
             Revision = snapshot.Revision,
@@ -51,7 +59,7 @@ internal sealed class StatusBuilder(
             Transition = quorum.IsLeader || lost is not null ? publisher.Current : RecordedTransition.Of(snapshot),
         };
         response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).OrderBy(node => node.Name(), NameOrder.Instance)
-            .Select(node => NodeOf(snapshot, node)));
+            .Select(node => NodeOf(view, node)));
         foreach (var (name, why) in NeededNodes.Of(snapshot))
         {
             response.Nodes.First(node => node.Name == name).Needed = why;
@@ -69,11 +77,11 @@ internal sealed class StatusBuilder(
             response.Problems.Add(problem);
         }
 
-        if (takeover?.Waiting is var (other, reason))
+        if (view.Takeover is ({ } other, { } reason, { } continuesByItself))
         {
             response.Problems.Add(ProblemKind.TwoNodes.About("Node", other,
                 $"{self.Node} does not continue without {other}: {reason}.",
-                takeover.ContinuesByItself
+                continuesByItself
                     ? "Nothing: it continues by itself."
                     : (peers.Find(other)?.Change.State == PeerState.Heard
                         ? $"{other} is on: look at its status. If that waits too, switch off the node whose changes may be dropped, then on the other"
@@ -90,6 +98,7 @@ internal sealed class StatusBuilder(
         _wereDown = response.Problems.Where(found => found.Code == ProblemKind.ResourceDown.Code)
             .Select(found => found.About.Name).ToHashSet();
         DrillSummary.AddTo(response, snapshot, quorum);
+        Took = time.GetElapsedTime(began);
         return response;
     }
 
@@ -101,8 +110,9 @@ internal sealed class StatusBuilder(
     private TimeSpan? MissingCore(string node) =>
         peers.Find(node)?.CoreDetachedSince is { } since ? time.GetElapsedTime(since) : null;
 
-    private NodeStatus NodeOf(ClusterSnapshot snapshot, Object node)
+    private NodeStatus NodeOf(LocalView view, Object node)
     {
+        var snapshot = view.Snapshot;
         var name = node.Metadata.Name;
         var member = snapshot.Members.GetValueOrDefault(name);
         var report = snapshot.Reports.GetValueOrDefault(name);
@@ -122,12 +132,12 @@ internal sealed class StatusBuilder(
             Standby = node.Node.Standby,
             Maintenance = node.Node.Maintenance,
             Reason = ReasonOf(snapshot, name, member, report, unprobed),
-            Fencing = fencing.IsBeingFenced(name) || quorum.HasQuorum && member?.State == MemberState.Unclean &&
+            Fencing = view.BeingFenced.Contains(name) || quorum.HasQuorum && member?.State == MemberState.Unclean &&
                 snapshot.InFlightFencings.GetValueOrDefault(name)?.LeaderRevision == snapshot.LeaderRevision,
             Version = report?.Version ?? "",
             CoreEpoch = report?.CoreEpoch ?? 0,
-            MayPowerOff = _loss.Duration is { } alone
-                ? name == self.Node && localStatus.MayPowerOff(alone)
+            MayPowerOff = view.QuorumLost is not null
+                ? name == self.Node && view.MayPowerOff
                 : !isNeeded && PowerOffReadiness.IsHarmless(snapshot, name, quorum),
             NeededForQuorum = isNeeded,
         };

@@ -1,131 +1,74 @@
 using System.Runtime.CompilerServices;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.V1;
 
 namespace Microkernel.Api.StatusReporting;
 
 /// <summary>
-/// Rebuilds the status when something has changed: once for all watchers, and only while there are any.
+/// Builds the status for all who follow it: watchers, notifications and the log of problems. Those who ask at about the
+/// same time share one status, which nobody may change. Nothing is built while nobody asks.
 /// </summary>
-internal sealed class StatusFeed : ReportingService
+internal sealed class StatusFeed(
+    KernelContext kernel, StatusBuilder builder, LocalStatus local, ClusterTracker tracker, IQuorum quorum,
+    PeerTable peers, TimeProvider time) : Controller
 {
-    /// <summary>Longest time without an answer.</summary>
-    private static readonly TimeSpan Beat = TimeSpan.FromSeconds(5);
-
-    /// <summary>Least time between two answers.</summary>
-    private static readonly TimeSpan RestMin = TimeSpan.FromMilliseconds(100);
-
     /// <summary>The status of a large cluster takes its time: it may cost a twentieth of a processor.</summary>
     private const int RestShare = 20;
 
-    private readonly StatusBuilder _builder;
-    private readonly Signal _changed = new();
-    private readonly Lock _lock = new();
-    private Edition _newest = new(null);
-    private int _followers;
+    /// <summary>Longest time without an answer to a watcher.</summary>
+    private static readonly TimeSpan Beat = TimeSpan.FromSeconds(5);
 
-    public StatusFeed(
-        StatusBuilder builder, ClusterTracker tracker, IQuorum quorum, PeerTable peers, TimeProvider time,
-        ILogger<StatusFeed> logger)
-        : base(time, logger)
-    {
-        _builder = builder;
-        tracker.Changed += OnChanged;
-        quorum.Changed += OnChanged;
-        peers.Changed += OnChanged;
-    }
+    private static readonly TimeSpan RestMin = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>
-    /// Returns the status now, and again whenever it has changed; a slow reader gets the newest alone.
-    /// </summary>
-    public async IAsyncEnumerable<StatusView> FollowAsync([EnumeratorCancellation] CancellationToken ct)
+    private TaskCompletionSource<GetStatusResponse>? _next;
+
+    public override void Watch(Triggers on) => quorum.Changed += () => kernel.Post(() => local.ObserveQuorum());
+
+    /// <summary>Returns the next status, which knows all that has happened before this call.</summary>
+    public Task<GetStatusResponse> NextAsync(CancellationToken ct) => kernel.InvokeAsync(() =>
     {
-        var edition = Enter();
+        _next ??= new();
+        Wake();
+        return _next.Task.WaitAsync(ct);
+    });
+
+    /// <summary>Returns the status now, and after each change; a slow reader gets only the newest.</summary>
+    public async IAsyncEnumerable<GetStatusResponse> FollowAsync([EnumeratorCancellation] CancellationToken ct)
+    {
+        var changed = new Signal();
+        tracker.Changed += changed.Set;
+        quorum.Changed += changed.Set;
+        peers.Changed += changed.Set;
         try
         {
-            yield return StatusView.Of(_builder.Build());
+            yield return await builder.BuildAsync();
             while (true)
             {
-                edition = await edition.Next.Task.WaitAsync(ct);
-                while (edition.Next.Task.IsCompletedSuccessfully)
-                {
-                    edition = await edition.Next.Task;
-                }
-
-                yield return edition.Status!;
+                await changed.WaitAsync(Beat, time, ct);
+                yield return await NextAsync(ct);
             }
         }
         finally
         {
-            Leave();
+            tracker.Changed -= changed.Set;
+            quorum.Changed -= changed.Set;
+            peers.Changed -= changed.Set;
         }
     }
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        await _changed.WaitAsync(IsFollowed ? Beat : Timeout.InfiniteTimeSpan, Time, ct);
-        if (!IsFollowed)
+        if (_next is { } waiting)
         {
-            return;
+            _next = null;
+            var building = builder.BuildAsync();
+            await building.Ended();
+            var rest = builder.Took * RestShare;
+            waiting.SetFromTask(building);
+            await Task.Delay(rest > RestMin ? rest : RestMin, time, ct);
         }
-        var began = Time.GetTimestamp();
-        Publish(StatusView.Of(_builder.Build()));
-        var rest = Time.GetElapsedTime(began) * RestShare;
-        await Task.Delay(rest > RestMin ? rest : RestMin, Time, ct);
-    }
-
-    private bool IsFollowed => Volatile.Read(ref _followers) > 0;
-
-    private void OnChanged()
-    {
-        if (IsFollowed)
-        {
-            _changed.Set();
-        }
-    }
-
-    private Edition Enter()
-    {
-        lock (_lock)
-        {
-            // The first one has the loop wait no longer than a beat from now on.
-            if (++_followers == 1)
-            {
-                _changed.Set();
-            }
-
-            return _newest;
-        }
-    }
-
-    private void Leave()
-    {
-        lock (_lock)
-        {
-            if (--_followers == 0)
-            {
-                _newest = new Edition(null);
-            }
-        }
-    }
-
-    private void Publish(StatusView status)
-    {
-        Edition last;
-        var next = new Edition(status);
-        lock (_lock)
-        {
-            (last, _newest) = (_newest, next);
-        }
-
-        last.Next.SetResult(next);
-    }
-
-    /// <summary>One status, and where the next one will be.</summary>
-    private sealed class Edition(StatusView? status)
-    {
-        public StatusView? Status => status;
-
-        public TaskCompletionSource<Edition> Next { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        return null;
     }
 }

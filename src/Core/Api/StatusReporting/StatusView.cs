@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microkernel.V1;
 
 namespace Microkernel.Api.StatusReporting;
@@ -9,8 +10,12 @@ namespace Microkernel.Api.StatusReporting;
 internal sealed record StatusView(
     GetStatusResponse Head, IReadOnlyList<NodeStatus> Nodes, IReadOnlyList<ResourceStatus> Resources)
 {
-    /// <summary>Takes a status apart; it belongs to the view from then on.</summary>
-    public static StatusView Of(GetStatusResponse status)
+    private static readonly ConditionalWeakTable<GetStatusResponse, StatusView> Views = [];
+
+    /// <summary>Takes a status apart, once for all watchers.</summary>
+    public static StatusView Of(GetStatusResponse status) => Views.GetValue(status, shared => Split(shared.Clone()));
+
+    private static StatusView Split(GetStatusResponse status)
     {
         var view = new StatusView(status, [.. status.Nodes], [.. status.Resources]);
         status.Nodes.Clear();

@@ -17,7 +17,8 @@ internal static class CrossOrigin
     /// <summary>Handles a request of the API's listeners.</summary>
     public static Task PassAsync(HttpContext context, RequestDelegate next)
     {
-        var (request, headers) = (context.Request, context.Response.Headers);
+        var request = context.Request;
+        var headers = context.Response.Headers;
         if (request.Headers.Origin.Count == 0 || !request.IsHttps || context.Features.Get<Caller>() is not { } caller ||
             string.Equals(request.Headers.Origin, $"https://{request.Host}", StringComparison.OrdinalIgnoreCase))
         {
@@ -51,12 +52,11 @@ internal static class CrossOrigin
     /// </summary>
     public static string OriginsOf(IEnumerable<ClusterMember> members)
     {
-        var length = 0;
-        return string.Concat(members
+        var all = string.Concat(members
             .SelectMany(member =>
                 member.Addresses.SelectMany(address => (string[])[address, $"{member.Name}:{address.Split(':')[^1]}"]))
             .Where(address => address.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or ':'))
-            .Distinct().Select(address => $" https://{address}")
-            .TakeWhile(origin => (length += origin.Length) <= OriginsLengthMax));
+            .Distinct().Select(address => $" https://{address}"));
+        return all.Length <= OriginsLengthMax ? all : all[..all.LastIndexOf(' ', OriginsLengthMax)];
     }
 }

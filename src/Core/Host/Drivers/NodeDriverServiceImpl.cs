@@ -1,7 +1,8 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Alerts;
-using Microkernel.Api.Services;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Operations;
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;

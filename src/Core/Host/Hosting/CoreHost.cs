@@ -1,8 +1,14 @@
 using Grpc.AspNetCore.Web;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Drills;
+using Microkernel.Api.Members;
 using Microkernel.Api.Metrics;
+using Microkernel.Api.Operations;
+using Microkernel.Api.Probes;
 using Microkernel.Api.Security;
 using Microkernel.Api.Services;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Api.WebConsole;
 using Microkernel.Consensus;
 using Microkernel.Core.Drivers;

@@ -3,10 +3,16 @@ using Microkernel.Api;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Alerts;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Drills;
 using Microkernel.Api.History;
+using Microkernel.Api.Members;
 using Microkernel.Api.Metrics;
+using Microkernel.Api.Objects;
+using Microkernel.Api.Operations;
+using Microkernel.Api.Planning;
+using Microkernel.Api.Probes;
 using Microkernel.Api.Security;
-using Microkernel.Api.Services;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Api.WebConsole;
 using Microkernel.Core.Drivers;
@@ -53,7 +59,7 @@ internal static class CoreServices
         services.AddScoped(provider => provider.GetRequiredService<Leadership>().Token!).AddScoped<LeaderWriter>();
         services.AddScoped<MemberRecorder>();
         AddSecurity(services, tls);
-        AddHosted<AlertFeeder>(services);
+        services.AddController<AlertFeeder>();
         services.AddSingleton(time);
         services.AddSingleton(Random.Shared);
         services.AddSingleton(options);
@@ -103,14 +109,14 @@ internal static class CoreServices
         services.AddSingleton<WaitingHosts>()
             .AddAlias<IReportSource, WaitingHosts>();
         services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>();
-        AddHosted<StatusFeed>(services);
+        services.AddController<StatusFeed>();
         services.AddSingleton<ConsoleFiles>();
         services.AddSingleton<CoreMetrics>();
         services.AddSingleton<ScrapedStatus>();
         services.AddSingleton<MetricsPage>();
         services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>()
             .AddSingleton<AlertReceivers>();
-        AddHosted<ProblemLog>(services);
+        services.AddController<ProblemLog>();
         services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));
         services.AddSingleton<IDriverSockets>(_ => new DriverDirectory(options.DriverDirectory, time));
         services.AddController<DriverRegistry>();
@@ -125,7 +131,7 @@ internal static class CoreServices
         services.AddController<HeartbeatConfigurator>();
         services.AddController<GracefulLeave>();
         services.AddSingleton<PendingLeave>();
-        AddHosted<LeaveRequests>(services);
+        services.AddController<LeaveRequests>();
         services.AddController<LeadershipTransferGuard>();
         services.AddLeaderController<LeaderHousekeeping>();
         AddHosted<GrantRenewer>(services);
@@ -174,7 +180,7 @@ internal static class CoreServices
         services.AddSingleton<OperationRecorder>();
         services.AddSingleton<PlanHistory>();
         services.AddSingleton<HistorySources>();
-        AddHosted<HistoryRecorder>(services);
+        services.AddController<HistoryRecorder>();
         services.AddAlias<IHistory, HistoryRecorder>();
     }
 
@@ -251,15 +257,15 @@ internal static class CoreServices
         services.AddSingleton<AuthorizationInterceptor>();
         services.AddSingleton<CertificateAuthorityStore>();
         services.AddSingleton<TokenIssuer>();
-        AddHosted<Sessions>(services);
+        services.AddController<Sessions>();
         services.AddSingleton<CertificateIssuer>();
         services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>();
         services.AddSingleton<NodeRemoval>();
         services.AddSingleton<RemovalRequests>();
-        AddHosted<NodeRemovalController>(services);
-        services.AddSingleton<DataKeyHolder>();
+        services.AddLeaderController<NodeRemovalController>();
+        services.AddController<DataKeyHolder>();
         services.AddSingleton<DataKeyRotation>();
-        AddHosted<SecurityHousekeeping>(services);
+        services.AddLeaderController<SecurityHousekeeping>();
         if (tls is null)
         {
             return;
@@ -267,6 +273,6 @@ internal static class CoreServices
 
         services.AddSingleton(tls);
         services.AddSingleton<NodeCertificateRenewer>();
-        AddHosted<TrustReloader>(services);
+        services.AddController<TrustReloader>();
     }
 }

@@ -17,13 +17,13 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     private const string Restored = "restored";
 
     /// <summary>What may have been carried out or cancelled in the time that was lost.</summary>
-    private static readonly string[] Requests =
+    private static readonly Table[] Requests =
     [
-        StateKeys.FenceRequests, StateKeys.FenceResults, StateKeys.InFlightFencings, StateKeys.Moves,
-        StateKeys.Restarts, StateKeys.Removals, StateKeys.Cleanups,
+        Tables.FenceRequests, Tables.FenceResults, Tables.InFlightFencings, Tables.Moves, Tables.Restarts,
+        Tables.Removals, Tables.Cleanups,
     ];
 
-    private static readonly string[] Observations = [StateKeys.Reports, StateKeys.Grants, StateKeys.DeviceChecks];
+    private static readonly Table[] Observations = [Tables.Reports, Tables.Grants, Tables.DeviceChecks];
 
     /// <summary>Whether a node has neither reported nor been taken for lost since a restore.</summary>
     public static bool IsUnmet(MemberRecord? member) =>
@@ -33,8 +33,8 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     public ByteString? ValueOf(KeyValue pair) =>
         pair.ModRevision > log.RestoredRevision ? pair.Value
         : IsUnder(pair, Observations) ? null
-        : IsUnder(pair, StateKeys.Attributes) && !AttributeRecord.Parser.ParseFrom(pair.Value).Lasting ? null
-        : IsUnder(pair, StateKeys.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
+        : IsUnder(pair, Tables.Attributes) && !AttributeRecord.Parser.ParseFrom(pair.Value).Lasting ? null
+        : IsUnder(pair, Tables.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
         : WithoutRequest(pair);
 
     /// <summary>What a new leader writes with its own record; nothing where the store did not go back.</summary>
@@ -50,7 +50,7 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
             return beginning;
         }
 
-        var root = ByteString.CopyFromUtf8(StateKeys.Root);
+        var root = ByteString.CopyFromUtf8(Table.Root);
         var stored = await store.RangeAsync(new RangeRequest { Key = root, RangeEnd = KeyPrefix.EndOf(root) }, ct);
         foreach (var pair in stored.Kvs)
         {
@@ -58,8 +58,8 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
             if (value != pair.Value)
             {
                 var key = pair.Key.ToStringUtf8();
-                beginning.Compare.Add(StateWriter.AtRevision(key, pair.ModRevision));
-                beginning.Success.Add(value is null ? StateWriter.Delete(key) : StateWriter.Put(key, value));
+                beginning.Compare.Add(StoreOperations.AtRevision(key, pair.ModRevision));
+                beginning.Success.Add(value is null ? StoreOperations.Delete(key) : StoreOperations.Put(key, value));
             }
         }
         if (!isRecovered)
@@ -72,19 +72,19 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
                 where snapshot.Find(Object.SpecOneofCase.Resource, resource) is not null
                 from instance in snapshot.InstancesOf(resource)
                 where snapshot.Resources.GetValueOrDefault(new(node.Metadata.Name, instance)) is null or { Agent: "" }
-                select StateWriter.Put(
-                    StateKeys.Resource(node.Metadata.Name, snapshot.Renamed.InstanceNameOf(instance)),
+                select Tables.Resources.Put(
+                    new(node.Metadata.Name, snapshot.Renamed.InstanceNameOf(instance)),
                     new ResourceRecord()));
         }
         beginning.Success.Add(Refreshes.Writes([Refreshes.All]));
-        beginning.Success.Add(StateWriter.Put(StateKeys.History, ByteString.CopyFromUtf8(id)));
+        beginning.Success.Add(Tables.History.Put(id));
         return beginning;
     }
 
     /// <summary>That a node is to leave is a request too, although it is part of a declaration.</summary>
     private static ByteString? WithoutRequest(KeyValue pair) =>
         IsUnder(pair, Requests) ? null
-        : IsUnder(pair, StateKeys.Objects) && Object.Parser.ParseFrom(pair.Value) is { Node.Leave: true } leaving
+        : IsUnder(pair, Tables.Objects) && Object.Parser.ParseFrom(pair.Value) is { Node.Leave: true } leaving
             ? new Object(leaving) { Node = { Leave = false } }.ToByteString()
         : pair.Value;
 
@@ -96,9 +96,9 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         Proof = member.Proof is { BootId.Length: > 0 } ? member.Proof : null,
     };
 
-    private static bool IsUnder(KeyValue pair, params string[] prefixes)
+    private static bool IsUnder(KeyValue pair, params Table[] tables)
     {
         var key = pair.Key.ToStringUtf8();
-        return Array.Exists(prefixes, prefix => key.StartsWith(prefix, StringComparison.Ordinal));
+        return Array.Exists(tables, table => table.Contains(key));
     }
 }

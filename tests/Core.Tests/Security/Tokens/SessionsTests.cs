@@ -22,31 +22,26 @@ public sealed class SessionsTests : IAsyncLifetime
     {
         _state = await TestState.StartAsync();
         _sessions = new Sessions(
-            _state.Tracker, _state.Writer, _quorum, FixedMembers.Of("a=1@a:7400"), null!, _state.Self, _time,
-            NullLogger<Sessions>.Instance);
+            _state.Tracker, _state.Writer, _quorum, FixedMembers.Of("a=1@a:7400"), null!, _state.Self, _time);
     }
 
-    public ValueTask DisposeAsync()
-    {
-        _sessions.Dispose();
-        return _state.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => _state.DisposeAsync();
 
     [Fact]
     public async Task Session_OpenedWithoutQuorum_IsGoodAtOnce_AndStoredWhenTheQuorumIsBack()
     {
         _quorum.HasQuorum = false;
         await _sessions.OpenAsync("1", Session(), Cancellation);
-        await _sessions.SettleAsync(Cancellation);
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
         Assert.NotNull(_sessions.FindToken("1"));
         Assert.Empty(_state.Tracker.Current.Tokens);
 
         _quorum.HasQuorum = true;
-        await _sessions.SettleAsync(Cancellation);
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
         Assert.Equal(["1"], _state.Tracker.Current.Tokens.Keys);
 
         await _sessions.EndAsync("1", Cancellation);
-        await _sessions.SettleAsync(Cancellation);
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
         Assert.Null(_sessions.FindToken("1"));
     }
 
@@ -106,11 +101,11 @@ public sealed class SessionsTests : IAsyncLifetime
         _quorum.HasQuorum = false;
         _sessions.TakeCopies("b", new Dictionary<string, TokenRecord> { ["1"] = Session() });
         _time.Advance(TimeSpan.FromHours(1));
-        await _sessions.SettleAsync(Cancellation);
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
         Assert.NotNull(_sessions.FindToken("1"));
 
         _quorum.HasQuorum = true;
-        await _sessions.SettleAsync(Cancellation);
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
 
         Assert.Null(_sessions.FindToken("1"));
     }

@@ -1,3 +1,4 @@
+using Microkernel.Api.Planning;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
 using Microkernel.V1;

@@ -24,7 +24,7 @@ internal sealed class StatusIsTrue(ClusterWorld world)
 
         _nextMs = world.NowMs + LookEveryMs;
         _falseSince = world.Hosts.Where(host => host.Core is not null && host.Member.IsUp)
-            .SelectMany(host => FalseClaims(host.Core!.Get<StatusBuilder>().Build())
+            .SelectMany(host => FalseClaims(Scenarios.Script.Status(host))
                 .Select(claim => $"{host.Name} says {claim}"))
             .ToDictionary(claim => claim, claim => _falseSince.GetValueOrDefault(claim, world.NowMs));
         foreach (var (claim, since) in _falseSince)

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
-using Microkernel.Api.Services;
 using Microkernel.Kernel.Membership;
 using Microkernel.V1;
 using Simulation.Checks;

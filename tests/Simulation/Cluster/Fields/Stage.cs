@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Microkernel.Api.Services;
+using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
 using Microkernel.Manifests;
 using Microkernel.Model;

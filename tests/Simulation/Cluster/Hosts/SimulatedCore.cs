@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using Microkernel.Api.Audit;
 using Microkernel.Api.History;
+using Microkernel.Api.Members;
+using Microkernel.Api.Operations;
 using Microkernel.Api.Security;
 using Microkernel.Api.Services;
 using Microkernel.Consensus;
@@ -175,7 +177,6 @@ internal sealed class SimulatedCore
         _loops.Add(Get<ControllerRuntime>().RunAsync(_services, ControllerScope.Node, _stopping.Token));
         Run<LocalResources>();
         Run<AttributeWriter>();
-        Run<LeaveRequests>();
 
         if (world.Misreading.Mistake != PlantedMistake.NobodyWatches)
         {
@@ -186,17 +187,10 @@ internal sealed class SimulatedCore
         Run<FailureCleaner>();
         Get<ReprobeOnDriverStart>().Listen();
         Run<FileReconciler>();
-        Run<NodeRemovalController>();
         if (Get<GrantRenewer>().IsNeeded)
         {
             Run<GrantRenewer>();
             _loops.Add(FeedAsync());
-        }
-
-        if (Tls is not null)
-        {
-            Run<SecurityHousekeeping>();
-            Run<TrustReloader>();
         }
     }
 

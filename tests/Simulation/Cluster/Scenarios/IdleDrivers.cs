@@ -1,3 +1,4 @@
+using Microkernel.Api.Objects;
 using Microkernel.Api.Services;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;

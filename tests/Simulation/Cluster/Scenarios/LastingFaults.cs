@@ -1,5 +1,6 @@
+using Microkernel.Api.Members;
+using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
-using Microkernel.Api.Services;
 using Microkernel.Driver.V1;
 using Microkernel.Model;
 using Microkernel.V1;

@@ -1,4 +1,4 @@
-using Microkernel.Api.Services;
+using Microkernel.Api.Objects;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
-using Microkernel.Api.Services;
+using Microkernel.Api.Objects;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -37,7 +37,8 @@ internal sealed class Script(ClusterWorld world)
     public static bool RunsAll(SimulatedHost host) => ClusterManifest.Once.All(host.Active.Contains);
 
     /// <summary>What <c>mkctl status</c> says on a host.</summary>
-    public static GetStatusResponse Status(SimulatedHost host) => host.Core!.Get<StatusBuilder>().Build();
+    public static GetStatusResponse Status(SimulatedHost host) =>
+        host.Core!.Get<StatusBuilder>().Build(host.Core.Get<LocalStatus>().Read());
 
     /// <summary>Whether <c>mkctl node down --wait --force</c> ends on a host.</summary>
     public static bool IsDown(SimulatedHost host) => host.HasPower

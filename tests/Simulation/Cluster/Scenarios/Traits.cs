@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Api.Services;
+using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
 using Microkernel.Manifests;
 using Microkernel.V1;

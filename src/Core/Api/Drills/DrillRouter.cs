@@ -1,0 +1,81 @@
+using Grpc.Core;
+using Microkernel.Api.Calls;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+using Client = Microkernel.V1.DrillService.DrillServiceClient;
+
+namespace Microkernel.Api.Drills;
+
+/// <summary>Routes calls to drill sidecars, and records the findings of the one on this node.</summary>
+internal sealed class DrillRouter(
+    DriverRegistry drivers, NodeForwarder forwarder, ClusterTracker tracker, StateWriter writer, IQuorum quorum,
+    NodeIdentity self)
+{
+    /// <summary>Passes a call to the core of another node, or answers it here.</summary>
+    public Task<T> OnAsync<T>(
+        string node, Func<Client, CallOptions, AsyncUnaryCall<T>> call, Func<Task<T>> here, CancellationToken ct) =>
+        forwarder.OnAsync(node, other => call(new Client(other), new CallOptions(cancellationToken: ct)), here);
+
+    /// <summary>Passes a call to the sidecar of a node.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: no sidecar answers there.</exception>
+    public Task<T> ToSidecarAsync<T>(
+        string node, Func<Client, CallOptions, AsyncUnaryCall<T>> call, CancellationToken ct) =>
+        OnAsync(node, call, () => ToOwnSidecarAsync(call, ct), ct);
+
+    /// <summary>Runs a drill on the node that is named, or on the examiner.</summary>
+    public Task<RunDrillResponse> RunAsync(RunDrillRequest request, CancellationToken ct)
+    {
+        if (request.Node.Length == 0)
+        {
+            request.Node = DrillInputs.Examiner(tracker.Current) ?? throw CallErrors.Precondition(
+                "no node runs the drill sidecar: install the package microkernel-drill on each");
+        }
+
+        return OnAsync(request.Node, (other, options) => other.RunDrillAsync(request, options), () => RunHereAsync(
+            request, ct), ct);
+    }
+
+    private async Task<RunDrillResponse> RunHereAsync(RunDrillRequest request, CancellationToken ct)
+    {
+        var basis = DrillInputs.Of(await tracker.WaitForAsync(request.Revision, ct), quorum);
+        var response = await ToOwnSidecarAsync((sidecar, options) => sidecar.RunDrillAsync(request, options), ct);
+        var report = response.Report;
+        var snapshot = tracker.Current;
+        report.Basis = basis;
+        // A drill in the middle of a change may have found what was true for a second. A cluster that never rests gets
+        // a report all the same.
+        var isDue = snapshot.Drill is { } last
+            && (report.Time - last.Time).ToTimeSpan() >= report.Interval.ToTimeSpan() * 2;
+        if (request.Preview || !(isDue || basis == DrillInputs.Of(snapshot, quorum)))
+        {
+            return response;
+        }
+
+        var kept = report.Clone();
+        foreach (var loss in kept.Losses)
+        {
+            loss.Moves.Clear();
+        }
+
+        await writer.CommitAndWaitAsync(new Transaction().Put(ApiTables.Drill, kept), ct);
+        return response;
+    }
+
+    private async Task<T> ToOwnSidecarAsync<T>(Func<Client, CallOptions, AsyncUnaryCall<T>> call, CancellationToken ct)
+    {
+        var sidecar = drivers.Active(Capability.Drill)
+            ?? throw CallErrors.Precondition($"microkernel-drill does not run on {self.Node}");
+        try
+        {
+            return await call(sidecar.Drill, new CallOptions(cancellationToken: ct));
+        }
+        catch (RpcException e) when (e.StatusCode is StatusCode.Unavailable or StatusCode.Internal)
+        {
+            throw CallErrors.Precondition($"microkernel-drill on {self.Node} does not answer: {e.Status.Detail}");
+        }
+    }
+}

@@ -1,0 +1,271 @@
+using Grpc.Core;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model;
+using Microkernel.Model.Validation;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Objects;
+
+/// <summary>
+/// Asks this node's drivers to validate the agents and parameters of resources and fence devices before they are
+/// declared.
+/// </summary>
+internal sealed class AgentChecker(
+    DriverRegistry drivers, RemoteAgentLookup remoteAgents, FenceAgentMetadataStore agentMetadata, SecretVault vault,
+    NodeIdentity self, LocalFiles files, KernelContext kernel, TimeProvider time)
+{
+    /// <summary>An agent's own check starts a program: of a whole configuration it would take minutes.</summary>
+    private const int OwnChecksMax = 20;
+
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// Finds what the agents refuse. Where no driver of this node runs such agents, as on a bare witness, this node
+    /// cannot tell, and says so in a warning. So is an agent that only others have.
+    /// </summary>
+    public async Task<(IReadOnlyList<FieldProblem> Problems, IReadOnlyList<string> Warnings)> CheckAsync(
+        ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, CancellationToken ct)
+    {
+        var problems = new List<FieldProblem>();
+        var warnings = new List<string>();
+        var accepted = new List<(DriverConnection Driver, Object Resource)>();
+        foreach (var resource in changed.Where(one => one.SpecCase == Object.SpecOneofCase.Resource
+            && IsNew(snapshot, one)))
+        {
+            if (drivers.ActiveFor(resource.Resource.Agent) is not { } driver)
+            {
+                warnings.Add(
+                    $"{resource.Title()}: no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked");
+                continue;
+            }
+            var found = await AskAsync(driver, resource, snapshot, ct);
+            Take(found);
+            if (found.All(one => one.Warning))
+            {
+                accepted.Add((driver, resource));
+            }
+        }
+        // The resource, or the group that clones it, may be declared by this very change.
+        var after = snapshot with
+        {
+            Objects = snapshot.Objects.SetItems(changed.Select(one => KeyValuePair.Create(ObjectCodec.Key(one), one))),
+        };
+        // An agent would look for a file that this change has yet to bring.
+        var coming = FileChanges.Rewritten(snapshot, after).ToHashSet(ReferenceEqualityComparer.Instance);
+        accepted.RemoveAll(one => after.FilesOf(one.Resource.Name()).Any(coming.Contains));
+        if (problems.Count == 0 && accepted.Count <= OwnChecksMax)
+        {
+            foreach (var (resource, objections) in await Task.WhenAll(
+                accepted.Select(async one => (one.Resource, await RunAgentAsync(one.Driver, one.Resource, after, ct)))))
+            {
+                foreach (var objection in objections)
+                {
+                    if (strict && objection.Everywhere)
+                    {
+                        problems.Add(Field(resource, objection));
+                    }
+                    else
+                    {
+                        warnings.Add(
+                            $"{resource.Title()}: {resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}");
+                    }
+                }
+            }
+        }
+
+        foreach (var device in changed.Where(candidate => candidate.SpecCase == Object.SpecOneofCase.FenceDevice))
+        {
+            var given = FenceParameters.Given(device, snapshot.Objects.Values.Concat(changed));
+            Take(await AskAsync(device, snapshot, given, ct));
+        }
+
+        return (problems, warnings);
+
+        void Take(IReadOnlyList<(FieldProblem Problem, bool Warning)> found)
+        {
+            warnings.AddRange(found.Where(one => one.Warning).Select(one => one.Problem.ToString()));
+            problems.AddRange(found.Where(one => !one.Warning).Select(one => one.Problem));
+        }
+    }
+
+    /// <summary>Whether an agent was not asked about these parameters before.</summary>
+    public static bool IsNew(ClusterSnapshot snapshot, Object resource) =>
+        snapshot.Find(Object.SpecOneofCase.Resource, resource.Name())?.Resource is not { } before ||
+        before.Agent != resource.Resource.Agent || !before.Parameters.Equals(resource.Resource.Parameters) ||
+        !before.SecretParameters.Equals(resource.Resource.SecretParameters);
+
+    /// <summary>
+    /// Has an agent check the parameters itself ("validate-all"). It looks at this node too, and what that lacks
+    /// another one may have, or it may be there later.
+    /// </summary>
+    private async Task<IEnumerable<ParameterProblem>> RunAgentAsync(
+        DriverConnection driver, Object resource, ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        try
+        {
+            return (await ValidateAsync(
+                driver, resource, snapshot, runAgent: true, ct)).Problems.Where(problem => !problem.Warning);
+        }
+        catch (RpcException)
+        {
+            // Its description has accepted them, and a slow check is no objection.
+            return [];
+        }
+    }
+
+    /// <summary>Fence agents differ between hosts less than their parameters do: only a missing agent is an
+    /// error.</summary>
+    private async Task<IReadOnlyList<(FieldProblem Problem, bool Warning)>> AskAsync(
+        Object device, ClusterSnapshot snapshot, IReadOnlySet<string> given, CancellationToken ct)
+    {
+        var spec = device.FenceDevice;
+        FieldProblem About(string field, string? value, string message, string? expected = null) =>
+            new(device.KindName(), device.Name(), field, value, message, expected);
+        if (BuiltInDevices.Has(spec.Agent))
+        {
+            return [];
+        }
+
+        if (drivers.Active(Capability.Fencing) is not { } driver)
+        {
+            return [(About(
+                "spec.agent", spec.Agent, $"no fencing driver acts on {self.Node}, so the agent was not asked"), true)];
+        }
+
+        try
+        {
+            var described = await driver.Control.DescribeAgentAsync(
+                new DescribeAgentRequest { Agent = "fence:" + spec.Agent },
+                deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+            // Known before the device is declared, so that nothing starts on a node that it has to let in first.
+            await kernel.InvokeAsync(() => agentMetadata.KeepAsync(spec.Agent, described.Agent, ct));
+            var known = described.Agent.Parameters.Select(parameter => parameter.Name).ToHashSet();
+            return
+            [
+                .. spec.Parameters.Keys.Concat(spec.SecretParameters.Keys)
+                    .Where(name => known.Count > 0 && !known.Contains(name) && name is not "action")
+                    .Select(name =>
+                        (About($"spec.parameters.{name}", null, $"{spec.Agent} knows no such parameter"), true)),
+                .. FenceParameters.Missing(described.Agent, given)
+                    .Select(name =>
+                        (About($"spec.parameters.{name}", null, $"{spec.Agent} needs it, and nothing gives it"), true)),
+            ];
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.NotFound)
+        {
+            return [(About("spec.agent", spec.Agent,
+                $"{self.Node} has no such agent{await NearestAsync(driver, "fence:" + spec.Agent, ct)}",
+                "the name of an installed one, as fence_ipmilan or external/rackpdu"),
+                await remoteAgents.AnyAsync(snapshot, "fence:" + spec.Agent, ct))];
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
+        {
+            return [(About("spec.agent", spec.Agent,
+                $"it does not describe itself ({e.Status.Detail}). Until it is known to tell actions apart it is run only to fence, "
+                + "and its success is no proof without trustAgent: true, unless action=status then exits with 2"),
+                true)];
+        }
+        catch (RpcException e)
+        {
+            return [(About("spec.agent", spec.Agent,
+                $"the fencing driver on {self.Node} could not be asked: {e.Status.Detail}"), true)];
+        }
+    }
+
+    /// <summary>Has a driver check the parameters of a resource.</summary>
+    public async Task<ValidateResponse> ValidateAsync(
+        DriverConnection driver, Object resource, ClusterSnapshot snapshot, bool runAgent, CancellationToken ct)
+    {
+        if (runAgent && await kernel.InvokeAsync(() => files.PutForLookAsync(snapshot.FilesOf(resource.Name()), ct))
+            is { } error)
+        {
+            return new ValidateResponse { Problems = { new ParameterProblem { Message = error } } };
+        }
+
+        var spec = resource.Resource;
+        var request = new ValidateRequest { Agent = spec.Agent, RunAgent = runAgent };
+        request.Parameters.Add(spec.Parameters);
+        var definition = new ResourceDefinition(
+            resource.Name(), spec.Agent, 0, spec.Parameters, request.SecretParameters)
+        {
+            Cloned = snapshot.CloneOf(resource.Name()),
+        };
+        foreach (var (name, value) in CloneMeta.Of(snapshot, definition, ResourceAction.Monitor, self.Node))
+        {
+            request.Meta[name] = value;
+        }
+
+        foreach (var (name, value) in vault.Resolve(snapshot, spec.SecretParameters))
+        {
+            request.SecretParameters[name] = value;
+        }
+
+        // A secret that is declared in the same apply is not known here yet: any value stands for it.
+        foreach (var name in spec.SecretParameters.Keys)
+        {
+            request.SecretParameters.TryAdd(name, "?");
+        }
+
+        return await driver.Resources.ValidateAsync(
+            request, deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+    }
+
+    private async Task<IReadOnlyList<(FieldProblem Problem, bool Warning)>> AskAsync(
+        DriverConnection driver, Object resource, ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        var spec = resource.Resource;
+        try
+        {
+            var response = await ValidateAsync(driver, resource, snapshot, runAgent: false, ct);
+            return [.. response.Problems.Select(problem => (Field(resource, problem), problem.Warning))];
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.NotFound)
+        {
+            return [(new FieldProblem(
+                resource.KindName(), resource.Name(), "spec.agent", spec.Agent,
+                $"{self.Node} has no such agent{await NearestAsync(driver, spec.Agent, ct)}",
+                "the full name of an installed one, as ocf:heartbeat:IPaddr2"),
+                await remoteAgents.AnyAsync(snapshot, spec.Agent, ct))];
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.InvalidArgument || MessageTooLarge.Is(e.Status))
+        {
+            // It would refuse each start in the same way.
+            return [(new FieldProblem(
+                resource.KindName(), resource.Name(), "spec.parameters", null,
+                $"the driver of {spec.Agent} does not take them: {e.Status.Detail}"), false)];
+        }
+        catch (RpcException e)
+        {
+            return [(new FieldProblem(
+                resource.KindName(), resource.Name(), "spec.agent", spec.Agent,
+                $"the driver on {self.Node} could not be asked: {e.Status.Detail}"), true)];
+        }
+    }
+
+    private async Task<string> NearestAsync(DriverConnection driver, string agent, CancellationToken ct)
+    {
+        try
+        {
+            var known = await driver.Control.ListAgentsAsync(
+                new ListAgentsRequest(), deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+            return NearestName.Find(agent, known.Agents) is { } near
+                ? $" (did you mean {near[(near.StartsWith("fence:", StringComparison.Ordinal) ? "fence:".Length : 0)..]}?)"
+                : "";
+        }
+        catch (RpcException)
+        {
+            return "";
+        }
+    }
+
+    private static FieldProblem Field(Object resource, ParameterProblem problem) => new(
+        resource.KindName(), resource.Name(),
+        problem.Parameter.Length > 0 ? $"spec.parameters.{problem.Parameter}" : "spec.parameters", null,
+        problem.Message);
+}

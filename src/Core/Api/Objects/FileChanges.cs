@@ -1,0 +1,54 @@
+using Grpc.Core;
+using Microkernel.Api.Planning;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Objects;
+
+/// <summary>What a change of the configuration means for Files and for what needs them. Pure.</summary>
+internal static class FileChanges
+{
+    /// <summary>The Files that hosts have to write for it.</summary>
+    public static IEnumerable<Object> Rewritten(ClusterSnapshot before, ClusterSnapshot after) =>
+        after.OfKind(Object.SpecOneofCase.File)
+            .Where(file => !file.File.Equals(before.Find(Object.SpecOneofCase.File, file.Name())?.File) ||
+                (file.File.Secret is { } secret && Sealed(before, secret) != Sealed(after, secret)));
+
+    /// <summary>Checks a change, and says what people may not expect of it.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: a core would start resources without their
+    /// files.</exception>
+    public static IReadOnlyList<string> Check(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        var rewritten = Rewritten(before, after).ToList();
+        if (rewritten.Count > 0 &&
+            before.Reports.Where(report => !report.Value.KeepsFiles).Select(report => report.Key)
+                .Order(StringComparer.Ordinal).ToList() is [_, ..] old)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{rewritten[0].Title()}: the core of {string.Join(", ", old)} is of a version that knows no Files: upgrade it first"));
+        }
+
+        var resources = after.OfKind(Object.SpecOneofCase.Resource);
+        return
+        [
+            .. from file in rewritten
+               from resource in resources
+               where after.FilesOf(resource.Name()).Contains(file)
+                   && InstanceNameChanges.MayBeActive(before, resource.Name())
+               select $"{file.Title()}: {resource.Name()} is not restarted for it, and keeps what it has read. "
+                   + $"To have it read the file: mkctl restart {resource.Name()}",
+            .. from node in after.OfKind(Object.SpecOneofCase.Node)
+               where rewritten.Count > 0 && after.IsInMaintenance(node.Name())
+               select $"{node.Title()}: no File is written there until the maintenance ends",
+            .. from file in before.OfKind(Object.SpecOneofCase.File)
+               where after.Find(Object.SpecOneofCase.File, file.Name()) is null
+               from resource in resources
+               where resource.Resource.Parameters.Values.Contains(file.File.Path)
+               select $"{file.Title()}: {file.File.Path} stays on the hosts as long as a parameter of {resource.Name()} names it",
+        ];
+    }
+
+    private static string? Sealed(ClusterSnapshot snapshot, V1.SecretReference reference) =>
+        snapshot.Find(Object.SpecOneofCase.Secret, reference.Secret)?.Secret.Values.GetValueOrDefault(reference.Key);
+}

@@ -1,0 +1,239 @@
+using Etcdserverpb;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Admitting;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Planning;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Validation;
+using Microkernel.Store;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Objects;
+
+/// <summary>A valid change of objects.</summary>
+/// <param name="Writes">What makes it.</param>
+/// <param name="Objects">What the audit trail says of it.</param>
+/// <param name="Answer">Makes the response from the revision, which is 0 where nothing was written.</param>
+internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange> Objects, Func<long, T> Answer);
+
+/// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
+internal sealed class ObjectWriter(
+    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentTraitsLookup traits,
+    Admission admission, AuditTrail trail, TimeProvider time)
+{
+    /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
+    private const int TriesMax = 10;
+
+    public Task<ApplyResponse> ApplyAsync(ApplyRequest request, AuditRecord? audit, CancellationToken ct)
+    {
+        RefuseTwice(request.Objects);
+        var prunedKeys = PrunedKeys(request);
+        return ChangeAsync(
+            snapshot => PrepareAsync(snapshot, request, prunedKeys, ct), request.DryRun, request.Force, audit, ct);
+    }
+
+    public Task<DeleteResponse> DeleteAsync(
+        IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
+        bool force = false) =>
+        ChangeAsync(snapshot => Task.FromResult(PrepareDeletion(snapshot, references)), dryRun, force, audit, ct);
+
+    /// <summary>Prepares, admits and commits a change; again if somebody else has changed objects meanwhile.</summary>
+    public async Task<T> ChangeAsync<T>(
+        Func<ClusterSnapshot, Task<ObjectChange<T>>> prepare, bool dryRun, bool force, AuditRecord? audit,
+        CancellationToken ct)
+    {
+        for (var attempt = 0; attempt < TriesMax; attempt++)
+        {
+            var snapshot = tracker.Current;
+            var change = await prepare(snapshot);
+            var writes = change.Writes.Count == 0 ? [] : await admission.AdmitAsync(snapshot, change.Writes, force, ct);
+            if (dryRun || writes.Count == 0)
+            {
+                return change.Answer(0);
+            }
+            if (await CommitAsync(snapshot, writes, audit, change.Objects, ct) is { } revision)
+            {
+                return change.Answer(revision);
+            }
+        }
+        throw CallErrors.Aborted("the objects are changed all the time: try again");
+    }
+
+    /// <exception cref="RpcException">INVALID_ARGUMENT: there is no kind of this name.</exception>
+    public static Kind KindOf(string name) =>
+        Kinds.TryGet(name, out var kind) ? kind : throw CallErrors.Invalid("kind", name, $"one of {Kinds.Names}");
+
+    private async Task<ObjectChange<ApplyResponse>> PrepareAsync(
+        ClusterSnapshot snapshot, ApplyRequest request, List<string> prunedKeys, CancellationToken ct)
+    {
+        var response = new ApplyResponse();
+        var changes = new List<RequestOp>();
+        var after = snapshot.Objects.ToBuilder();
+        var changed = new List<Object>();
+        foreach (var wanted in request.Objects)
+        {
+            var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted);
+            response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
+            if (change == ApplyResult.Types.Change.Unchanged)
+            {
+                continue;
+            }
+
+            // A caller that gives the revision has read the object, and takes away what is missing on purpose.
+            if (wanted.Metadata?.Revision is null or 0 && snapshot.Find(next.SpecCase, next.Name()) is { } old &&
+                RemovedFields.Find(old, next) is { } removed)
+            {
+                response.Warnings.Add(removed);
+            }
+
+            after[ObjectCodec.Key(next)] = next;
+            changed.Add(next);
+            changes.Add(Tables.Objects.Put(ObjectCodec.Key(next), next));
+        }
+        var gone = prunedKeys.Where(after.Remove).Select(key => snapshot.Objects[key]).ToList();
+        response.Results.Add(request.Prune.Select(one =>
+            new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
+        changes.AddRange(Deleting(snapshot, gone));
+        var learnt = await traits.FindNewAsync(snapshot, changed, ct);
+        changes.AddRange(learnt.Select(one => Tables.AgentTraits.Put(one.Key, one.Value)));
+        var planned = snapshot with
+        {
+            Objects = after.ToImmutable(),
+            AgentTraits = snapshot.AgentTraits.SetItems(learnt),
+        };
+        var problems = ObjectValidator.ValidateChange(
+            snapshot.Objects.Values, [.. after.Values], changed, planned.Agents);
+        if (problems.Count > 0)
+        {
+            throw ValidationErrors.Exception(problems);
+        }
+
+        changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
+        response.Warnings.Add(WarningsOf(snapshot, planned));
+        var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
+        if (refused.Count > 0)
+        {
+            throw ValidationErrors.Exception(refused);
+        }
+
+        response.Warnings.Add(doubts);
+        response.Warnings.Add(Warnings.Find([.. after.Values], planned.Agents));
+        var made = changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one })
+            .Concat(gone.Select(found => new AuditChange { Old = found }));
+        return new(changes, [.. made], revision => new ApplyResponse(response) { Revision = revision });
+    }
+
+    private static ObjectChange<DeleteResponse> PrepareDeletion(
+        ClusterSnapshot snapshot, IReadOnlyList<ObjectReference> references)
+    {
+        var after = snapshot.Objects.ToBuilder();
+        foreach (var reference in references)
+        {
+            var kind = KindOf(reference.Kind);
+            if (!after.Remove(ObjectCodec.Key(kind, reference.Name)))
+            {
+                throw CallErrors.NotFound($"{kind.Name} '{reference.Name}' is not declared");
+            }
+        }
+        var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
+        if (problems.Count > 0)
+        {
+            throw CallErrors.Precondition($"something else refers to it: {problems[0]}");
+        }
+
+        var warnings = WarningsOf(snapshot, snapshot with { Objects = after.ToImmutable() })
+            .Concat(Warnings.Find([.. after.Values], snapshot.Agents))
+            .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)).ToList();
+        var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
+        return new(
+            Deleting(snapshot, gone), gone.ConvertAll(found => new AuditChange { Old = found }),
+            revision => new DeleteResponse { Warnings = { warnings }, Revision = revision });
+    }
+
+    /// <summary>Commits admitted changes, and who made them; null when somebody else was quicker.</summary>
+    private async Task<long?> CommitAsync(
+        ClusterSnapshot snapshot, List<RequestOp> changes, AuditRecord? audit, IReadOnlyList<AuditChange> made,
+        CancellationToken ct)
+    {
+        if (audit is not null)
+        {
+            changes.AddRange([.. trail.Writes(audit, made, changes)]);
+        }
+
+        // The guard's revision changes with each change of any object, so that what was validated is what is there.
+        changes.Add(Tables.ObjectsGuard.Put(new Empty()));
+        long? revision;
+        try
+        {
+            revision = await writer.CommitAsync(
+                new Transaction(changes).IfUnchanged(Tables.ObjectsGuard, snapshot), ct);
+        }
+        catch (StoreException e) when (e.Error == StoreError.RequestTooLarge)
+        {
+            // An external etcd's message says which of its flags to raise.
+            throw CallErrors.Invalid(
+                e.Status.Detail == e.Error.Status.Detail
+                ? $"objects: with their keys more than the {writer.RequestBytes} bytes of one change: apply fewer at a time"
+                : $"objects: {e.Status.Detail}");
+        }
+        if (revision is { } done)
+        {
+            if (audit is not null)
+            {
+                trail.Committed(audit, made);
+            }
+
+            await tracker.WaitForAsync(done, ct);
+        }
+        else
+        {
+            await tracker.WaitUntilAsync(now => now.ObjectsGuardRevision != snapshot.ObjectsGuardRevision, ct);
+        }
+        return revision;
+    }
+
+    private static IEnumerable<string> WarningsOf(ClusterSnapshot before, ClusterSnapshot after) =>
+        FileChanges.Check(before, after).Concat(
+            before.OfKind(Object.SpecOneofCase.Ring).Any() && !after.OfKind(Object.SpecOneofCase.Ring).Any()
+                ? ["no Ring is left: without heartbeats the loss of a node is noticed late"]
+                : []);
+
+    private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone)
+    {
+        var changes = gone.ConvertAll(found => Tables.Objects.Delete(ObjectCodec.Key(found)));
+        if (gone.Count > 0 && Deletions.RecordOf(snapshot, gone) is { } deletion)
+        {
+            changes.Add(Tables.Deletions.Put(Tables.DeletionKey(snapshot.Revision), deletion));
+        }
+
+        return changes;
+    }
+
+    private static List<string> PrunedKeys(ApplyRequest request)
+    {
+        var applied = request.Objects.Select(wanted => (wanted.SpecCase, wanted.Name())).ToHashSet();
+        return [.. request.Prune.Select(one =>
+            Kinds.TryGet(one.Kind, out var kind) && kind.Case != Object.SpecOneofCase.Node
+                && !applied.Contains((kind.Case, one.Name))
+                ? ObjectCodec.Key(kind, one.Name)
+                : throw CallErrors.Invalid(
+                    $"prune: '{one.Kind}/{one.Name}': expected an object that is not among those applied, and no Node"))];
+    }
+
+    private static void RefuseTwice(IReadOnlyList<Object> objects)
+    {
+        var seen = new HashSet<(Object.SpecOneofCase, string)>();
+        foreach (var wanted in objects)
+        {
+            if (!seen.Add((wanted.SpecCase, wanted.Name())))
+            {
+                throw CallErrors.Invalid($"{wanted.Title()} is declared twice");
+            }
+        }
+    }
+}

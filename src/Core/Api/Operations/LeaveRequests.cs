@@ -1,0 +1,105 @@
+using Grpc.Core;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Objects;
+using Microkernel.Api.Security;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.Runtime;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Operations;
+
+/// <summary>
+/// Records requests for nodes to leave and rejoin. A host that shuts down or boots cannot wait for a quorum: its own
+/// request is kept locally, and recorded when there is one.
+/// </summary>
+internal sealed class LeaveRequests(
+    StateWriter writer, ObjectWriter objects, IQuorum quorum, PendingLeave pendingLeave, AuditTrail trail,
+    EventRecorder events, NodeIdentity self, KernelContext kernel) : Controller
+{
+    /// <summary>Has some nodes leave, or join, in one transaction.</summary>
+    /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
+    public async Task SetAsync(IReadOnlyList<Object> nodes, bool leave, bool force, ServerCallContext context)
+    {
+        var isOwn = nodes is [var only] && only.Name() == self.Node;
+        if (isOwn)
+        {
+            await KeepAsync(null);
+        }
+
+        // A wish ends with the core. A node that is known to have left is refused, so that its host asks again.
+        var mayWait = isOwn && (leave || !nodes[0].Node.Leave);
+        if (mayWait && !quorum.HasQuorum)
+        {
+            await KeepAsync(leave);
+            return;
+        }
+        if (!quorum.HasQuorum && nodes.All(node => node.Node.Leave == leave))
+        {
+            return;
+        }
+
+        try
+        {
+            var audit = trail.Begin(
+                context, nodes is [var one] ? one.Title() : "all nodes", leave ? "leave" : "rejoin");
+            if (await WriteAsync(
+                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken))
+            {
+                AuditInterceptor.MarkWritten(context);
+            }
+        }
+        catch (RpcException e) when (mayWait && e.StatusCode == StatusCode.Unavailable)
+        {
+            await KeepAsync(leave);
+        }
+    }
+
+    public override void Watch(Triggers on)
+    {
+        on.Quorum();
+        pendingLeave.Changed += Wake;
+    }
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        if (pendingLeave.Leaves is { } leave && quorum.HasQuorum)
+        {
+            await kernel.OffloadAsync(() => WriteAsync([self.Node], leave, force: true, audit: null, ct));
+            pendingLeave.Recorded(leave);
+        }
+        return null;
+    }
+
+    private async Task KeepAsync(bool? leave) => await kernel.InvokeAsync(() => pendingLeave.Leaves = leave);
+
+    /// <summary>Answers whether anything was to be changed.</summary>
+    private async Task<bool> WriteAsync(
+        IReadOnlyList<string> names, bool leave, bool force, AuditRecord? audit, CancellationToken ct)
+    {
+        // After a boot this node may not have applied its own leaving yet.
+        var snapshot = await writer.ReadBarrierAsync(ct);
+        var changed = snapshot.OfKind(Object.SpecOneofCase.Node)
+            .Where(node => names.Contains(node.Name()) && node.Node.Leave != leave).Select(node => node.Clone())
+            .ToList();
+        if (changed.Count == 0)
+        {
+            return false;
+        }
+
+        changed.ForEach(node => node.Node.Leave = leave);
+        await objects.ApplyAsync(new() { Objects = { changed }, Force = force }, audit, ct);
+        foreach (var name in changed.Select(node => node.Name()))
+        {
+            events.Record(EventFactory.About("Node", name, "LeaveChanged", Severity.Info,
+                leave ? $"{name} is to leave the cluster" : $"{name} is to join again"));
+        }
+
+        return true;
+    }
+}

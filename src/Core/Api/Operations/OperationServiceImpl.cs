@@ -1,0 +1,311 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Admitting;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Members;
+using Microkernel.Api.Objects;
+using Microkernel.Api.Planning;
+using Microkernel.Api.Security;
+using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Kernel.Transitions;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using static Microkernel.Api.Calls.RequestedNames;
+using FenceRequest = Microkernel.V1.FenceRequest;
+using FenceResponse = Microkernel.V1.FenceResponse;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Operations;
+
+/// <summary>Serves operators' requests: each is written to the store, where the leader finds it.</summary>
+internal sealed class OperationServiceImpl(
+    ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
+    FencingHistory history, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
+    PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
+    KernelContext kernel, TwoNodeTakeover? takeover = null)
+    : OperationService.OperationServiceBase
+{
+    public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
+        resources.MoveAsync(request, context.CancellationToken);
+
+    public override Task<RestartResponse> Restart(RestartRequest request, ServerCallContext context)
+    {
+        if (ResourceScope.Of(Caller.Of(context), tracker.Current) is { } scope)
+        {
+            foreach (var name in request.Resources)
+            {
+                scope.Require(name);
+            }
+        }
+
+        return resources.RestartAsync(request, context.CancellationToken);
+    }
+
+    public override Task<CancelResponse> Cancel(CancelRequest request, ServerCallContext context) =>
+        resources.CancelAsync(
+            request.Name, (Caller.Of(context).Role & Microkernel.Security.Identities.Role.Admin) != 0,
+            context.CancellationToken);
+
+    public override async Task<SetStandbyResponse> SetStandby(SetStandbyRequest request, ServerCallContext context)
+    {
+        var node = NodeOf(tracker.Current, request.Node).Clone();
+        if (node.Node.Standby == request.Standby)
+        {
+            return new SetStandbyResponse();
+        }
+
+        node.Node.Standby = request.Standby;
+        await ChangeAsync(node, request.Standby ? "standby" : "unstandby", request.Force, context);
+        events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
+            request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
+        return new SetStandbyResponse();
+    }
+
+    public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        // To stop everything is the purpose of a shutdown, and no risk of it.
+        var force = request is { AllNodes: true, Leave: true }
+            || (request.HasForce ? request.Force : request.Node == self.Node);
+        await leaves.SetAsync(
+            request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
+            request.Leave, force, context);
+        return new SetLeaveResponse();
+    }
+
+    public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
+    {
+        var ct = context.CancellationToken;
+        var snapshot = tracker.Current;
+        if (request.UnlessStopped.Length > 0 && snapshot.Members.GetValueOrDefault(request.Node)?.Proof is null &&
+            await FenceExemption.HoldsAsync(tracker, writer, request.Node, request.UnlessStopped, ct))
+        {
+            return new FenceResponse { Spared = true };
+        }
+
+        CheckCanFence(snapshot, request);
+        var wish = new FenceRequestRecord
+        {
+            Id = Guid.NewGuid().ToString("N"),
+            Reason = request.Reason.Length > 0 ? request.Reason : "an operator asked for it",
+            Time = time.GetUtcNow().ToTimestamp(),
+        };
+        if (takeover is not null)
+        {
+            await kernel.InvokeAsync(() => takeover.FenceAsync(request.Node, wish.Reason, ct));
+        }
+
+        snapshot = tracker.Current;
+        while (true)
+        {
+            // It is off already: a wish would wait for it to come back. DRBD asks so, of the peer whose loss it has
+            // just seen.
+            if (snapshot.Members.GetValueOrDefault(request.Node) is { State: MemberState.Offline, Proof: { } off })
+            {
+                return new FenceResponse { Device = off.Device, Duration = off.Duration };
+            }
+
+            wish.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
+            var written = await admission.CommitAsync(
+                snapshot,
+                [Tables.Members.Unchanged(request.Node, snapshot)],
+                [Tables.FenceRequests.Put(request.Node, wish)],
+                IsForced(request), ct);
+            if (written is { } revision)
+            {
+                return await FencedAsync(request.Node, wish.Id, revision, ct);
+            }
+
+            snapshot = await tracker.WaitForAsync(snapshot.Revision + 1, ct);
+        }
+    }
+
+    private static void CheckCanFence(ClusterSnapshot snapshot, FenceRequest request)
+    {
+        // Nobody would act on it: a witness runs nothing, so nothing waits for its end.
+        if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
+        {
+            throw CallErrors.Precondition(
+                $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand");
+        }
+
+        if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
+        {
+            throw CallErrors.Precondition(
+                $"no FencingLevel is declared for {request.Node}: declare a FenceDevice and a FencingLevel for it, "
+                + $"or switch it off by hand and say: mkctl fence confirm {request.Node}");
+        }
+    }
+
+    /// <summary>A driver that asks to protect its data has no choice.</summary>
+    private static bool IsForced(FenceRequest request) => request.Force || request.UnlessStopped.Length > 0;
+
+    private async Task<FenceResponse> FencedAsync(string node, string requestId, long asked, CancellationToken ct)
+    {
+        var result = ResultIn(await tracker.WaitUntilAsync(now => ResultIn(now) is not null, ct))!;
+        return result.Proof is { } proof
+            ? new FenceResponse { Device = proof.Device, Duration = proof.Duration }
+            : throw CallErrors.Aborted($"{node} could not be verified off: {result.Reason}");
+
+        // The fence action may have begun before it was asked for, or for somebody else: the node is off all the same.
+        FenceResultRecord? ResultIn(ClusterSnapshot snapshot) =>
+            snapshot.FenceResults.GetValueOrDefault(node) is { } own && own.RequestId == requestId ? own
+            : snapshot.Members.GetValueOrDefault(node) is { State: MemberState.Offline, Proof: { } off }
+                && snapshot.Members.RevisionOf(node) > asked ? new FenceResultRecord { Proof = off }
+            : null;
+    }
+
+    public override async Task<ConfirmFencedResponse> ConfirmFenced(
+        ConfirmFencedRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        NodeOf(snapshot, request.Node);
+        if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard
+            || await inquiry.IsHeardElsewhereAsync(snapshot, request.Node, context.CancellationToken))
+        {
+            throw CallErrors.Precondition($"heartbeats of {request.Node} arrive: it is not off");
+        }
+
+        if (await kernel.InvokeAsync(() => TryContinueAloneAsync(request.Node)))
+        {
+            return new ConfirmFencedResponse();
+        }
+
+        var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
+        if (state is MemberState.Online or MemberState.Offline)
+        {
+            throw CallErrors.Precondition(
+                $"{request.Node} is {state.ToString().ToLowerInvariant()}: only a node that is lost can be confirmed off");
+        }
+
+        var now = time.GetUtcNow().ToTimestamp();
+        var record = new MemberRecord
+        {
+            State = MemberState.Offline,
+            Since = now,
+            Reason = "an operator confirmed that it is off",
+            Incarnation = snapshot.Members.GetValueOrDefault(request.Node)?.Incarnation ?? "",
+            Proof = new FenceProof { Time = now, ConfirmedByHand = true },
+        };
+        var unchanged = Tables.Members.Unchanged(request.Node, snapshot);
+        var written = await admission.CommitAsync(
+            snapshot, [unchanged],
+            [
+            Tables.Members.Put(request.Node, record),
+            Tables.FenceRequests.Delete(request.Node),
+            Tables.FenceResults.Delete(request.Node),
+            ], force: true, context.CancellationToken);
+        if (written is null)
+        {
+            throw CallErrors.Aborted(
+                $"{request.Node} has just changed: see 'mkctl status', then confirm again if it is still off");
+        }
+
+        events.Record(MembershipEvents.FencingConfirmed(request.Node, "an operator"));
+        await history.AddAsync(
+            new FencingRecord
+            {
+                Node = request.Node,
+                Reason = snapshot.Members.GetValueOrDefault(request.Node)?.Reason ?? "",
+                Leader = snapshot.Leader?.Node ?? "",
+                Began = now,
+                VerifiedOff = true,
+                ConfirmedByHand = true,
+            },
+            context.CancellationToken);
+        return new ConfirmFencedResponse();
+    }
+
+    /// <summary>One of two nodes has no quorum with which it could record a confirmation.</summary>
+    private async Task<bool> TryContinueAloneAsync(string node)
+    {
+        if (takeover?.CanContinueWithout(node) == true)
+        {
+            await takeover.RecoverAsync();
+            return true;
+        }
+        return takeover?.Waiting is ({ } other, { } reason) && other == node
+            ? throw CallErrors.Precondition(
+                $"{self.Node} may lack changes, as {reason}. To continue without them: mkctl recover --i-know-the-others-are-off")
+            : false;
+    }
+
+    public override Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context) =>
+        takeover is null
+            ? throw CallErrors.Precondition("the cluster's state is kept in an external etcd: recover that one")
+            : kernel.InvokeAsync(takeover.RecoverAsync);
+
+    public override Task<CleanupResponse> Cleanup(CleanupRequest request, ServerCallContext context) =>
+        resources.CleanupAsync(request);
+
+    public override async Task<RefreshResponse> Refresh(RefreshRequest request, ServerCallContext context)
+    {
+        var snapshot = tracker.Current;
+        if (request.Node.Length > 0)
+        {
+            NodeOf(snapshot, request.Node);
+        }
+
+        var resources = request.Resource.Length > 0 ? MembersOf(snapshot, request.Resource) : [""];
+        await admission.CommitAsync(
+            snapshot, [],
+            [.. Refreshes.Writes([.. resources.Select(resource => new ResourceOnNode(request.Node, resource))])],
+            force: true,
+            context.CancellationToken);
+        return new RefreshResponse();
+    }
+
+    public override async Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context)
+    {
+        var plan = plans.Read(request);
+        try
+        {
+            await DryRunAsync(tracker.Current, request, context.CancellationToken);
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
+        {
+            plan.Notices.Add(new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
+        }
+        return plan;
+    }
+
+    /// <summary>Requests have no dry run of their own: an earlier core would ignore the flag, and act.</summary>
+    private async Task DryRunAsync(ClusterSnapshot snapshot, GetPlanRequest request, CancellationToken ct)
+    {
+        if (request.CheckedRestart is { } restart)
+        {
+            await resources.AdmitAsync(snapshot, restart, ct);
+        }
+        else if (request.CheckedRemoval is { } removal)
+        {
+            await removals.AdmitAsync(snapshot, removal, ct);
+        }
+        else if (request.CheckedFence is { } fence)
+        {
+            CheckCanFence(snapshot, fence);
+            await admission.AdmitAsync(
+                snapshot, [Tables.FenceRequests.Put(fence.Node, new FenceRequestRecord())],
+                IsForced(fence), ct);
+        }
+        else if (request.LostNodes.Count == 0 && (request.Objects.Any(found => found.Node is not null)
+            || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0))
+        {
+            await admission.CheckAsync(snapshot, plans.Suppose(snapshot, request), force: false, ct);
+        }
+    }
+
+    /// <summary>Changes a node's declaration; what changed stands in the audit trail.</summary>
+    private async Task ChangeAsync(Object node, string detail, bool force, ServerCallContext context)
+    {
+        var audit = trail.Begin(context, node.Title(), detail);
+        await objects.ApplyAsync(new() { Objects = { node }, Force = force }, audit, context.CancellationToken);
+        AuditInterceptor.MarkWritten(context);
+    }
+}

@@ -1,0 +1,217 @@
+using Etcdserverpb;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Admitting;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Planning;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Operations;
+
+/// <summary>
+/// Records moves, restarts and cleanups for the cluster to carry out. What the planner would not grant is refused.
+/// </summary>
+internal sealed class ResourceRequests(
+    ClusterTracker tracker, StateWriter writer, PlanQuery plans, StatusBuilder status, EventRecorder events,
+    Admission admission, TimeProvider time)
+{
+    public async Task<MoveResponse> MoveAsync(MoveRequest request, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        var name = request.Resource;
+        var from = MoveSourceResolver.Of(snapshot, name);
+        if (request.Node.Length > 0)
+        {
+            RequestedNames.NodeOf(snapshot, request.Node);
+        }
+        else if (from.Length == 0)
+        {
+            throw CallErrors.Precondition($"{name} does not run: name the node that it is to run on");
+        }
+
+        var move = new MoveRecord { To = request.Node, From = from, Time = time.GetUtcNow().ToTimestamp() };
+        if (!request.Force && await OutlookAsync(
+            snapshot with { Moves = snapshot.Moves.SetItem(name, move) }) is { KnowsWhereToRun: true } outlook &&
+            outlook.AgainstMove(name) is { } obstacle)
+        {
+            throw CallErrors.Precondition(obstacle);
+        }
+
+        await WriteAllAsync(
+            await admission.AdmitAsync(snapshot, [Tables.Moves.Put(name, move)], request.Force, ct));
+        events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
+            request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
+        return new MoveResponse { Node = request.Node };
+    }
+
+    public async Task<RestartResponse> RestartAsync(RestartRequest request, CancellationToken ct)
+    {
+        if (request.Resources.Count == 0)
+        {
+            throw CallErrors.Invalid("resources: none: expected at least one");
+        }
+
+        // A node that lags would name copies that have ended, and nothing would be restarted.
+        var snapshot = await writer.ReadBarrierAsync(ct);
+        if (snapshot.Reports.GetValueOrDefault(snapshot.Leader?.Node ?? "") is { Restarts: false })
+        {
+            throw new RpcException(
+                new Status(StatusCode.Unimplemented, $"{snapshot.Leader!.Node} leads, and is of an earlier version"));
+        }
+
+        var written = await WriteAllAsync(await AdmitAsync(snapshot, request, ct));
+        foreach (var name in request.Resources.Distinct())
+        {
+            events.Record(
+                EventFactory.About("Resource", name, "RestartRequested", Severity.Info, $"{name} is to be restarted"));
+        }
+
+        return new RestartResponse { Revision = written.Revision };
+    }
+
+    /// <summary>Checks a restart, and returns its writes.</summary>
+    public async Task<List<RequestOp>> AdmitAsync(
+        ClusterSnapshot snapshot, RestartRequest request, CancellationToken ct)
+    {
+        var restarts = request.Resources.Distinct().ToDictionary(
+            name => Tables.RestartKey(name, snapshot.Revision), name => RestartOf(snapshot, name));
+        var outlook = await OutlookAsync(snapshot with { Restarts = snapshot.Restarts.SetItems(restarts) });
+        if (restarts.Values.SelectMany(restart => restart.Copies).Select(copy => AgainstRestart(outlook, copy))
+            .OfType<string>().FirstOrDefault() is { } obstacle)
+        {
+            throw CallErrors.Precondition(obstacle);
+        }
+
+        return await admission.AdmitAsync(
+            snapshot, [.. restarts.Select(one => Tables.Restarts.Put(one.Key, one.Value))], request.Force, ct);
+    }
+
+    public async Task<CleanupResponse> CleanupAsync(CleanupRequest request)
+    {
+        var snapshot = tracker.Current;
+        var members = request.OtherResources.Prepend(request.Resource)
+            .SelectMany(name => RequestedNames.MembersOf(snapshot, name)).ToHashSet();
+        if (request.Node.Length > 0)
+        {
+            RequestedNames.NodeOf(snapshot, request.Node);
+        }
+
+        var failed = snapshot.Resources.Where(pair => members.Contains(InstanceNames.ResourceOf(pair.Key.Resource)) &&
+            (request.Node.Length == 0 || pair.Key.Node == request.Node) && FailureCleaner.HasToForget(pair.Value))
+                .ToList();
+        var wish = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
+        var writes = failed.ConvertAll(one => Tables.Cleanups.Put(one.Key, wish));
+        await WriteAllAsync(await admission.AdmitAsync(snapshot, writes, force: true, CancellationToken.None));
+        return new CleanupResponse
+        {
+            Forgotten = (uint)failed.Sum(pair => pair.Value.Failures),
+            OthersIncluded = request.OtherResources.Count > 0,
+        };
+    }
+
+    /// <summary>Takes back what is pending for a resource, group or node.</summary>
+    public async Task<CancelResponse> CancelAsync(string name, bool isAdministrator, CancellationToken ct)
+    {
+        while (true)
+        {
+            var snapshot = await writer.ReadBarrierAsync(ct);
+            List<(string Kind, string What, RequestOp Deletion)> pending =
+            [
+                .. snapshot.Moves.Keys.Where(moved => moved == name)
+                    .Select(_ => ("Resource", "move", Tables.Moves.Delete(name))),
+                .. snapshot.Restarts.Where(restart => restart.Value.Resource == name)
+                    .Select(restart => ("Resource", "restart", Tables.Restarts.Delete(restart.Key))),
+            ];
+            var (removal, revision) = snapshot.Removals.GetValueOrDefault(name);
+            if (removal is not null)
+            {
+                pending.Add(("Node", "removal", Tables.Removals.Delete(name)));
+            }
+
+            var node = snapshot.Find(Object.SpecOneofCase.Node, name);
+            if (pending.Count == 0 && node is null)
+            {
+                RequestedNames.MembersOf(snapshot, name);
+            }
+
+            if (removal is not null && !isAdministrator)
+            {
+                throw CallErrors.Denied($"only an admin can cancel the removal of {name}");
+            }
+
+            if (removal is { Begun: true } && node?.Node.Id == removal.NodeId)
+            {
+                throw CallErrors.Precondition($"{name} is being taken out of the cluster at this moment");
+            }
+
+            if (await admission.CommitAsync(
+                snapshot, [Tables.Removals.AtRevision(name, revision)],
+                [.. pending.Select(one => one.Deletion)], force: true, ct) is not { } written)
+            {
+                continue;
+            }
+
+            await tracker.WaitForAsync(written, ct);
+            var response = new CancelResponse();
+            foreach (var (kind, what, _) in pending.DistinctBy(one => one.What))
+            {
+                response.Cancelled.Add($"the {what} of {name}");
+                events.Record(EventFactory.About(
+                    kind, name, "RequestCancelled", Severity.Info, $"the {what} of {name} is cancelled"));
+            }
+            return response;
+        }
+    }
+
+    private static string? AgainstRestart(Outlook outlook, RunningCopy copy)
+    {
+        var resource = InstanceNames.ResourceOf(copy.Instance);
+        var actions = outlook.ActionsOf(resource).Where(action => action.Resource == copy.Instance).ToList();
+        if (!actions.Exists(action => action.Operation == "stop" && action.Node == copy.Node))
+        {
+            return outlook.KnowsWhatRuns ? outlook.WhyStays(copy.Instance, copy.Node) : null;
+        }
+
+        return outlook.KnowsWhereToRun && !actions.Exists(action => action.Operation == "start")
+            ? $"after its stop {outlook.WhyIdle(resource)}"
+            : null;
+    }
+
+    private RestartRecord RestartOf(ClusterSnapshot snapshot, string name)
+    {
+        var members = RequestedNames.MembersOf(snapshot, name);
+        var restart = Restarts.Of(snapshot, name, members, time.GetUtcNow());
+        if (restart.Copies.Count == 0)
+        {
+            throw CallErrors.Precondition(
+                $"{name} does not run: 'mkctl enable {name}' starts what is disabled, 'mkctl cleanup {name}' what has failed");
+        }
+
+        return restart.Copies.FirstOrDefault(copy => !snapshot.IsManagedOn(copy.Instance, copy.Node)) is { } untouched
+            ? throw CallErrors.Precondition(
+                $"{untouched.Instance} is unmanaged or in maintenance on {untouched.Node}, so the cluster does not stop it")
+            : restart;
+    }
+
+    private async Task<Outlook> OutlookAsync(ClusterSnapshot supposed) =>
+        new(await status.BuildAsync(), plans.Read(supposed));
+
+    /// <summary>Writes in as many transactions as it takes, and to the end also when the caller is gone.</summary>
+    private async Task<ClusterSnapshot> WriteAllAsync(List<RequestOp> admitted)
+    {
+        foreach (var batch in admitted.Chunk(Transaction.BatchMax))
+        {
+            await writer.CommitAndWaitAsync(new Transaction(batch), CancellationToken.None);
+        }
+
+        return tracker.Current;
+    }
+}

@@ -1,0 +1,69 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Planning;
+
+/// <summary>Makes of an object in a request the one that is stored, for an apply and for its previews alike.</summary>
+internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
+{
+    public (Object Next, ApplyResult.Types.Change Change) Merge(ClusterSnapshot snapshot, Object wanted)
+    {
+        if (wanted.SpecCase == Object.SpecOneofCase.None)
+        {
+            throw new RpcException(new Status(
+                StatusCode.InvalidArgument, $"objects: '{wanted.Name()}' has no spec: expected one of {Kinds.Names}"));
+        }
+
+        var next = InstanceNameChanges.Keep(snapshot, wanted).Clone();
+        next.Metadata ??= new ObjectMeta();
+        var before = snapshot.Find(wanted.SpecCase, wanted.Name());
+        if (wanted.Metadata?.Revision is { } expected and > 0 && expected != (before?.Metadata.Revision ?? 0))
+        {
+            throw new RpcException(new Status(StatusCode.Aborted,
+                $"{wanted.Title()}: metadata.revision is {expected}, but it was changed at {before?.Metadata.Revision ?? 0}"));
+        }
+
+        if (next.Secret is { } secret)
+        {
+            vault.Seal(wanted.Name(), secret, before?.Secret);
+        }
+
+        if (next.Node is { Id: 0 } node && before is not null)
+        {
+            node.Id = before.Node.Id;
+        }
+
+        next.Metadata.Revision = 0;
+        if (before is null)
+        {
+            next.Metadata.Generation = 1;
+            next.Metadata.Created = time.GetUtcNow().ToTimestamp();
+            return (next, ApplyResult.Types.Change.Created);
+        }
+        if (next.Node is { } changed && changed.Id != before.Node.Id)
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument,
+                $"{wanted.Title()}: spec.id: '{changed.Id}': expected {before.Node.Id}, it cannot be changed"));
+        }
+
+        next.Metadata.Created = before.Metadata.Created;
+        next.Metadata.Generation = before.Metadata.Generation;
+        var same = before.Clone();
+        same.Metadata.Revision = 0;
+        if (same.SaysTheSameAs(next))
+        {
+            return (next, ApplyResult.Types.Change.Unchanged);
+        }
+
+        if (!same.Spec()!.SaysTheSameAs(next.Spec()!))
+        {
+            next.Metadata.Generation++;
+        }
+
+        return (next, ApplyResult.Types.Change.Configured);
+    }
+}

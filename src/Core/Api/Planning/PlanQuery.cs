@@ -1,0 +1,114 @@
+using Grpc.Core;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
+using Microkernel.Scheduling;
+using Microkernel.Scheduling.Messages;
+using Microkernel.Scheduling.Observation;
+using Microkernel.Scheduling.Plans;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Planning;
+
+/// <summary>Answers what the scheduler would do now, or after a hypothetical change.</summary>
+internal sealed class PlanQuery(
+    ClusterTracker tracker, IQuorum quorum, TransitionPublisher publisher, SecretVault vault, TimeProvider time)
+{
+    private volatile HeldUp? _heldUp;
+
+    /// <exception cref="RpcException">The request names what is not there, or objects that would not be
+    /// accepted.</exception>
+    public GetPlanResponse Read(GetPlanRequest request)
+    {
+        var snapshot = Suppose(tracker.Current, request);
+        var (input, plan) = PlanOf(snapshot, publisher.UnderWayKeys);
+        var response = PlanMessages.Of(plan);
+        if (request.Explain.Length > 0)
+        {
+            response.Explanations.Add(Explain(input, plan, snapshot, request.Explain));
+        }
+
+        return response;
+    }
+
+    /// <summary>The store as a request supposes it to be.</summary>
+    public ClusterSnapshot Suppose(ClusterSnapshot snapshot, GetPlanRequest request) =>
+        WhatIf.Apply(snapshot, request, new ObjectMerger(vault, time));
+
+    /// <summary>What would be done if the store were so.</summary>
+    public GetPlanResponse Read(ClusterSnapshot supposed) =>
+        PlanMessages.Of(PlanOf(supposed));
+
+    /// <summary>The same in the scheduler's terms.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: the planner fails.</exception>
+    public Plan PlanOf(ClusterSnapshot supposed) => PlanOf(supposed, publisher.UnderWayKeys).Plan;
+
+    /// <summary>The same; null where the planner fails.</summary>
+    public Plan? TryPlan(ClusterSnapshot supposed)
+    {
+        try
+        {
+            return PlanOf(supposed);
+        }
+        catch (RpcException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Why resources are held up, by name: as this node has planned, or would, where another one leads.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> ReadHeldUp()
+    {
+        if (quorum.IsLeader)
+        {
+            return publisher.HeldUpResources;
+        }
+
+        var snapshot = tracker.Current;
+        var now = time.GetUtcNow();
+        var basis = (snapshot.ContentRevision, quorum.HasQuorum);
+        if (_heldUp is not { } last || last.Basis != basis || now < last.From || now >= last.Until)
+        {
+            var plan = TryPlan(snapshot);
+            last = new HeldUp(
+                basis, now, plan?.RecheckAt, plan is null ? BlockedResources.None : BlockedResources.By(plan));
+            _heldUp = last;
+        }
+
+        return last.Reasons;
+    }
+
+    private (SchedulerInput Input, Plan Plan) PlanOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay)
+    {
+        try
+        {
+            var input = new SchedulerInputs().Build(snapshot, quorum.HasQuorum, underWay, time.GetUtcNow());
+            input = input with { Holds = publisher.Holds };
+            return (input, Scheduler.Plan(input));
+        }
+        catch (Exception e)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition, $"the cluster cannot plan with this configuration: {e.Message}", e));
+        }
+    }
+
+    /// <summary>Of a group each member is explained, of a clone each instance.</summary>
+    private static IEnumerable<PlacementExplanation> Explain(
+        SchedulerInput input, Plan plan, ClusterSnapshot snapshot, string name)
+    {
+        IEnumerable<string> resources =
+            snapshot.Find(Microkernel.V1.Object.SpecOneofCase.Group, name) is { } group ? group.Group.Members : [name];
+        var instances = resources.SelectMany(resource => plan.Placements.Select(placement => placement.Resource)
+            .Where(each => each == resource || each.StartsWith(resource + ":", StringComparison.Ordinal))).ToList();
+        return instances.Count > 0
+            ? [.. instances.Select(each => PlanMessages.Of(Scheduler.Explain(input, each)))]
+            : throw new RpcException(new Status(StatusCode.NotFound, $"there is no resource or group {name}"));
+    }
+
+    private sealed record HeldUp(
+        (long Revision, bool Quorate) Basis, DateTimeOffset From, DateTimeOffset? Until,
+        IReadOnlyDictionary<string, string> Reasons);
+}

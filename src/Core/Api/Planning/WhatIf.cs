@@ -1,0 +1,83 @@
+using Grpc.Core;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Validation;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Api.Planning;
+
+/// <summary>Applies the hypothetical changes of a what-if query to the cluster's state. Pure.</summary>
+internal static class WhatIf
+{
+    /// <exception cref="RpcException">A name is not known, or the objects would not be accepted.</exception>
+    public static ClusterSnapshot Apply(ClusterSnapshot snapshot, GetPlanRequest request, ObjectMerger merger)
+    {
+        var objects = snapshot.Objects;
+        var members = snapshot.Members;
+        var moves = snapshot.Moves;
+        foreach (var declared in request.Objects)
+        {
+            // A preview overwrites nothing, so it does not matter who has changed the object since it was read.
+            var wanted = declared.Clone();
+            wanted.Metadata?.Revision = 0;
+            var next = merger.Merge(snapshot, wanted).Next;
+            objects = objects.SetItem(ObjectCodec.Key(next), next);
+        }
+
+        foreach (var name in request.StandbyNodes.Concat(request.ActiveNodes))
+        {
+            var node = NodeOf(snapshot, name).Clone();
+            node.Node.Standby = request.StandbyNodes.Contains(name);
+            objects = objects.SetItem(ObjectCodec.Key(node), node);
+        }
+        var deleted = request.Deleted.Select(reference => Deleted(snapshot, reference)).ToList();
+        objects = objects.RemoveRange(deleted.Select(ObjectCodec.Key));
+        if (request.Objects.Count > 0 &&
+            ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. objects.Values], [], snapshot.Agents)
+                is [{ } problem, ..])
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, problem.ToString()));
+        }
+
+        foreach (var name in request.LostNodes)
+        {
+            NodeOf(snapshot, name);
+            var member = members.GetValueOrDefault(name)?.Clone() ?? new MemberRecord();
+            member.State = MemberState.Unclean;
+            member.Reason = $"node {name} is supposed to be lost";
+            members = members.SetItem(name, member);
+        }
+        foreach (var move in request.Moves)
+        {
+            if (move.Node.Length > 0)
+            {
+                NodeOf(snapshot, move.Node);
+            }
+
+            moves = moves.SetItem(
+                move.Resource,
+                new MoveRecord { To = move.Node, From = MoveSourceResolver.Of(snapshot, move.Resource) });
+        }
+        return snapshot with
+        {
+            Objects = objects,
+            Deletions = deleted.Count > 0 && Deletions.RecordOf(snapshot, deleted) is { } deletion
+                ? snapshot.Deletions.SetItem(Tables.DeletionKey(snapshot.Revision), deletion)
+                : snapshot.Deletions,
+            Members = members,
+            Moves = moves,
+        };
+    }
+
+    private static Object Deleted(ClusterSnapshot snapshot, ObjectReference reference) =>
+        (Kinds.TryGet(reference.Kind, out var kind) ? snapshot.Find(kind.Case, reference.Name) : null)
+            ?? throw new RpcException(
+                new Status(StatusCode.NotFound, $"{reference.Kind} '{reference.Name}' is not declared"));
+
+    private static Object NodeOf(ClusterSnapshot snapshot, string name) =>
+        snapshot.Find(Object.SpecOneofCase.Node, name)
+            ?? throw new RpcException(new Status(StatusCode.NotFound, $"there is no node {name}"));
+}
