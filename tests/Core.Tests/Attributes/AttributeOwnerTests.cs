@@ -16,7 +16,7 @@ public sealed class AttributeOwnerTests
         await using var bench = await DriverBench.StartAsync();
         await bench.AddAsync("i0");
 
-        Assert.Null(AttributeOwner.Of(ClusterSnapshot.Empty, Uplinks, toldBy: null, bench.Host));
+        Assert.Null(AttributeOwner.Of(ClusterSnapshot.Empty, Uplinks, reportedBy: null, bench.Host));
     }
 
     [Fact]
@@ -25,8 +25,8 @@ public sealed class AttributeOwnerTests
         await using var bench = await DriverBench.StartAsync();
         await bench.AddAsync("i0");
 
-        Assert.Equal("world", AttributeOwner.Of(Told("world"), Uplinks, toldBy: null, bench.Host));
-        Assert.Equal("world", AttributeOwner.Of(ClusterSnapshot.Empty, Uplinks, toldBy: "world", bench.Host));
+        Assert.Equal("world", AttributeOwner.Of(Told("world"), Uplinks, reportedBy: null, bench.Host));
+        Assert.Equal("world", AttributeOwner.Of(ClusterSnapshot.Empty, Uplinks, reportedBy: "world", bench.Host));
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public sealed class AttributeOwnerTests
         await using var bench = await DriverBench.StartAsync();
         await bench.AddAsync("i0");
 
-        Assert.Null(AttributeOwner.Of(Told("bonding"), Uplinks, toldBy: null, bench.Host));
+        Assert.Null(AttributeOwner.Of(Told("bonding"), Uplinks, reportedBy: null, bench.Host));
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class AttributeOwnerTests
         var snapshot = ClusterSnapshot.Empty.Declare(
             "data", found => found.Resource = new ResourceSpec { Agent = WorldAgent.FullName });
 
-        Assert.Equal("world", AttributeOwner.Of(snapshot, Promotion, toldBy: "thief", bench.Host));
+        Assert.Equal("world", AttributeOwner.Of(snapshot, Promotion, reportedBy: "thief", bench.Host));
     }
 
     private static ClusterSnapshot Told(string driver)

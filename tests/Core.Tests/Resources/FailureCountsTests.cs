@@ -1,3 +1,4 @@
+using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Resources;
@@ -51,7 +52,7 @@ public sealed class FailureCountsTests
         var back = ResourceOutcome.Inherited(Fail(null, Order.Stop), Rebooted, isDeclared: true)!;
 
         Assert.NotNull(back.FencedForStop);
-        Assert.Null(ResourceOutcome.Forgiven(back).FencedForStop);
+        Assert.Null(ResourceOutcome.WithFailuresCleared(back).FencedForStop);
     }
 
     [Fact]
@@ -64,8 +65,8 @@ public sealed class FailureCountsTests
             started, Definition, new ExecuteResponse { Outcome = Outcome.Failed, Reason = "patched" },
             unmanaged).Record;
         Assert.Equal(
-            (RecordedState.Failed, 0u, "patched", true),
-            (unwell.State, unwell.Failures, unwell.UnmanagedFinding, MonitorOutcome.IsWatched(unwell)));
+            (RecordedState.Failed, 0u, "patched"), (unwell.State, unwell.Failures, unwell.UnmanagedFinding));
+        Assert.NotEmpty(MonitorPolicy.DueFor(Snapshots.Online("a").Resources("db"), "db", unwell));
 
         var well = MonitorOutcome.Apply(
             unwell, Definition, new ExecuteResponse { Outcome = Outcome.Ok }, unmanaged).Record;

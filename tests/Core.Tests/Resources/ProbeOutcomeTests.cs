@@ -82,7 +82,7 @@ public class ProbeOutcomeTests
         var stopped = Apply(failed, Order.Stop, new ExecuteResponse { Outcome = Outcome.Ok });
         Assert.Equal("no mysqld", ResourceOutcome.WhyUnfit(stopped));
 
-        var forgiven = ResourceOutcome.Forgiven(stopped);
+        var forgiven = ResourceOutcome.WithFailuresCleared(stopped);
         Assert.Equal((RecordedState.Unspecified, null, 0u), (forgiven.State, forgiven.LastFailure, forgiven.Failures));
     }
 

@@ -98,7 +98,7 @@ public class ResourceOutcomeTests
     public void MigrateFrom_Succeeded_RunsAsIfStartedHere()
     {
         var expected = ResourceOutcome.Begin(
-            null, new() { Order = Order.Expect, Peer = "a" }, Promotable, TimeSpan.FromMinutes(1));
+            new(), new() { Order = Order.Expect, Peer = "a" }, Promotable, TimeSpan.FromMinutes(1));
         Assert.Equal("a", expected.ExpectedFrom);
 
         var came = Apply(expected, Order.MigrateFrom, Outcome.Ok);
@@ -168,11 +168,11 @@ public class ResourceOutcomeTests
     public void Cleanup_WhereAGuestDoesNotRun_LooksAnewAtWhatItNeeds()
     {
         var record = new ResourceRecord { State = RecordedState.Stopped };
-        Assert.False(FailureCleaner.HasToForget(record));
+        Assert.False(ResourceOutcome.NeedsCleanup(record));
 
         record.Utilization["memory"] = 4096;
 
-        Assert.True(FailureCleaner.HasToForget(record));
+        Assert.True(ResourceOutcome.NeedsCleanup(record));
     }
 
     private static ResourceRecord Started(bool promoted = false) =>

@@ -13,9 +13,9 @@ public class GrantRenewerTests
     {
         await using var state = await TestState.StartAsync();
         await state.SetMemberAsync(MemberState.Online);
-        using var grants = Keeper(state);
+        var grants = Keeper(state);
 
-        await grants.StartAsync(TestContext.Current.CancellationToken);
+        state.Run(grants);
 
         await Eventually.TrueAsync(() => grants.SinceGrant is not null, "a grant");
         Assert.True(grants.MayStart);
@@ -29,11 +29,9 @@ public class GrantRenewerTests
     {
         await using var state = await TestState.StartAsync();
         await state.SetMemberAsync(member, incarnation);
-        using var grants = Keeper(state);
+        var grants = Keeper(state);
 
-        await grants.StartAsync(TestContext.Current.CancellationToken);
-        // Its second round comes after the first was refused.
-        await grants.StopAsync(TestContext.Current.CancellationToken);
+        await grants.ReconcileAsync(state.Tracker.Current, TestContext.Current.CancellationToken);
 
         Assert.Null(grants.SinceGrant);
         Assert.False(grants.MayStart);

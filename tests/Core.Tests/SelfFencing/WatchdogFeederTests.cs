@@ -28,7 +28,7 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Arm_BeforeTheFirstGrant_Waits()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
 
         await feeder.StartAsync(Cancel);
@@ -36,7 +36,7 @@ public sealed class WatchdogFeederTests : IDisposable
         Assert.Equal(0, _device.Fed);
 
         await state.SetMemberAsync(MemberState.Online);
-        await grants.StartAsync(Cancel);
+        await grants.ReconcileAsync(state.Tracker.Current, Cancel);
         await Eventually.TrueAsync(() => feeder.Report is not null && _device.Fed > 1, "an armed and fed watchdog");
         Assert.Equal("Software Watchdog", feeder.Report!.Identity);
     }
@@ -45,12 +45,12 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Feed_GrantIsOverWhileSomethingRuns_EndsWithTheReasonOnDisk()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
-        state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started });
+        await RunGuestAsync(state);
 
-        Assert.Contains("may still run vm1", await ReasonAfterGrantsEndAsync(grants), StringComparison.Ordinal);
+        Assert.Contains("may still run vm1", await ReasonAfterGrantsEndAsync(), StringComparison.Ordinal);
         var fed = _device.Fed;
         await feeder.StopAsync(Cancel);
         Assert.Equal(fed, _device.Fed);
@@ -60,11 +60,10 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Feed_GrantIsOverAndAllIsStopped_GoesOn()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
 
-        await grants.StopAsync(Cancel);
         _time.Skip(GrantRenewer.Lifetime * 2);
 
         var fed = _device.Fed;
@@ -76,7 +75,7 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Feed_QuorumIsLostAndThePolicyIsToFence_EndsThoughAllIsStopped()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
         var cluster = new V1.Object
@@ -88,7 +87,7 @@ public sealed class WatchdogFeederTests : IDisposable
 
         _quorum.HasQuorum = false;
         Assert.Contains(
-            "the policy without a quorum is to fence", await ReasonAfterGrantsEndAsync(grants),
+            "the policy without a quorum is to fence", await ReasonAfterGrantsEndAsync(),
             StringComparison.Ordinal);
     }
 
@@ -96,13 +95,13 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Feed_OneOfTwoHasNeitherGrantNorLease_EndsThoughAllIsStopped()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
 
         _lease.Standing = TwoNodeState.NeedsLease;
 
-        Assert.Contains("nor the arbiter's lease", await ReasonAfterGrantsEndAsync(grants), StringComparison.Ordinal);
+        Assert.Contains("nor the arbiter's lease", await ReasonAfterGrantsEndAsync(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -111,13 +110,12 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Feed_OneOfTwoWhoseWatchdogNobodyCountsOnGetsNoGrant_GoesOn(bool hasQuorum)
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
-        state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started });
+        await RunGuestAsync(state);
         (_lease.Standing, _quorum.HasQuorum) = (TwoNodeState.Unarbitrated, hasQuorum);
 
-        await grants.StopAsync(Cancel);
         _time.Skip(GrantRenewer.Lifetime * 2);
 
         var fed = _device.Fed;
@@ -129,7 +127,7 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Stop_WithoutQuorumWhenAllIsStopped_DisarmsIt()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
         await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
@@ -143,14 +141,14 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Stop_WhenTheStoreNoLongerNamesTheWatchdog_DisarmsIt()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         feeder.Changed += () => _ = state.PutAsync(
             StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
         await StartArmedAsync(state, grants, feeder);
         await Eventually.TrueAsync(
             () => state.Tracker.Current.Reports.GetValueOrDefault("a")?.Watchdog is not null, "the report");
-        state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started });
+        await RunGuestAsync(state);
 
         await feeder.StopAsync(Cancel);
 
@@ -162,10 +160,10 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Stop_WhileTheClusterStillCountsOnIt_LeavesItArmed()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
-        state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started });
+        await RunGuestAsync(state);
         // Nobody takes the report back, as without quorum.
         await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
 
@@ -180,11 +178,11 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Stop_RacesWithTheLeader_DisarmsOnlyIfTheGrantWasNotRevoked(MemberState member, bool disarms)
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await DeclareLevelAsync(state);
         await StartArmedAsync(state, grants, feeder);
-        state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started });
+        await RunGuestAsync(state);
         await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
 
         var stopping = feeder.StoppingAsync(Cancel);
@@ -200,12 +198,11 @@ public sealed class WatchdogFeederTests : IDisposable
     public async Task Arm_AfterTheGrantHasExpired_DoesNotOpenTheDevice()
     {
         await using var state = await TestState.StartAsync();
-        using var grants = Grants(state);
+        var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await state.SetMemberAsync(MemberState.Online);
-        await grants.StartAsync(Cancel);
+        await grants.ReconcileAsync(state.Tracker.Current, Cancel);
         await Eventually.TrueAsync(() => grants.SinceGrant is not null, "a grant");
-        await grants.StopAsync(Cancel);
         _time.Skip(GrantRenewer.Lifetime);
 
         feeder.Reconcile();
@@ -243,19 +240,21 @@ public sealed class WatchdogFeederTests : IDisposable
     private async Task StartArmedAsync(TestState state, GrantRenewer grants, WatchdogFeeder feeder)
     {
         await state.SetMemberAsync(MemberState.Online);
-        await grants.StartAsync(Cancel);
+        await grants.ReconcileAsync(state.Tracker.Current, Cancel);
         await feeder.StartAsync(Cancel);
         await Eventually.TrueAsync(() => feeder.Report is not null && _device.Fed > 0, "an armed watchdog");
     }
 
     /// <summary>Lets the last grant run out; returns why the node is to be reset, as the disk has it.</summary>
-    private async Task<string> ReasonAfterGrantsEndAsync(GrantRenewer grants)
+    private async Task<string> ReasonAfterGrantsEndAsync()
     {
-        await grants.StopAsync(Cancel);
         _time.Skip(GrantRenewer.Lifetime);
         await Eventually.TrueAsync(() => new FileInfo(_note) is { Exists: true, Length: > 0 }, "the reason on disk");
         return await File.ReadAllTextAsync(_note, Cancel);
     }
+
+    private static Task RunGuestAsync(TestState state) =>
+        state.Context.InvokeAsync(() => state.Local.Set("vm1", new ResourceRecord { State = RecordedState.Started }));
 
     private GrantRenewer Grants(TestState state) => new(
         state.Options, state.Tracker, state.Writer, state.Self, _time, NullLogger<GrantRenewer>.Instance);

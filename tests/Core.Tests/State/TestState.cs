@@ -39,8 +39,8 @@ internal sealed class TestState : IAsyncDisposable
         _history = new HistoryRecorder(_drivers, Self, new HistoryMetrics(), TimeProvider.System, Context);
         Events = new EventRecorder(
             Writer, _history, Self, Context, TimeProvider.System, NullLogger<EventRecorder>.Instance);
-        Local = new LocalResources(
-            Tracker, Writer, Self, TimeProvider.System, NullLogger<LocalResources>.Instance);
+        Local = new LocalResources(Tracker, Writer, Self);
+        Run(Local);
     }
 
     public InternalErrors Errors { get; } = new(TimeProvider.System, NullLogger<InternalErrors>.Instance);
@@ -69,12 +69,7 @@ internal sealed class TestState : IAsyncDisposable
         WatchdogTimeout = TimeSpan.FromMilliseconds(50),
     };
 
-    public static async Task<TestState> StartAsync()
-    {
-        var state = new TestState();
-        await state.Local.StartAsync(TestContext.Current.CancellationToken);
-        return state;
-    }
+    public static Task<TestState> StartAsync() => Task.FromResult(new TestState());
 
     public DriverRegistry DriversIn(IDriverSockets sockets, ulong epoch = 1) => new(
         sockets, new CoreHandshake("c", "n1", epoch, "0.0.0", ""), Context, Errors, Random.Shared, TimeProvider.System,
@@ -104,10 +99,8 @@ internal sealed class TestState : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Local.StopAsync(CancellationToken.None);
         await Context.InvokeAsync(_stopping.Cancel);
         await Task.WhenAll(_controllers);
-        Local.Dispose();
         _stopping.Dispose();
     }
 }

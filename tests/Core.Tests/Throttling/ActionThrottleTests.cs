@@ -1,4 +1,6 @@
+using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Throttling;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Microkernel.Core.Tests.Throttling;
 
@@ -8,14 +10,15 @@ public sealed class ActionThrottleTests
     private readonly ActionThrottle _throttle;
     private int _limit = 2;
 
-    public ActionThrottleTests() => _throttle = new ActionThrottle(() => _limit, _time);
+    public ActionThrottleTests() => _throttle = new ActionThrottle(
+        () => _limit, _time, new KernelContext(new Inline(), new(_time, NullLogger<InternalErrors>.Instance), _time));
 
     [Fact]
     public async Task Enter_MoreThanTheLimit_WaitsUntilOneHasEnded()
     {
-        var first = await EnterAsync(ActionUrgency.Look);
-        await EnterAsync(ActionUrgency.Look);
-        var third = EnterAsync(ActionUrgency.Look);
+        var first = await EnterAsync(ActionUrgency.Probe);
+        await EnterAsync(ActionUrgency.Probe);
+        var third = EnterAsync(ActionUrgency.Probe);
 
         Assert.False(third.IsCompleted);
         Assert.Equal((2, 1), (_throttle.Running, _throttle.Waiting));
@@ -30,7 +33,7 @@ public sealed class ActionThrottleTests
     {
         await EnterAsync(ActionUrgency.Soon);
         await EnterAsync(ActionUrgency.Soon);
-        var look = EnterAsync(ActionUrgency.Look);
+        var look = EnterAsync(ActionUrgency.Probe);
 
         await EnterAsync(ActionUrgency.AtOnce);
 
@@ -51,9 +54,9 @@ public sealed class ActionThrottleTests
     [Fact]
     public async Task Enter_Start_OvertakesLooks()
     {
-        var running = await EnterAsync(ActionUrgency.Look);
-        await EnterAsync(ActionUrgency.Look);
-        var look = EnterAsync(ActionUrgency.Look);
+        var running = await EnterAsync(ActionUrgency.Probe);
+        await EnterAsync(ActionUrgency.Probe);
+        var look = EnterAsync(ActionUrgency.Probe);
         var start = EnterAsync(ActionUrgency.Soon);
 
         running.Dispose();
@@ -65,9 +68,9 @@ public sealed class ActionThrottleTests
     [Fact]
     public async Task Enter_LookThatHasWaitedLong_ComesBeforeANewStart()
     {
-        var running = await EnterAsync(ActionUrgency.Look);
+        var running = await EnterAsync(ActionUrgency.Probe);
         _limit = 1;
-        var look = EnterAsync(ActionUrgency.Look);
+        var look = EnterAsync(ActionUrgency.Probe);
         _time.Advance(TimeSpan.FromSeconds(11));
         var start = EnterAsync(ActionUrgency.Soon);
 
@@ -116,11 +119,11 @@ public sealed class ActionThrottleTests
     [Fact]
     public async Task Enter_NoLongerWanted_LeavesTheQueue()
     {
-        var running = await EnterAsync(ActionUrgency.Look);
-        await EnterAsync(ActionUrgency.Look);
+        var running = await EnterAsync(ActionUrgency.Probe);
+        await EnterAsync(ActionUrgency.Probe);
         using var unwanted = new CancellationTokenSource();
-        var cancelled = _throttle.EnterAsync(ActionUrgency.Look, unwanted.Token);
-        var next = EnterAsync(ActionUrgency.Look);
+        var cancelled = _throttle.EnterAsync(ActionUrgency.Probe, unwanted.Token);
+        var next = EnterAsync(ActionUrgency.Probe);
 
         await unwanted.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
@@ -132,4 +135,9 @@ public sealed class ActionThrottleTests
 
     private Task<IDisposable> EnterAsync(ActionUrgency urgency) =>
         _throttle.EnterAsync(urgency, TestContext.Current.CancellationToken);
+
+    private sealed class Inline : SynchronizationContext
+    {
+        public override void Post(SendOrPostCallback d, object? state) => d(state);
+    }
 }

@@ -47,7 +47,7 @@ internal sealed class DrillDriverChecks(
             return new CheckAgentResponse { Missing = $"no driver on {self.Node} runs {agent}" };
         }
 
-        using var turn = await throttle.EnterAsync(ActionUrgency.Look, ct);
+        using var turn = await throttle.EnterAsync(ActionUrgency.Probe, ct);
         try
         {
             var answer = await kernel.OffloadAsync(

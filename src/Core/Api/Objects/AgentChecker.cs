@@ -182,7 +182,7 @@ internal sealed class AgentChecker(
     public async Task<ValidateResponse> ValidateAsync(
         DriverConnection driver, Object resource, ClusterSnapshot snapshot, bool runAgent, CancellationToken ct)
     {
-        if (runAgent && await kernel.InvokeAsync(() => files.PutForLookAsync(snapshot.FilesOf(resource.Name()), ct))
+        if (runAgent && await kernel.InvokeAsync(() => files.PutForProbeAsync(snapshot.FilesOf(resource.Name()), ct))
             is { } error)
         {
             return new ValidateResponse { Problems = { new ParameterProblem { Message = error } } };

@@ -116,7 +116,6 @@ internal static class CoreHost
         CoreServices.Add(builder.Services, options, NodeIdentityFactory.Create(options), security.Tls, time);
 
         await using var app = builder.Build();
-        CoreServices.Listen(app.Services);
         Map(app, options);
         store.Map(app);
         await app.StartAsync(ct);

@@ -91,11 +91,11 @@ internal static class CoreServices
         services.AddSingleton<PlanQuery>().AddSingleton<StoreHistory>();
         services.AddSingleton<Planner>(Scheduling.Scheduler.Plan).AddScoped<LeaderPlanner>();
         services.AddSingleton<Admission>().AddSingleton<NodeSurvey>();
-        services.AddSingleton(provider => GateOf(provider.GetRequiredService<ClusterTracker>(), time));
+        services.AddSingleton(provider => ThrottleOf(provider, time));
         services.AddSingleton<AgentCaller>();
         services.AddSingleton<ResourceAgentMetadata>();
         services.AddSingleton<DriverGracePeriod>().AddSingleton<UnansweredActionPolicy>();
-        services.AddSingleton<ResourceLocks>().AddSingleton<ResourceRunner>().AddSingleton<MonitorRunner>();
+        services.AddSingleton<ResourceRunner>();
         services.AddSingleton<AgentCommandRunner>();
         services.AddSingleton<LocalNode>();
         services.AddSingleton<HostClaims>().AddSingleton<ClaimRestorer>().AddSingleton<HiddenCopies>();
@@ -123,8 +123,8 @@ internal static class CoreServices
         AddHistory(services);
         services.AddController<EventRecorder>();
         services.AddLeaderController<TableTrimmer>();
-        AddHosted<LocalResources>(services);
-        AddHosted<AttributeWriter>(services);
+        services.AddController<LocalResources>();
+        services.AddController<AttributeWriter>();
         services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, "self-fencing"), time));
         services.AddSingleton<Func<IWatchdogDevice>>(() => LinuxWatchdog.Open(
             options.Watchdog, options.WatchdogTimeout));
@@ -134,14 +134,11 @@ internal static class CoreServices
         services.AddController<LeaveRequests>();
         services.AddController<LeadershipTransferGuard>();
         services.AddLeaderController<LeaderHousekeeping>();
-        AddHosted<GrantRenewer>(services);
+        services.AddController<GrantRenewer>();
         AddArbitration(services);
         AddReportSources(services);
-        AddHosted<RecurringMonitors>(services);
-        services.AddSingleton<AsyncMonitorTrigger>();
-        AddHosted<FailureCleaner>(services);
-        services.AddSingleton<ReprobeOnDriverStart>();
-        AddHosted<FileReconciler>(services);
+        services.AddController<ResourceWorkers>();
+        services.AddController<FileReconciler>();
         services.AddController<QuorumGuard>();
         services.AddController<StorageFencedGuard>();
         services.AddLeaderController<FenceDeviceMonitor>();
@@ -156,13 +153,6 @@ internal static class CoreServices
     /// <summary>Registers what only the embedded store needs.</summary>
     public static void AddRaft(IServiceCollection services) => services.AddSingleton<IQuorum, RaftQuorum>()
         .AddSingleton<ArbitratedTakeover>().AddController<TwoNodeTakeover>().AddController<VoterReconciler>();
-
-    /// <summary>Makes what has no loop of its own, and only listens to others.</summary>
-    public static void Listen(IServiceProvider services)
-    {
-        services.GetRequiredService<AsyncMonitorTrigger>().Listen();
-        services.GetRequiredService<ReprobeOnDriverStart>().Listen();
-    }
 
     private static void AddArbitration(IServiceCollection services)
     {
@@ -184,13 +174,14 @@ internal static class CoreServices
         services.AddAlias<IHistory, HistoryRecorder>();
     }
 
-    private static ActionThrottle GateOf(ClusterTracker tracker, TimeProvider time)
+    private static ActionThrottle ThrottleOf(IServiceProvider services, TimeProvider time)
     {
+        var tracker = services.GetRequiredService<ClusterTracker>();
         var pressure = new HostPressure(time);
         return new ActionThrottle(
             () => ActionBudget.Of(
                 Environment.ProcessorCount, pressure.Processors, tracker.Current.Cluster.NodeActionLimit),
-            time);
+            time, services.GetRequiredService<KernelContext>());
     }
 
     private static void AddDriverCare(IServiceCollection services, CoreOptions options)

@@ -19,8 +19,9 @@ internal sealed class AttributeDampening
     /// <summary>The values that count now, by node.</summary>
     public Dictionary<string, Dictionary<string, string>> Settle(ClusterSnapshot snapshot, TimeSpan uptime)
     {
-        var told = NodeAttributes.Reported(snapshot);
-        var all = told.SelectMany(node => node.Select(attribute => (Node: node.Key, attribute.Name, attribute.Record)))
+        var reported = NodeAttributes.Reported(snapshot);
+        var all = reported
+            .SelectMany(node => node.Select(attribute => (Node: node.Key, attribute.Name, attribute.Record)))
             .ToLookup(attribute => attribute.Name);
         var counted = new Dictionary<string, Dictionary<string, string>>();
         foreach (var attribute in all)
@@ -52,7 +53,8 @@ internal sealed class AttributeDampening
         }
         if (!_held.TryGetValue(name, out var held))
         {
-            _held[name] = held = (uptime + dampening, before);
+            held = (uptime + dampening, before);
+            _held[name] = held;
         }
 
         if (uptime < held.Until)

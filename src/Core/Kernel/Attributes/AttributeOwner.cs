@@ -10,9 +10,9 @@ internal static class AttributeOwner
     /// <summary>The driver that alone may change an attribute; null when any may.</summary>
     /// <param name="snapshot">What is declared and known.</param>
     /// <param name="at">The attribute.</param>
-    /// <param name="toldBy">Who told a value that the store does not have yet.</param>
+    /// <param name="reportedBy">Who reported a value that the store does not have yet.</param>
     /// <param name="drivers">Those of this node.</param>
-    public static string? Of(ClusterSnapshot snapshot, AttributeOfNode at, string? toldBy, DriverRegistry drivers)
+    public static string? Of(ClusterSnapshot snapshot, AttributeOfNode at, string? reportedBy, DriverRegistry drivers)
     {
         // How good it is to promote a resource, and how far it is with something, is for its own agent to say.
         if (NodeAttributes.ResourceOf(at.Name) is { } resource &&
@@ -21,7 +21,7 @@ internal static class AttributeOwner
             return drivers.ActiveFor(declared.Resource.Agent)?.Name;
         }
 
-        var driver = toldBy ?? snapshot.Attributes.GetValueOrDefault(at)?.Driver;
+        var driver = reportedBy ?? snapshot.Attributes.GetValueOrDefault(at)?.Driver;
         // What a driver left behind that is no longer here belongs to nobody.
         return driver is { Length: > 0 } && drivers.Active(driver) is not null ? driver : null;
     }

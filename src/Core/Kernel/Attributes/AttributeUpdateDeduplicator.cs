@@ -14,7 +14,7 @@ internal sealed class AttributeUpdateDeduplicator
     private readonly Dictionary<string, ulong> _streamed = [];
     private Dictionary<string, ulong> _stored = [];
 
-    /// <summary>What the streams of all drivers told so far: the number of each one's last change.</summary>
+    /// <summary>What the streams of all drivers reported so far: the number of each one's last change.</summary>
     public Dictionary<string, ulong> Streamed => new(_streamed);
 
     /// <summary>Takes a change in; false when it, or a later one of the attribute, was taken in before.</summary>
@@ -34,7 +34,7 @@ internal sealed class AttributeUpdateDeduplicator
         return true;
     }
 
-    /// <summary>A stream, which leaves nothing out, has told all changes up to this one.</summary>
+    /// <summary>A stream, which leaves nothing out, has reported all changes up to this one.</summary>
     public void StreamedTo(string driver, ulong number) =>
         _streamed[driver] = Math.Max(number, _streamed.GetValueOrDefault(driver));
 

@@ -1,8 +1,8 @@
 using Etcdserverpb;
-using Google.Protobuf.Collections;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -13,176 +13,106 @@ namespace Microkernel.Kernel.Attributes;
 /// Writes the node attributes that this node's drivers report to the store: those that come with an operation's result
 /// before the leader learns of that result, the others as soon as the store accepts them.
 /// </summary>
-internal sealed partial class AttributeWriter : RetryingService
+internal sealed partial class AttributeWriter(
+    DriverRegistry drivers, ClusterTracker tracker, StateWriter writer, NodeIdentity self,
+    ILogger<AttributeWriter> logger) : Controller
 {
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
-
-    private readonly DriverRegistry _drivers;
-    private readonly ClusterTracker _tracker;
-    private readonly StateWriter _writer;
-    private readonly NodeIdentity _self;
-    private readonly TimeProvider _time;
-    private readonly ILogger<AttributeWriter> _logger;
-    private readonly Lock _lock = new();
-    private readonly Dictionary<AttributeOfNode, ToldAttribute> _told = [];
+    private readonly Dictionary<AttributeOfNode, Update> _unwritten = [];
     private readonly AttributeUpdateDeduplicator _changes = new();
-    private readonly FifoLock _flush = new();
-    private readonly Signal _signal = new();
+    private readonly FifoLock _writing = new();
 
-    public AttributeWriter(
-        DriverRegistry drivers, ClusterTracker tracker, StateWriter writer, NodeIdentity self, TimeProvider time,
-        ILogger<AttributeWriter> logger)
-        : base(time, RetryInterval)
+    /// <summary>The number of a driver's last change that the store has with all before it; 0 if unknown.</summary>
+    public ulong StoredOf(string driver) => _changes.StoredOf(driver);
+
+    /// <summary>Takes a driver's changes of the attributes that it may set.</summary>
+    public void Take(string driver, IEnumerable<AttributeChange> changes)
     {
-        (_drivers, _tracker, _writer, _self, _time, _logger) = (drivers, tracker, writer, self, time, logger);
-        drivers.StateReceived += (driver, message) => TakeStreamed(driver.Name, ChangesIn(message));
-    }
-
-    /// <summary>
-    /// Number of the last change that a driver told and that the store has, with all before it; 0 when nothing is
-    /// known.
-    /// </summary>
-    public ulong StoredOf(string driver)
-    {
-        lock (_lock)
+        var snapshot = tracker.Current;
+        foreach (var change in changes)
         {
-            return _changes.StoredOf(driver);
-        }
-    }
-
-    /// <summary>
-    /// Takes in what a driver told, as far as it is its own to tell; <see cref="FlushAsync"/> makes it known.
-    /// </summary>
-    public void Take(string driver, IReadOnlyCollection<AttributeChange> changes)
-    {
-        if (changes.Count == 0)
-        {
-            return;
-        }
-
-        lock (_lock)
-        {
-            foreach (var change in changes)
+            foreach (var at in NodeAttributes.SetBy(snapshot, change, self.Node)
+                .Where(at => _changes.IsNew(driver, at, change.Number)))
             {
-                foreach (var at in NodeAttributes.SetBy(_tracker.Current, change, _self.Node))
+                var owner = AttributeOwner.Of(snapshot, at, _unwritten.GetValueOrDefault(at)?.Driver, drivers);
+                if (owner is null || owner == driver)
                 {
-                    if (!_changes.IsNew(driver, at, change.Number))
-                    {
-                        continue;
-                    }
-
-                    if (AttributeOwner.Of(
-                        _tracker.Current, at, _told.GetValueOrDefault(at)?.Driver, _drivers) is { } owner &&
-                        owner != driver)
-                    {
-                        LogNotItsOwn(_logger, driver, at.Name, at.Node, owner);
-                    }
-                    else
-                    {
-                        _told[at] = new ToldAttribute(driver, change);
-                    }
+                    _unwritten[at] = new Update(driver, change);
+                }
+                else
+                {
+                    LogNotItsOwn(logger, driver, at.Name, at.Node, owner);
                 }
             }
+
+            Wake();
         }
-        _signal.Set();
     }
 
-    /// <summary>Writes what was told and is not in the store.</summary>
+    /// <summary>Writes what was reported and is not in the store.</summary>
     /// <exception cref="RpcException">The store does not take it now; it will be tried again.</exception>
     public async Task FlushAsync(CancellationToken ct)
     {
-        await _flush.WaitAsync(ct);
-        try
+        using var turn = await _writing.EnterAsync(ct);
+        var updates = _unwritten.ToList();
+        var streamed = _changes.Streamed;
+        var writes = updates.Select(pair => WriteOf(tracker.Current, pair.Key, pair.Value)).OfType<RequestOp>()
+            .ToList();
+        if (writes.Count > 0)
         {
-            KeyValuePair<AttributeOfNode, ToldAttribute>[] told;
-            Dictionary<string, ulong> streamed;
-            lock (_lock)
-            {
-                (told, streamed) = ([.. _told], _changes.Streamed);
-            }
-
-            var snapshot = _tracker.Current;
-            var changes = told.Select(pair => ChangeOf(snapshot, pair.Key, pair.Value)).OfType<RequestOp>().ToList();
-            // Seen here before the next comparison, or that would be with what was before.
-            if (changes.Count > 0 && await _writer.TryAsync([], changes, ct) is { } revision)
-            {
-                await _tracker.WaitForAsync(revision, ct);
-            }
-
-            lock (_lock)
-            {
-                foreach (var (at, change) in told)
-                {
-                    if (_told.GetValueOrDefault(at) == change)
-                    {
-                        _told.Remove(at);
-                    }
-                }
-
-                _changes.StoredTo(streamed);
-            }
+            // The next flush compares with the snapshot, so that has to show these writes.
+            await writer.CommitAndWaitAsync(new Transaction().Add(writes), ct);
         }
-        finally
+
+        foreach (var written in updates.Where(pair => _unwritten[pair.Key] == pair.Value))
         {
-            _flush.Release();
+            _unwritten.Remove(written.Key);
         }
+
+        _changes.StoredTo(streamed);
     }
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    public override void Watch(Triggers on) => drivers.StateReceived += OnStateReceived;
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        await _signal.WaitAsync(Timeout.InfiniteTimeSpan, _time, ct);
         await FlushAsync(ct);
+        return null;
     }
 
-    protected override void Report(Exception failure)
+    /// <summary>What a restarted driver leaves out of its snapshot is not gone: only an empty value deletes.</summary>
+    private void OnStateReceived(DriverConnection driver, WatchStateResponse message)
     {
-        LogUnwritten(_logger, _told.Count, failure.Message);
-        _signal.Set();
-    }
-
-    private void TakeStreamed(string driver, RepeatedField<AttributeChange> changes)
-    {
-        if (changes.Count == 0)
+        var changes = message.Attribute is { } one ? [one] : message.Snapshot?.Attributes;
+        if (changes is { Count: > 0 })
         {
-            return;
+            Take(driver.Name, changes);
+            _changes.StreamedTo(driver.Name, changes.Max(change => change.Number));
         }
-
-        Take(driver, changes);
-        lock (_lock)
-        {
-            _changes.StreamedTo(driver, changes.Max(change => change.Number));
-        }
-
-        _signal.Set();
     }
 
-    private static RepeatedField<AttributeChange> ChangesIn(WatchStateResponse message) => message.EventCase switch
+    private RequestOp? WriteOf(ClusterSnapshot snapshot, AttributeOfNode at, Update update)
     {
-        WatchStateResponse.EventOneofCase.Attribute => [message.Attribute],
-        // What a driver that started again does not tell is not gone: only an empty value deletes.
-        WatchStateResponse.EventOneofCase.Snapshot => message.Snapshot.Attributes,
-        _ => [],
-    };
-
-    private RequestOp? ChangeOf(ClusterSnapshot snapshot, AttributeOfNode at, ToldAttribute told)
-    {
-        var change = told.Change;
         var known = snapshot.Attributes.GetValueOrDefault(at);
-        if (change.Value.Length == 0)
+        if (update.Change.Value.Length == 0)
         {
-            return known is null ? null : StateWriter.Delete(StateKeys.Attribute(at.Node, at.Name));
+            return known is null ? null : Tables.Attributes.Delete(at);
         }
 
         var record = new AttributeRecord
         {
-            Value = change.Value,
-            Dampening = change.Dampening,
-            Lasting = change.Lasting,
-            Driver = told.Driver,
-            BootId = at.Node == _self.Node ? _self.BootId : snapshot.Reports.GetValueOrDefault(at.Node)?.BootId ?? "",
+            Value = update.Change.Value,
+            Dampening = update.Change.Dampening,
+            Lasting = update.Change.Lasting,
+            Driver = update.Driver,
+            BootId = at.Node == self.Node ? self.BootId : snapshot.Reports.GetValueOrDefault(at.Node)?.BootId ?? "",
         };
-        return record.Equals(known) ? null : StateWriter.Put(StateKeys.Attribute(at.Node, at.Name), record);
+        return record.Equals(known) ? null : Tables.Attributes.Put(at, record);
     }
 
-    private sealed record ToldAttribute(string Driver, AttributeChange Change);
+    [LoggerMessage(1331, LogLevel.Warning,
+        "Driver {Driver} may not set the attribute {Name} of {Node}: it belongs to driver {Owner}",
+        EventName = "AttributeNotItsOwn")]
+    private static partial void LogNotItsOwn(ILogger logger, string driver, string name, string node, string owner);
+
+    private sealed record Update(string Driver, AttributeChange Change);
 }

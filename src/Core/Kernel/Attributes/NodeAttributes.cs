@@ -20,12 +20,12 @@ internal static class NodeAttributes
     private const string NeedsPrefix = "needs:";
     private const string ClusterPrefix = "cluster:";
 
-    /// <summary>Attributes that drivers told and that still mean something, by node.</summary>
+    /// <summary>Attributes that drivers reported and that still mean something, by node.</summary>
     public static ILookup<string, (string Name, AttributeRecord Record)> Reported(ClusterSnapshot snapshot) =>
         snapshot.Attributes.Where(pair => IsCurrent(snapshot, pair.Key.Node, pair.Value))
             .ToLookup(pair => pair.Key.Node, pair => (pair.Key.Name, pair.Value));
 
-    /// <summary>Whether an attribute was told of the node as it runs now, or lasts.</summary>
+    /// <summary>Whether an attribute was reported of the node as it runs now, or lasts.</summary>
     public static bool IsCurrent(ClusterSnapshot snapshot, string node, AttributeRecord record) =>
         record.Lasting
             ? snapshot.Find(Object.SpecOneofCase.Node, node) is not null
@@ -49,13 +49,13 @@ internal static class NodeAttributes
 
     /// <summary>All attributes of a node.</summary>
     public static Dictionary<string, string> Of(ClusterSnapshot snapshot, Object node) =>
-        Merge(node, Reported(snapshot)[node.Name()].Select(told => (told.Name, told.Record.Value)));
+        Merge(node, Reported(snapshot)[node.Name()].Select(reported => (reported.Name, reported.Record.Value)));
 
-    /// <summary>What was declared of a node and what was told of it.</summary>
-    public static Dictionary<string, string> Merge(Object node, IEnumerable<(string Name, string Value)> told)
+    /// <summary>What was declared of a node and what was reported of it.</summary>
+    public static Dictionary<string, string> Merge(Object node, IEnumerable<(string Name, string Value)> reported)
     {
         var all = node.Node.Attributes.ToDictionary(StringComparer.Ordinal);
-        foreach (var (name, value) in told)
+        foreach (var (name, value) in reported)
         {
             all[name] = value;
         }
@@ -79,13 +79,13 @@ internal static class NodeAttributes
     }
 
     /// <summary>
-    /// How good it would be to promote a resource on a node, as its agent told; null when it did not.
+    /// How good it would be to promote a resource on a node, as its agent reported; null when it did not.
     /// </summary>
     public static int? PromotionScoreAt(ClusterSnapshot snapshot, ResourceOnNode at) =>
         ReportedOf(snapshot, at, PromotionPrefix) is { } value ? Number(value) : null;
 
     /// <summary>
-    /// What a resource is busy with on a node beside its work, as its agent told; null when with nothing.
+    /// What a resource is busy with on a node beside its work, as its agent reported; null when with nothing.
     /// </summary>
     public static InstanceProgress? ProgressAt(ClusterSnapshot snapshot, ResourceOnNode at)
     {
@@ -123,7 +123,7 @@ internal static class NodeAttributes
         };
     }
 
-    /// <summary>How good it would be to promote a resource on a node; null when nothing was told.</summary>
+    /// <summary>How good it would be to promote a resource on a node; null when nothing was reported.</summary>
     public static int? PromotionScoreOf(IReadOnlyDictionary<string, string> attributes, string resource) =>
         attributes.Count > 0 && attributes.TryGetValue(PromotionPrefix + resource, out var value)
             ? Number(value)
@@ -141,10 +141,10 @@ internal static class NodeAttributes
     /// <summary>What only one node may have and several do: what it is, its value, and the nodes.</summary>
     public static IEnumerable<(string Name, string Value, IReadOnlyList<string> Nodes)> Shared(
         ClusterSnapshot snapshot) =>
-        from told in snapshot.Attributes
-        where told.Key.Name.StartsWith(UniquePrefix, StringComparison.Ordinal)
-            && IsCurrent(snapshot, told.Key.Node, told.Value)
-        group told.Key.Node by (Name: told.Key.Name[UniquePrefix.Length..], told.Value.Value) into same
+        from reported in snapshot.Attributes
+        where reported.Key.Name.StartsWith(UniquePrefix, StringComparison.Ordinal)
+            && IsCurrent(snapshot, reported.Key.Node, reported.Value)
+        group reported.Key.Node by (Name: reported.Key.Name[UniquePrefix.Length..], reported.Value.Value) into same
         where same.Count() > 1
         orderby same.Key
         select (same.Key.Name, same.Key.Value, (IReadOnlyList<string>)[.. same.Order(StringComparer.Ordinal)]);
@@ -167,9 +167,9 @@ internal static class NodeAttributes
 
     private static string? ReportedOf(ClusterSnapshot snapshot, ResourceOnNode at, string prefix) =>
         snapshot.Attributes.GetValueOrDefault(
-            new AttributeOfNode(at.Node, prefix + snapshot.Renamed.InstanceNameOf(at.Resource))) is { } told &&
-        IsCurrent(snapshot, at.Node, told)
-            ? told.Value
+            new AttributeOfNode(at.Node, prefix + snapshot.Renamed.InstanceNameOf(at.Resource))) is { } reported &&
+        IsCurrent(snapshot, at.Node, reported)
+            ? reported.Value
             : null;
 
     private static int? Number(string value) => Scores.TryParse(value, out var number) ? number : null;

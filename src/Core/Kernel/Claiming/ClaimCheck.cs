@@ -26,8 +26,8 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     /// <summary>What must still be as in the snapshot when the beginning is recorded.</summary>
     public IEnumerable<Compare> Conditions =>
     [
-        StateWriter.NotAfter(StateKeys.ObjectsGuard, snapshot.Revision),
-        StateWriter.NotAfter(StateKeys.Member(node), snapshot.Revision),
+        Tables.ObjectsGuard.NotAfter(snapshot.Revision),
+        Tables.Members.NotAfter(node, snapshot.Revision),
         .. (Limit is null ? Nodes.Intersect([Own.ExpectedFrom]) : Nodes).Select(Unchanged),
     ];
 
@@ -165,11 +165,11 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     }
 
     private Compare Unchanged(string other) => action.Order == Order.Promote && action.Resource != _resource
-        ? StateWriter.NoneAfter(KeyOf(other, _resource) + ":", snapshot.Revision)
-        : StateWriter.NotAfter(KeyOf(other, action.Resource), snapshot.Revision);
+        ? StoreOperations.NoneAfter(KeyOf(other, _resource) + ":", snapshot.Revision)
+        : StoreOperations.NotAfter(KeyOf(other, action.Resource), snapshot.Revision);
 
     private string KeyOf(string other, string instance) =>
-        StateKeys.Resource(other, snapshot.Renamed.InstanceNameOf(instance));
+        Tables.Resources.KeyOf(new(other, snapshot.Renamed.InstanceNameOf(instance)));
 
     private ResourceRecord RecordOf(ResourceOnNode at) => snapshot.Resources.GetValueOrDefault(at) ?? new();
 

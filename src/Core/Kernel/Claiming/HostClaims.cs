@@ -1,9 +1,9 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Google.Protobuf.Collections;
 using Grpc.Core;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.Security.Sealing;
 using Microkernel.V1;
@@ -15,11 +15,12 @@ namespace Microkernel.Kernel.Claiming;
 /// keeps no earlier value of a Secret, and loses the claims themselves when a backup is restored (ADR 0044).
 /// </summary>
 internal sealed partial class HostClaims(
-    IClaimFolder folder, SecretVault vault, DataKeyRing keys, NodeIdentity self, ILogger<HostClaims> logger)
+    IClaimFolder folder, SecretVault vault, DataKeyRing keys, NodeIdentity self, KernelContext context,
+    ILogger<HostClaims> logger)
 {
     private const string Purpose = "host claim";
 
-    private readonly ConcurrentDictionary<string, Entry> _entries = Load(folder, keys, self, logger);
+    private readonly Dictionary<string, Entry> _entries = Load(folder, keys, self, logger);
 
     /// <summary>The records by instance name, as they were when the claims were made.</summary>
     public Dictionary<string, ResourceRecord> Records =>
@@ -42,25 +43,28 @@ internal sealed partial class HostClaims(
             .ToDictionary(pair => references[pair.Key], pair => pair.Value);
     }
 
+    /// <summary>Whether the data key was rotated since an instance's secret values were encrypted.</summary>
+    public bool HasOldKey(string instance) => _entries.TryGetValue(instance, out var entry)
+        && !entry.Claim.SealedSecrets.IsEmpty && DataKeyRing.KeyOf(entry.Claim.SealedSecrets.Span) != keys.NewestId;
+
     /// <summary>Follows a record. It writes only when the claim, its definition or the data key has changed.</summary>
-    public void Save(ClusterSnapshot snapshot, string instance, ResourceRecord record)
+    public async Task SaveAsync(ClusterSnapshot snapshot, string instance, ResourceRecord record)
     {
         var known = _entries.GetValueOrDefault(instance);
         if (record.Agent.Length == 0)
         {
-            if (_entries.TryRemove(instance, out _))
-            {
-                Write(instance, null);
-            }
+            _entries.Remove(instance);
         }
         else if (known is null || !Claims.IsSameDefinition(known.Claim.Record, record))
         {
             _entries[instance] = Capture(snapshot, instance, record, known);
-            Write(instance, _entries[instance]);
         }
-        else if (DataKeyRing.KeyOf(known.Claim.SealedSecrets.Span) is { } key && key != keys.NewestId)
+
+        var entry = _entries.GetValueOrDefault(instance);
+        if (!ReferenceEquals(entry, known) || HasOldKey(instance))
         {
-            Write(instance, known);
+            var sealedSecrets = await context.OffloadAsync(() => Write(instance, entry));
+            entry?.Claim.SealedSecrets = sealedSecrets;
         }
     }
 
@@ -100,28 +104,29 @@ internal sealed partial class HostClaims(
         }
     }
 
-    private void Write(string instance, Entry? entry)
+    private ByteString Write(string instance, Entry? entry)
     {
-        if (entry is { Secrets.Values.Count: > 0 } && keys.CanSeal)
-        {
-            entry.Claim.SealedSecrets = ByteString.CopyFrom(keys.Seal(entry.Secrets.ToByteArray(), Purpose));
-        }
-
+        var secrets = entry is { Secrets.Values.Count: > 0 } && keys.CanSeal
+            ? ByteString.CopyFrom(keys.Seal(entry.Secrets.ToByteArray(), Purpose))
+            : ByteString.Empty;
         try
         {
-            folder.Write(instance, entry?.Claim.ToByteArray());
+            var claim = entry is null ? null : new HostClaim(entry.Claim) { SealedSecrets = secrets };
+            folder.Write(instance, claim?.ToByteArray());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             // The store has the claim, so a full file system does not prevent a failover.
             LogNotKept(logger, instance, e.Message);
         }
+
+        return secrets;
     }
 
-    private static ConcurrentDictionary<string, Entry> Load(
+    private static Dictionary<string, Entry> Load(
         IClaimFolder folder, DataKeyRing keys, NodeIdentity self, ILogger logger)
     {
-        var entries = new ConcurrentDictionary<string, Entry>();
+        var entries = new Dictionary<string, Entry>();
         foreach (var (instance, content) in folder.ReadAll())
         {
             try

@@ -13,7 +13,7 @@ namespace Microkernel.Kernel.Fencing;
 /// them, and storage fencing does not take away its addresses.
 /// </summary>
 internal sealed partial class StorageFencedGuard(
-    LocalResources local, ResourceRunner runner, NodeIdentity self, EventRecorder events,
+    LocalResources local, ResourceWorkers workers, NodeIdentity self, EventRecorder events,
     ILogger<StorageFencedGuard> logger) : Controller
 {
     private bool _isReported;
@@ -49,7 +49,7 @@ internal sealed partial class StorageFencedGuard(
 
             try
             {
-                await runner.ExecuteOwnAsync(
+                await workers.ExecuteOwnAsync(
                     new() { Resource = resource, Order = Order.Stop, Reason = "this node was cut from its storage" });
             }
             catch (RpcException e)

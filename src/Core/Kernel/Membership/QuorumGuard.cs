@@ -14,7 +14,7 @@ namespace Microkernel.Kernel.Membership;
 /// alone, as no other node answers.
 /// </summary>
 internal sealed partial class QuorumGuard(
-    IQuorum quorum, ILeaseHolder lease, PendingLeave pendingLeave, LocalResources local, ResourceRunner runner,
+    IQuorum quorum, ILeaseHolder lease, PendingLeave pendingLeave, LocalResources local, ResourceWorkers workers,
     NodeIdentity self, EventRecorder events, TimeProvider time, ILogger<QuorumGuard> logger) : Controller
 {
     /// <summary>Time without quorum is measured by reading the clock at least this often.</summary>
@@ -71,7 +71,7 @@ internal sealed partial class QuorumGuard(
         {
             try
             {
-                await runner.ExecuteOwnAsync(request);
+                await workers.ExecuteOwnAsync(request);
             }
             catch (RpcException e)
             {

@@ -26,14 +26,18 @@ internal sealed record ActionContext(string BootId, DateTimeOffset Now)
 
     /// <summary>The context of a call that began at one state of the store and ended at another.</summary>
     public static ActionContext Of(
-        ClusterSnapshot began, ClusterSnapshot ended, string resource, NodeIdentity self, TimeProvider time) =>
-        new(self.BootId, time.GetUtcNow())
+        ClusterSnapshot began, ClusterSnapshot ended, string instance, NodeIdentity self, TimeProvider time)
+    {
+        var resource = ended.Renamed.NameOf(instance);
+        return new(self.BootId, time.GetUtcNow())
         {
             Uptime = time.Uptime(),
             Leaves = ended.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true },
-            IsManaged = began.IsManagedOn(resource, self.Node) && ended.IsManagedOn(resource, self.Node),
+            IsManaged = began.IsManagedOn(began.Renamed.NameOf(instance), self.Node)
+                && ended.IsManagedOn(resource, self.Node),
             IsInMaintenance = began.IsInMaintenance(self.Node) || ended.IsInMaintenance(self.Node)
                 || (ended.DeclarationOf(resource) is { } declared && ended.IsInMaintenance(declared)),
             Revision = began.Revision,
         };
+    }
 }

@@ -40,7 +40,8 @@ internal sealed class AgentCaller(
                 request, deadline: time.DeadlineAfter(wait + call.Timeout.ToTimeSpan() + AnswerMargin),
                 cancellationToken: ct);
             outcome = response.Outcome.ToString();
-            (response.Reason, response.Output) = (Told(response.Reason), Told(response.Output));
+            response.Reason = Printable(response.Reason);
+            response.Output = Printable(response.Output);
             attributes.Take(driver.Name, response.Attributes);
             recorder.Ended(definition, call, response);
             return response;
@@ -61,7 +62,7 @@ internal sealed class AgentCaller(
     /// <summary>
     /// What a driver says goes into logs and the store: printable, and no longer than the protocol has it.
     /// </summary>
-    private static string Told(string text)
+    private static string Printable(string text)
     {
         var printable = PrintableText.Of(text);
         return printable.Length <= OutputTail.TextBytesMax ? printable : printable[..OutputTail.TextBytesMax] + "...";
@@ -71,7 +72,7 @@ internal sealed class AgentCaller(
     {
         ResourceAction.Start or ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload =>
             ActionUrgency.Soon,
-        ResourceAction.Monitor => MonitorCalls.IntervalOf(call) is null ? ActionUrgency.Look : ActionUrgency.Recurring,
+        ResourceAction.Monitor => MonitorCalls.IntervalOf(call) is null ? ActionUrgency.Probe : ActionUrgency.Recurring,
         _ => ActionUrgency.AtOnce,
     };
 

@@ -11,13 +11,13 @@ namespace Microkernel.Kernel.Resources;
 internal static class AgentClusterView
 {
     /// <summary>
-    /// Facts of each node, as an operation on a resource sees them. Attributes of all nodes are told to clones alone:
+    /// Facts of each node, as an operation on a resource sees them. Attributes of all nodes go to clones alone:
     /// there are many, and others only ask for those of the nodes that the operation is about.
     /// </summary>
     public static IEnumerable<NodeFacts> Of(
         ClusterSnapshot snapshot, ResourceDefinition definition, string self, string peer)
     {
-        var told = NodeAttributes.Reported(snapshot);
+        var reported = NodeAttributes.Reported(snapshot);
         foreach (var node in snapshot.OfKind(Object.SpecOneofCase.Node))
         {
             var name = node.Name();
@@ -33,7 +33,7 @@ internal static class AgentClusterView
             if (definition.Cloned is not null || name == self || name == peer)
             {
                 foreach (var (attribute, value) in NodeAttributes.Merge(
-                    node, told[name].Select(one => (one.Name, one.Record.Value))))
+                    node, reported[name].Select(one => (one.Name, one.Record.Value))))
                 {
                     facts.Attributes[attribute] = value;
                 }

@@ -10,7 +10,7 @@ namespace Microkernel.Kernel.Resources;
 /// Passes an operator's command for one resource on this node to its agent, under the resource's lock.
 /// </summary>
 internal sealed class AgentCommandRunner(
-    ClusterTracker tracker, LocalResources local, ResourceRunner runner, NodeIdentity self)
+    ClusterTracker tracker, LocalResources local, ResourceWorkers workers, NodeIdentity self)
 {
     /// <summary>Has the agent do it, and waits for its end.</summary>
     /// <exception cref="RpcException">Nothing was done; the table of the method says which code means what.</exception>
@@ -45,7 +45,7 @@ internal sealed class AgentCommandRunner(
             Notification = { request.Arguments },
         };
         action.Notification["command"] = request.Command;
-        var result = await runner.ExecuteOwnAsync(action);
+        var result = await workers.ExecuteOwnAsync(action);
         return new InstructResourceResponse
         {
             Succeeded = result.Succeeded,

@@ -14,11 +14,6 @@ namespace Microkernel.Kernel.Resources;
 internal static class Deletions
 {
     /// <summary>
-    /// Deletions that are forgotten in one transaction; an external etcd takes few operations in one.
-    /// </summary>
-    private const int BatchMax = 32;
-
-    /// <summary>
     /// What has to be kept of deleted objects; null when nothing that may be active needs any of them.
     /// </summary>
     /// <param name="before">The store with the objects still in it.</param>
@@ -48,7 +43,7 @@ internal static class Deletions
     /// </summary>
     public static IReadOnlyList<RequestOp> Forget(ClusterSnapshot snapshot) =>
         !snapshot.Deletions.IsEmpty && Finished(snapshot) is { Count: > 0 } finished
-            ? [.. finished.Select(StateWriter.Delete), .. Refreshes.Writes([.. Namesakes(snapshot, finished)])]
+            ? [.. finished.Select(Tables.Deletions.Delete), .. Refreshes.Writes([.. Namesakes(snapshot, finished)])]
             : [];
 
     private static List<string> Finished(ClusterSnapshot snapshot)
@@ -56,7 +51,7 @@ internal static class Deletions
         var (active, secrets) = InUse(snapshot);
         var counts = snapshot.Deleted.ToHashSet(ReferenceEqualityComparer.Instance);
         return [.. snapshot.Deletions.Where(deletion => !deletion.Value.Objects.Any(IsNeeded))
-            .Select(deletion => deletion.Key).Take(BatchMax)];
+            .Select(deletion => deletion.Key).Take(Transaction.BatchMax)];
 
         bool IsNeeded(Object deleted) => counts.Contains(deleted) &&
             (deleted.Resource is not null
@@ -100,7 +95,9 @@ internal static class Deletions
     private static Object Disabled(ClusterSnapshot before, Object resource)
     {
         var spec = resource.Resource.Clone();
-        (spec.TargetRole, spec.Maintenance, spec.Clone_) = (TargetRole.Stopped, false, before.CloneOf(resource.Name()));
+        spec.TargetRole = TargetRole.Stopped;
+        spec.Maintenance = false;
+        spec.Clone_ = before.CloneOf(resource.Name());
         spec.ClearManaged();
         return new Object
         {

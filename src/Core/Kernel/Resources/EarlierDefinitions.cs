@@ -17,9 +17,8 @@ internal static class EarlierDefinitions
         where pair.Value.Agent.Length > 0 && Refreshes.IsDue(after, pair.Key, pair.Value)
             && Claims.IsHeld(after, pair.Key)
             && Claims.FingerprintOf(pair.Value) != after.FingerprintOf(after.DeclarationOf(pair.Key.Resource)!)
-        select StateWriter.Put(
-            $"{StateKeys.EarlierDefinitions}{after.Renamed.InstanceNameOf(pair.Key.Resource)}/{pair.Key.Node}",
-            pair.Value);
+        select Tables.EarlierDefinitions.Put(
+            $"{after.Renamed.InstanceNameOf(pair.Key.Resource)}/{pair.Key.Node}", pair.Value);
 
     /// <summary>The records with whose definitions an instance is probed.</summary>
     public static IEnumerable<ResourceRecord> Of(ClusterSnapshot snapshot, string instance) =>
@@ -32,7 +31,7 @@ internal static class EarlierDefinitions
         let instance = InstanceOf(snapshot, key)
         where snapshot.DeclarationOf(instance) is null
             || !snapshot.Members.Keys.Any(node => Claims.IsUnknown(snapshot, new ResourceOnNode(node, instance)))
-        select StateWriter.Delete(StateKeys.EarlierDefinitions + key);
+        select Tables.EarlierDefinitions.Delete(key);
 
     private static string InstanceOf(ClusterSnapshot snapshot, string key) =>
         snapshot.Renamed.NameOf(key.Split('/')[0]);

@@ -15,12 +15,12 @@ internal static class EarlierFiles
         from file in before.OfKind(Object.SpecOneofCase.File)
         let next = after.Find(Object.SpecOneofCase.File, file.Name())
         where !file.File.Equals(next?.File) && (next is not null || InUse(before).Contains(Fingerprints.OfFile(file)))
-        select StateWriter.Put(StateKeys.EarlierFiles + Fingerprints.OfFile(file), file.File);
+        select Tables.EarlierFiles.Put(Fingerprints.OfFile(file), file.File);
 
     /// <summary>Writes that forget those that no record names.</summary>
     public static IEnumerable<RequestOp> Forget(ClusterSnapshot snapshot) => snapshot.EarlierFiles.IsEmpty ? []
         : snapshot.EarlierFiles.Keys.Except(InUse(snapshot))
-            .Select(digest => StateWriter.Delete(StateKeys.EarlierFiles + digest));
+            .Select(digest => Tables.EarlierFiles.Delete(digest));
 
     private static IEnumerable<string> InUse(ClusterSnapshot snapshot) =>
         snapshot.Resources.Notable.Select(pair => pair.Value).Concat(snapshot.EarlierDefinitions.Values)

@@ -11,6 +11,9 @@ namespace Microkernel.Kernel.Resources;
 /// </summary>
 internal static class FailureCounts
 {
+    private static readonly Dictionary<string, V1.Operation> Operations =
+        System.Enum.GetValues<V1.Operation>().ToDictionary(ResourceOutcome.Name);
+
     /// <summary>Age at which the failures of a resource no longer count; null: never.</summary>
     public static TimeSpan? TimeoutOf(ClusterSnapshot snapshot, string resource) =>
         snapshot.DeclarationOf(resource)?.Resource.EffectiveFailureTimeout();
@@ -22,6 +25,10 @@ internal static class FailureCounts
     /// <summary>Whether a failed stop took the node down, and that has not expired.</summary>
     public static bool HasCostItsNode(ResourceRecord record, TimeSpan? timeout, DateTimeOffset now) =>
         record.FencedForStop is { } time && !(now - time.ToDateTimeOffset() >= timeout);
+
+    /// <summary>The operation that failed last; unspecified for a probe, a reload, or none.</summary>
+    public static V1.Operation LastOperation(ResourceRecord record) =>
+        Operations.GetValueOrDefault(record.LastFailure?.Operation ?? "");
 
     /// <summary>Describes how an operation failed.</summary>
     public static OperationFailure Describe(string operation, ExecuteResponse response, ActionContext context) => new()
@@ -41,7 +48,8 @@ internal static class FailureCounts
     {
         if (record.LastFailure is { } last && TimeBetween(last, failure) >= timeout)
         {
-            (record.Failures, record.LastFailure) = (0, null);
+            record.Failures = 0;
+            record.LastFailure = null;
         }
 
         failure.Repeats = record.LastFailure?.Operation == failure.Operation ? RepeatsOf(record) + 1 : 1;
@@ -54,8 +62,12 @@ internal static class FailureCounts
         record.LastFailure is { Repeats: > 0 } last ? last.Repeats : record.Failures;
 
     /// <summary>Forgets all that failed.</summary>
-    public static void Clear(ResourceRecord record) =>
-        (record.Failures, record.LastFailure, record.FencedForStop) = (0, null, null);
+    public static void Clear(ResourceRecord record)
+    {
+        record.Failures = 0;
+        record.LastFailure = null;
+        record.FencedForStop = null;
+    }
 
     /// <summary>Forgets the failures of an earlier boot, but not that a stop took the node down.</summary>
     public static void EndWithBoot(ResourceRecord record, string bootId)
@@ -70,7 +82,8 @@ internal static class FailureCounts
             record.FencedForStop = last.Time;
         }
 
-        (record.Failures, record.LastFailure) = (0, null);
+        record.Failures = 0;
+        record.LastFailure = null;
     }
 
     private static TimeSpan TimeBetween(OperationFailure last, OperationFailure next) =>

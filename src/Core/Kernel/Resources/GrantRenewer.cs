@@ -1,5 +1,7 @@
+using System.Runtime.CompilerServices;
 using Grpc.Core;
 using Microkernel.Kernel.Configuration;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
@@ -11,7 +13,7 @@ namespace Microkernel.Kernel.Resources;
 /// </summary>
 internal sealed partial class GrantRenewer(
     CoreOptions options, ClusterTracker tracker, StateWriter writer, NodeIdentity self, TimeProvider time,
-    ILogger<GrantRenewer> logger) : BackgroundService
+    ILogger<GrantRenewer> logger) : Controller
 {
     /// <summary>How long a grant lasts, from when it was asked for.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(10);
@@ -21,23 +23,15 @@ internal sealed partial class GrantRenewer(
 
     private static readonly TimeSpan Interval = Lifetime / 5;
 
-    private readonly Lock _lock = new();
-    private long? _granted;
+    /// <summary>When the last grant was requested. It is boxed, as the watchdog's thread reads it.</summary>
+    private StrongBox<long>? _granted;
+    private ulong _sequence;
 
     /// <summary>Whether this node has a watchdog, and so needs grants at all.</summary>
     public bool IsNeeded => options.Watchdog.Length > 0;
 
     /// <summary>Time since the last grant was asked for that was given; null when none ever was.</summary>
-    public TimeSpan? SinceGrant
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _granted is { } at ? time.GetElapsedTime(at) : null;
-            }
-        }
-    }
+    public TimeSpan? SinceGrant => _granted is { } at ? time.GetElapsedTime(at.Value) : null;
 
     /// <summary>
     /// Whether anything may be started: never after the cluster may have taken this node for reset, nor while it counts
@@ -55,9 +49,7 @@ internal sealed partial class GrantRenewer(
     {
         for (var snapshot = tracker.Current; !IsRevoked(snapshot, self.Node); snapshot = tracker.Current)
         {
-            var revision = await writer.TryAsync(
-                [StateWriter.NotAfter(StateKeys.Member(self.Node), snapshot.Revision)],
-                [StateWriter.Put(StateKeys.Grant(self.Node), new GrantRecord { Incarnation = self.Incarnation })], ct);
+            var revision = await WriteAsync(snapshot, sequence: 0, ct);
             await tracker.WaitForAsync(revision ?? snapshot.Revision + 1, ct);
             if (revision is not null)
             {
@@ -68,38 +60,15 @@ internal sealed partial class GrantRenewer(
         return false;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        if (!IsNeeded)
-        {
-            return;
-        }
+    /// <summary>What a node is to start after a takeover does not wait for the next interval.</summary>
+    public override void Watch(Triggers on) => on.While(_ => IsNeeded && !MayStart);
 
-        var due = new Signal();
-        using var timer = time.CreateTimer(_ => due.Set(), null, Interval, Interval);
-        // What a node is to start after a takeover does not wait for the next turn.
-        tracker.FollowWhile(_ => !MayStart, due.Set);
-        try
-        {
-            for (var sequence = 1UL; ; sequence++)
-            {
-                await AskAsync(sequence, stoppingToken);
-                await due.WaitAsync(Timeout.InfiniteTimeSpan, time, stoppingToken);
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The core stops.
-        }
-    }
-
-    private async Task AskAsync(ulong sequence, CancellationToken ct)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var snapshot = tracker.Current;
-        if (snapshot.Members.GetValueOrDefault(self.Node) is not { State: MemberState.Online } member ||
-            member.Incarnation != self.Incarnation)
+        var member = snapshot.Members.GetValueOrDefault(self.Node);
+        if (!IsNeeded || member?.State != MemberState.Online || member.Incarnation != self.Incarnation)
         {
-            return;
+            return IsNeeded ? Interval : null;
         }
 
         var asked = time.GetTimestamp();
@@ -107,29 +76,27 @@ internal sealed partial class GrantRenewer(
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, over.Token);
         try
         {
-            var granted = await writer.TryAsync(
-                [StateWriter.AtRevision(StateKeys.Member(self.Node), snapshot.MemberRevisions[self.Node])],
-                [StateWriter.Put(
-                    StateKeys.Grant(self.Node),
-                    new GrantRecord { Incarnation = self.Incarnation, Sequence = sequence })],
-                limit.Token) is not null;
-            if (!granted)
+            _sequence++;
+            if (await WriteAsync(snapshot, _sequence, limit.Token) is not null)
             {
-                return;
+                _granted = new(asked);
             }
+        }
+        catch (Exception e) when (e is RpcException or OperationCanceledException && !ct.IsCancellationRequested)
+        {
+            LogNotGranted(logger, (e as RpcException)?.Status.Detail ?? "the store does not answer");
+        }
 
-            lock (_lock)
-            {
-                _granted = asked;
-            }
-        }
-        catch (RpcException e)
-        {
-            LogNotGranted(logger, e.Status.Detail);
-        }
-        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
-        {
-            LogNotGranted(logger, "the store does not answer");
-        }
+        return Interval - time.GetElapsedTime(asked);
     }
+
+    private Task<long?> WriteAsync(ClusterSnapshot snapshot, ulong sequence, CancellationToken ct) =>
+        writer.CommitAsync(
+            new Transaction().IfUnchanged(Tables.Members, self.Node, snapshot)
+                .Put(Tables.Grants, self.Node, new GrantRecord { Incarnation = self.Incarnation, Sequence = sequence }),
+            ct);
+
+    [LoggerMessage(1520, LogLevel.Warning, "The cluster did not grant that this node keeps running resources: {Reason}",
+        EventName = "NotGranted")]
+    private static partial void LogNotGranted(ILogger logger, string reason);
 }

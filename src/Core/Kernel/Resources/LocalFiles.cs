@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Driver.V1;
@@ -10,7 +9,6 @@ using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.Node.V1;
-using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Object = Microkernel.V1.Object;
 using Severity = Microkernel.V1.Severity;
 
@@ -26,20 +24,19 @@ internal sealed class LocalFiles(
 
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly Lock _lock = new();
-    private readonly ConcurrentDictionary<string, FileReport> _reports = new();
+    private readonly Dictionary<string, FileReport> _reports = [];
 
     /// <summary>By the name of a File, so that nothing is written while an agent reads an earlier version.</summary>
-    private readonly ResourceLocks _turns = new();
+    private readonly Dictionary<string, FifoLock> _turns = [];
 
     /// <summary>By the name of a File, the digest of what this core last wrote.</summary>
-    private readonly ConcurrentDictionary<string, string> _placed = new();
+    private readonly Dictionary<string, string> _placed = [];
+
+    /// <summary>The Files that have come into place, and whether an attempt to write them had failed.</summary>
+    private readonly Dictionary<string, bool> _arrivals = [];
     private ulong _sequence;
 
     public event Action? Changed;
-
-    /// <summary>The File of this name was written just now.</summary>
-    public event Action<string>? Written;
 
     /// <summary>Whether it is worth asking: the driver is there, or is not about to come.</summary>
     public bool IsSettled => drivers.Active(Capability.Files) is not null
@@ -73,19 +70,19 @@ internal sealed class LocalFiles(
     public void AddTo(NodeReport report)
     {
         report.KeepsFiles = true;
-        foreach (var (name, file) in _reports)
-        {
-            report.Files[name] = file;
-        }
+        report.Files.Add(_reports);
     }
 
+    /// <summary>Whether a File has come into place since this was last asked.</summary>
+    public bool TakeArrival(string name, out bool wasMissing) => _arrivals.Remove(name, out wasMissing);
+
     /// <summary>The first of some Files that was not in place when it was last put, and why; null for none.</summary>
-    public string? LastError(IEnumerable<Object> files) =>
+    private string? LastError(IEnumerable<Object> files) =>
         files.Select(file => _reports.GetValueOrDefault(file.Name())?.Error)
             .FirstOrDefault(error => error is { Length: > 0 });
 
     /// <summary>Puts Files in place for an action that changes nothing; answers as <see cref="PutAsync"/>.</summary>
-    public async Task<string?> PutForLookAsync(IEnumerable<Object> files, CancellationToken ct) =>
+    public async Task<string?> PutForProbeAsync(IEnumerable<Object> files, CancellationToken ct) =>
         tracker.Current.IsInMaintenance(self.Node) ? null : LastError(files) ?? await PutAsync(files, ct);
 
     /// <summary>Puts Files in place as they are declared now; answers why one is not, or null.</summary>
@@ -93,7 +90,11 @@ internal sealed class LocalFiles(
     /// restarting.</exception>
     public async Task<string?> PutAsync(IEnumerable<Object> files, CancellationToken ct)
     {
-        await Task.WhenAll(files.Select(file => _turns.RunAsync(file.Name(), () => PutOneAsync(file.Name(), ct), ct)));
+        await Task.WhenAll(files.Select(async file =>
+        {
+            using var turn = await TurnOf(file).EnterAsync(ct);
+            await PutOneAsync(file.Name(), ct);
+        }));
         return LastError(files);
     }
 
@@ -146,25 +147,23 @@ internal sealed class LocalFiles(
     }
 
     /// <summary>Calls an agent with earlier contents of some Files, and then puts the declared ones back.</summary>
-    public Task<ExecuteResponse?> WithEarlierAsync(List<Object> changed, Func<Task<ExecuteResponse?>> call)
+    public async Task<T> WithEarlierAsync<T>(List<Object> changed, Func<Task<T>> call)
     {
-        return CallAsync(0);
+        if (changed is not [var file, .. var others])
+        {
+            return await call();
+        }
 
-        Task<ExecuteResponse?> CallAsync(int index) => index == changed.Count ? call() : _turns.RunAsync(
-            changed[index].Name(),
-            async () =>
-            {
-                try
-                {
-                    await PutOneAsync(changed[index].Name(), CancellationToken.None, changed[index]);
-                    return await CallAsync(index + 1);
-                }
-                finally
-                {
-                    await PutOneAsync(changed[index].Name(), CancellationToken.None);
-                }
-            },
-            CancellationToken.None);
+        using var turn = await TurnOf(file).EnterAsync(CancellationToken.None);
+        try
+        {
+            await PutOneAsync(file.Name(), CancellationToken.None, file);
+            return await WithEarlierAsync(others, call);
+        }
+        finally
+        {
+            await PutOneAsync(file.Name(), CancellationToken.None);
+        }
     }
 
     /// <summary>Has files removed that are no longer declared, unless a resource may still read them.</summary>
@@ -175,7 +174,7 @@ internal sealed class LocalFiles(
         var (snapshot, sequence) = Newest();
         foreach (var name in _reports.Keys.Where(name => snapshot.Find(Object.SpecOneofCase.File, name) is null))
         {
-            Note(name, new FileReport());
+            Report(name, new FileReport());
         }
 
         // What was deleted together with its file stops first.
@@ -197,6 +196,12 @@ internal sealed class LocalFiles(
                 Keep = { keep.Where(path => path.StartsWith('/')).Distinct() },
             },
             deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
+    }
+
+    private FifoLock TurnOf(Object file)
+    {
+        _turns.TryAdd(file.Name(), new FifoLock());
+        return _turns[file.Name()];
     }
 
     private bool IsInPlace(Object file) => LastError([file]) is null && (!tracker.Current.IsInMaintenance(self.Node)
@@ -230,7 +235,13 @@ internal sealed class LocalFiles(
                 Error = $"no driver writes files there; that takes the driver {DriverClass} of version 0.2.0 or later",
             }
             : await CallAsync(lease.Driver, snapshot, file, sequence, ct);
-        Note(name, new FileReport
+        var wasMissing = LastError([version]) is not null;
+        if (answer.Error.Length == 0 && (answer.Written || wasMissing))
+        {
+            _arrivals[name] = wasMissing || _arrivals.GetValueOrDefault(name);
+        }
+
+        Report(name, new FileReport
         {
             Error = answer.Error.Length == 0
                 ? ""
@@ -242,11 +253,6 @@ internal sealed class LocalFiles(
             events.Record(EventFactory.About(
                 "File", name, "FileReplaced", Severity.Warning, $"{file.Path} on {self.Node} {answer.Replaced}",
                 ("path", file.Path)));
-        }
-
-        if (answer.Written)
-        {
-            Written?.Invoke(name);
         }
     }
 
@@ -285,17 +291,14 @@ internal sealed class LocalFiles(
     private (ClusterSnapshot Snapshot, ulong Sequence) Newest()
     {
         // A core that has just started knows the files of before it went down, or none, until it sees its own report.
-        lock (_lock)
-        {
-            return tracker.Current is var snapshot
-                && snapshot.Reports.GetValueOrDefault(self.Node)?.Incarnation == self.Incarnation
-                ? (snapshot, ++_sequence)
-                : throw new RpcException(
-                    new Status(StatusCode.Unavailable, $"{self.Node} has yet to catch up with the cluster"));
-        }
+        _sequence++;
+        return tracker.Current.HasReportOf(self)
+            ? (tracker.Current, _sequence)
+            : throw new RpcException(
+                new Status(StatusCode.Unavailable, $"{self.Node} has yet to catch up with the cluster"));
     }
 
-    private void Note(string name, FileReport report)
+    private void Report(string name, FileReport report)
     {
         if (report.Equals(_reports.GetValueOrDefault(name) ?? new FileReport()))
         {
@@ -304,7 +307,7 @@ internal sealed class LocalFiles(
 
         if (report is { Error: "", SavedIn: "" })
         {
-            _reports.TryRemove(name, out _);
+            _reports.Remove(name);
         }
         else
         {

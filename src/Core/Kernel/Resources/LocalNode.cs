@@ -1,26 +1,24 @@
 using Grpc.Core;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Throttling;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Resources;
 
-/// <summary>Runs the actions that the leader dispatches to this node, whether or not this node is the leader.</summary>
+/// <summary>Admits the actions that the leader dispatches to this node, and passes them to the workers.</summary>
 internal sealed class LocalNode(
-    ClusterTracker tracker, ResourceRunner runner, ActionThrottle throttle, LocalResources local,
-    AttributeWriter attributes,
-    GrantRenewer grants, TermGuard terms, NodeIdentity self, TimeProvider time)
+    ClusterTracker tracker, ResourceWorkers workers, ActionThrottle throttle, LocalResources local,
+    AttributeWriter attributes, GrantRenewer grants, TermGuard terms, NodeIdentity self, TimeProvider time)
 {
     /// <summary>Actions that are accepted for each one that may compute.</summary>
     private const int ActionsAhead = 4;
 
-    private readonly Lock _lock = new();
-    private readonly Signal _ended = new();
     private readonly ProbeBatch _probes = new(time);
-    private int _underWay;
-    private bool _closed;
+    private readonly List<Task> _actions = [];
+    private bool _isClosed;
 
     /// <summary>Carries out an action and records what it led to.</summary>
     /// <exception cref="RpcException">ABORTED: the term is over. FAILED_PRECONDITION: for another incarnation.
@@ -38,79 +36,60 @@ internal sealed class LocalNode(
         await (IsBatched(request)
             ? tracker.WaitForAsync(request.Revision, ct)
             : tracker.CatchUpAsync(request.Revision, ct));
-        var snapshot = tracker.Current;
-        var activates = request.Order is Order.Start or Order.Promote or Order.MigrateFrom or Order.Expect;
-        if (activates && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Leave: true }
-            && !NeededNodes.Of(snapshot).ContainsKey(self.Node))
+        if (request.Order is Order.Start or Order.Promote or Order.MigrateFrom or Order.Expect
+            && AgainstActivation(tracker.Current, request) is { } reason)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition, $"{self.Node} leaves and starts nothing"));
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, reason));
         }
 
-        // An action may have waited for notifications meanwhile, and 'standby --wait' ends when nothing is recorded
-        // here.
-        if (request.Order is Order.Start or Order.Expect
-            && snapshot.Find(Object.SpecOneofCase.Node, self.Node) is { Node.Standby: true }
-            && !NeededNodes.Of(snapshot).ContainsKey(self.Node))
+        if (_isClosed)
         {
-            throw new RpcException(
-                new Status(StatusCode.FailedPrecondition, $"{self.Node} is in standby and starts nothing"));
-        }
-
-        if (activates && !grants.MayStart)
-        {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{self.Node} has no grant of the cluster to run anything, and its watchdog is to reset it"));
-        }
-
-        // This node may have stopped it by itself, for want of a quorum, or found it failed.
-        if (activates && snapshot.DependenciesOf(request.Resource).Prepend(request.Resource)
-            .FirstOrDefault(resource => local.HasChangedSince(resource, request.Revision)) is { } changed)
-        {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition, $"{changed} has changed on {self.Node} since the plan was made"));
+            throw new RpcException(new Status(StatusCode.Unavailable, $"the core of {self.Node} is being replaced"));
         }
 
         // What has begun is carried to its end and recorded, also when the leader that dispatched it is gone by then.
-        Enter();
-        return await CarryOutAsync(request).WaitAsync(ct);
+        var action = RunAsync(request);
+        _actions.RemoveAll(earlier => earlier.IsCompleted);
+        _actions.Add(action);
+        return await action.WaitAsync(ct);
     }
 
     /// <summary>Takes no more actions and waits for those under way; false when they do not end in time.</summary>
     public async Task<bool> TryCloseAsync(TimeSpan limit, CancellationToken ct)
     {
-        lock (_lock)
-        {
-            _closed = true;
-        }
-
-        var began = time.GetTimestamp();
-        while (true)
-        {
-            lock (_lock)
-            {
-                if (_underWay == 0)
-                {
-                    return true;
-                }
-            }
-
-            var left = limit - time.GetElapsedTime(began);
-            if (left <= TimeSpan.Zero)
-            {
-                return false;
-            }
-
-            await _ended.WaitAsync(left, time, ct);
-        }
+        _isClosed = true;
+        var all = Task.WhenAll(_actions);
+        await all.WaitAsync(limit, time, ct).Ended();
+        ct.ThrowIfCancellationRequested();
+        return all.IsCompleted;
     }
 
     /// <summary>Takes actions again.</summary>
-    public void Open()
+    public void Open() => _isClosed = false;
+
+    private string? AgainstActivation(ClusterSnapshot snapshot, ExecuteRequest request)
     {
-        lock (_lock)
+        // An action may have waited for notifications, and 'standby --wait' ends when nothing is recorded here.
+        var drain = snapshot.Find(Object.SpecOneofCase.Node, self.Node)?.Node switch
         {
-            _closed = false;
+            { Leave: true } => "leaves",
+            { Standby: true } when request.Order is Order.Start or Order.Expect => "is in standby",
+            _ => null,
+        };
+        if (drain is not null && !NeededNodes.Of(snapshot).ContainsKey(self.Node))
+        {
+            return $"{self.Node} {drain} and starts nothing";
         }
+
+        if (!grants.MayStart)
+        {
+            return $"{self.Node} has no grant of the cluster to run anything, and its watchdog is to reset it";
+        }
+
+        // This node may have stopped it by itself, for want of a quorum, or found it failed.
+        return snapshot.DependenciesOf(request.Resource).Prepend(request.Resource)
+            .Where(resource => local.HasChangedSince(snapshot.Renamed.InstanceNameOf(resource), request.Revision))
+            .Select(resource => $"{resource} has changed on {self.Node} since the plan was made").FirstOrDefault();
     }
 
     /// <summary>Whether it is a probe in a large cluster, of a resource that was not active here.</summary>
@@ -118,58 +97,26 @@ internal sealed class LocalNode(
         request.Order == Order.Probe && ClusterSize.IsLarge(tracker.Current)
         && local.Find(request.Resource) is null or { State: RecordedState.Stopped };
 
-    private void Enter()
+    private async Task<ExecuteResponse> RunAsync(ExecuteRequest request)
     {
-        lock (_lock)
-        {
-            if (_closed)
-            {
-                throw new RpcException(new Status(StatusCode.Unavailable,
-                    $"the core of {self.Node} is being replaced"));
-            }
-
-            _underWay++;
-        }
-    }
-
-    private void Leave()
-    {
-        lock (_lock)
-        {
-            _underWay--;
-        }
-
-        _ended.Set();
-    }
-
-    private async Task<ExecuteResponse> CarryOutAsync(ExecuteRequest request)
-    {
+        var instance = tracker.Current.Renamed.InstanceNameOf(request.Resource);
         try
         {
-            return await RunAndRecordAsync(request);
+            var response = await (IsBatched(request) ? _probes.RunAsync(SendAsync) : SendAsync());
+            // What the agent reported of the node, such as a promotion score, is visible no later than the result.
+            await attributes.FlushAsync(CancellationToken.None);
+            response.Revision = await local.FlushAsync(instance, CancellationToken.None);
+            await tracker.WaitForAsync(response.Revision, CancellationToken.None);
+            // More wait here than can begin, so that none of the host's time is lost while the leader plans.
+            response.OrdersMax = (uint)(ActionsAhead * throttle.Limit);
+            return response;
         }
         catch
         {
-            local.FlushSoon();
+            local.Wake();
             throw;
         }
-        finally
-        {
-            Leave();
-        }
-    }
 
-    private async Task<ExecuteResponse> RunAndRecordAsync(ExecuteRequest request)
-    {
-        var response = await (IsBatched(request)
-            ? _probes.RunAsync(() => runner.ExecuteAsync(request))
-            : runner.ExecuteAsync(request));
-        // What the agent told of the node, as a promotion score, is seen no later than what the action led to.
-        await attributes.FlushAsync(CancellationToken.None);
-        response.Revision = await local.FlushAsync(request.Resource, CancellationToken.None);
-        await tracker.WaitForAsync(response.Revision, CancellationToken.None);
-        // More wait here than can begin, so that none of the host's time is lost while the leader plans.
-        response.OrdersMax = (uint)(ActionsAhead * throttle.Limit);
-        return response;
+        Task<ExecuteResponse> SendAsync() => workers.Of(instance).ExecuteAsync(request, isOfLeader: true);
     }
 }

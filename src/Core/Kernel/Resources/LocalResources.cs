@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using Grpc.Core;
 using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -7,172 +9,71 @@ using Microkernel.Node.V1;
 namespace Microkernel.Kernel.Resources;
 
 /// <summary>
-/// The records of the resources on this node. They change here first and are written to the store as soon as it accepts
-/// them; until then <see cref="FlushAsync"/> retries.
+/// The records of this node's resources, by instance name. The workers change them here first, and they are written to
+/// the store in batches as soon as it accepts them. Any thread may read the records.
 /// </summary>
-internal sealed partial class LocalResources : RetryingService
+internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer, NodeIdentity self) : Controller
 {
-    /// <summary>Records in one transaction; fewer than an etcd takes.</summary>
-    private const int BatchMax = 64;
-
     /// <summary>How often the claims are compared again after they have changed; then the leader repeats it.</summary>
     private const int ClaimTriesMax = 10;
 
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
-
-    private readonly ClusterTracker _tracker;
-    private readonly StateWriter _writer;
-    private readonly NodeIdentity _self;
-    private readonly TimeProvider _time;
-    private readonly ILogger<LocalResources> _logger;
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, string> _instanceNames = [];
-
-    // These three by the names that agents know, as the store has them.
-    private readonly Dictionary<string, ResourceRecord> _records = [];
     private readonly HashSet<string> _unwritten = [];
-    private readonly Dictionary<string, long> _written = [];
-    private readonly FifoLock _flush = new();
-    private readonly Signal _signal = new();
-    private ulong _startSequence;
+    private readonly Dictionary<string, long> _revisions = [];
 
-    public LocalResources(
-        ClusterTracker tracker, StateWriter writer, NodeIdentity self, TimeProvider time,
-        ILogger<LocalResources> logger)
-        : base(time, RetryInterval) =>
-        (_tracker, _writer, _self, _time, _logger) = (tracker, writer, self, time, logger);
+    /// <summary>An older record must never be written after a newer one.</summary>
+    private readonly FifoLock _writing = new();
+    private ImmutableDictionary<string, ResourceRecord> _records = ImmutableDictionary<string, ResourceRecord>.Empty;
+    private ulong? _startSequence;
 
-    /// <summary>A record changed.</summary>
     public event Action? Changed;
 
-    /// <summary>
-    /// The name that a resource's agent knows it by; also of a name that it had when an action on it began.
-    /// </summary>
-    public string InstanceNameOf(string resource)
+    /// <summary>The record that this core has made; null for none.</summary>
+    public ResourceRecord? OwnRecordOf(string instance) => _records.GetValueOrDefault(instance);
+
+    /// <summary>The last record, by this core or an earlier one; null for none.</summary>
+    public ResourceRecord? RecordOf(string instance) =>
+        OwnRecordOf(instance) ?? tracker.Current.StoredResources.GetValueOrDefault(KeyOf(instance));
+
+    /// <summary>The same by the declared name.</summary>
+    public ResourceRecord? Find(string resource) => RecordOf(tracker.Current.Renamed.InstanceNameOf(resource));
+
+    /// <summary>All that may be active here in this boot, by the declared names, the last started first.</summary>
+    public IReadOnlyList<(string Resource, ResourceRecord Record)> MaybeActive()
     {
-        var snapshot = _tracker.Current;
-        lock (_lock)
-        {
-            if (snapshot.Renamed.InstanceNameOf(resource) is var instance && instance != resource)
-            {
-                return _instanceNames[resource] = instance;
-            }
-
-            if (_instanceNames.Count > 0 && snapshot.DeclarationOf(resource) is not null)
-            {
-                _instanceNames.Remove(resource);
-            }
-
-            return _instanceNames.GetValueOrDefault(resource, resource);
-        }
+        var snapshot = tracker.Current;
+        var stored = snapshot.StoredResources.NotableOn(self.Node)
+            .Select(pair => KeyValuePair.Create(pair.Key.Resource, pair.Value));
+        return
+        [
+            .. from pair in _records.UnionBy(stored, pair => pair.Key)
+               where ActiveState.IsPossible(pair.Value) && !StaleRecordFilter.IsOfOtherBoot(pair.Value, self.BootId)
+                   && !snapshot.Renamed.IsLeftOver(pair.Key)
+               orderby pair.Value.StartSequence descending
+               select (snapshot.Renamed.NameOf(pair.Key), pair.Value),
+        ];
     }
 
-    /// <summary>What this node last knew of a resource, by this core or an earlier one; null when nothing.</summary>
-    public ResourceRecord? Find(string resource)
-    {
-        resource = InstanceNameOf(resource);
-        lock (_lock)
-        {
-            if (_records.TryGetValue(resource, out var record))
-            {
-                return record;
-            }
-        }
+    /// <summary>Whether a record has changed in a way that a plan from a revision did not see.</summary>
+    public bool HasChangedSince(string instance, long revision) =>
+        _unwritten.Contains(instance) || _revisions.GetValueOrDefault(instance) > revision;
 
-        return _tracker.Current.StoredResources.GetValueOrDefault(new ResourceOnNode(_self.Node, resource));
-    }
-
-    /// <summary>All that this node last knew, by resource.</summary>
-    public IReadOnlyDictionary<string, ResourceRecord> All()
-    {
-        var (all, snapshot) = (new Dictionary<string, ResourceRecord>(), _tracker.Current);
-        foreach (var (at, record) in snapshot.Resources.On(_self.Node))
-        {
-            all[at.Resource] = record;
-        }
-
-        lock (_lock)
-        {
-            foreach (var (instance, record) in _records)
-            {
-                if (!snapshot.Renamed.IsLeftOver(instance))
-                {
-                    all[snapshot.Renamed.NameOf(instance)] = record;
-                }
-            }
-        }
-
-        return all;
-    }
-
-    /// <summary>Some of the records that this core has made.</summary>
-    public List<(string Resource, ResourceRecord Record)> Own(Func<ResourceRecord, bool> isWanted)
-    {
-        var renamed = _tracker.Current.Renamed;
-        lock (_lock)
-        {
-            return [.. _records.Where(pair => isWanted(pair.Value) && !renamed.IsLeftOver(pair.Key))
-                .Select(pair => (renamed.NameOf(pair.Key), pair.Value))];
-        }
-    }
-
-    /// <summary>
-    /// All resources that may be active here, the last started first. Those of an earlier boot ended with it.
-    /// </summary>
-    public IReadOnlyList<(string Resource, ResourceRecord Record)> MaybeActive() =>
-    [
-        .. All().Where(pair => ActiveState.IsPossible(pair.Value)
-            && !StaleRecordFilter.IsOfOtherBoot(pair.Value, _self.BootId))
-            .OrderByDescending(pair => pair.Value.StartSequence).Select(pair => (pair.Key, pair.Value)),
-    ];
-
-    /// <summary>Whether a resource's record has changed in a way that a plan from a revision did not see.</summary>
-    public bool HasChangedSince(string resource, long revision)
-    {
-        resource = InstanceNameOf(resource);
-        lock (_lock)
-        {
-            return _unwritten.Contains(resource) || _written.GetValueOrDefault(resource) > revision;
-        }
-    }
-
-    /// <summary>The next number in the order of starts on this node.</summary>
+    /// <summary>The next number in the order of starts on this node, after those of its earlier cores.</summary>
     public ulong NextStartSequence()
     {
-        lock (_lock)
-        {
-            // Those of this node's earlier cores are all there with the first action; later ones are given here.
-            if (_startSequence == 0)
-            {
-                _startSequence = _tracker.Current.Resources.On(_self.Node)
-                    .Select(pair => pair.Value.StartSequence).DefaultIfEmpty().Max();
-            }
-
-            return ++_startSequence;
-        }
+        _startSequence ??= tracker.Current.Resources.On(self.Node).Max(pair => (ulong?)pair.Value.StartSequence) ?? 0;
+        _startSequence++;
+        return _startSequence.Value;
     }
 
-    /// <summary>Takes in what was seen, and has it written.</summary>
-    public void Set(string resource, ResourceRecord record)
+    /// <summary>Takes a worker's record. Unless it is flushed, it waits for the next write.</summary>
+    public void Set(string instance, ResourceRecord record, bool flush = true)
     {
-        SetUnflushed(resource, record);
-        FlushSoon();
-    }
-
-    /// <summary>Has all records written that wait, as soon as the store takes them.</summary>
-    public void FlushSoon() => _signal.Set();
-
-    /// <summary>Takes in what was seen; the caller flushes it.</summary>
-    public void SetUnflushed(string resource, ResourceRecord record)
-    {
-        Sign(record);
-        resource = InstanceNameOf(resource);
-        lock (_lock)
+        _unwritten.Add(instance);
+        Publish(instance, Sign(record));
+        if (flush)
         {
-            _records[resource] = record;
-            _unwritten.Add(resource);
+            Wake();
         }
-        Changed?.Invoke();
     }
 
     /// <summary>
@@ -181,21 +82,15 @@ internal sealed partial class LocalResources : RetryingService
     /// </summary>
     /// <returns>Why it must not begin; null where it is recorded.</returns>
     /// <exception cref="RpcException">The store does not take it: whether it was written is then not known.</exception>
-    public async Task<Status?> BeginAsync(ExecuteRequest action, ResourceRecord record)
+    public async Task<Status?> BeginAsync(string instance, ExecuteRequest action, ResourceRecord record)
     {
-        Sign(record);
-        Etcdserverpb.Compare[] stillWanted =
-        [
-            StateWriter.AtRevision(StateKeys.Leader, action.LeaderRevision),
-            StateWriter.NotAfter(StateKeys.Rename(InstanceNames.ResourceOf(action.Resource)), action.Revision),
-        ];
-        var revision = await FlushAsync(action.Resource, CancellationToken.None);
+        long? revision = await FlushAsync(instance, CancellationToken.None);
         for (var attempt = 0; attempt < ClaimTriesMax; attempt++)
         {
-            var snapshot = await _tracker.WaitForAsync(revision, CancellationToken.None);
-            var check = new ClaimCheck(snapshot, _self.Node, action);
+            var snapshot = await tracker.WaitForAsync(revision.Value, CancellationToken.None);
+            var check = new ClaimCheck(snapshot, self.Node, action);
             var refusal = check.Judge() ?? check.AgainstDefinition(record);
-            if (refusal is null && await TrySetAsync(action.Resource, record, [.. stillWanted, .. check.Conditions]))
+            if (refusal is null && await TrySetAsync(instance, Sign(record), IfStillWanted().If(check.Conditions)))
             {
                 return null;
             }
@@ -205,129 +100,79 @@ internal sealed partial class LocalResources : RetryingService
             {
                 return new Status(StatusCode.FailedPrecondition, refusal.Reason);
             }
-            if (await _writer.TryAsync(stillWanted, [], CancellationToken.None) is not { } newest)
+
+            revision = await writer.CommitAsync(IfStillWanted(), CancellationToken.None);
+            if (revision is null)
             {
                 return new Status(StatusCode.Aborted, "the leader or the name has changed since it was planned");
             }
-            revision = newest;
         }
+
         return new Status(StatusCode.Unavailable, "its claims or the configuration keep changing");
+
+        Transaction IfStillWanted() => new Transaction().If(Tables.Leader.AtRevision(action.LeaderRevision))
+            .If(Tables.Renames.NotAfter(InstanceNames.ResourceOf(action.Resource), action.Revision));
     }
 
-    private async Task<bool> TrySetAsync(string resource, ResourceRecord record, Etcdserverpb.Compare[] conditions)
+    /// <summary>Writes a record, with others that wait. Returns the revision from which it is visible.</summary>
+    /// <exception cref="RpcException">The store does not take it now.</exception>
+    public async Task<long> FlushAsync(string instance, CancellationToken ct)
     {
-        resource = InstanceNameOf(resource);
-        await _flush.WaitAsync();
-        try
+        using var turn = await _writing.EnterAsync(ct);
+        if (_unwritten.Contains(instance))
         {
-            var revision = await _writer.TryAsync(
-                conditions,
-                [StateWriter.Put(StateKeys.Resource(_self.Node, resource), record)], CancellationToken.None);
-            if (revision is null)
-            {
-                return false;
-            }
-
-            lock (_lock)
-            {
-                _records[resource] = record;
-                _unwritten.Remove(resource);
-                _written[resource] = revision.Value;
-            }
-
-            Changed?.Invoke();
-            return true;
+            var records = _records;
+            var batch = Batching.Of(_unwritten.Prepend(instance).Distinct(), Transaction.BatchMax, one => records[one])
+                .First();
+            var revision = await writer.CommitAsync(
+                new Transaction().Add(batch.Select(one => Tables.Resources.Put(KeyOf(one), records[one]))), ct);
+            batch.ForEach(one => _revisions[one] = revision!.Value);
+            _unwritten.ExceptWith(batch.Where(one => _records[one] == records[one]));
         }
-        finally
-        {
-            _flush.Release();
-        }
+
+        return _revisions.GetValueOrDefault(instance);
     }
 
-    private void Sign(ResourceRecord record)
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        record.Incarnation = _self.Incarnation;
-        if (record.Pending != PendingOrder.Unspecified || record.ExpectedFrom.Length > 0 ||
-            record.State is RecordedState.Started or RecordedState.Failed or RecordedState.StopFailed)
+        foreach (var instance in _unwritten.ToList())
         {
-            record.BootId = _self.BootId;
+            await FlushAsync(instance, ct);
         }
-        else if (record is { State: RecordedState.Stopped, Kept: KeptClaim.Unspecified })
-        {
-            record.BootId = "";
-        }
+
+        return null;
     }
 
-    /// <summary>
-    /// Writes a resource's record to the store, with others that wait; answers the revision from which on others see
-    /// it.
-    /// </summary>
-    /// <exception cref="RpcException">The store does not take it now; it will be tried again.</exception>
-    public Task<long> FlushAsync(string resource, CancellationToken ct) => WriteAsync(InstanceNameOf(resource), ct);
-
-    private async Task<long> WriteAsync(string resource, CancellationToken ct)
+    private async Task<bool> TrySetAsync(string instance, ResourceRecord record, Transaction conditions)
     {
-        // One at a time: an older record must never be written after a newer one.
-        await _flush.WaitAsync(ct);
-        try
+        using var turn = await _writing.EnterAsync(CancellationToken.None);
+        var revision = await writer.CommitAsync(conditions.Put(Tables.Resources, KeyOf(instance), record), default);
+        if (revision is not null)
         {
-            List<(string Resource, ResourceRecord Record)> batch;
-            lock (_lock)
-            {
-                if (!_unwritten.Contains(resource))
-                {
-                    return _written.GetValueOrDefault(resource);
-                }
-
-                batch = Batching.Of(
-                    _unwritten.Where(other => other != resource).Prepend(resource)
-                        .Select(name => (name, _records[name])),
-                    BatchMax, one => one.Item2).First();
-            }
-            var revision = await _writer.TryAsync(
-                [], batch.Select(one => StateWriter.Put(StateKeys.Resource(_self.Node, one.Resource), one.Record)), ct)
-                ?? throw new InvalidOperationException("a transaction without a condition was refused");
-            lock (_lock)
-            {
-                foreach (var (name, record) in batch)
-                {
-                    _written[name] = revision;
-                    if (_records[name] == record)
-                    {
-                        _unwritten.Remove(name);
-                    }
-                }
-            }
-
-            return revision;
+            _revisions[instance] = revision.Value;
+            Publish(instance, record);
         }
-        finally
-        {
-            _flush.Release();
-        }
+
+        return revision is not null;
     }
 
-    protected override async Task TurnAsync(CancellationToken ct)
+    private void Publish(string instance, ResourceRecord record)
     {
-        var resources = Unwritten();
-        foreach (var resource in resources)
-        {
-            await WriteAsync(resource, ct);
-        }
-
-        if (resources.Length == 0)
-        {
-            await _signal.WaitAsync(Timeout.InfiniteTimeSpan, _time, ct);
-        }
+        _records = _records.SetItem(instance, record);
+        Changed?.Invoke();
     }
 
-    protected override void Report(Exception failure) => LogUnwritten(_logger, Unwritten().Length, failure.Message);
-
-    private string[] Unwritten()
+    private ResourceRecord Sign(ResourceRecord record)
     {
-        lock (_lock)
+        record.Incarnation = self.Incarnation;
+        record.BootId = InstanceState.Of(record).Phase switch
         {
-            return [.. _unwritten];
-        }
+            InstancePhase.Stopped when record.Kept == KeptClaim.Unspecified => "",
+            InstancePhase.Stopped or InstancePhase.Unknown => record.BootId,
+            _ => self.BootId,
+        };
+        return record;
     }
+
+    private ResourceOnNode KeyOf(string instance) => new(self.Node, instance);
 }

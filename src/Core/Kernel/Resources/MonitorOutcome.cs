@@ -10,20 +10,11 @@ namespace Microkernel.Kernel.Resources;
 internal static class MonitorOutcome
 {
     /// <summary>
-    /// Whether a record is one that monitors check: at rest, and not waiting for the leader to act on a failure.
-    /// </summary>
-    public static bool IsWatched(ResourceRecord record) =>
-        // What was moved away alive is no longer here, and that is no failure.
-        record is { Pending: PendingOrder.Unspecified, MigratedTo: "", ExpectedFrom: "" } and
-            ({ State: RecordedState.Started or RecordedState.Stopped }
-                or { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 });
-
-    /// <summary>
     /// The record after a monitor was answered, or was not: that says nothing of the resource, but nobody watches it.
     /// </summary>
     public static ResourceRecord Watched(ResourceRecord before, bool answered, DateTimeOffset now)
     {
-        if (answered == before.NotWatchedSince is null)
+        if (answered == (before.NotWatchedSince is null))
         {
             return before;
         }
@@ -36,40 +27,19 @@ internal static class MonitorOutcome
     /// <summary>
     /// The record after a monitor, which is the same one where all is as recorded; and what it newly found wrong.
     /// </summary>
-    /// <remarks>
-    /// Agents report "not running" when a pid file is gone or a main process has left its workers behind. So what is
-    /// gone is stopped like any other failure, as in Pacemaker. What is not managed may have been stopped by hand: it
-    /// is probed instead, and nothing counts. So is what should not be here at all, and what is gone after a demotion:
-    /// some agents, as pgsql, demote by a stop.
-    /// </remarks>
     public static (ResourceRecord Record, OperationFailure? Failure) Apply(
         ResourceRecord before, ResourceDefinition definition, ExecuteResponse response, ActionContext context)
     {
-        if (before.JustDemoted)
+        var was = InstanceState.Of(before);
+        var state = was.Monitor(response, definition.IsPromotable, context.IsManaged);
+        var next = state == was ? before : state.AppliedTo(before);
+        var isDemotedByStop = was.Role == InstanceRole.Demoted && state.Phase == InstancePhase.Unknown;
+        if (isDemotedByStop || (next.State == before.State && next.Promoted == before.Promoted))
         {
-            before = new ResourceRecord(before) { JustDemoted = false };
-            if (response.Outcome == Outcome.NotRunning)
-            {
-                return (ResourceOutcome.NotKnown(before), null);
-            }
-        }
-        var isPromoted = response.State == ResourceState.Promoted;
-        var (state, promoted) = (before.State, response.Outcome) switch
-        {
-            (RecordedState.Stopped, Outcome.NotRunning) => (RecordedState.Stopped, false),
-            (RecordedState.Stopped, _) => (RecordedState.Unspecified, false),
-            (_, Outcome.Ok) =>
-                (RecordedState.Started, definition.Cloned?.Promotable is null ? before.Promoted : isPromoted),
-            (_, Outcome.NotRunning) => (context.IsManaged ? RecordedState.Failed : RecordedState.Unspecified, false),
-            _ => (RecordedState.Failed, before.Promoted),
-        };
-        if ((state, promoted) == (before.State, before.Promoted))
-        {
-            return (before, null);
+            return (next, null);
         }
 
-        var next = before.Clone();
-        (next.State, next.Promoted, next.Since) = (state, promoted, context.Now.ToTimestamp());
+        next.Since = context.Now.ToTimestamp();
         if (!context.IsManaged)
         {
             next.Kept = Claims.Kept(before, next, context.BootId);
@@ -88,7 +58,7 @@ internal static class MonitorOutcome
         var failure = FailureCounts.Describe("monitor", response, context);
         if (response.Outcome == Outcome.Ok)
         {
-            failure.Reason = promoted ? "it is promoted, but not by the cluster" : "it is no longer promoted";
+            failure.Reason = next.Promoted ? "it is promoted, but not by the cluster" : "it is no longer promoted";
         }
 
         if (context.IsManaged)

@@ -15,7 +15,7 @@ internal static class MultipleActiveStop
     /// <summary>
     /// Counts a failure that holds on all nodes, where the copy that is about to stop is one of several.
     /// </summary>
-    public static void Note(
+    public static void Count(
         ResourceRecord stopping, ClusterSnapshot snapshot, string resource, NodeIdentity self, TimeProvider time)
     {
         if (snapshot.DeclarationOf(resource)?.Resource.MultipleActive != MultipleActive.StopOnly || !Runs(stopping) ||

@@ -29,8 +29,8 @@ internal static class NeededNodes
                 .Where(node => IsOnline(snapshot, node) && !HasGone(snapshot, node))
                 .OrderBy(node => node.Metadata.Revision).ThenBy(node => node.Name(), StringComparer.Ordinal).ToList();
             var going = present.Where(node => IsAsked(snapshot, node)).Take(present.Count - count);
-            if (present.Except(going).Select(node => node.Name()).Order(StringComparer.Ordinal).ToList() is var staying
-                && staying.Count == count)
+            var staying = present.Except(going).Select(node => node.Name()).Order(StringComparer.Ordinal).ToList();
+            if (staying.Count == count)
             {
                 foreach (var node in staying)
                 {

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
@@ -10,7 +9,7 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Records each operation of an agent: its outcome, duration and output.</summary>
 internal sealed class OperationRecorder(IHistory history)
 {
-    private readonly ConcurrentDictionary<string, (Outcome Outcome, string Output)> _lastMonitors = new();
+    private readonly Dictionary<string, (Outcome Outcome, string Output)> _lastMonitors = [];
 
     /// <summary>An agent has answered.</summary>
     public void Ended(ResourceDefinition definition, ExecuteRequest call, ExecuteResponse response)
@@ -21,11 +20,13 @@ internal sealed class OperationRecorder(IHistory history)
         }
 
         var run = Describe(definition, call, OutcomeOf(response.Outcome));
-        (run.Started, run.Took) = (response.Started, response.Duration);
+        run.Started = response.Started;
+        run.Took = response.Duration;
         // The answer to an operator's command has many lines, as the trace of an agent.
         var reason = response.Reason.Split('\n', 2);
         var output = response.WholeOutput.Length > 0 ? response.WholeOutput : response.Output;
-        (run.ExitCode, run.Reason) = (response.ExitCode, reason[0]);
+        run.ExitCode = response.ExitCode;
+        run.Reason = reason[0];
         run.Output = string.Join('\n', reason.Skip(1).Append(output).Where(text => text.Length > 0));
         history.Record(new HistoryRecord { Operation = run });
     }
@@ -34,9 +35,11 @@ internal sealed class OperationRecorder(IHistory history)
     public void Unanswered(
         ResourceDefinition definition, ExecuteRequest call, DateTimeOffset started, TimeSpan took, RpcException e)
     {
-        _lastMonitors.TryRemove(definition.Name, out _);
+        _lastMonitors.Remove(definition.Name);
         var run = Describe(definition, call, "unanswered");
-        (run.Started, run.Took, run.Reason) = (started.ToTimestamp(), took.ToDuration(), e.Status.Detail);
+        run.Started = started.ToTimestamp();
+        run.Took = took.ToDuration();
+        run.Reason = e.Status.Detail;
         history.Record(new HistoryRecord { Operation = run });
     }
 
@@ -53,18 +56,11 @@ internal sealed class OperationRecorder(IHistory history)
     {
         Resource = definition.Name,
         Agent = definition.Agent,
-        Operation = call.Meta.GetValueOrDefault("command") ?? NameOf(call.Action),
+        Operation = call.Meta.GetValueOrDefault("command") ?? ResourceOutcome.Name(call.Action),
         Timeout = call.Timeout,
         Outcome = outcome,
         Interval = MonitorCalls.IntervalOf(call)?.ToDuration(),
         Peer = call.PeerNode,
-    };
-
-    private static string NameOf(ResourceAction action) => action switch
-    {
-        ResourceAction.MigrateTo => "migrate_to",
-        ResourceAction.MigrateFrom => "migrate_from",
-        _ => action.ToString().ToLowerInvariant(),
     };
 
     private static string OutcomeOf(Outcome outcome) => outcome switch

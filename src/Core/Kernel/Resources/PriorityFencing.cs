@@ -19,7 +19,8 @@ internal static class PriorityFencing
     /// <summary>Whether a node lets the other of two fence first.</summary>
     public static bool Yields(ClusterSnapshot snapshot, string self, string target)
     {
-        var (own, others) = (WeightOf(snapshot, self), WeightOf(snapshot, target));
+        var own = WeightOf(snapshot, self);
+        var others = WeightOf(snapshot, target);
         // Both compare the same, so exactly one of them waits.
         return own != others ? own < others : string.CompareOrdinal(self, target) > 0;
     }

@@ -9,52 +9,33 @@ internal sealed class ProbeBatch(TimeProvider time)
     /// <summary>How long a slow probe holds back the results of the others.</summary>
     public static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(2);
 
-    private readonly Lock _lock = new();
-    private TaskCompletionSource _allEnded = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _running;
 
     /// <summary>Runs a probe, and then waits for the others.</summary>
     public async Task<T> RunAsync<T>(Func<Task<T>> probe)
     {
-        lock (_lock)
-        {
-            _running++;
-        }
-
+        _running++;
         try
         {
             return await probe();
         }
         finally
         {
-            await EndAsync();
-        }
-    }
-
-    private async Task EndAsync()
-    {
-        Task allEnded;
-        lock (_lock)
-        {
-            if (--_running == 0)
+            _running--;
+            if (_released.Task.IsCompleted)
             {
-                Release();
-                return;
+                _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
             }
 
-            allEnded = _allEnded.Task;
-        }
+            var batch = _released;
+            if (_running == 0)
+            {
+                batch.TrySetResult();
+            }
 
-        using var timer = time.CreateTimer(_ => Release(), null, WaitMax, Timeout.InfiniteTimeSpan);
-        await allEnded;
-    }
-
-    private void Release()
-    {
-        lock (_lock)
-        {
-            _allEnded.SetResult();
-            _allEnded = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            using var timer = time.CreateTimer(_ => batch.TrySetResult(), null, WaitMax, Timeout.InfiniteTimeSpan);
+            await batch.Task;
         }
     }
 }

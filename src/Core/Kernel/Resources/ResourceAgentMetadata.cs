@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
@@ -12,18 +11,18 @@ namespace Microkernel.Kernel.Resources;
 /// Caches the agent metadata that the core acts on. It is fetched when a resource is probed, so that a start does not
 /// wait for it.
 /// </summary>
-internal sealed class ResourceAgentMetadata(DriverRegistry drivers, TimeProvider time)
+internal sealed class ResourceAgentMetadata(DriverRegistry drivers, KernelContext context, TimeProvider time)
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Longest time that an action is held up for the agent's description.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
 
     /// <summary>Advice beyond this is taken for "no limit", which no cluster can wait for.</summary>
     private static readonly TimeSpan AdviceMax = TimeSpan.FromHours(24);
 
-    private readonly ConcurrentDictionary<string, Task> _asking = new();
-    private readonly ConcurrentDictionary<string, Agent> _described = new();
+    private readonly Dictionary<string, Task> _asking = [];
+    private readonly Dictionary<string, Agent> _described = [];
 
     /// <summary>
     /// Parameters that an agent takes without a restart, sorted, with * for any text; none where it has not said.
@@ -36,7 +35,7 @@ internal sealed class ResourceAgentMetadata(DriverRegistry drivers, TimeProvider
     /// <summary>The longest timeout that an agent advises for an action; zero where it has not said.</summary>
     public TimeSpan AdviceOf(string agent, Order kind)
     {
-        var name = kind == Order.Probe ? "monitor" : ResourceOutcome.Name(kind);
+        var name = ResourceOutcome.Name(ActionKindMap.Of(kind).Action);
         var advised = _described.GetValueOrDefault(agent)?.Actions.Where(action => action.Name == name)
             .Max(action => action.Timeout?.ToTimeSpan()) ?? default;
         return advised < AdviceMax ? advised : AdviceMax;
@@ -45,26 +44,21 @@ internal sealed class ResourceAgentMetadata(DriverRegistry drivers, TimeProvider
     /// <summary>Asks an agent's driver, unless its answer is there, and waits for a moment at most.</summary>
     /// <param name="agent">The agent.</param>
     /// <param name="again">Asks in any case: a unit's timeouts change with its file.</param>
-    public async Task LearnAsync(string agent, bool again = false)
+    public async Task FetchAsync(string agent, bool again = false)
     {
         if (!again && _described.ContainsKey(agent))
         {
             return;
         }
 
-        if (_asking.GetValueOrDefault(agent) is not { IsCompleted: false } asking)
+        if (_asking.GetValueOrDefault(agent) is not { IsCompleted: false })
         {
-            _asking[agent] = asking = AskAsync(agent);
+            _asking[agent] = AskAsync(agent);
+            context.Spawn(_asking[agent]);
         }
 
-        try
-        {
-            await asking.WaitAsync(Patience, time);
-        }
-        catch (TimeoutException)
-        {
-            // What was known before counts.
-        }
+        // After the timeout, what was known before counts.
+        await _asking[agent].WaitAsync(WaitMax, time).Ended();
     }
 
     private async Task AskAsync(string agent)

@@ -23,6 +23,8 @@ internal sealed record ResourceDefinition(
     /// <summary>How it is cloned, by itself or with its group; null when it is not.</summary>
     public CloneSpec? Cloned { get; init; }
 
+    public bool IsPromotable => Cloned?.Promotable is not null;
+
     /// <summary>Digest of agent and parameters.</summary>
     public string Digest { get; init; } = "";
 
@@ -44,8 +46,8 @@ internal sealed record ResourceDefinition(
     /// <summary>Age at which its failures no longer count; null: never.</summary>
     public TimeSpan? FailureTimeout { get; init; }
 
-    /// <summary>Operations whose failure a demotion ends (<c>onFail: Demote</c>), by their names.</summary>
-    public IEnumerable<string> OnlyDemotedFor { get; init; } = [];
+    /// <summary>Operations whose failure a demotion ends (<c>onFail: Demote</c>).</summary>
+    public IEnumerable<Operation> OnlyDemotedFor { get; init; } = [];
 
     /// <summary>The definition by which a resource is declared now; null when it is not declared.</summary>
     public static ResourceDefinition? Declared(ClusterSnapshot snapshot, SecretVault vault, string resource) =>
@@ -88,9 +90,8 @@ internal sealed record ResourceDefinition(
             Secrets = secrets,
             Timeouts = record.Timeouts,
             DependsOn = record.DependsOn,
-            OnlyDemotedFor = snapshot.DeclarationOf(resource)?.Resource.Operations.Where(
-                said => said.OnFail == OnFail.Demote)
-                .Select(said => said.Operation == Operation.Monitor ? "monitor" : "promote") ?? [],
+            OnlyDemotedFor = snapshot.DeclarationOf(resource)?.Resource.Operations
+                .Where(spec => spec.OnFail == OnFail.Demote).Select(spec => spec.Operation) ?? [],
             FailureTimeout = FailureCounts.TimeoutOf(snapshot, resource),
         };
     }
@@ -109,7 +110,8 @@ internal sealed record ResourceDefinition(
     /// </summary>
     public static void RemoveFrom(ResourceRecord record)
     {
-        (record.Agent, record.Found) = ("", false);
+        record.Agent = "";
+        record.Found = false;
         record.Parameters.Clear();
         record.SecretParameters.Clear();
         record.Timeouts.Clear();
@@ -121,7 +123,8 @@ internal sealed record ResourceDefinition(
     public void WriteTo(ResourceRecord record)
     {
         RemoveFrom(record);
-        (record.Agent, record.Digest) = (Agent, Digest);
+        record.Agent = Agent;
+        record.Digest = Digest;
         record.Parameters.Add(Parameters.ToDictionary());
         record.SecretParameters.Add(Secrets);
         record.Timeouts.Add(Timeouts);

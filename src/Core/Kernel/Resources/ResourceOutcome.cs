@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Claiming;
@@ -13,124 +14,59 @@ namespace Microkernel.Kernel.Resources;
 internal static class ResourceOutcome
 {
     /// <summary>The record that must be known before an action begins.</summary>
-    /// <param name="before">The record of before; null when there was none.</param>
-    /// <param name="request">What is dispatched.</param>
-    /// <param name="definition">What the agent is told.</param>
-    /// <param name="timeout">How long it may take.</param>
     public static ResourceRecord Begin(
-        ResourceRecord? before, ExecuteRequest request, ResourceDefinition definition, TimeSpan timeout)
+        ResourceRecord before, ExecuteRequest request, ResourceDefinition definition, TimeSpan timeout)
     {
-        var next = before?.Clone() ?? new ResourceRecord();
-        if (request.Order is Order.Expect or Order.MigrateFrom)
-        {
-            next.ExpectedFrom = request.Peer;
-        }
-
+        var longest = ActionTimeouts.Longer(timeout, ActionTimeouts.OfUnfinished(before));
+        var next = InstanceState.Of(before).Begin(request.Order, request.Peer, longest).AppliedTo(before);
         if (request.Order is Order.Expect or Order.MigrateFrom or Order.Start)
         {
             StartWith(next, definition);
         }
 
-        if (request.Order == Order.Expect)
-        {
-            return next;
-        }
-
-        next.Pending = ActionKindMap.Of(request.Order).Recorded;
-        next.Unfinished = new UnfinishedOrder
-        {
-            Order = next.Pending,
-            Timeout = ActionTimeouts.Longer(timeout, ActionTimeouts.OfUnfinished(before)).ToDuration(),
-        };
-        if (request.Order == Order.Promote)
-        {
-            next.Promoted = true;
-        }
-
-        if (request.Order == Order.MigrateTo)
-        {
-            next.MigratedTo = request.Peer;
-        }
-
         return next;
     }
 
-    /// <summary>The record after an action ended, and the failure where it ended badly.</summary>
-    /// <param name="before">The record of before; null when there was none.</param>
-    /// <param name="definition">What the agent was told.</param>
-    /// <param name="kind">What was dispatched.</param>
-    /// <param name="response">How it ended.</param>
-    /// <param name="context">The node and the time.</param>
+    /// <summary>The record after an action has ended, and its failure if it failed.</summary>
     public static (ResourceRecord Record, OperationFailure? Failure) Apply(
         ResourceRecord? before, ResourceDefinition definition, Order kind, ExecuteResponse response,
         ActionContext context)
     {
-        var next = before?.Clone() ?? new ResourceRecord();
-        var (state, failed) = Judge(kind, response, next.State, MayHaveRun(next, context.BootId));
-        if (kind == Order.Demote && !failed && definition.OnlyDemotedFor.Contains(next.LastFailure?.Operation))
+        before ??= new ResourceRecord();
+        var (state, failed) = Judge(kind, response, before.State, MayHaveRun(before, context.BootId));
+        if (kind == Order.Demote && !failed && definition.OnlyDemotedFor.Contains(FailureCounts.LastOperation(before)))
         {
             state = RecordedState.Started;
         }
 
-        (next.Pending, next.NotWatchedSince, next.LookedRevision) = (PendingOrder.Unspecified, null, context.Revision);
-        // Without an answer of the driver, what began earlier may still be running.
-        if (response.Started is not null || response.Outcome != Outcome.TimedOut)
-        {
-            next.Unfinished = null;
-        }
-
-        if (context.IsManaged || state != RecordedState.Stopped)
-        {
-            next.UnmanagedFinding = "";
-        }
-
-        if (kind == Order.Stop && !failed && next.State == RecordedState.Started)
-        {
-            next.FencedForStop = null;
-        }
-
-        next.JustDemoted = kind == Order.Demote && state == RecordedState.Started;
-        next.Promoted = IsPromoted(kind, response, definition.Cloned?.Promotable is not null, next.Promoted, state);
-        // Whatever the agent was asked, it has looked at what is here; only a migration that continues leaves that
-        // open.
-        if (kind is not (Order.Promote or Order.Demote or Order.Reload))
-        {
-            next.ExpectedFrom = "";
-        }
-
-        if (kind != Order.MigrateTo || failed)
-        {
-            next.MigratedTo = "";
-        }
-
-        if (next.State != state)
-        {
-            next.Since = context.Now.ToTimestamp();
-        }
-
-        next.State = state;
-        if (state != RecordedState.Stopped)
-        {
-            next.LeftAt = null;
-        }
-        else if (kind == Order.Stop)
+        var isStopped = state == RecordedState.Stopped;
+        var next = InstanceState.Of(before).End(kind, response, state, definition.IsPromotable).AppliedTo(before);
+        next.NotWatchedSince = null;
+        next.LookedRevision = context.Revision;
+        next.Since = state == before.State ? before.Since : context.Now.ToTimestamp();
+        next.UnmanagedFinding = isStopped && !context.IsManaged ? before.UnmanagedFinding : "";
+        next.LeftAt = isStopped ? before.LeftAt : null;
+        if (kind == Order.Stop && isStopped)
         {
             next.LeftAt = context.Leaves ? context.Now.ToTimestamp() : null;
+            next.FencedForStop = before.State == RecordedState.Started ? null : before.FencedForStop;
         }
 
-        // What an earlier look found wrong is over, or is found again.
+        // What an earlier probe found wrong is over, or is found again.
         if (kind == Order.Probe && next.LastFailure?.Operation == Name(Order.Probe))
         {
-            (next.Failures, next.LastFailure) = (Math.Max(next.Failures, 1) - 1, null);
+            next.Failures = Math.Max(next.Failures, 1) - 1;
+            next.LastFailure = null;
         }
 
         if (kind is Order.Probe or Order.Stop)
         {
-            next.StoppedAs = state == RecordedState.Stopped ? definition.Fingerprint : 0;
-            next.Kept = kind == Order.Probe && !context.IsManaged && before is not null
+            next.StoppedAs = isStopped ? definition.Fingerprint : 0;
+            next.Kept = kind == Order.Probe && !context.IsManaged
                 ? Claims.Kept(before, next, context.BootId)
                 : KeptClaim.Unspecified;
         }
+
         ApplyDefinition(next, definition, kind, failed);
         if (response.Utilization.Count > 0)
         {
@@ -157,12 +93,9 @@ internal static class ResourceOutcome
     /// wrong. If it also reports "not running", nothing is there to stop, and no node is fenced for it.
     /// </summary>
     public static bool NeverRan(ResourceRecord before, ExecuteResponse stop) =>
-        stop.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere &&
-        before is
-        {
-            State: RecordedState.Failed,
-            LastFailure: { Operation: "start", Outcome: (int)Outcome.FailedHere or (int)Outcome.FailedEverywhere }
-        };
+        stop.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere
+        && before.State == RecordedState.Failed && FailureCounts.LastOperation(before) == V1.Operation.Start
+        && (Outcome)before.LastFailure.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere;
 
     /// <summary>
     /// An agent that fails a probe while its File is not in place counts as not installed, unless it reports the
@@ -198,7 +131,8 @@ internal static class ResourceOutcome
         FailureCounts.EndWithBoot(next, self.BootId);
         if (StaleRecordFilter.IsOfOtherBoot(next, self.BootId))
         {
-            (next.Unfinished, next.Promoted, next.UnmanagedFinding) = (null, false, "");
+            next = InstanceState.Of(next).Reboot().AppliedTo(next);
+            next.UnmanagedFinding = "";
             next.Kept = KeptClaim.Unspecified;
             if (isDeclared)
             {
@@ -215,39 +149,37 @@ internal static class ResourceOutcome
     public static string? WhyUnfit(ResourceRecord record) =>
         record is { State: RecordedState.Stopped, LastFailure: { Unfit: true } failure } ? failure.Reason : null;
 
-    /// <summary>The record after somebody asked to forget what failed: what it does now is looked at again.</summary>
-    public static ResourceRecord Forgiven(ResourceRecord before)
-    {
-        var next = before.Clone();
-        if (next.State is RecordedState.Failed or RecordedState.StopFailed || WhyUnfit(next) is not null)
-        {
-            next.State = RecordedState.Unspecified;
-        }
+    /// <summary>Whether a cleanup changes a record.</summary>
+    public static bool NeedsCleanup(ResourceRecord record) =>
+        record.Failures > 0 || record.FencedForStop is not null || record.LeftAt is not null || HasStaleNeeds(record);
 
+    /// <summary>The record after a cleanup. What had failed is probed again.</summary>
+    public static ResourceRecord WithFailuresCleared(ResourceRecord before)
+    {
+        var hasFailed = before.State is RecordedState.Failed or RecordedState.StopFailed;
+        var next = hasFailed || WhyUnfit(before) is not null || HasStaleNeeds(before)
+            ? NotKnown(before)
+            : before.Clone();
         FailureCounts.Clear(next);
         next.LeftAt = null;
         return next;
     }
 
-    /// <summary>The record after an operation whose end nobody saw: the leader has it probed.</summary>
-    public static ResourceRecord NotKnown(ResourceRecord before)
-    {
-        var next = before.Clone();
-        (next.State, next.Pending, next.MigratedTo) = (RecordedState.Unspecified, PendingOrder.Unspecified, "");
-        return next;
-    }
+    /// <summary>A record that makes the leader probe the resource.</summary>
+    public static ResourceRecord NotKnown(ResourceRecord before) =>
+        InstanceState.Of(before).Invalidate().AppliedTo(before);
 
     /// <summary>The record for a claim that the store had lost: only its definition is known.</summary>
     public static ResourceRecord Reclaimed(ResourceRecord claim) =>
-        new(NotKnown(Forgiven(claim))) { Unfinished = null, ExpectedFrom = "", LookedRevision = 0 };
+        InstanceState.Of(new()).AppliedTo(new(WithFailuresCleared(claim)) { LookedRevision = 0 });
 
     /// <summary>Name of an action as agents and people know it, as "migrate_to".</summary>
-    public static string Name(Order kind) => kind switch
-    {
-        Order.MigrateTo => "migrate_to",
-        Order.MigrateFrom => "migrate_from",
-        _ => kind.ToString().ToLowerInvariant(),
-    };
+    public static string Name<T>(T kind)
+        where T : struct, System.Enum => JsonNamingPolicy.SnakeCaseLower.ConvertName(kind.ToString());
+
+    /// <summary>What a guest needs is in its file, which may have changed since it was read.</summary>
+    private static bool HasStaleNeeds(ResourceRecord record) =>
+        record is { State: RecordedState.Stopped, Utilization.Count: > 0 };
 
     /// <summary>
     /// Whether something of it may run since an earlier moment of this boot. An agent that was removed meanwhile proves
@@ -282,21 +214,8 @@ internal static class ResourceOutcome
             (_, Outcome.FailedHere or Outcome.FailedEverywhere) when response.State == ResourceState.Stopped
                 && !mayHaveRun =>
                 (RecordedState.Stopped, true),
-            // The look could not tell: it may be active, and is stopped before anything else.
+            // The probe could not tell: it may be active, and is stopped before anything else.
             _ => (RecordedState.Failed, true),
-        };
-
-    /// <summary>Whether it has the promoted role, or may have it: then it is demoted before it is stopped.</summary>
-    private static bool IsPromoted(
-        Order kind, ExecuteResponse response, bool promotable, bool before, RecordedState after) =>
-        promotable && after != RecordedState.Stopped && (kind, response.Outcome) switch
-        {
-            (Order.Start or Order.Demote or Order.MigrateFrom, Outcome.Ok) => false,
-            (Order.Promote, _) => true,
-            (Order.Probe, Outcome.Ok) => response.State == ResourceState.Promoted,
-            (Order.Probe, _) => true,
-            // A start that ended so, though it should not have.
-            _ => before || response.State == ResourceState.Promoted,
         };
 
     private static void ApplyDefinition(ResourceRecord next, ResourceDefinition definition, Order kind, bool failed)

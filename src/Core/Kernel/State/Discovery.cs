@@ -15,6 +15,10 @@ internal static class Discovery
     public static bool RunsResources(this ClusterSnapshot snapshot, string node) =>
         snapshot.Find(Object.SpecOneofCase.Node, node) is { Node.Role: not NodeRole.Witness };
 
+    /// <summary>Whether a core has reported, and so has caught up with the store since it started.</summary>
+    public static bool HasReportOf(this ClusterSnapshot snapshot, NodeIdentity core) =>
+        snapshot.Reports.GetValueOrDefault(core.Node)?.Incarnation == core.Incarnation;
+
     /// <summary>Declared resources that the core that acts on a node now has yet to look at there.</summary>
     public static IEnumerable<string> Unprobed(ClusterSnapshot snapshot, string node) =>
         Unprobed(snapshot, node, snapshot.Members.GetValueOrDefault(node)?.Incarnation);
@@ -26,7 +30,8 @@ internal static class Discovery
         object basis = (snapshot.Objects, node, incarnation);
         if (!Found.TryGetValue(records, out var found) || !found.Basis.Equals(basis))
         {
-            Found.AddOrUpdate(records, found = new(basis, [.. FindUnprobed(snapshot, node, incarnation)]));
+            found = new(basis, [.. FindUnprobed(snapshot, node, incarnation)]);
+            Found.AddOrUpdate(records, found);
         }
 
         return found.Unprobed;

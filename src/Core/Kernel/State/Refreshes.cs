@@ -23,7 +23,7 @@ internal static class Refreshes
     /// <summary>Writes that ask for probes; an empty name of a node or resource stands for all.</summary>
     public static IEnumerable<RequestOp> Writes(IReadOnlyCollection<ResourceOnNode> scopes) =>
         (scopes.Count > ScopesMax ? [All] : scopes)
-            .Select(scope => StateWriter.Put(StateKeys.Refresh(scope), new Empty()));
+            .Select(scope => Tables.Refreshes.Put(scope, new Empty()));
 
     /// <summary>
     /// What a change has to have probed: all that the cluster takes over from people, who may have started or moved it,

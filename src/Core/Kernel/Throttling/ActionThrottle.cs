@@ -10,7 +10,8 @@ namespace Microkernel.Kernel.Throttling;
 /// </summary>
 /// <param name="limit">How many may compute at one time; asked each time that one could begin.</param>
 /// <param name="time">Measures how long each has waited and runs.</param>
-internal sealed class ActionThrottle(Func<int> limit, TimeProvider time)
+/// <param name="context">It enters the kernel by itself, so any thread may wait for a turn and end one.</param>
+internal sealed class ActionThrottle(Func<int> limit, TimeProvider time, KernelContext context)
 {
     /// <summary>
     /// An action that runs for longer waits for something, as a database that recovers, and leaves its place to others.
@@ -23,92 +24,53 @@ internal sealed class ActionThrottle(Func<int> limit, TimeProvider time)
     /// <summary>While both wait, one of so many actions that begin is a monitor.</summary>
     private const int MonitorShare = 4;
 
-    private readonly Lock _lock = new();
     private readonly Queue<Place> _urgent = new();
-    private readonly PriorityQueue<Place, long> _actions = new();
+    private readonly PriorityQueue<Place, TimeSpan> _actions = new();
     private readonly Queue<Place> _monitors = new();
+    private readonly Dictionary<Place, ITimer> _running = [];
+    private readonly HashSet<Place> _computing = [];
     private int _turns;
-    private int _computing;
-    private int _running;
-    private int _waiting;
 
     /// <summary>How many may compute now.</summary>
     public int Limit => limit();
 
     /// <summary>Actions that have begun and not ended.</summary>
-    public int Running
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _running;
-            }
-        }
-    }
+    public int Running => _running.Count;
 
     /// <summary>Actions that wait for their turn.</summary>
-    public int Waiting
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _waiting;
-            }
-        }
-    }
+    public int Waiting => _actions.UnorderedItems.Select(item => item.Element).Concat(_urgent).Concat(_monitors)
+        .Count(place => !place.Turn.Task.IsCanceled);
 
     /// <summary>Waits for a turn; the action ends by disposing.</summary>
     /// <exception cref="OperationCanceledException">It is no longer wanted.</exception>
-    public async Task<IDisposable> EnterAsync(ActionUrgency urgency, CancellationToken ct)
+    public Task<IDisposable> EnterAsync(ActionUrgency urgency, CancellationToken ct) => context.InvokeAsync(async () =>
     {
-        var place = new Place(this);
-        lock (_lock)
+        var place = new Place(ended => context.Spawn(context.InvokeAsync(() => Leave(ended))));
+        if (urgency is ActionUrgency.AtOnce or ActionUrgency.Recurring)
         {
-            _waiting++;
-            if (urgency == ActionUrgency.AtOnce)
-            {
-                _urgent.Enqueue(place);
-            }
-            else if (urgency == ActionUrgency.Recurring)
-            {
-                _monitors.Enqueue(place);
-            }
-            else
-            {
-                _actions.Enqueue(
-                    place, time.GetTimestamp() + (long)(Patience(urgency).TotalSeconds * time.TimestampFrequency));
-            }
+            (urgency == ActionUrgency.AtOnce ? _urgent : _monitors).Enqueue(place);
+        }
+        else
+        {
+            // A start overtakes the probes that have waited less than the difference.
+            _actions.Enqueue(place, time.Uptime() + TimeSpan.FromSeconds(urgency == ActionUrgency.Soon ? 1 : 10));
+        }
 
-            Admit();
-        }
-        try
-        {
-            await place.Turn.Task.WaitHereAsync(ct);
-            return place;
-        }
-        catch (OperationCanceledException)
-        {
-            place.Dispose();
-            throw;
-        }
-    }
-
-    /// <summary>How much later than others of the same moment it may begin.</summary>
-    private static TimeSpan Patience(ActionUrgency urgency) =>
-        TimeSpan.FromSeconds(urgency == ActionUrgency.Soon ? 1 : 10);
+        using var registration = ct.Register(() => place.Turn.TrySetCanceled(ct));
+        Admit();
+        return await place.Turn.Task;
+    });
 
     private void Admit()
     {
         var most = Math.Max(1, limit());
         // A stop does not wait for slow starts to end: it may free what they wait for.
-        while (_computing < 2 * most && _urgent.TryDequeue(out var place))
+        while (_computing.Count < 2 * most && _urgent.TryDequeue(out var place))
         {
             Begin(place);
         }
 
-        while (_computing < most && _running < RunningFactor * most && TryTake(out var place))
+        while (_computing.Count < most && _running.Count < RunningFactor * most && TryTake(out var place))
         {
             Begin(place);
         }
@@ -122,89 +84,32 @@ internal sealed class ActionThrottle(Func<int> limit, TimeProvider time)
 
     private void Begin(Place place)
     {
-        if (place.HasLeft)
+        if (place.Turn.TrySetResult(place))
         {
-            return;
+            _computing.Add(place);
+            _running[place] = time.CreateTimer(
+                _ => context.Post(() => Yield(place)), null, ComputesMax, Timeout.InfiniteTimeSpan);
         }
-
-        _waiting--;
-        _running++;
-        _computing++;
-        place.Begin(time);
     }
 
     private void Yield(Place place)
     {
-        lock (_lock)
-        {
-            if (!place.TryYield())
-            {
-                return;
-            }
-
-            _computing--;
-            Admit();
-        }
+        _computing.Remove(place);
+        Admit();
     }
 
     private void Leave(Place place)
     {
-        lock (_lock)
-        {
-            if (place.HasLeft)
-            {
-                return;
-            }
-
-            place.HasLeft = true;
-            if (place.TryYield())
-            {
-                _computing--;
-            }
-
-            if (place.HasBegun)
-            {
-                _running--;
-            }
-            else
-            {
-                _waiting--;
-            }
-
-            Admit();
-        }
+        _running.Remove(place, out var timer);
+        timer?.Dispose();
+        Yield(place);
     }
 
-    private sealed class Place(ActionThrottle throttle) : IDisposable
+    private sealed class Place(Action<Place> leave) : IDisposable
     {
-        private ITimer? _timer;
-        private bool _computes;
+        public TaskCompletionSource<IDisposable> Turn { get; } =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public TaskCompletionSource Turn { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public bool HasBegun { get; private set; }
-
-        public bool HasLeft { get; set; }
-
-        public void Begin(TimeProvider time)
-        {
-            (HasBegun, _computes) = (true, true);
-            _timer = time.CreateTimer(
-                static state => ((Place)state!).Yield(), this, ComputesMax, Timeout.InfiniteTimeSpan);
-            Turn.SetResult();
-        }
-
-        /// <summary>Ends its claim on a processor; false when it has none.</summary>
-        public bool TryYield()
-        {
-            var computed = _computes;
-            _computes = false;
-            _timer?.Dispose();
-            return computed;
-        }
-
-        public void Dispose() => throttle.Leave(this);
-
-        private void Yield() => throttle.Yield(this);
+        public void Dispose() => leave(this);
     }
 }

@@ -14,6 +14,6 @@ internal enum ActionUrgency
     /// <summary>A recurring monitor.</summary>
     Recurring,
 
-    /// <summary>A first look at a resource that is most likely not there.</summary>
-    Look,
+    /// <summary>A probe of a resource that is most likely not there.</summary>
+    Probe,
 }

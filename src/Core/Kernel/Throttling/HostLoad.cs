@@ -18,7 +18,8 @@ internal static class HostLoad
         }
 
         // Not Environment.ProcessorCount: that is the core's own share of them.
-        if (Lines(folder, "stat").Count(line => line is ['c', 'p', 'u', >= '0' and <= '9', ..]) is > 0 and var count)
+        var count = Lines(folder, "stat").Count(line => line is ['c', 'p', 'u', >= '0' and <= '9', ..]);
+        if (count > 0)
         {
             host.Processors = (uint)count;
         }

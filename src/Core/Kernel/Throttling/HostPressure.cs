@@ -6,14 +6,13 @@ namespace Microkernel.Kernel.Throttling;
 /// How busy this host's processors are: the kernel's pressure stall information (its documentation, accounting/psi),
 /// or, where the kernel was built or started without it, the processes that want to run now.
 /// </summary>
-/// <param name="time">Measures the time between two looks.</param>
-/// <param name="folder">Where /proc is.</param>
+/// <param name="time">Measures the time between two readings.</param>
+/// <param name="folder">Where /proc is. No disk is behind it, so the kernel's context may read it.</param>
 internal sealed class HostPressure(TimeProvider time, string folder = "/proc")
 {
     /// <summary>A share over less time than this says little.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    private readonly Lock _lock = new();
     private (long At, long StalledMicroseconds)? _last;
     private double _share;
 
@@ -22,38 +21,35 @@ internal sealed class HostPressure(TimeProvider time, string folder = "/proc")
     {
         get
         {
-            lock (_lock)
+            var now = time.GetTimestamp();
+            if (_last is { } last && time.GetElapsedTime(last.At, now) < Interval)
             {
-                var now = time.GetTimestamp();
-                if (_last is { } last && time.GetElapsedTime(last.At, now) < Interval)
-                {
-                    return _share;
-                }
-
-                var stalled = ReadStalled();
-                if (stalled is null)
-                {
-                    _share = ReadRunning();
-                }
-                else if (_last is { } before)
-                {
-                    _share = (stalled.Value - before.StalledMicroseconds) /
-                        time.GetElapsedTime(before.At, now).TotalMicroseconds;
-                }
-
-                _last = (now, stalled ?? 0);
-                return _share = Math.Clamp(_share, 0, 1);
+                return _share;
             }
+
+            var stalled = ReadStalled();
+            if (stalled is null)
+            {
+                _share = ReadRunning();
+            }
+            else if (_last is { } before)
+            {
+                _share = (stalled.Value - before.StalledMicroseconds) /
+                    time.GetElapsedTime(before.At, now).TotalMicroseconds;
+            }
+
+            _last = (now, stalled ?? 0);
+            _share = Math.Clamp(_share, 0, 1);
+            return _share;
         }
     }
 
     /// <summary>The line <c>some avg10=0.00 avg60=0.00 avg300=0.00 total=12345</c>; null without one.</summary>
     private long? ReadStalled()
     {
-        const string Total = "total=";
         var line = KernelFile.Read(folder, "pressure/cpu")?.Split('\n')[0];
-        return line is not null && line.IndexOf(Total, StringComparison.Ordinal) is var at and >= 0 &&
-            long.TryParse(line.AsSpan(at + Total.Length), CultureInfo.InvariantCulture, out var total)
+        return line?.Split("total=") is [_, var text]
+            && long.TryParse(text, CultureInfo.InvariantCulture, out var total)
             ? total
             : null;
     }

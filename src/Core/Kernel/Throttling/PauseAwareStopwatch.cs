@@ -8,19 +8,23 @@ namespace Microkernel.Kernel.Throttling;
 /// <param name="interval">How often it is looked at, at least, while the process runs.</param>
 internal sealed class PauseAwareStopwatch(TimeProvider time, TimeSpan interval)
 {
-    private long _lookedAt = time.GetTimestamp();
+    private long _readAt = time.GetTimestamp();
     private TimeSpan _elapsed;
 
     /// <summary>Begins at zero again.</summary>
-    public void Restart() => (_lookedAt, _elapsed) = (time.GetTimestamp(), TimeSpan.Zero);
+    public void Restart()
+    {
+        _readAt = time.GetTimestamp();
+        _elapsed = TimeSpan.Zero;
+    }
 
     /// <summary>Looks at the clock; answers the time since the last <see cref="Restart"/>, without pauses.</summary>
     public TimeSpan Look()
     {
         var now = time.GetTimestamp();
-        var passed = time.GetElapsedTime(_lookedAt, now);
+        var passed = time.GetElapsedTime(_readAt, now);
         _elapsed += passed < 2 * interval ? passed : interval;
-        _lookedAt = now;
+        _readAt = now;
         return _elapsed;
     }
 }

@@ -148,6 +148,27 @@ internal sealed partial class Mistakes
         script.Within(40, () => !primary.IsPromoted);
     }
 
+    [Scenario(3, Hazards.Administration)]
+    public static void Cleanup_DuringAMonitor_IsNotUndoneAndHoldsUpNoOther(Script script)
+    {
+        var site = new Mistakes(
+            script, "parameters: { id: x }, operations: [{ operation: Monitor, interval: 1s, timeout: 60s }]");
+        site.Apply("Resource web = parameters: { id: y }; Location web-home = resource: web, node: n1, score: 10");
+        site.Services.Copies.ToList().ForEach(site.Services.End);
+        script.Within(30, () => site.Services.Copies.Count() == 2 && site._site.IsSteady);
+        Expect(FailuresOf("db") == 1 && FailuresOf("web") == 1);
+        script.World.Agents!.Hanging = "db";
+        script.Wait(3);
+        site.Call(new CleanupRequest { Resource = "db" });
+        site.Call(new CleanupRequest { Resource = "web" });
+        script.Within(5, () => FailuresOf("db") == 1 && FailuresOf("web") == 0);
+        script.World.Agents.Hanging = null;
+        script.Within(5, () => FailuresOf("db") == 0);
+        script.Throughout(5, () => FailuresOf("db") == 0);
+
+        uint FailuresOf(string resource) => site.First.Core!.Snapshot.Resources[new("n1", resource)].Failures;
+    }
+
     /// <summary>Backs up, makes a change, moves db to n2, and restores; n2 comes last.</summary>
     private void RestoreAfter(string change)
     {

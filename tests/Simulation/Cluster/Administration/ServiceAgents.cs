@@ -17,6 +17,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>A secret value with which every action fails.</summary>
     public string? Revoked { get; set; }
 
+    /// <summary>The instance whose agent does not answer for now.</summary>
+    public string? Hanging { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
@@ -25,7 +28,11 @@ internal sealed class ServiceAgents(ClusterWorld world)
     {
         var id = request.SecretParameters.GetValueOrDefault("id") ?? IdOf(host, request.Parameters);
         var half = TimeSpan.FromMilliseconds(10 + world.Random.Next(world.Random.OneIn(6) ? 800 : 100));
-        await Task.Delay(half, time);
+        do
+        {
+            await Task.Delay(half, time);
+        }
+        while (request.Resource == Hanging);
         var response = Failures.Remove((host, request.Action)) || request.SecretParameters.Any(p => p.Value == Revoked)
             || !TryAct(host, request, id)
             ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }

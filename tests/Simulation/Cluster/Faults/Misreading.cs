@@ -9,14 +9,17 @@ internal sealed class Misreading(PlantedMistake mistake)
 
     public PlantedMistake Mistake => mistake;
 
-    public ExecuteResponse Of(ResourceAction action, ExecuteResponse response, bool isFirstLook)
+    public ExecuteResponse Of(ExecuteRequest request, ExecuteResponse response, bool isFirstLook)
     {
+        var action = request.Action;
         var failed = response.Outcome is not (Outcome.Ok or Outcome.NotRunning);
         switch (mistake)
         {
             case PlantedMistake.UnsureLookIsStopped when action == ResourceAction.Monitor && failed:
             case PlantedMistake.RestartIsClean when action == ResourceAction.Monitor && isFirstLook:
                 return new ExecuteResponse { Outcome = Outcome.NotRunning, State = ResourceState.Stopped };
+            case PlantedMistake.NobodyWatches when Hosts.AgentPrograms.Recurs(request):
+                return new ExecuteResponse(response) { Outcome = Outcome.Ok };
             case PlantedMistake.FailedStopIsStopped when action == ResourceAction.Stop && failed:
                 return new ExecuteResponse { Outcome = Outcome.Ok, State = ResourceState.Stopped };
             case PlantedMistake.FailedStartNeverBegan when action == ResourceAction.Start && failed:

@@ -114,7 +114,7 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
             }
 
             var isFirstLook = host.Core is { } core && _looked.Add((core.Raft, request.Resource));
-            var response = world.Misreading.Of(request.Action, await ActAsync(request), isFirstLook);
+            var response = world.Misreading.Of(request, await ActAsync(request), isFirstLook);
             if (response.State == ResourceState.Stopped && response.Outcome != Outcome.Ok
                 && request.Action == ResourceAction.Start)
             {

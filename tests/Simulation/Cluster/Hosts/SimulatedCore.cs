@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Microkernel.Api.Audit;
 using Microkernel.Api.History;
 using Microkernel.Api.Members;
@@ -9,7 +8,6 @@ using Microkernel.Consensus;
 using Microkernel.Core.Hosting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
-using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
@@ -29,7 +27,6 @@ using Microkernel.Security.Tls;
 using Microkernel.Store;
 using Microkernel.Store.Replication;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Faults;
@@ -102,7 +99,7 @@ internal sealed class SimulatedCore
                 () => provider.GetRequiredService<ClusterTracker>().Current.Cluster.NodeActionLimit is > 0 and var limit
                     ? limit
                     : 4,
-                time))
+                time, provider.GetRequiredService<KernelContext>()))
             .AddSingleton<IRaftMember>(Raft).AddSingleton(lastContact)
             .AddSingleton<IMemberLog>(new RaftMemberLog(Raft, host.RestoredRevision)).AddSingleton<MemberDirectory>()
             .AddSingleton(StoreOf(world, log, machine))
@@ -121,7 +118,7 @@ internal sealed class SimulatedCore
         Microkernel.V1.IdentityService.BindService(Calls, Identity);
         Get<ClusterTracker>().Follow(now => now.Objects, () => world.Agents?.Services.Declared(Snapshot));
         world.Meters.AddRange([Get<DriverMetrics>(), Get<FencingMetrics>(), Get<HistoryMetrics>()]);
-        Start(world);
+        Start();
     }
 
     public SimulatedProcess Process { get; }
@@ -158,9 +155,6 @@ internal sealed class SimulatedCore
         ? null
         : _internalError ?? _loops.Find(loop => loop.IsCompleted)?.Exception?.InnerException;
 
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "ExecuteAsync")]
-    private static extern Task Execute(BackgroundService service, CancellationToken ct);
-
     private static IKeyValueStore StoreOf(ClusterWorld world, RaftReplicatedLog log, StoreStateMachine machine)
     {
         var store = new ReplicatedKeyValueStore(
@@ -171,25 +165,12 @@ internal sealed class SimulatedCore
     }
 
     /// <summary>In the order in which the product starts them.</summary>
-    private void Start(ClusterWorld world)
+    private void Start()
     {
         Get<InternalErrors>().Reported += error => _internalError ??= error;
         _loops.Add(Get<ControllerRuntime>().RunAsync(_services, ControllerScope.Node, _stopping.Token));
-        Run<LocalResources>();
-        Run<AttributeWriter>();
-
-        if (world.Misreading.Mistake != PlantedMistake.NobodyWatches)
-        {
-            Run<RecurringMonitors>();
-        }
-
-        Get<AsyncMonitorTrigger>().Listen();
-        Run<FailureCleaner>();
-        Get<ReprobeOnDriverStart>().Listen();
-        Run<FileReconciler>();
         if (Get<GrantRenewer>().IsNeeded)
         {
-            Run<GrantRenewer>();
             _loops.Add(FeedAsync());
         }
     }
@@ -204,7 +185,4 @@ internal sealed class SimulatedCore
             await Task.Delay(feeder.Interval, Get<TimeProvider>());
         }
     }
-
-    private void Run<T>()
-        where T : BackgroundService => _loops.Add(Execute(Get<T>(), _stopping.Token));
 }

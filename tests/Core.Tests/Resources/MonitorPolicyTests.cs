@@ -4,7 +4,7 @@ using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Resources;
 
-public class AsyncMonitorTriggerTests
+public class MonitorPolicyTests
 {
     private static readonly ResourceRecord Running = new() { State = RecordedState.Started, Agent = "drbd:resource" };
 
@@ -15,17 +15,17 @@ public class AsyncMonitorTriggerTests
     [InlineData(ResourceState.Started, false)]
     [InlineData(ResourceState.Unspecified, true)]
     public void IsNews_OfARunningResource_WhenItSaysOtherwise(ResourceState said, bool expected) =>
-        Assert.Equal(expected, AsyncMonitorTrigger.IsNews(new ResourceChange { State = said }, Running, ["drbd"]));
+        Assert.Equal(expected, MonitorPolicy.IsNews(new ResourceChange { State = said }, Running, ["drbd"]));
 
     [Fact]
     public void IsNews_ThatItMayHaveFailedDuringAReload_Is() => Assert.True(
-        AsyncMonitorTrigger.IsNews(
+        MonitorPolicy.IsNews(
             new ResourceChange(), new ResourceRecord(Running) { Pending = PendingOrder.Reload }, ["drbd"]));
 
     [Fact]
     public void IsNews_OfAnotherDriversResource_Never() =>
         Assert.False(
-            AsyncMonitorTrigger.IsNews(new ResourceChange { State = ResourceState.Failed }, Running, ["iscsi", "dr"]));
+            MonitorPolicy.IsNews(new ResourceChange { State = ResourceState.Failed }, Running, ["iscsi", "dr"]));
 
     [Fact]
     public void IsNews_OfWhatIsBeingStoppedOrIsNotKnown_Never()
@@ -33,7 +33,7 @@ public class AsyncMonitorTriggerTests
         var stopping = Running.Clone();
         stopping.Pending = PendingOrder.Stop;
         var change = new ResourceChange { State = ResourceState.Stopped };
-        Assert.False(AsyncMonitorTrigger.IsNews(change, stopping, ["drbd"]));
-        Assert.False(AsyncMonitorTrigger.IsNews(change, null, ["drbd"]));
+        Assert.False(MonitorPolicy.IsNews(change, stopping, ["drbd"]));
+        Assert.False(MonitorPolicy.IsNews(change, null, ["drbd"]));
     }
 }

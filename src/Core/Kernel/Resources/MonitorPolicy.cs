@@ -1,0 +1,52 @@
+using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>Decides when a resource is monitored. Pure.</summary>
+internal static class MonitorPolicy
+{
+    /// <summary>The monitors that recur for a resource as it is recorded, the least thorough first.</summary>
+    public static IReadOnlyList<RecurringMonitor> DueFor(
+        ClusterSnapshot snapshot, string resource, ResourceRecord record)
+    {
+        if (snapshot.DeclarationOf(resource) is not { } declared || snapshot.IsInMaintenance(declared))
+        {
+            return [];
+        }
+
+        // What was stopped or broken by hand may be repaired by hand.
+        var isByHand = record.UnmanagedFinding.Length > 0;
+        return InstanceState.Of(record).Phase switch
+        {
+            InstancePhase.Stopped when !isByHand && ResourceOutcome.WhyUnfit(record) is not null => [],
+            InstancePhase.Stopped when !isByHand => RecurringMonitor.OfStopped(declared.Resource, snapshot.Cluster),
+            InstancePhase.Failed when !isByHand && !IsIgnored(declared.Resource, record) => [],
+            InstancePhase.Running or InstancePhase.Stopped or InstancePhase.Failed =>
+                RecurringMonitor.Of(declared.Resource, record.Promoted, snapshot.Cluster),
+            _ => [],
+        };
+    }
+
+    /// <summary>Whether a driver's report contradicts the record of a resource that this driver runs.</summary>
+    public static bool IsNews(ResourceChange change, ResourceRecord? record, IEnumerable<string> agentClasses) =>
+        record is { State: RecordedState.Started } && agentClasses.Contains(record.Agent.Split(':')[0])
+        && (change.State, record.Pending) switch
+        {
+            // No action's result says this, and the action under way may not see the failure.
+            (ResourceState.Unspecified, _) => true,
+            (_, not PendingOrder.Unspecified) => false,
+            (ResourceState.Stopped or ResourceState.Failed, _) => true,
+            (ResourceState.Promoted, _) => !record.Promoted,
+            (ResourceState.Started, _) => record.Promoted,
+            _ => false,
+        };
+
+    /// <summary>Nobody acts on a failure that is to be ignored, so only a monitor can see it end.</summary>
+    private static bool IsIgnored(V1.ResourceSpec spec, ResourceRecord record) =>
+        FailureCounts.LastOperation(record) == V1.Operation.Monitor
+        && spec.Operations.Where(one => one.Operation == V1.Operation.Monitor).Select(one => one.OnFail).Distinct()
+            .SequenceEqual([V1.OnFail.Ignore]);
+}

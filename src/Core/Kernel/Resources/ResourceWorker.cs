@@ -1,0 +1,124 @@
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Node.V1;
+using Microkernel.Scheduling;
+
+namespace Microkernel.Kernel.Resources;
+
+/// <summary>
+/// The only writer of one instance's record on this node. Each public method is a message. The worker handles one at a
+/// time, in the order of arrival, so the record cannot change while an agent runs (ADR 0047).
+/// </summary>
+/// <param name="instance">The name that its agent and the store know. A rename does not change it.</param>
+/// <param name="stopping">Ends its monitors. An action that has begun is always carried to its end.</param>
+internal sealed partial class ResourceWorker(
+    string instance, ResourceRunner runner, LocalResources local, HostClaims claims, ClusterTracker tracker,
+    EventRecorder events, NodeIdentity self, KernelContext context, TimeProvider time, ILogger<ResourceWorker> logger,
+    CancellationToken stopping)
+{
+    private readonly FifoLock _mailbox = new();
+    private bool _isHandling;
+
+    /// <summary>The name that the instance is declared with now.</summary>
+    public string Name => tracker.Current.Renamed.NameOf(instance);
+
+    /// <summary>The record if this core has written it. What an earlier core wrote is probed first.</summary>
+    private ResourceRecord? Own => local.OwnRecordOf(instance);
+
+    /// <summary>The record, without what has ended with an earlier boot.</summary>
+    private ResourceRecord Record =>
+        ResourceOutcome.Inherited(local.RecordOf(instance), self, tracker.Current.DeclarationOf(Name) is not null)
+        ?? new ResourceRecord();
+
+    /// <summary>Clears the failures, and waits until the store has the record.</summary>
+    public async Task CleanUpAsync()
+    {
+        await HandleAsync(() =>
+        {
+            if (local.RecordOf(instance) is { } record && ResourceOutcome.NeedsCleanup(record))
+            {
+                Write(ResourceOutcome.WithFailuresCleared(record));
+            }
+        });
+        await local.FlushAsync(instance, stopping);
+    }
+
+    /// <summary>A driver or a File has arrived. If the resource could not run here, it is probed again.</summary>
+    /// <param name="evenIfFit">The last probe may have missed a running copy.</param>
+    public void Reprobe(bool evenIfFit = false) => context.Spawn(HandleAsync(() =>
+    {
+        if (Own is { } unfit && ResourceOutcome.WhyUnfit(unfit) is not null)
+        {
+            Write(ResourceOutcome.WithFailuresCleared(unfit));
+        }
+        else if (evenIfFit && Own is { } record && InstanceState.Of(record).Phase == InstancePhase.Stopped)
+        {
+            Write(ResourceOutcome.NotKnown(record));
+        }
+    }));
+
+    /// <summary>Records a claim of this host that the store may have lost, and waits until the store has it.</summary>
+    public async Task ReclaimAsync(ResourceRecord claim)
+    {
+        await HandleAsync(() =>
+        {
+            if (Record.Agent.Length == 0 || !Claims.IsSameDefinition(Record, claim))
+            {
+                Write(ResourceOutcome.Reclaimed(claim));
+            }
+        });
+        await local.FlushAsync(instance, stopping);
+    }
+
+    /// <summary>The configuration has changed, and with it perhaps the monitors or the data key.</summary>
+    public void Reconfigure()
+    {
+        ScheduleMonitors();
+        if (claims.HasOldKey(instance))
+        {
+            context.Spawn(HandleAsync(() => { }));
+        }
+    }
+
+    private Task<bool> HandleAsync(Action message) => HandleAsync(() =>
+    {
+        message();
+        return Task.FromResult(true);
+    });
+
+    private async Task<T> HandleAsync<T>(Func<Task<T>> message, CancellationToken ct = default)
+    {
+        Invariant.Holds(context.IsCurrent, "a worker gets its messages on the kernel's context");
+        using var turn = await _mailbox.EnterAsync(ct);
+        _isHandling = true;
+        try
+        {
+            return await message();
+        }
+        catch (Exception) when (Own is { Pending: not PendingOrder.Unspecified })
+        {
+            // Nobody saw the end of the action, and the leader would wait for it for ever.
+            Write(ResourceOutcome.NotKnown(Record));
+            throw;
+        }
+        finally
+        {
+            _isHandling = false;
+            await SaveClaimAsync(tracker.Current);
+        }
+    }
+
+    private void Write(ResourceRecord record, bool flush = true)
+    {
+        Invariant.Holds(_isHandling, "a record changes only while its worker handles a message");
+        local.Set(instance, record, flush);
+        ScheduleMonitors();
+    }
+
+    /// <summary>Until this core has reported, the host's claim may be newer than a restored record.</summary>
+    private Task SaveClaimAsync(ClusterSnapshot snapshot) => Own is { } record && snapshot.HasReportOf(self)
+        ? claims.SaveAsync(snapshot, instance, record)
+        : Task.CompletedTask;
+}
