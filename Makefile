@@ -124,9 +124,9 @@ publish: ## Publish the daemons and mkctl to artifacts/publish.
 	@packaging/publish
 
 deps-deb:
-	@packaging/deps debhelper help2man gcc libc6-dev mmdebstrap nodejs npm
+	@packaging/deps debhelper help2man gcc libc6-dev mmdebstrap nodejs npm $(filter arm64,$(ARCH))
 
-deb: deps-deb ## Build the Debian packages: artifacts/deb/*.deb.
+deb: deps-deb ## Build the Debian packages: artifacts/deb/*.deb; with ARCH=arm64, artifacts/arm64/deb/*.deb.
 	@packaging/build-deb
 
 deb-test: deb publish ## Install the packages into a clean Debian 12 and 13, check them there, and run the demo from them.
@@ -190,7 +190,7 @@ reproducible: ## Build the release programs twice, in two directories, and compa
 	@packaging/reproducible
 
 release: deps-deb ## Build the release of this commit twice, with the same bytes: artifacts/release; its version is that of its tag.
-	@packaging/deps python3 rpm libraries ansible-core
+	@packaging/deps python3 rpm libraries ansible-core arm64
 	@packaging/reproducible packaging/build-release artifacts/release
 
 clean: down ## Remove everything that was built.

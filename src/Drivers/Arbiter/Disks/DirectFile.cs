@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using static Microkernel.Linux.OpenFlags;
 
 namespace Microkernel.Drivers.Arbiter.Disks;
 
@@ -11,7 +12,7 @@ internal sealed unsafe partial class DirectFile : IDisposable
 {
     public const int ReadBytesMax = 1 << 20;
 
-    private const int ReadWrite = 2, DataSync = 0x1000, CloseOnExec = 0x80000, FromEnd = 2, SetLockWaiting = 38;
+    private const int FromEnd = 2, SetLockWaiting = 38;
     private const short WriteLock = 1, NoLock = 2;
 
     private readonly SafeFileHandle _file;
@@ -19,9 +20,8 @@ internal sealed unsafe partial class DirectFile : IDisposable
 
     public DirectFile(string path)
     {
-        var direct = RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? 0x10000 : 0x4000;
         _file = new SafeFileHandle(
-            Check(SystemCalls.Open(path, ReadWrite | DataSync | CloseOnExec | direct)), ownsHandle: true);
+            Check(SystemCalls.Open(path, ReadWrite | DataSync | CloseOnExec | Direct)), ownsHandle: true);
         _buffer = (byte*)NativeMemory.AlignedAlloc(ReadBytesMax, DiskFormat.BlockBytes);
     }
 

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using static Microkernel.Linux.OpenFlags;
 
 namespace Microkernel.Drivers.Md.Disks;
 
@@ -10,9 +11,6 @@ namespace Microkernel.Drivers.Md.Disks;
 internal static class DirectFile
 {
     private const int PageBytes = 4096;
-
-    // open(2) on x86-64.
-    private const int ReadWrite = 2, DataSync = 0x1000, Direct = 0x4000, CloseOnExec = 0x80000;
 
     public static byte[] Read(string path, long offset, int length)
     {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using static Microkernel.Linux.OpenFlags;
 
 namespace Microkernel.Drivers.Ocf.Files;
 
@@ -9,16 +10,11 @@ namespace Microkernel.Drivers.Ocf.Files;
 /// </summary>
 internal static unsafe partial class Libc
 {
-    // open(2) and errno(3).
-    private const int CloseOnExec = 0x80000, PathOnly = 0x200000, NoEntry = 2;
+    // errno(3).
+    private const int NoEntry = 2;
 
     /// <summary>Room for the entry of a group with some thousand members.</summary>
     private const int EntryBytes = 256 * 1024;
-
-    private static readonly int NoFollow =
-        RuntimeInformation.ProcessArchitecture is Architecture.Arm64 or Architecture.Arm or Architecture.Ppc64le
-            ? 0x8000
-            : 0x20000;
 
     /// <summary>
     /// Takes hold of whatever is at a path, a link too, without opening it: a device or a pipe may block. Null for

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using static Microkernel.Linux.OpenFlags;
 
 namespace Microkernel.Driver;
 
@@ -7,13 +8,12 @@ namespace Microkernel.Driver;
 public static class DiskUse
 {
     // open(2): O_EXCL without O_CREAT on a block device fails with EBUSY when the device is in use by the system.
-    private const int ExclusiveNonBlockingCloseOnExec = 0x80 | 0x800 | 0x80000;
     private const int Busy = 16;
 
     /// <summary>Tells whether a disk, as "sdb", is held.</summary>
     public static bool IsHeld(string disk)
     {
-        var file = SystemCalls.Open($"/dev/{disk}", ExclusiveNonBlockingCloseOnExec);
+        var file = SystemCalls.Open($"/dev/{disk}", Exclusive | NonBlocking | CloseOnExec);
         if (file >= 0)
         {
             new SafeFileHandle(file, ownsHandle: true).Dispose();
