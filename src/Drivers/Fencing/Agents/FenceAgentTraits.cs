@@ -24,7 +24,8 @@ internal static class FenceAgentTraits
         + " virt";
 
     /// <summary>Agents that succeed without proof that anything is off, or that ask a person.</summary>
-    private const string WithoutProof = "null dummy manual ack_manual disable none sbd crosslink watchdog legacy";
+    private const string WithoutProof =
+        "null dummy manual ack_manual disable none sbd crosslink watchdog legacy aws_vpc_net";
 
     /// <summary>STONITH plugins that serve one host's controller, whichever node they are given.</summary>
     private static readonly (string Agent, string Parameter)[] ControllerPlugins =
