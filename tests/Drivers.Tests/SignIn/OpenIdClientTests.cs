@@ -81,6 +81,8 @@ public sealed class OpenIdClientTests : IDisposable
     [InlineData("exp", "null")]
     [InlineData("nbf", "1800001000")]
     [InlineData("nonce", "\"of another browser\"")]
+    [InlineData("nonce", "\"\"")]
+    [InlineData("at_hash", "\"of another access token\"")]
     [InlineData("sub", "\"\"")]
     public async Task IdToken_WithAWrongClaim_IsRefused(string claim, string value)
     {
@@ -258,6 +260,7 @@ public sealed class OpenIdClientTests : IDisposable
             ["iss"] = Issuer,
             ["aud"] = "ha",
             ["sub"] = "17",
+            ["iat"] = 1_800_000_000,
             ["exp"] = 1_800_003_600,
             ["preferred_username"] = "anna",
             ["groups"] = new JsonArray("microkernel-admin"),

@@ -1,7 +1,9 @@
 using System.Buffers.Text;
+using System.IdentityModel.Tokens.Jwt;
 using System.Text.Json;
 using Grpc.Core;
 using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Microkernel.SignIn.OpenId;
@@ -19,17 +21,23 @@ internal static class IdToken
     /// <exception cref="RefusalException">It is not the provider's, or not for this client, this sign-in or this
     /// time.</exception>
     public static async Task<JsonElement> ReadAsync(
-        string token, JsonWebKeySet keys, string issuer, string clientId, string nonce, DateTimeOffset now)
+        OpenIdConnectMessage tokens, JsonWebKeySet keys, string issuer, string clientId, string nonce,
+        DateTimeOffset now)
     {
-        var claims = await VerifyAsync(token, keys, issuer, clientId, now, mustExpire: true);
-        if (claims.Text("nonce") != nonce)
+        var claims = await VerifyAsync(tokens.IdToken, keys, issuer, clientId, now, mustExpire: true);
+        try
         {
-            throw Invalid("it is of another sign-in (nonce)");
+            new OpenIdConnectProtocolValidator { RequireTimeStampInNonce = false }.ValidateTokenResponse(new()
+            {
+                ProtocolMessage = tokens,
+                ValidatedIdToken = new JwtSecurityToken(tokens.IdToken),
+                ClientId = clientId,
+                Nonce = nonce,
+            });
         }
-
-        if ((claims.Text("azp") ?? clientId) != clientId)
+        catch (OpenIdConnectProtocolException e)
         {
-            throw Invalid("it was issued to another client (azp)");
+            throw Invalid(e.Message);
         }
 
         return string.IsNullOrEmpty(claims.Text("sub")) ? throw Invalid("it names nobody (sub)") : claims;

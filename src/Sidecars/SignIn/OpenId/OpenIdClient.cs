@@ -6,7 +6,7 @@ using System.Text;
 using System.Text.Json;
 using Grpc.Core;
 using Microkernel.Driver.V1;
-using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Microkernel.SignIn.OpenId;
@@ -25,7 +25,7 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
     private readonly HttpClient _http =
         new(handler) { Timeout = TimeSpan.FromSeconds(12), MaxResponseContentBufferSize = AnswerBytesMax };
     private readonly Lock _lock = new();
-    private (Task<OpenIdProvider> Answer, long Asked)? _discovery;
+    private (Task<OpenIdConnectConfiguration> Answer, long Asked)? _discovery;
 
     public string Label { get; } = options.Label.Length > 0 ? options.Label : new Uri(options.Issuer).Host;
 
@@ -34,18 +34,19 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
     {
         var (state, verifier) = (Random(), Random());
         IReadOnlyList<string> scopes = options.Scopes.Count > 0 ? options.Scopes
-            : provider.HasGroupsScope ? ["profile", "email", "groups"] : ["profile", "email"];
-        var url = QueryHelpers.AddQueryString(provider.AuthorizationUrl, new Dictionary<string, string?>
+            : provider.ScopesSupported.Contains("groups") ? ["profile", "email", "groups"] : ["profile", "email"];
+        var url = new OpenIdConnectMessage
         {
-            ["response_type"] = "code",
-            ["client_id"] = options.ClientId,
-            ["redirect_uri"] = redirectUri,
-            ["scope"] = string.Join(' ', scopes.Prepend("openid").Distinct()),
-            ["state"] = state,
-            ["nonce"] = NonceOf(verifier),
-            ["code_challenge"] = Hash(verifier),
-            ["code_challenge_method"] = "S256",
-        });
+            IssuerAddress = provider.AuthorizationEndpoint,
+            EnableTelemetryParameters = false,
+            ResponseType = OpenIdConnectResponseType.Code,
+            ClientId = options.ClientId,
+            RedirectUri = redirectUri,
+            Scope = string.Join(' ', scopes.Prepend("openid").Distinct()),
+            State = state,
+            Nonce = NonceOf(verifier),
+            Parameters = { ["code_challenge"] = Hash(verifier), ["code_challenge_method"] = "S256" },
+        }.CreateAuthenticationRequestUrl();
         return Task.FromResult(new BeginOpenIdResponse { Url = url, State = state, Verifier = verifier });
     });
 
@@ -56,17 +57,14 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
         {
             var tokens = await RedeemAsync(provider, code, verifier, redirectUri);
             // Sign-ins are rare: with fresh keys for each, the provider may change them at any time.
-            var keys = new JsonWebKeySet(await GetAsync(provider.KeysUrl));
+            var keys = new JsonWebKeySet(await GetAsync(provider.JwksUri));
             var claims = await IdToken.ReadAsync(
-                tokens.Text("id_token") ?? throw new FormatException("it gave no ID token"), keys, provider.Issuer,
-                options.ClientId,
-                NonceOf(verifier), time.GetUtcNow());
+                tokens, keys, provider.Issuer, options.ClientId, NonceOf(verifier), time.GetUtcNow());
             var subject = claims.Text("sub")!;
             var more = default(JsonElement);
-            if (claims.Texts(options.GroupsClaim).Count == 0 && provider.UserInfoUrl is { } url
-                && tokens.Text("access_token") is { } access)
+            if (claims.Texts(options.GroupsClaim).Count == 0 && provider.UserInfoEndpoint is { } url)
             {
-                var info = (await GetAsync(url, access)).Trim();
+                var info = (await GetAsync(url, tokens.AccessToken)).Trim();
                 more = info.StartsWith('{') ? JsonElement.Parse(info) : await IdToken.VerifyAsync(
                     info, keys, provider.Issuer, options.ClientId, time.GetUtcNow(), mustExpire: false);
                 if (more.Text("sub") != subject)
@@ -118,11 +116,11 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
                     + $"expected one of {string.Join(", ", options.Groups.Rules)}");
     }
 
-    private async Task<T> WithProviderAsync<T>(Func<OpenIdProvider, Task<T>> work)
+    private async Task<T> WithProviderAsync<T>(Func<OpenIdConnectConfiguration, Task<T>> work)
     {
         try
         {
-            Task<OpenIdProvider> discovery;
+            Task<OpenIdConnectConfiguration> discovery;
             lock (_lock)
             {
                 if (_discovery is not { } last
@@ -145,15 +143,14 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
         }
     }
 
-    private async Task<OpenIdProvider> DiscoverAsync() =>
+    private async Task<OpenIdConnectConfiguration> DiscoverAsync() =>
         OpenIdProvider.Read(
-            JsonElement.Parse(await GetAsync($"{options.Issuer.TrimEnd('/')}/.well-known/openid-configuration")),
-            options.Issuer);
+            await GetAsync($"{options.Issuer.TrimEnd('/')}/.well-known/openid-configuration"), options.Issuer);
 
-    private async Task<JsonElement> RedeemAsync(
-        OpenIdProvider provider, string code, string verifier, string redirectUri)
+    private async Task<OpenIdConnectMessage> RedeemAsync(
+        OpenIdConnectConfiguration provider, string code, string verifier, string redirectUri)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, provider.TokenUrl);
+        using var request = new HttpRequestMessage(HttpMethod.Post, provider.TokenEndpoint);
         var form = new Dictionary<string, string>
         {
             ["grant_type"] = "authorization_code",
@@ -162,7 +159,7 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
             ["redirect_uri"] = redirectUri,
         };
         var secret = options.SecretFile.Length > 0 ? (await File.ReadAllTextAsync(options.SecretFile)).Trim() : null;
-        if (secret is null || provider.WantsSecretInBody)
+        if (secret is null || provider.WantsSecretInBody())
         {
             form["client_id"] = options.ClientId;
             if (secret is not null)
@@ -181,7 +178,12 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
         using var response = await _http.SendAsync(request);
         if (response.StatusCode is not (HttpStatusCode.BadRequest or HttpStatusCode.Unauthorized))
         {
-            return JsonElement.Parse(await ReadAsync(request, response));
+            var tokens = JsonElement.Parse(await ReadAsync(request, response));
+            return new OpenIdConnectMessage
+            {
+                IdToken = tokens.Text("id_token") ?? throw new FormatException("it gave no ID token"),
+                AccessToken = tokens.Text("access_token"),
+            };
         }
 
         var answer = JsonElement.Parse(await response.Content.ReadAsStringAsync());
