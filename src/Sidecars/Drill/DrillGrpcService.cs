@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Drill.Hosts;
 using Microkernel.Driver;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Drill;
@@ -67,6 +68,11 @@ internal sealed class DrillGrpcService(
         using var core = new CoreClients(session);
         if (request.Problems)
         {
+            if (LocalPacemaker.Runs)
+            {
+                response.Problems.Add(RivalPacemaker.On(session.Node));
+            }
+
             response.Problems.Add(await LocalView.ProblemsAsync(core, ct));
         }
 

@@ -9,7 +9,8 @@ namespace Microkernel.Drill;
 
 /// <summary>
 /// What the examiner does by itself: a drill when the last one is old or the cluster has changed, and the quarantine of
-/// hosts. On all other nodes it only looks whether this one has become the examiner.
+/// hosts. On all other nodes it only looks whether this one has become the examiner, and whether a Pacemaker
+/// has started or stopped there.
 /// </summary>
 internal sealed partial class Schedule(
     IDriverSession session, uint fenceLimit, TimeProvider time, ILogger<Schedule> logger) : BackgroundService
@@ -19,6 +20,7 @@ internal sealed partial class Schedule(
     /// <summary>A drill that takes longer hangs; the next one may get through.</summary>
     private static readonly TimeSpan DrillTimeout = TimeSpan.FromHours(2);
 
+    private bool _sawPacemaker;
     private ulong _lastBasis;
     private string _lastSummary = "";
 
@@ -47,11 +49,7 @@ internal sealed partial class Schedule(
                 using var core = new CoreClients(session);
                 var last = await core.Drills.GetDrillAsync(
                     new GetDrillRequest(), deadline: Soon, cancellationToken: ct);
-                if (last.Examiner == session.Node)
-                {
-                    await turn(core, last, ct);
-                }
-
+                await turn(core, last, ct);
                 lastFailure = "";
             }
             catch (RpcException e)
@@ -68,6 +66,12 @@ internal sealed partial class Schedule(
 
     private async Task DrillIfDueAsync(CoreClients core, GetDrillResponse last, CancellationToken ct)
     {
+        await ReportPacemakerAsync(core, ct);
+        if (last.Examiner != session.Node)
+        {
+            return;
+        }
+
         var isSteady = last.Basis == _lastBasis;
         _lastBasis = last.Basis;
         var age = last.Report is { } report
@@ -98,6 +102,19 @@ internal sealed partial class Schedule(
         _lastSummary = summary;
     }
 
+    /// <summary>The store does not show that change, so this node asks the examiner for a drill.</summary>
+    private async Task ReportPacemakerAsync(CoreClients core, CancellationToken ct)
+    {
+        var runs = LocalPacemaker.Runs;
+        if (runs != _sawPacemaker && await IsAtRestAsync(core, ct))
+        {
+            await core.Drills.RunDrillAsync(
+                new RunDrillRequest { ReuseAnswers = true }, deadline: DateTime.UtcNow + DrillTimeout,
+                cancellationToken: ct);
+            _sawPacemaker = runs;
+        }
+    }
+
     private static async Task<bool> IsAtRestAsync(CoreClients core, CancellationToken ct) =>
         await core.Cluster.GetStatusAsync(
             new GetStatusRequest(), deadline: Soon, cancellationToken: ct) is { Transition: null } status &&
@@ -105,6 +122,11 @@ internal sealed partial class Schedule(
 
     private async Task QuarantineAsync(CoreClients core, GetDrillResponse last, CancellationToken ct)
     {
+        if (last.Examiner != session.Node)
+        {
+            return;
+        }
+
         var fencings = await core.Fencings.ListFencingsAsync(
             new ListFencingsRequest { Limit = 1000 }, deadline: Soon, cancellationToken: ct);
         if (fencings.Fencings.Count == 0)

@@ -30,7 +30,7 @@ public static class SystemdImage
     /// <summary>Returns the root that a container's own disk lies over.</summary>
     public static string RootOf(HostSpec host) => Path.Combine(
         MachineImage.Cache,
-        $"systemd-{MachineImage.Hash(File.ReadAllText(BuildRoot) + MachineImage.Suite + string.Join(',', host.Packages))}",
+        $"systemd-{MachineImage.Hash(File.ReadAllText(BuildRoot) + host.Suite + string.Join(',', host.Packages))}",
         "root");
 
     /// <summary>Returns what this machine lacks for such hosts, in words for the user; null when nothing.</summary>
@@ -53,7 +53,7 @@ public static class SystemdImage
         [
             .. topology.Hosts.Where(host => host.HasSystemd).Select(host => host.Machine is null
                 ? MakeAsync(
-                    RootOf(host), ["sh", BuildRoot, MachineImage.Suite, Path.GetDirectoryName(
+                    RootOf(host), ["sh", BuildRoot, host.Suite, Path.GetDirectoryName(
                         RootOf(host))!, FirstUser, .. host.Packages],
                     cancellationToken)
                 : MachineImage.PrepareAsync(cancellationToken)),

@@ -17,6 +17,9 @@ public sealed record HostSpec(string Name, int Number, IReadOnlyList<string> Net
     /// <summary>Gets the Debian packages that such a container has besides those of every one.</summary>
     public IReadOnlyList<string> Packages { get; init; } = [];
 
+    /// <summary>Gets Debian's release in such a container.</summary>
+    public string Suite { get; init; } = Machines.MachineImage.Suite;
+
     /// <summary>Returns the name of the switch port that a network cable of this host is plugged into.</summary>
     public string PortOn(string network) => $"{Name}-{network}";
 }

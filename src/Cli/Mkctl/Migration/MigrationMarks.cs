@@ -8,7 +8,7 @@ namespace Microkernel.Cli.Migration;
 internal static class MigrationMarks
 {
     /// <summary>Of the Cluster: the step, and the command that may change it.</summary>
-    public const string Step = "migrate/step", Command = "migrate/command";
+    public const string Step = RivalPacemaker.MigrationStep, Command = "migrate/command";
 
     /// <summary>Of the Cluster and its fence devices: the time of the last comparison.</summary>
     public const string Probed = "migrate/probed";

@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Drill.Checks;
@@ -13,6 +14,7 @@ internal static class HostHealth
 {
     public static IEnumerable<DrillFinding> Judge(DrillSnapshot snapshot, IReadOnlyDictionary<string, HostView> views)
     {
+        var isMigrating = RivalPacemaker.IsExpected(snapshot.Objects);
         foreach (var node in snapshot.Online)
         {
             var view = views[node.Name];
@@ -23,7 +25,7 @@ internal static class HostHealth
                     $"{node.Name} was not examined: {failure}", $"On {node.Name}: systemctl start microkernel-drill.");
             }
 
-            foreach (var problem in view.Seen.Problems)
+            foreach (var problem in view.Seen.Problems.Where(one => one.Code != RivalPacemaker.Code || !isMigrating))
             {
                 yield return new DrillFinding(
                     Finding.Of(

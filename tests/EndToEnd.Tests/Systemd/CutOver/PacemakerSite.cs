@@ -37,13 +37,13 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Returns such hosts, or skips the test.</summary>
-    public static async Task<PacemakerSite> StartAsync()
+    public static async Task<PacemakerSite> StartAsync(string suite = "bookworm")
     {
-        var site = new PacemakerSite(
-            await SystemdCluster.BootAsync(new PostgresStack("pacemaker", "pacemaker-cli-utils"), hosts: 2));
+        var stack = new PostgresStack("pacemaker", "pacemaker-cli-utils") { Suite = suite };
+        var site = new PacemakerSite(await SystemdCluster.BootAsync(stack, hosts: 2));
         try
         {
-            await site.StartPacemakerAsync();
+            await site.StartPacemakerAsync(stack.WithOwnPaths(Read("cib.xml")));
             await site.FoundAsync();
             return site;
         }
@@ -146,10 +146,10 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
     private static string Read(string name) =>
         File.ReadAllText(Path.Combine(LabPaths.Repository, "tests/EndToEnd.Tests/Systemd/CutOver", name));
 
-    private async Task StartPacemakerAsync()
+    private async Task StartPacemakerAsync(string configuration)
     {
         var cib = cluster.Hosts.Aggregate(
-            Read("cib.xml").Replace("@USER@", IpmiSimulator.User, StringComparison.Ordinal)
+            configuration.Replace("@USER@", IpmiSimulator.User, StringComparison.Ordinal)
                 .Replace("@PASSWORD@", IpmiSimulator.Password, StringComparison.Ordinal),
             (text, host) => text.Replace($"@BMC-{host.Name}@", IpmiSimulator.AddressOf(
                 host.Spec, LabTopology.ThreeAlike), StringComparison.Ordinal));
@@ -161,7 +161,8 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
                 systemctl stop pacemaker corosync
                 rm -f /var/lib/pacemaker/cib/*
                 # Pacemaker 2.1.5 takes the score of `crm_attribute -p -v -INFINITY` for options, so that pgsql never starts.
-                sed -i 's/crm_attribute -p /crm_master -l reboot /' /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs
+                ! pacemakerd --version | grep -qF 2.1.5 ||
+                    sed -i 's/crm_attribute -p /crm_master -l reboot /' /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs
                 cat >/etc/corosync/corosync.conf <<'END'
                 {Read("corosync.conf")}
                 END

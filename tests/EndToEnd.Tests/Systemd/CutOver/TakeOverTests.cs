@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Systemd;
 using static Microkernel.EndToEnd.Tests.Systemd.CutOver.PacemakerSite;
 
 namespace Microkernel.EndToEnd.Tests.Systemd.CutOver;
@@ -6,13 +7,47 @@ namespace Microkernel.EndToEnd.Tests.Systemd.CutOver;
 public sealed class TakeOverTests : LabTest
 {
     [Fact]
-    public async Task Migrate_ThereAndBackAndThere_StopsNothingAndThenSurvivesAPowerCut()
+    public Task Pacemaker2_ThereAndBackAndThere_StopsNothingAndThenSurvivesAPowerCut() =>
+        ThereAndBackAndThereAsync("bookworm", "Pacemaker 2.1.");
+
+    [Fact]
+    public Task Pacemaker3_ThereAndBackAndThere_StopsNothingAndThenSurvivesAPowerCut() =>
+        ThereAndBackAndThereAsync("trixie", "Pacemaker 3.0.");
+
+    private static async Task WarnsOfPacemakerAsync(PacemakerSite site, params SystemdHost[] hosts)
     {
-        await using var site = await StartAsync();
+        const string Warning = "Pacemaker also runs";
+        await site.Cluster.Admin.WaitForAsync(
+            site.Primary,
+            status => status.Problems.Where(problem => problem.Message.Contains(Warning, StringComparison.Ordinal))
+                .Select(problem => problem.About.Name).ToHashSet().SetEquals(hosts.Select(host => host.Name)),
+            $"a warning of Pacemaker for {hosts.Length} hosts");
+        var doctor = await site.TypeAsync("mkctl doctor");
+        Assert.Equal(hosts.Contains(site.Primary), doctor.Output.Contains(Warning, StringComparison.Ordinal));
+    }
+
+    /// <summary>Pacemaker was left in maintenance, so it does nothing meanwhile.</summary>
+    private static async Task PacemakerStartedByHandIsNoticedAsync(PacemakerSite site)
+    {
+        await site.Standby.ShellAsync(
+            "mv /etc/microkernel/pacemaker-off /root; systemctl start pacemaker", Cancellation);
+        await WarnsOfPacemakerAsync(site, site.Standby);
+        await site.TypeAsync("mkctl status");
+        await site.Standby.ShellAsync(
+            "systemctl stop pacemaker corosync; mv /root/pacemaker-off /etc/microkernel", Cancellation);
+        await WarnsOfPacemakerAsync(site);
+    }
+
+    private static async Task ThereAndBackAndThereAsync(string suite, string version)
+    {
+        await using var site = await StartAsync(suite);
+        Assert.StartsWith(version, (await site.TypeAsync("pacemakerd --version")).Output, StringComparison.Ordinal);
+        await WarnsOfPacemakerAsync(site, site.Primary, site.Standby);
         var (since, processes) = (await site.ServedByAsync(site.Primary), await site.ProcessesAsync());
 
         await site.MigrateAsync("check");
         await site.MigrateAsync("shadow");
+        await WarnsOfPacemakerAsync(site);
         await site.MigrateAsync("take-over --dry-run");
         Assert.Equal(Pacemaker, await site.ManagerAsync());
 
@@ -29,6 +64,7 @@ public sealed class TakeOverTests : LabTest
         await site.MigrateAsync("take-over --yes");
         Assert.Equal(processes, await site.ProcessesAsync());
         await site.AssertNoFailedRequestAsync(since);
+        await PacemakerStartedByHandIsNoticedAsync(site);
 
         await site.Cluster.Admin.WaitForAsync(
             site.Primary, status => status.Drill?.Verdict == V1.DrillVerdict.Survives, "a good drill");

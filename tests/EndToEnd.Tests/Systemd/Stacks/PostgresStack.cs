@@ -6,17 +6,25 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Systemd.Stacks;
 
 /// <summary>
-/// <c>samples/instances/postgres.yaml</c>: a primary, its replica and an address, by Debian 12's agent pgsql.
+/// <c>samples/instances/postgres.yaml</c>: a primary, its replica and an address, by Debian's agent pgsql.
 /// </summary>
 /// <param name="packages">Further packages of each host.</param>
 public sealed class PostgresStack(params string[] packages) : ServiceStack
 {
     private const string Ip = "10.1.4.160";
     private const string AsOwner = "cd /; runuser -u postgres --";
-    private const string Programs = "/usr/lib/postgresql/15/bin", Data = "/var/lib/postgresql/15/main";
     private const string Lock = "/var/lib/postgresql/cluster/PGSQL.lock";
 
-    private const string CopyPrimary =
+    /// <summary>Gets Debian's release on the hosts.</summary>
+    public string Suite { get; init; } = "bookworm";
+
+    private int Version => Suite == "bookworm" ? 15 : 17;
+
+    private string Programs => $"/usr/lib/postgresql/{Version}/bin";
+
+    private string Data => $"/var/lib/postgresql/{Version}/main";
+
+    private string CopyPrimary =>
         $"{AsOwner} sh -c 'rm -r {Data} && {Programs}/pg_basebackup -h {Ip} -D {Data} -X stream -c fast && rm -f {Lock}'";
 
     public override string Service => "postgres";
@@ -29,17 +37,21 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
     ];
 
     public override string Manifests =>
-        Sample("instances/postgres.yaml").Replace("vapp1 vapp2", "n1 n2", StringComparison.Ordinal);
+        WithOwnPaths(Sample("instances/postgres.yaml"))
+            .Replace("vapp1 vapp2", "n1 n2", StringComparison.Ordinal);
 
     public override string RestartByHand => $"{AsOwner} {Programs}/pg_ctl restart -D {Data} -l /dev/null";
 
-    public override HostSpec Equip(HostSpec host) => host with { Packages = ["postgresql", .. packages] };
+    public override HostSpec Equip(HostSpec host) => host with { Suite = Suite, Packages = ["postgresql", .. packages] };
+
+    /// <summary>Replaces the paths of Debian 12's PostgreSQL in a text.</summary>
+    public string WithOwnPaths(string text) => text.Replace("/15/", $"/{Version}/", StringComparison.Ordinal);
 
     // Each host's disk begins with the same database, which the package has made.
     public override Task PrepareAsync(SystemdHost host) => host.ShellAsync($"""
-        systemctl disable postgresql; systemctl stop postgresql@15-main
-        echo "listen_addresses = '*'" >>/etc/postgresql/15/main/postgresql.conf
-        printf 'host %s postgres 10.1.4.0/24 trust\n' all replication >>/etc/postgresql/15/main/pg_hba.conf
+        systemctl disable postgresql; systemctl stop postgresql@{Version}-main
+        echo "listen_addresses = '*'" >>/etc/postgresql/{Version}/main/postgresql.conf
+        printf 'host %s postgres 10.1.4.0/24 trust\n' all replication >>/etc/postgresql/{Version}/main/pg_hba.conf
         if {Programs}/pg_isready -h {Ip}; then {CopyPrimary}; fi
         """, Cancellation);
 
@@ -54,7 +66,7 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
 
     /// <summary>Makes what the client asks for, on the primary.</summary>
     public static Task CreateTableAsync(SystemdHost from) => from.ShellAsync($"""
-        {Programs}/psql -h {Ip} -U postgres -v ON_ERROR_STOP=1 <<'END'
+        psql -h {Ip} -U postgres -v ON_ERROR_STOP=1 <<'END'
         create table counter as select 0 as n;
         create function answer() returns text language sql
             as $$ update counter set n = n + 1 returning rtrim(pg_read_file('/etc/hostname'), E'\n') || ' ' || n $$;
