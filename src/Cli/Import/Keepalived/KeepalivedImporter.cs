@@ -37,7 +37,8 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
         "virtual_router_id" or "advert_int" or "authentication" or "unicast_peer" or "unicast_src_ip" or "mcast_src_ip"
             or "router_id" or "version" => "there is no VRRP: nodes hear each other on the cluster's Rings",
         "virtual_server" or "virtual_server_group" =>
-            "Microkernel balances no load; keep keepalived running for this, without its vrrp_instance blocks",
+            "Microkernel balances no load; keep keepalived running for this, without its vrrp_instance blocks,"
+                + " or use ldirectord (docs/operator-guide/virtual-servers.md)",
         "notify" or "notify_master" or "notify_backup" or "notify_fault" or "notify_stop" =>
             "the script is not run; add what it starts to the Group, or declare an Alert",
         "notification_email" or "smtp_server" or "smtp_alert" => "an Alert sends mail",
@@ -104,12 +105,8 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
             Comparison = check.Weight == 0 ? AttributeComparison.NotEqual : AttributeComparison.Equal,
             Value = check.IsReversed ? "0" : "1",
         };
-        var rule = new LocationRule
-        {
-            Score = check.Weight == 0 ? Scores.MinusInfinity : check.Weight * ScorePerPriority,
-            When = new Rule { Terms = { new RuleTerm { Attribute = test } } },
-        };
-        Add(new() { Location = new() { Resource = group, Rules = { rule } } }, $"{group}-{check.Attribute}", from);
+        var score = check.Weight == 0 ? Scores.MinusInfinity : check.Weight * ScorePerPriority;
+        Add(new() { Location = HostCheck.Location(group, score, test) }, $"{group}-{check.Attribute}", from);
     }
 
     private string Add(V1.Object made, string name, SourceElement from)

@@ -134,6 +134,39 @@ public class CreateTests
     }
 
     [Fact]
+    public async Task Address_WithChecks_IsBannedWhereOneHasNotPassed()
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);
+
+        await cluster.RunAsync("create", "address", "front", "fd00::9/64", "--check", "true", "--interface", "eth0");
+
+        var address = cluster["Resource/front"].Resource.Parameters;
+        Assert.Equal(("fd00::9", "64", "eth0"), (address["ip"], address["cidr_netmask"], address["nic"]));
+        foreach (var check in (string[])["front-check", "front-link"])
+        {
+            Assert.NotNull(cluster[$"Resource/{check}"].Resource.Clone_);
+            var rule = Assert.Single(cluster[$"Location/{check}-passes"].Location.Rules);
+            Assert.Equal((Scores.MinusInfinity, check), (rule.Score, rule.When.Terms[0].Attribute.Attribute));
+        }
+    }
+
+    [Theory]
+    [InlineData("10.1.4/24", "an address")]
+    [InlineData("10.1.4.150/33", "from 1 to 32")]
+    [InlineData("10.1.4.150 --prefer d", "one of a, b, c")]
+    [InlineData("10.1.4.150 --interface eth0:1", "the name of an interface")]
+    [InlineData("10.1.4.150 --check ", "a shell command")]
+    public async Task Address_WithWrongArguments_CreatesNothing(string arguments, string expected)
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);
+
+        var run = await cluster.RunAsync(["create", "address", "front", .. arguments.Split(' ')]);
+
+        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+        Assert.Empty(cluster.Applied);
+    }
+
+    [Fact]
     public async Task FenceDevice_SecretThatNobodyGives_CreatesNothing()
     {
         await using var cluster = await DeclaredCluster.StartAsync(Nodes);

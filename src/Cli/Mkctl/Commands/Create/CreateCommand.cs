@@ -25,6 +25,7 @@ internal abstract class CreateCommand(string name, string description, CommandEn
             new CreateFenceDeviceCommand(environment),
             new CreateSecretCommand(environment),
             new CreateFileCommand(environment),
+            new CreateAddressCommand(environment),
             new CreateStorageCommand(environment),
         };
 
