@@ -1,3 +1,4 @@
+using Microkernel.Api.Configuration;
 using Microkernel.Consensus;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;

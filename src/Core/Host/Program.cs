@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
-using Microkernel.Kernel.Configuration;
 
 var file = new Option<string?>("--config")
 {

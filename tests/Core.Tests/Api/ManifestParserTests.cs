@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Objects;
-using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Api;
 

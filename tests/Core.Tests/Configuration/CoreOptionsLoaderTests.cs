@@ -1,5 +1,5 @@
+using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
-using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Configuration;
 

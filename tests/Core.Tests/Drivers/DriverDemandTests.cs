@@ -1,7 +1,7 @@
 using Microkernel.Api;
+using Microkernel.Core.Drivers;
 using Microkernel.Core.Tests.State;
 using Microkernel.Driver.V1;
-using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Model;

@@ -1,5 +1,5 @@
+using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
-using Microkernel.Kernel.Fencing;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 

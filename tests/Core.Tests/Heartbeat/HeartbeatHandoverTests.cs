@@ -52,14 +52,15 @@ public sealed class HeartbeatHandoverTests
             new CoreHandshake("test", "a", 1, "1.0", ""), new ManualQuorum(),
             TimeProvider.System, NullLogger<HeartbeatConfigurator>.Instance);
         IHeartbeatHandover rings = configurator;
+        var cancel = TestContext.Current.CancellationToken;
 
         if (succeeds)
         {
-            await rings.HandOverAsync(old, successor, TestContext.Current.CancellationToken);
+            await state.Context.InvokeAsync(() => rings.HandOverAsync(old, successor, cancel));
         }
         else
         {
-            await rings.TakeBackAsync(old, TestContext.Current.CancellationToken);
+            await state.Context.InvokeAsync(() => rings.TakeBackAsync(old, cancel));
         }
 
         Assert.NotNull(peers.ListeningSince);

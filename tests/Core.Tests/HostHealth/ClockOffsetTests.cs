@@ -1,4 +1,4 @@
-using Microkernel.Kernel.HostHealth;
+using Microkernel.Api.StatusReporting;
 
 namespace Microkernel.Core.Tests.HostHealth;
 

@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Microkernel.Api.Configuration;
 using Microkernel.Core.Hosting;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;

@@ -1,7 +1,7 @@
+using Microkernel.Api.Configuration;
 using Microkernel.Consensus;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Rejoining;
-using Microkernel.Kernel.Configuration;
 
 namespace Microkernel.Core.Tests.Rejoining;
 

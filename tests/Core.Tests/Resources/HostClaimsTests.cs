@@ -1,3 +1,4 @@
+using Microkernel.Core.Machine;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;

@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Microkernel.Api.Operations;
 using Microkernel.Core.Tests.Membership;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;

@@ -1,3 +1,4 @@
+using Microkernel.Core.Machine;
 using Microkernel.Core.Tests.State;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;

@@ -1,4 +1,4 @@
-using Microkernel.Kernel.SelfFencing;
+using Microkernel.Core.Machine;
 
 namespace Microkernel.Core.Tests.SelfFencing;
 

@@ -66,6 +66,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Requests")]
     [InlineData("LargeClusters")]
     [InlineData("Traits")]
+    [InlineData("Controllers")]
     [InlineData("IdleDrivers")]
     [InlineData("Mistakes")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
@@ -74,7 +75,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task Scenario_OfEachKind_EndsAsItShould() => Assert.Equal(0, await SimulateAsync(
         "--seeds", "1", "--scenario", "Actions.Driver_Killed", "TwoNodes.SoleVoter_Returns",
-        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes"));
+        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes", "Controllers"));
 
     [Fact]
     public async Task Fields_OfManifests_HaveTheirEffects() =>

@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Model;

@@ -1,8 +1,8 @@
 using Microkernel.Api;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.History;
 using Microkernel.Core.Drivers;
 using Microkernel.Kernel;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Resources;

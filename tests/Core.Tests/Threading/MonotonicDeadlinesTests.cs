@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Grpc.Core.Interceptors;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.Threading;
 
 namespace Microkernel.Core.Tests.Threading;

@@ -1,4 +1,4 @@
-using Microkernel.Kernel.Throttling;
+using Microkernel.Core.Machine;
 
 namespace Microkernel.Core.Tests.Throttling;
 

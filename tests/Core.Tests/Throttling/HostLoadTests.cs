@@ -1,4 +1,4 @@
-using Microkernel.Kernel.Throttling;
+using Microkernel.Core.Machine;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Throttling;

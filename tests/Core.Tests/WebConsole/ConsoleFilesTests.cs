@@ -1,8 +1,8 @@
 using System.Text;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Api.WebConsole;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Identities;
 using Microsoft.AspNetCore.Http;
 

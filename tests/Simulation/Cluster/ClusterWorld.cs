@@ -19,7 +19,6 @@ namespace Simulation.Cluster;
 /// </summary>
 internal sealed class ClusterWorld : IDisposable
 {
-
     private const int StoryLinesMax = 4000;
     private readonly ClusterOptions _options;
     private readonly Hazards _hazards;
@@ -121,6 +120,9 @@ internal sealed class ClusterWorld : IDisposable
 
     /// <summary>What makes the plans of each leader.</summary>
     public Planner Planner { get; set; }
+
+    /// <summary>Is called for each core before its controllers run.</summary>
+    public Action<SimulatedCore>? CoreStarting { get; set; }
 
     public Moods Moods { get; }
 
@@ -286,7 +288,7 @@ internal sealed class ClusterWorld : IDisposable
         foreach (var host in Hosts)
         {
             SafetyOracle.Check(
-                host.Core?.Failure is null, "loops go on", $"on {host.Name} one ended: {host.Core?.Failure}");
+                host.Core?.Failure is null, "no internal errors", $"on {host.Name}: {host.Core?.Failure}");
             if (!Has(Hazards.RandomPlanner) && _options is { Mistake: PlantedMistake.None, Scenario: null }
                 && host.Core?.Snapshot.Reports.GetValueOrDefault(host.Name) is { } report)
             {

@@ -1,6 +1,4 @@
 using System.Net;
-using Microkernel.Kernel;
-using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Agents;

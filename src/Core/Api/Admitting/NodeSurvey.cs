@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Kernel;
-using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;

@@ -4,6 +4,7 @@ using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Consensus;
 using Microkernel.Kernel;

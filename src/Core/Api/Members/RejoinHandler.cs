@@ -3,6 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 using Etcdserverpb;
 using Grpc.Core;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Consensus;
 using Microkernel.Kernel.Configuration;

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Agents;

@@ -1,6 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Objects;

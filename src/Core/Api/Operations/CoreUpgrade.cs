@@ -1,7 +1,7 @@
 using System.Collections;
 using Grpc.Core;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Certificates;

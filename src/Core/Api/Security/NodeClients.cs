@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Threading;
 using Microkernel.Rpc;
 
 namespace Microkernel.Api.Security;

@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Microkernel.Api.Admitting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Fencing;
-using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;

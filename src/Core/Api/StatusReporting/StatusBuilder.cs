@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Api.Calls;
 using Microkernel.Api.Planning;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;

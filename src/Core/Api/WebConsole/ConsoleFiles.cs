@@ -1,6 +1,6 @@
 using Microkernel.Api.Audit;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.WebConsole;
 using Microsoft.AspNetCore.Http;

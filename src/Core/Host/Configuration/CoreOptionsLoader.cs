@@ -1,4 +1,4 @@
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Model;
 using Microkernel.Security.Bootstrap;

@@ -1,7 +1,7 @@
 using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.Drivers;
-using Microkernel.Kernel.Threading;
 using Microkernel.Rpc;
 
 namespace Microkernel.Core.Drivers;

@@ -2,11 +2,10 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Alerts;
 using Microkernel.Api.Calls;
+using Microkernel.Api.Objects;
 using Microkernel.Api.Operations;
 using Microkernel.Core.Drivers.Swapping;
-using Microkernel.Kernel.Drivers;
-using Microkernel.Kernel.Resources;
-using Microkernel.Kernel.Throttling;
+using Microkernel.Core.Machine;
 using Microkernel.V1;
 using Client = Microkernel.V1.NodeDriverService.NodeDriverServiceClient;
 

@@ -1,3 +1,4 @@
+using Microkernel.Api.Calls;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
 using Microkernel.Kernel.Configuration;

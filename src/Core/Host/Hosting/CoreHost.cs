@@ -1,6 +1,7 @@
 using Grpc.AspNetCore.Web;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Drills;
 using Microkernel.Api.Members;
 using Microkernel.Api.Metrics;
@@ -13,7 +14,6 @@ using Microkernel.Api.WebConsole;
 using Microkernel.Consensus;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Rejoining;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;

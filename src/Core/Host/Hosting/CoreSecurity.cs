@@ -1,7 +1,7 @@
 using Microkernel.Api.Audit;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Consensus.Transport;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Security.Identities;
 using Microkernel.Security.Sealing;

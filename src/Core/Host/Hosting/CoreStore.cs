@@ -1,4 +1,4 @@
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel.State;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,9 @@
 using Microkernel.Api.Audit;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
 using Microkernel.Core.Rejoining;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.Store.Backups;

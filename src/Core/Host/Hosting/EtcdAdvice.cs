@@ -1,6 +1,6 @@
 using Grpc.Core;
-using Microkernel.Kernel.State;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.State;
 using Microkernel.Store;
 
 namespace Microkernel.Core.Hosting;

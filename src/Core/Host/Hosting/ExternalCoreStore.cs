@@ -1,4 +1,4 @@
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.Store.Elections;

@@ -1,6 +1,6 @@
 using System.Reflection;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Hosting;

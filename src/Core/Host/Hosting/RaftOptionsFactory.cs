@@ -1,5 +1,5 @@
+using Microkernel.Api.Configuration;
 using Microkernel.Consensus;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Store.Backups;
 
 namespace Microkernel.Core.Hosting;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Microkernel.Api.Configuration;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Model;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
 
 namespace Microkernel.Core.Hosting;
 

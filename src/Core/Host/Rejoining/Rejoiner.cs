@@ -1,8 +1,8 @@
 using Google.Protobuf;
+using Microkernel.Api.Configuration;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Storage;
 using Microkernel.Core.Configuration;
-using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Security.Certificates;
 using Microkernel.Security.Sealing;

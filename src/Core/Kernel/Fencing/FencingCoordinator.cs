@@ -3,6 +3,7 @@ using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
+using Microkernel.Scheduling;
 using Microkernel.V1;
 
 namespace Microkernel.Kernel.Fencing;
@@ -23,12 +24,16 @@ internal sealed partial class FencingCoordinator(
     private readonly Dictionary<string, TimeSpan> _notBefore = [];
 
     /// <summary>Whether the fencing of a node is under way, this leader's or a slow one of an earlier leader.</summary>
-    public bool IsUnderWay(string node) => _underWay.Contains(node) || pending.MayHit(node);
+    public bool IsUnderWay(string node) => IsBeingFenced(node) || pending.MayHit(node);
 
     /// <summary>
     /// Whether this node is fencing a node now, for whatever reason: another fence action would do nothing.
     /// </summary>
-    public bool IsBeingFenced(string node) => _underWay.Contains(node);
+    public bool IsBeingFenced(string node)
+    {
+        KernelContext.AssertCurrent();
+        return _underWay.Contains(node);
+    }
 
     /// <summary>How long until a node may be fenced again after a failed attempt.</summary>
     public TimeSpan Wait(string node) =>
@@ -37,6 +42,7 @@ internal sealed partial class FencingCoordinator(
     /// <summary>Fences a node and records what came of it.</summary>
     public async Task FenceAsync(string node, LeaderToken leader, string reason, CancellationToken ct)
     {
+        Invariant.Holds(node != self.Node, "no node fences itself");
         if (!_underWay.Add(node))
         {
             return;

@@ -10,8 +10,9 @@ namespace Microkernel.Kernel.Membership;
 
 /// <summary>For one term, gathers the evidence for <see cref="MembershipPolicy"/> and records its verdicts.</summary>
 internal sealed class MemberRecorder(
-    LeaderToken leader, LeaderWriter writer, IQuorum quorum, PeerTable peers, CoreHealthMonitor cores,
-    SilenceChecker silences, FencingCoordinator fencing, NodeIdentity self, EventRecorder events, TimeProvider time)
+    LeaderToken leader, LeaderWriter writer, IQuorum quorum, ClusterTracker tracker, PeerTable peers,
+    CoreHealthMonitor cores, SilenceChecker silences, FencingCoordinator fencing, NodeIdentity self,
+    EventRecorder events, TimeProvider time)
 {
     private readonly StaleHeartbeatFilter _staleHeartbeats = new(peers, time);
     private readonly long _leadingSince = time.GetTimestamp();
@@ -28,7 +29,8 @@ internal sealed class MemberRecorder(
         {
             // A leader that is cut off hears nobody. Its verdict would wait in the log, and be committed when the
             // network returns and it is no longer true. A read waits for a majority, and leaves nothing behind.
-            snapshot = await writer.ReadBarrierAsync(ct);
+            await writer.CommitAsync(new Transaction(), ct);
+            snapshot = tracker.Current;
             changes = quorum.LeadsIn(leader.Term) ? Judge(snapshot, ct) : [];
         }
 

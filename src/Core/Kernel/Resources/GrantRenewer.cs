@@ -12,7 +12,7 @@ namespace Microkernel.Kernel.Resources;
 /// leader has not revoked the grant.
 /// </summary>
 internal sealed partial class GrantRenewer(
-    CoreOptions options, ClusterTracker tracker, StateWriter writer, NodeIdentity self, TimeProvider time,
+    KernelOptions options, ClusterTracker tracker, StateWriter writer, NodeIdentity self, TimeProvider time,
     ILogger<GrantRenewer> logger) : Controller
 {
     /// <summary>How long a grant lasts, from when it was asked for.</summary>

@@ -17,7 +17,7 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Has a driver write the declared Files on this host, and reports those that it cannot (ADR 0036).</summary>
 internal sealed class LocalFiles(
     DriverRegistry drivers, DriverGracePeriod gracePeriod, ClusterTracker tracker, SecretVault vault,
-    HostClaims claims, EventRecorder events, CoreOptions options, NodeIdentity self, TimeProvider time) : IReportSource
+    HostClaims claims, EventRecorder events, KernelOptions options, NodeIdentity self, TimeProvider time) : IReportSource
 {
     /// <summary>The driver of these agents is the one that writes files.</summary>
     private const string DriverClass = "ocf";
@@ -200,6 +200,7 @@ internal sealed class LocalFiles(
 
     private FifoLock TurnOf(Object file)
     {
+        KernelContext.AssertCurrent();
         _turns.TryAdd(file.Name(), new FifoLock());
         return _turns[file.Name()];
     }

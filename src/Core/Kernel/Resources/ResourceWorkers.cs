@@ -29,6 +29,7 @@ internal sealed class ResourceWorkers(
     /// <summary>The worker of an instance, by its declared name or by the one that its agent knows.</summary>
     public ResourceWorker Of(string resource)
     {
+        KernelContext.AssertCurrent();
         var instance = tracker.Current.Renamed.InstanceNameOf(resource);
         if (!_workers.ContainsKey(instance))
         {
@@ -45,6 +46,7 @@ internal sealed class ResourceWorkers(
 
     public override void Watch(Triggers on)
     {
+        _stopping = on.Lifetime;
         on.Change(ConfigurationOf).While(now => !now.Cleanups.IsEmpty);
         drivers.Changed += () => context.Post(OnDriversChanged);
         drivers.StateReceived += (driver, message) => context.Post(() =>
@@ -53,7 +55,6 @@ internal sealed class ResourceWorkers(
 
     public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        _stopping = ct;
         if (!ConfigurationOf(snapshot).Equals(_configuration))
         {
             foreach (var worker in All)

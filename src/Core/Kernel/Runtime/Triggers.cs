@@ -1,5 +1,6 @@
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Kernel.Transitions;
 
 namespace Microkernel.Kernel.Runtime;
 
@@ -7,6 +8,9 @@ namespace Microkernel.Kernel.Runtime;
 internal sealed class Triggers(
     Controller controller, ClusterTracker tracker, IQuorum quorum, InternalErrors errors, CancellationToken lifetime)
 {
+    /// <summary>The token that each pass gets, for work that may begin before the first.</summary>
+    public CancellationToken Lifetime => lifetime;
+
     /// <summary>Any change of the store.</summary>
     public Triggers Store() => While(_ => true);
 

@@ -15,7 +15,7 @@ namespace Microkernel.Kernel.SelfFencing;
 /// after a core has died, the one that follows must not prolong the time that the cluster counts on.
 /// </summary>
 internal sealed partial class WatchdogFeeder(
-    CoreOptions options, Func<IWatchdogDevice> open, GrantRenewer grants, ILeaseHolder lease, LocalResources local,
+    KernelOptions options, Func<IWatchdogDevice> open, GrantRenewer grants, ILeaseHolder lease, LocalResources local,
     ClusterTracker tracker, IQuorum quorum, SelfFenceNote note, NodeIdentity self, EventRecorder events,
     TimeProvider time, ILogger<WatchdogFeeder> logger) : IHostedLifecycleService, IReportSource, IDisposable
 {

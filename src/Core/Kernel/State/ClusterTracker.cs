@@ -1,5 +1,6 @@
 using Etcdserverpb;
 using Grpc.Core;
+using Microkernel.Kernel.Threading;
 using Microkernel.Store;
 
 namespace Microkernel.Kernel.State;
@@ -47,15 +48,6 @@ internal sealed class ClusterTracker(IKeyValueStore store, ClusterSnapshot empty
         }
     };
 
-    /// <summary>Calls back for each change of the snapshot before or after which a condition holds.</summary>
-    public void FollowWhile(Func<ClusterSnapshot, bool> holds, Action changed) => Replaced += (before, after) =>
-    {
-        if (holds(after) || holds(before))
-        {
-            changed();
-        }
-    };
-
     /// <summary>As <see cref="WaitForAsync"/>, but a node without a vote does not wait for its turn.</summary>
     public async Task<ClusterSnapshot> CatchUpAsync(long revision, CancellationToken ct)
     {
@@ -70,13 +62,23 @@ internal sealed class ClusterTracker(IKeyValueStore store, ClusterSnapshot empty
     /// <summary>Waits for the first snapshot of which a condition holds.</summary>
     public async Task<ClusterSnapshot> WaitUntilAsync(Func<ClusterSnapshot, bool> holds, CancellationToken ct)
     {
-        var snapshot = _current;
-        while (!holds(snapshot))
+        var changed = new Signal();
+        Changed += changed.Set;
+        try
         {
-            snapshot = await WaitForAsync(snapshot.Revision + 1, ct);
-        }
+            var snapshot = _current;
+            while (!holds(snapshot))
+            {
+                await changed.WaitAsync(Timeout.InfiniteTimeSpan, time, ct);
+                snapshot = _current;
+            }
 
-        return snapshot;
+            return snapshot;
+        }
+        finally
+        {
+            Changed -= changed.Set;
+        }
     }
 
     /// <summary>Waits until this node has a revision.</summary>
@@ -131,6 +133,7 @@ internal sealed class ClusterTracker(IKeyValueStore store, ClusterSnapshot empty
 
     public void Publish(ClusterSnapshot snapshot)
     {
+        KernelContext.AssertCurrent();
         var before = _current;
         lock (_lock)
         {

@@ -7,7 +7,7 @@ namespace Microkernel.Kernel.State;
 /// Who belongs to the cluster, as Raft's log says: hosts may join and leave while it runs. Addresses that this node's
 /// configuration gives go before those in the log.
 /// </summary>
-internal sealed class MemberDirectory(IMemberLog log, CoreOptions options)
+internal sealed class MemberDirectory(IMemberLog log, KernelOptions options)
 {
     private Known? _known;
 

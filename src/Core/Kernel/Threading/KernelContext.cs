@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using Microkernel.Scheduling;
 
 namespace Microkernel.Kernel.Threading;
 
@@ -26,6 +27,9 @@ internal sealed class KernelContext(SynchronizationContext pool, InternalErrors 
 
     /// <summary>The longest recent turn. It stands for a minute, unless a longer one follows.</summary>
     public TimeSpan LongestTurn { get; private set; }
+
+    public static void AssertCurrent() =>
+        Invariant.Holds(Current is KernelContext, "the kernel's state is changed only on its context");
 
     public override SynchronizationContext CreateCopy() => this;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 using Microkernel.Driver;
 using Microkernel.Import;

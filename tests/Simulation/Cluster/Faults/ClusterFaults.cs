@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 

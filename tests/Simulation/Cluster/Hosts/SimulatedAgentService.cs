@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Kernel.Drivers;
+using Microkernel.Api.Objects;
 using Microkernel.V1;
 
 namespace Simulation.Cluster.Hosts;

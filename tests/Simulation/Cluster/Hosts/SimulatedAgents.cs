@@ -46,25 +46,17 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
         var response = new AdoptResponse();
         foreach (var resource in request.Resources)
         {
-            var fifoLock = TurnOf(resource.Resource);
-            await fifoLock.WaitAsync();
-            try
+            using var turn = await TurnOf(resource.Resource).EnterAsync();
+            await Task.Delay(TimeSpan.FromMilliseconds(world.Random.Next(200)), time);
+            var seen = host.Programs.Look(resource.Resource, resource.Parameters, world.Moods.Take(
+                host, resource.Resource, ResourceAction.Monitor));
+            response.Resources.Add(new AdoptedState
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(world.Random.Next(200)), time);
-                var seen = host.Programs.Look(resource.Resource, resource.Parameters, world.Moods.Take(
-                    host, resource.Resource, ResourceAction.Monitor));
-                response.Resources.Add(new AdoptedState
-                {
-                    Resource = resource.Resource,
-                    Outcome = seen.Outcome,
-                    State = seen.State,
-                    Reason = seen.Reason,
-                });
-            }
-            finally
-            {
-                fifoLock.Release();
-            }
+                Resource = resource.Resource,
+                Outcome = seen.Outcome,
+                State = seen.State,
+                Reason = seen.Reason,
+            });
         }
 
         return response;
@@ -89,8 +81,7 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
     private async Task<ExecuteResponse> RunAsync(ExecuteRequest request)
     {
         UnderWay++;
-        var fifoLock = TurnOf(request.Resource);
-        await fifoLock.WaitAsync();
+        using var turn = await TurnOf(request.Resource).EnterAsync();
         try
         {
             Admit(request);
@@ -126,7 +117,6 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
         }
         finally
         {
-            fifoLock.Release();
             UnderWay--;
         }
     }

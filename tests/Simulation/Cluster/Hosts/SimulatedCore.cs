@@ -1,4 +1,5 @@
 using Microkernel.Api.Audit;
+using Microkernel.Api.Configuration;
 using Microkernel.Api.History;
 using Microkernel.Api.Members;
 using Microkernel.Api.Operations;
@@ -34,8 +35,8 @@ using Simulation.Cluster.Faults;
 namespace Simulation.Cluster.Hosts;
 
 /// <summary>
-/// A whole core: the product's own services, on simulated consensus, clocks, drivers and calls. Left out is what only
-/// touches the real host (manifests of drivers).
+/// A whole core: the product's own services, on simulated consensus, clocks, drivers and calls. It starts the
+/// same controllers as the product.
 /// </summary>
 #pragma warning disable CA1001 // Its token source has no timer, and lives as long as the world.
 internal sealed class SimulatedCore
@@ -118,6 +119,7 @@ internal sealed class SimulatedCore
         Microkernel.V1.IdentityService.BindService(Calls, Identity);
         Get<ClusterTracker>().Follow(now => now.Objects, () => world.Agents?.Services.Declared(Snapshot));
         world.Meters.AddRange([Get<DriverMetrics>(), Get<FencingMetrics>(), Get<HistoryMetrics>()]);
+        world.CoreStarting?.Invoke(this);
         Start();
     }
 
@@ -142,7 +144,7 @@ internal sealed class SimulatedCore
     public ClusterSnapshot Snapshot => Get<ClusterTracker>().Current;
 
     /// <summary>Tells its services to stop.</summary>
-    public void Stop() => Process.Do(_stopping.Cancel);
+    public void Stop() => Get<KernelContext>().Post(_stopping.Cancel);
 
     public T Get<T>()
         where T : notnull => _services.GetRequiredService<T>();
@@ -164,10 +166,9 @@ internal sealed class SimulatedCore
             : new MistakenStore(store, world.Misreading.Mistake, world.Random);
     }
 
-    /// <summary>In the order in which the product starts them.</summary>
     private void Start()
     {
-        Get<InternalErrors>().Reported += error => _internalError ??= error;
+        Get<InternalErrors>().Reported += error => _internalError ??= error is PlantedException ? null : error;
         _loops.Add(Get<ControllerRuntime>().RunAsync(_services, ControllerScope.Node, _stopping.Token));
         if (Get<GrantRenewer>().IsNeeded)
         {

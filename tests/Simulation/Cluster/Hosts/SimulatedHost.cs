@@ -1,3 +1,5 @@
+using Microkernel.Api.StatusReporting;
+using Microkernel.Core.Drivers;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
 using Simulation.Cluster.Faults;

@@ -1,5 +1,5 @@
 using Microkernel.Api.Objects;
-using Microkernel.Api.Services;
+using Microkernel.Core.Drivers;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Manifests;

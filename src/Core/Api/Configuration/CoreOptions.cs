@@ -1,12 +1,14 @@
 using System.Net;
+using Microkernel.Api.Security;
+using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Tls;
 using Microkernel.Store.External;
 
-namespace Microkernel.Kernel.Configuration;
+namespace Microkernel.Api.Configuration;
 
-/// <summary>Settings of one core. <see cref="CoreSettings"/> is where their names, texts and defaults are.</summary>
-public sealed class CoreOptions
+/// <summary>Settings of one core. The host's <c>CoreSettings</c> has their names, texts and defaults.</summary>
+public sealed class CoreOptions : KernelOptions
 {
     /// <summary>Name of this node; one of <see cref="InitialCluster"/>. Empty until the cluster has given it.</summary>
     public string Node { get; set; } = "";
@@ -44,9 +46,6 @@ public sealed class CoreOptions
     /// <summary>Where peers and clients reach the core.</summary>
     public IPEndPoint Listen { get; set; } = new(IPAddress.Any, 7400);
 
-    /// <summary>Unix socket of the API for the host's own administrator.</summary>
-    public string Socket { get; set; } = "";
-
     /// <summary>Where Prometheus scrapes.</summary>
     public IPEndPoint MetricsListen { get; set; } = new(IPAddress.Loopback, 7480);
 
@@ -55,9 +54,6 @@ public sealed class CoreOptions
 
     /// <summary>Reverse proxies whose X-Forwarded-For is believed.</summary>
     public IReadOnlyList<IPNetwork> TrustedProxies { get; set; } = [];
-
-    /// <summary>The founding members, the same on each of them.</summary>
-    public IReadOnlyList<ClusterMember> InitialCluster { get; set; } = [];
 
     /// <summary>The external etcd that keeps the cluster's state; null for the embedded store.</summary>
     public EtcdStoreOptions? ExternalStore { get; set; }
@@ -118,12 +114,6 @@ public sealed class CoreOptions
 
     /// <summary>UDP port of the rings that are declared when the second node joins.</summary>
     public uint RingPort { get; set; } = Model.Defaults.RingPort;
-
-    /// <summary>Watchdog that resets this node when it must not continue, as /dev/watchdog; empty: none.</summary>
-    public string Watchdog { get; set; } = "";
-
-    /// <summary>The timeout that the watchdog is set to. Range 5 s to 5 min.</summary>
-    public TimeSpan WatchdogTimeout { get; set; }
 
     /// <summary>Least severity that is logged.</summary>
     public LogLevel LogLevel { get; set; }

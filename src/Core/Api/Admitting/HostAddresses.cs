@@ -1,7 +1,7 @@
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
-namespace Microkernel.Kernel.HostHealth;
+namespace Microkernel.Api.Admitting;
 
 /// <summary>The addresses that this host has for itself, as opposed to those that were added for services.</summary>
 internal static class HostAddresses

@@ -1,4 +1,4 @@
-namespace Microkernel.Kernel.Throttling;
+namespace Microkernel.Core.Machine;
 
 /// <summary>A file in /proc, which not every kernel has.</summary>
 internal static class KernelFile

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Grpc.Core.Interceptors;
 
-namespace Microkernel.Kernel.Threading;
+namespace Microkernel.Api.Calls;
 
 /// <summary>
 /// Ends a call when the time to its deadline has passed. gRPC compares deadlines with the time of day, and waits on

@@ -1,4 +1,4 @@
-namespace Microkernel.Kernel.Configuration;
+namespace Microkernel.Api.Configuration;
 
 /// <summary>
 /// A setting cannot be used; the message names it, its value, where it came from and what was expected.

@@ -1,12 +1,13 @@
 using Grpc.Core;
 using Grpc.Health.V1;
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
+using Microkernel.Kernel;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
-namespace Microkernel.Kernel.HostHealth;
+namespace Microkernel.Api.StatusReporting;
 
 /// <summary>Detects host problems before they cause harm: a full disk and, on the leader, clock skew.</summary>
 internal sealed partial class HostHealthMonitor(

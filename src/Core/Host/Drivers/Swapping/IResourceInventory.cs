@@ -1,6 +1,6 @@
 using Microkernel.Driver.V1;
 
-namespace Microkernel.Kernel.Drivers;
+namespace Microkernel.Core.Drivers.Swapping;
 
 /// <summary>Lists the resources of this node.</summary>
 internal interface IResourceInventory

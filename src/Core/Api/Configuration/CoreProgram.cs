@@ -1,4 +1,4 @@
-namespace Microkernel.Kernel.Configuration;
+namespace Microkernel.Api.Configuration;
 
 /// <summary>The command-line interface by which one version of the core queries the program of another.</summary>
 internal static class CoreProgram

@@ -1,10 +1,12 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
 
-namespace Microkernel.Kernel.Drivers;
+namespace Microkernel.Api.Objects;
 
 /// <summary>Lists and describes the agents of this node's drivers.</summary>
 internal sealed class NodeAgentCatalogue(DriverRegistry drivers, NodeIdentity self, TimeProvider time)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microkernel.V1;
 
-namespace Microkernel.Kernel.Throttling;
+namespace Microkernel.Core.Machine;
 
 /// <summary>The load and the memory of this host, for people; nothing is decided by them.</summary>
 internal static class HostLoad

@@ -1,6 +1,7 @@
+using Microkernel.Kernel.State;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Kernel.State;
+namespace Microkernel.Api.Calls;
 
 /// <summary>
 /// A core is also reached at its node's addresses on the rings: a node is renumbered by changing those.

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Microkernel.Kernel.Throttling;
+namespace Microkernel.Core.Machine;
 
 /// <summary>
 /// How busy this host's processors are: the kernel's pressure stall information (its documentation, accounting/psi),

@@ -1,4 +1,4 @@
-namespace Microkernel.Kernel.Throttling;
+namespace Microkernel.Core.Machine;
 
 /// <summary>How many agents' actions a node runs at one time. Pure.</summary>
 internal static class ActionBudget

@@ -1,10 +1,12 @@
-using Microkernel.Kernel.Configuration;
+using Microkernel.Api.Configuration;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using DriverState = Microkernel.V1.DriverState;
 
-namespace Microkernel.Kernel.Drivers;
+namespace Microkernel.Core.Drivers;
 
 /// <summary>Makes the drivers idle that nothing needs, and wakes them as soon as something does.</summary>
 internal sealed class IdleDrivers(

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Microkernel.Store.External;
 
-namespace Microkernel.Kernel.Configuration;
+namespace Microkernel.Api.Configuration;
 
 /// <summary>The user and certificate settings for an external etcd.</summary>
 public sealed class ExternalStoreSettings

@@ -1,8 +1,8 @@
 using Microkernel.Driver.V1;
-using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 
-namespace Microkernel.Kernel.Resources;
+namespace Microkernel.Core.Drivers.Swapping;
 
 /// <summary>Lists what may be active on this node, for a driver instance that is to adopt it.</summary>
 internal sealed class ResourceInventory(LocalResources local, ClusterTracker tracker, SecretVault vault)

@@ -1,10 +1,12 @@
 using Grpc.Core;
+using Microkernel.Kernel;
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Kernel.Resources;
+namespace Microkernel.Api.Operations;
 
 /// <summary>
 /// Passes an operator's command for one resource on this node to its agent, under the resource's lock.

@@ -2,7 +2,7 @@ using Microkernel.Driver.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Kernel.Fencing;
+namespace Microkernel.Api.Objects;
 
 /// <summary>Builds the parameters of a fence agent. Pure.</summary>
 internal static class FenceParameters

@@ -1,8 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Microkernel.Kernel.SelfFencing;
 using Microsoft.Win32.SafeHandles;
 
-namespace Microkernel.Kernel.SelfFencing;
+namespace Microkernel.Core.Machine;
 
 /// <summary>A watchdog of the kernel, as /dev/watchdog (Documentation/watchdog/watchdog-api.rst).</summary>
 internal sealed partial class LinuxWatchdog : IWatchdogDevice

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Microkernel.Kernel.HostHealth;
+namespace Microkernel.Api.StatusReporting;
 
 /// <summary>How far another host's clock is from this one's, as its answers show.</summary>
 internal static class ClockOffset

@@ -4,7 +4,7 @@ using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Kernel.Resources;
+namespace Microkernel.Api.Operations;
 
 /// <summary>Decides when an operator may safely run a single action of an agent by hand.</summary>
 internal static class ManualActionPolicy

@@ -1,4 +1,6 @@
-namespace Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Claiming;
+
+namespace Microkernel.Core.Machine;
 
 /// <summary>A folder in the runtime directory. A claim ends with the boot, so nothing is flushed to a disk.</summary>
 internal sealed class ClaimFolder(string path) : IClaimFolder

@@ -4,7 +4,7 @@ using Microkernel.Model;
 using Microkernel.Node.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
-namespace Microkernel.Kernel.Drivers;
+namespace Microkernel.Core.Drivers;
 
 /// <summary>
 /// Says which drivers a node needs. It goes by what is declared, wherever that runs: no probe, failover or fencing

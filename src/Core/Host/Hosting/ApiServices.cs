@@ -1,0 +1,65 @@
+using Microkernel.Api.Admitting;
+using Microkernel.Api.Alerts;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Drills;
+using Microkernel.Api.History;
+using Microkernel.Api.Members;
+using Microkernel.Api.Metrics;
+using Microkernel.Api.Objects;
+using Microkernel.Api.Operations;
+using Microkernel.Api.Planning;
+using Microkernel.Api.Probes;
+using Microkernel.Api.Security;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Api.WebConsole;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Runtime;
+using Microkernel.Kernel.State;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Microkernel.Core.Hosting;
+
+/// <summary>Registers the API's controllers, and then its other services folder by folder.</summary>
+internal static class ApiServices
+{
+    public static void Add(IServiceCollection services)
+    {
+        services.AddController<AlertFeeder>();
+        services.AddController<HistoryRecorder>();
+        services.AddController<LeaveRequests>();
+        services.AddController<Sessions>();
+        services.AddController<DataKeyHolder>();
+        services.AddController<StatusFeed>();
+        services.AddController<ProblemLog>();
+        services.AddController<HostHealthMonitor>();
+
+        services.AddLeaderController<NodeRemovalController>();
+        services.AddLeaderController<SecurityHousekeeping>();
+
+        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>();
+        services.AddSingleton<AlertReceivers>();
+        services.AddAlias<IFencingAudit, AuditTrail>();
+        services.AddSingleton<NodeForwarder>();
+        services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
+        services.AddSingleton<HistoryMetrics>().AddSingleton<HistorySources>().AddAlias<IHistory, HistoryRecorder>();
+        services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>().AddSingleton<NodeRemoval>()
+            .AddSingleton<RemovalRequests>();
+        services.AddSingleton<CoreMetrics>().AddSingleton<ScrapedStatus>().AddSingleton<MetricsPage>()
+            .AddSingleton<DriverMetricsReader>();
+        services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>().AddSingleton<RemoteAgentLookup>()
+            .AddSingleton<AgentTraitsLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
+            .AddSingleton<NodeAgentCatalogue>();
+        services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
+        services.AddSingleton<PlanQuery>();
+        services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>();
+        services.AddSingleton<INodeClients, NodeClients>().AddSingleton<SecurityMetrics>()
+            .AddSingleton<CallRateLimiter>().AddSingleton<AuthorizationInterceptor>()
+            .AddSingleton<CertificateAuthorityStore>().AddSingleton<TokenIssuer>().AddSingleton<CertificateIssuer>()
+            .AddSingleton<DataKeyRotation>();
+        services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>()
+            .AddAlias<IReportSource, HostHealthMonitor>();
+        services.AddSingleton<ConsoleFiles>();
+    }
+}
