@@ -31,12 +31,13 @@ internal sealed class ResourceWorkers(
     {
         KernelContext.AssertCurrent();
         var instance = tracker.Current.Renamed.InstanceNameOf(resource);
-        if (!_workers.ContainsKey(instance))
+        if (!_workers.TryGetValue(instance, out var worker))
         {
-            _workers[instance] = ActivatorUtilities.CreateInstance<ResourceWorker>(services, instance, _stopping);
+            worker = ActivatorUtilities.CreateInstance<ResourceWorker>(services, instance, _stopping);
+            _workers[instance] = worker;
         }
 
-        return _workers[instance];
+        return worker;
     }
 
     /// <summary>Carries out an action that this node takes by itself. Any thread may call it.</summary>
