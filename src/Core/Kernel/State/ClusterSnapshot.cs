@@ -33,28 +33,46 @@ internal sealed partial record ClusterSnapshot
     public ImmutableSortedDictionary<string, Object> Objects
     {
         get;
-        init => (field, _index, _resources) = (value, null, null);
+        init
+        {
+            field = value;
+            _index = null;
+            _resources = null;
+        }
     } = ImmutableSortedDictionary.Create<string, Object>(StringComparer.Ordinal);
 
     /// <summary>What was deleted and may still be active, by store key, the oldest first.</summary>
     public ImmutableSortedDictionary<string, DeletionRecord> Deletions
     {
         get;
-        init => (field, _index, _resources) = (value, null, null);
+        init
+        {
+            field = value;
+            _index = null;
+            _resources = null;
+        }
     } = ImmutableSortedDictionary.Create<string, DeletionRecord>(StringComparer.Ordinal);
 
     /// <summary>What nodes recorded of resources, by the names that agents know them by, as in the store.</summary>
     public ResourceRecords StoredResources
     {
         get;
-        init => (field, _resources) = (value, null);
+        init
+        {
+            field = value;
+            _resources = null;
+        }
     } = ResourceRecords.Empty;
 
     /// <summary>The same by the names that they are declared with.</summary>
     public ResourceRecords Resources
     {
         get => _resources ??= Renamed.ByName(StoredResources);
-        init => (StoredResources, _resources) = (value, value);
+        init
+        {
+            StoredResources = value;
+            _resources = value;
+        }
     }
 
     /// <summary>Resources whose agents know them by another name.</summary>
