@@ -30,7 +30,7 @@ public sealed class DriverDemandTests
     {
         await using var state = await TestState.StartAsync();
         var declared = ManifestReader.Read($"kind: {kind}\nmetadata: {{name: x}}\nspec: {spec}\n")[0].Object;
-        await state.PutAsync(ObjectCodec.Key(declared), declared);
+        await state.DeclareAsync(declared);
 
         Assert.Equal(needed, Demand.IsNeeded(Drbd(capability), state.Tracker.Current, "a"));
     }
@@ -43,8 +43,8 @@ public sealed class DriverDemandTests
     public async Task Driver_OfADeletedResource_IsNeededWhereThatMayRun(string node, RecordedState found, bool needed)
     {
         await using var state = await TestState.StartAsync();
-        await state.PutAsync(
-            StateKeys.Resource(node, "disk"), new ResourceRecord { Agent = "drbd:resource", State = found });
+        await state.WriteAsync(Tables.Resources.Put(
+            new(node, "disk"), new ResourceRecord { Agent = "drbd:resource", State = found }));
 
         Assert.Equal(needed, Demand.IsNeeded(Drbd(Capability.Resources), state.Tracker.Current, "a"));
     }

@@ -24,10 +24,10 @@ public sealed class HeartbeatHandoverTests
     public async Task Swap_BeforeTheCoreHasListenedToAnybody_LeavesItListening(bool succeeds)
     {
         await using var state = await TestState.StartAsync();
-        await state.PutAsync(StateKeys.HeartbeatKey, new HeartbeatKeyRecord
+        await state.WriteAsync(Tables.HeartbeatKey.Put(new HeartbeatKeyRecord
         {
             Current = new HeartbeatKeyMaterial { Id = 1, Secret = ByteString.CopyFrom(new byte[32]) },
-        });
+        }));
         var ring = new Object
         {
             Metadata = new ObjectMeta { Name = "hb0" },
@@ -40,7 +40,7 @@ public sealed class HeartbeatHandoverTests
                 },
             },
         };
-        await state.PutAsync(ObjectCodec.Key(ring), ring);
+        await state.DeclareAsync(ring);
         await using var bench = await DriverBench.StartAsync();
         var old = await bench.AddAsync(
             "a", configure: builder => builder.AddService(Capability.Heartbeat, _ => new Rings()));

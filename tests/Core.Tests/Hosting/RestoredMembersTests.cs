@@ -59,7 +59,7 @@ public sealed class RestoredMembersTests
     private static KeyValue ListOf(params ClusterMember[] members) =>
         new()
         {
-            Key = ByteString.CopyFromUtf8(StateKeys.MemberList),
+            Key = ByteString.CopyFromUtf8(Tables.MemberList.Key),
             Value = MemberList.Write(members).RequestPut.Value,
         };
 

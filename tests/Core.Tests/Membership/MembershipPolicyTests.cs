@@ -117,7 +117,7 @@ public class MembershipPolicyTests
     public void Evaluate_UncleanNodeHeardAfterAShotInVain_StaysUncleanUntilItStartsAnew()
     {
         var shot = Member("b", "b1", MemberState.Unclean);
-        shot = shot with { FenceResults = shot.FenceResults.Add("b", new FenceResultRecord { Failures = 1 }) };
+        shot = shot with { FenceResults = shot.FenceResults.SetItem("b", new FenceResultRecord { Failures = 1 }) };
         Assert.Empty(Evaluate(shot, Heard("b")));
 
         var change = Assert.Single(Evaluate(shot.Reported("b", "b2"), Heard("b")));
@@ -185,7 +185,7 @@ public class MembershipPolicyTests
         snapshot = snapshot.Declared(
             new Object { Metadata = new ObjectMeta { Name = "c" }, Node = new NodeSpec { Id = 3 } }) with
         {
-            Members = snapshot.Members.Add("c", snapshot.Members["b"]),
+            Members = snapshot.Members.SetItem("c", snapshot.Members["b"]),
         };
         var failing = new CoreCondition("does not answer", TimeSpan.FromSeconds(31));
 
@@ -291,7 +291,7 @@ public class MembershipPolicyTests
         var wanted = Online("b", "b1");
         wanted = wanted with
         {
-            FenceRequests = wanted.FenceRequests.Add("b", new FenceRequestRecord { Reason = "disk smells" }),
+            FenceRequests = wanted.FenceRequests.SetItem("b", new FenceRequestRecord { Reason = "disk smells" }),
         };
 
         var change = Assert.Single(Evaluate(wanted, Heard("b")));
@@ -308,7 +308,7 @@ public class MembershipPolicyTests
         var wanted = Online("b", "b1");
         wanted.Members["b"].State = MemberState.Offline;
         wanted.Members["b"].Proof = seen ? new FenceProof() : null;
-        wanted = wanted with { FenceRequests = wanted.FenceRequests.Add("b", new FenceRequestRecord()) };
+        wanted = wanted with { FenceRequests = wanted.FenceRequests.SetItem("b", new FenceRequestRecord()) };
 
         Assert.Equal(unclean, Evaluate(wanted, Silent("b")).Any(change => change.After.State == MemberState.Unclean));
     }

@@ -17,12 +17,12 @@ public sealed class NodeReporterTests
     {
         await using var state = await TestState.StartAsync();
         var node = new Object { Metadata = new ObjectMeta { Name = "a" }, Node = new NodeSpec() };
-        await state.PutAsync(ObjectCodec.Key(node), node);
+        await state.DeclareAsync(node);
         state.Run(new NodeReporter([], state.Errors, state.Writer, state.Self));
         await Eventually.TrueAsync(() => state.Tracker.Current.Reports.ContainsKey("a"), "its first report");
 
-        var taken = await state.Writer.TryAsync(
-            [], [StateWriter.Delete(StateKeys.Report("a"))], TestContext.Current.CancellationToken);
+        var taken = await state.Writer.CommitAsync(
+            new Transaction().Delete(Tables.Reports, "a"), TestContext.Current.CancellationToken);
 
         await Eventually.TrueAsync(
             () => state.Tracker.Current is var now && now.Revision > taken && now.Reports.ContainsKey("a"),

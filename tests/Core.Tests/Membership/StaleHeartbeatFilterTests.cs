@@ -53,6 +53,6 @@ public sealed class StaleHeartbeatFilterTests
     {
         var proof = new FenceProof { Device = "pdu", Time = at.ToTimestamp() };
         var member = new MemberRecord { State = MemberState.Offline, Proof = proof };
-        return ClusterSnapshot.Empty with { Members = ClusterSnapshot.Empty.Members.Add("b", member) };
+        return ClusterSnapshot.Empty with { Members = ClusterSnapshot.Empty.Members.SetItem("b", member) };
     }
 }

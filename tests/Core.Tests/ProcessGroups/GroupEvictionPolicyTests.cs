@@ -27,7 +27,7 @@ public sealed class GroupEvictionPolicyTests
 
     private static ClusterSnapshot Group { get; } = ClusterSnapshot.Empty with
     {
-        Groups = ClusterSnapshot.Empty.Groups.Add(
+        Groups = ClusterSnapshot.Empty.Groups.SetItem(
             "locks", new GroupRecord { Members = { new GroupMemberRecord { Node = "b", Boot = "boot-1", Id = 1 } } }),
     };
 
@@ -35,8 +35,8 @@ public sealed class GroupEvictionPolicyTests
     {
         var snapshot = Group with
         {
-            Members = Group.Members.Add("b", new MemberRecord { State = state, Proof = proof }),
-            Reports = Group.Reports.Add("b", new NodeReport { BootId = reported, Incarnation = "b1" }),
+            Members = Group.Members.SetItem("b", new MemberRecord { State = state, Proof = proof }),
+            Reports = Group.Reports.SetItem("b", new NodeReport { BootId = reported, Incarnation = "b1" }),
         };
         return GroupEvictionPolicy.Find(snapshot).Select(loss => loss.Member.Node);
     }

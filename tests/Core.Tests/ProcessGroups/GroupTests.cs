@@ -51,14 +51,16 @@ public sealed class GroupTests : IAsyncLifetime
     {
         var a = await NodeAsync("a");
         await a.JoinAsync(Group, ByteString.Empty, Cancel);
-        var key = StateKeys.Group(Group);
+        var key = Tables.Groups.KeyOf(Group);
         var read = await _state.Store.RangeAsync(
             new Etcdserverpb.RangeRequest { Key = ByteString.CopyFromUtf8(key) }, Cancel);
 
         await a.JoinAsync(Group, ByteString.Empty, Cancel);
 
-        Assert.Null(await _state.Writer.TryAsync(
-            [StateWriter.AtRevision(key, read.Kvs[0].ModRevision)], [StateWriter.Delete(key)], Cancel));
+        Assert.Null(await _state.Writer.CommitAsync(
+            new Transaction(Tables.Groups.Delete(Group))
+                .If(Tables.Groups.AtRevision(Group, read.Kvs[0].ModRevision)),
+            Cancel));
     }
 
     [Fact]
@@ -87,8 +89,8 @@ public sealed class GroupTests : IAsyncLifetime
     public async Task Join_NodeThatIsNotOnline_IsRefused()
     {
         var a = await NodeAsync("a");
-        await _state.PutAsync(
-            StateKeys.Member("a"), new MemberRecord { State = MemberState.Unclean, Incarnation = "a1" });
+        await _state.WriteAsync(Tables.Members.Put(
+            "a", new MemberRecord { State = MemberState.Unclean, Incarnation = "a1" }));
 
         var refused = await Assert.ThrowsAsync<RpcException>(() => a.JoinAsync(Group, ByteString.Empty, Cancel));
 
@@ -160,8 +162,8 @@ public sealed class GroupTests : IAsyncLifetime
     /// <summary>A node that is online, as its drivers see groups.</summary>
     private async Task<GroupMembers> NodeAsync(string name, string boot = "1")
     {
-        await _state.PutAsync(
-            StateKeys.Member(name), new MemberRecord { State = MemberState.Online, Incarnation = $"{name}{boot}" });
+        await _state.WriteAsync(Tables.Members.Put(
+            name, new MemberRecord { State = MemberState.Online, Incarnation = $"{name}{boot}" }));
         return new GroupMembers(
             _groups, _state.Tracker, new NodeIdentity("test", name, $"{name}{boot}", 1, "1.0", boot),
             _state.Context);

@@ -16,8 +16,8 @@ public sealed class LocalResourcesTests
     {
         await using var state = await TestState.StartAsync();
 
-        await state.PutAsync(
-            StateKeys.Resource("a", "db"), new ResourceRecord { State = RecordedState.Started, BootId = bootId });
+        await state.WriteAsync(Tables.Resources.Put(
+            new("a", "db"), new ResourceRecord { State = RecordedState.Started, BootId = bootId }));
 
         Assert.Equal(mayBeActive, state.Local.MaybeActive().Any());
     }

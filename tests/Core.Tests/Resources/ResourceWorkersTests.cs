@@ -37,9 +37,9 @@ public sealed class ResourceWorkersTests
                 Metadata = new ObjectMeta { Name = resource },
                 Resource = new ResourceSpec { Agent = "lab:any" },
             };
-            await state.PutAsync(ObjectCodec.Key(declared), declared);
-            await state.PutAsync(StateKeys.Resource("a", resource), record);
-            await state.PutAsync(StateKeys.Cleanup("a", resource), new CleanupRecord());
+            await state.DeclareAsync(declared);
+            await state.WriteAsync(Tables.Resources.Put(new("a", resource), record));
+            await state.WriteAsync(Tables.Cleanups.Put(new("a", resource), new CleanupRecord()));
         }
 
         var runner = new ResourceRunner(null!, null!, null!, null!, null!, null!, null!, null!, null!, null!);
@@ -53,7 +53,7 @@ public sealed class ResourceWorkersTests
         await CleanedAsync("db");
         Assert.Equal(before, state.Tracker.Current.Resources[new ResourceOnNode("a", "web")]);
 
-        await state.PutAsync(Tables.Resources.KeyOf(new("a", "web")), seen);
+        await state.WriteAsync(Tables.Resources.Put(new("a", "web"), seen));
         await CleanedAsync("web");
         Assert.Equal(0u, state.Tracker.Current.Resources[new ResourceOnNode("a", "web")].Failures);
 

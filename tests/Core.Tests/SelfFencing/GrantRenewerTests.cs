@@ -42,12 +42,14 @@ public class GrantRenewerTests
     {
         await using var state = await TestState.StartAsync();
         await state.SetMemberAsync(MemberState.Online);
-        var seen = state.Tracker.Current.MemberRevisions["a"];
+        var seen = state.Tracker.Current.Members.RevisionOf("a");
         await state.SetMemberAsync(MemberState.Unclean);
 
-        var granted = await state.Writer.TryAsync(
-            [StateWriter.AtRevision(StateKeys.Member("a"), seen)],
-            [StateWriter.Put(StateKeys.Grant("a"), new GrantRecord())], TestContext.Current.CancellationToken);
+        var granted = await state.Writer.CommitAsync(
+            new Transaction()
+                .If(Tables.Members.AtRevision("a", seen))
+                .Put(Tables.Grants, "a", new GrantRecord()),
+            TestContext.Current.CancellationToken);
 
         Assert.Null(granted);
     }

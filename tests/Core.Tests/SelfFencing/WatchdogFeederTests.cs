@@ -83,7 +83,7 @@ public sealed class WatchdogFeederTests : IDisposable
             Metadata = new ObjectMeta { Name = "cluster" },
             Cluster = new ClusterSpec { NoQuorumPolicy = NoQuorumPolicy.Fence },
         };
-        await state.PutAsync(ObjectCodec.Key(cluster), cluster);
+        await state.DeclareAsync(cluster);
 
         _quorum.HasQuorum = false;
         Assert.Contains(
@@ -130,7 +130,8 @@ public sealed class WatchdogFeederTests : IDisposable
         var grants = Grants(state);
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
-        await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
+        await state.WriteAsync(
+            Tables.Reports.Put("a", new NodeReport { Incarnation = "a1", Watchdog = feeder.Report }));
 
         await feeder.StopAsync(Cancel);
 
@@ -143,8 +144,8 @@ public sealed class WatchdogFeederTests : IDisposable
         await using var state = await TestState.StartAsync();
         var grants = Grants(state);
         using var feeder = Feeder(state, grants);
-        feeder.Changed += () => _ = state.PutAsync(
-            StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
+        feeder.Changed += () => _ = state.WriteAsync(Tables.Reports.Put(
+            "a", new NodeReport { Incarnation = "a1", Watchdog = feeder.Report }));
         await StartArmedAsync(state, grants, feeder);
         await Eventually.TrueAsync(
             () => state.Tracker.Current.Reports.GetValueOrDefault("a")?.Watchdog is not null, "the report");
@@ -165,7 +166,8 @@ public sealed class WatchdogFeederTests : IDisposable
         await StartArmedAsync(state, grants, feeder);
         await RunGuestAsync(state);
         // Nobody takes the report back, as without quorum.
-        await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
+        await state.WriteAsync(
+            Tables.Reports.Put("a", new NodeReport { Incarnation = "a1", Watchdog = feeder.Report }));
 
         await feeder.StopAsync(Cancel);
 
@@ -183,11 +185,12 @@ public sealed class WatchdogFeederTests : IDisposable
         await DeclareLevelAsync(state);
         await StartArmedAsync(state, grants, feeder);
         await RunGuestAsync(state);
-        await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1", Watchdog = feeder.Report });
+        await state.WriteAsync(
+            Tables.Reports.Put("a", new NodeReport { Incarnation = "a1", Watchdog = feeder.Report }));
 
         var stopping = feeder.StoppingAsync(Cancel);
         await state.SetMemberAsync(member);
-        await state.PutAsync(StateKeys.Report("a"), new NodeReport { Incarnation = "a1" });
+        await state.WriteAsync(Tables.Reports.Put("a", new NodeReport { Incarnation = "a1" }));
         await stopping;
         await feeder.StopAsync(Cancel);
 
@@ -233,8 +236,8 @@ public sealed class WatchdogFeederTests : IDisposable
             Metadata = new ObjectMeta { Name = "a-1" },
             FencingLevel = new() { Node = "a", Level = 1, Devices = { new FencingStep { Device = "dog" } } },
         };
-        await state.PutAsync(ObjectCodec.Key(device), device);
-        await state.PutAsync(ObjectCodec.Key(level), level);
+        await state.DeclareAsync(device);
+        await state.DeclareAsync(level);
     }
 
     private async Task StartArmedAsync(TestState state, GrantRenewer grants, WatchdogFeeder feeder)

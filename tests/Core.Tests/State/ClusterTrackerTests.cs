@@ -1,3 +1,5 @@
+using Google.Protobuf;
+using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.State;
@@ -38,8 +40,9 @@ public sealed class ClusterTrackerTests
     {
         await using var state = await TestState.StartAsync();
         await state.SetMemberAsync(MemberState.Online);
-        var revision = await state.Writer.PutAsync(
-            "/elsewhere", new MemberRecord(), TestContext.Current.CancellationToken);
+        var revision = await state.Writer.CommitAsync(
+            new Transaction(StoreOperations.Put("/elsewhere", ByteString.Empty)),
+            TestContext.Current.CancellationToken) ?? 0;
 
         var snapshot = await state.Tracker.WaitForAsync(revision, TestContext.Current.CancellationToken);
 

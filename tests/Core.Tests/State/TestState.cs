@@ -9,6 +9,7 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Store;
 using Microkernel.Store.Tests;
@@ -80,21 +81,20 @@ internal sealed class TestState : IAsyncDisposable
         new ControllerRuntime(Context, Tracker, Quorum, Errors, TimeProvider.System)
             .RunAsync(controllers, _stopping.Token));
 
-    /// <summary>Puts a value and waits until the tracker has it.</summary>
-    public async Task PutAsync(string key, Google.Protobuf.IMessage value) => await Tracker.WaitForAsync(
-        await Writer.PutAsync(key, value, TestContext.Current.CancellationToken),
-        TestContext.Current.CancellationToken);
+    /// <summary>Writes, and waits until the tracker has the change.</summary>
+    public Task WriteAsync(Etcdserverpb.RequestOp write) =>
+        Writer.CommitAndWaitAsync(new Transaction(write), TestContext.Current.CancellationToken);
 
-    public Task SetMemberAsync(MemberState state, string incarnation = "a1") => PutAsync(
-        StateKeys.Member("a"), new MemberRecord { State = state, Incarnation = incarnation });
+    public Task DeclareAsync(V1.Object declared) => WriteAsync(Tables.Objects.Put(ObjectCodec.Key(declared), declared));
+
+    public Task SetMemberAsync(MemberState state, string incarnation = "a1") =>
+        WriteAsync(Tables.Members.Put("a", new MemberRecord { State = state, Incarnation = incarnation }));
 
     /// <summary>A leader that has just taken office.</summary>
     public async Task<LeaderToken> LeaderAsync(string node = "a", ulong term = 1)
     {
-        var revision = await Writer.PutAsync(
-            StateKeys.Leader, new LeaderRecord { Node = node, Term = term }, TestContext.Current.CancellationToken);
-        await Tracker.WaitForAsync(revision, TestContext.Current.CancellationToken);
-        return new LeaderToken(term, revision);
+        await WriteAsync(Tables.Leader.Put(new LeaderRecord { Node = node, Term = term }));
+        return new LeaderToken(term, Tracker.Current.LeaderRevision);
     }
 
     public async ValueTask DisposeAsync()

@@ -49,7 +49,7 @@ public class HeartbeatProblemsTests
     {
         var snapshot = Cluster(new ClusterSpec());
         var online = new MemberRecord { State = MemberState.Online };
-        snapshot = snapshot with { Members = snapshot.Members.Add("b", online) };
+        snapshot = snapshot with { Members = snapshot.Members.SetItem("b", online) };
         var problems = new List<Problem>();
 
         HeartbeatProblems.AddMissingCores(problems, snapshot, _ => TimeSpan.FromSeconds(seconds));

@@ -35,8 +35,8 @@ public class HostProblemsTests
         HostProblems.Add(problems, empty with
         {
             Leader = new LeaderRecord { Node = leader },
-            Members = empty.Members.Add("a", Online),
-            Reports = empty.Reports.Add("a", report),
+            Members = empty.Members.SetItem("a", Online),
+            Reports = empty.Reports.SetItem("a", report),
         });
         return problems;
     }

@@ -43,7 +43,7 @@ public sealed class PendingRequestsTests
     public void Pending_RemovalOfANodeWhereAStopHasFailed_NamesThat()
     {
         var snapshot = Running.Record("a", "web", new ResourceRecord { State = RecordedState.StopFailed })
-            .Write([StateWriter.Put(StateKeys.Removal("a"), new RemovalRecord())]);
+            .Write([Tables.Removals.Put("a", new RemovalRecord())]);
 
         var pending = Assert.Single(PendingOf(snapshot));
 

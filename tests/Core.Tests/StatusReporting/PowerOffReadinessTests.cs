@@ -79,7 +79,7 @@ public class PowerOffReadinessTests
             snapshot = snapshot with
             {
                 Objects = snapshot.Objects.Add(ObjectCodec.Key(node), node),
-                Members = snapshot.Members.Add(name, new MemberRecord { State = state }),
+                Members = snapshot.Members.SetItem(name, new MemberRecord { State = state }),
             };
         }
 

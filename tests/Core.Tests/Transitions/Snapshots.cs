@@ -30,7 +30,7 @@ internal static class Snapshots
 
     /// <summary>Declares all objects of a manifest.</summary>
     public static ClusterSnapshot Declare(this ClusterSnapshot snapshot, string manifest) => snapshot.Write(
-        ManifestReader.Read(manifest).Select(read => StateWriter.Put(ObjectCodec.Key(read.Object), read.Object)));
+        ManifestReader.Read(manifest).Select(read => Tables.Objects.Put(ObjectCodec.Key(read.Object), read.Object)));
 
     /// <summary>Declares resources of one agent.</summary>
     public static ClusterSnapshot Resources(this ClusterSnapshot snapshot, params string[] names) => names.Aggregate(

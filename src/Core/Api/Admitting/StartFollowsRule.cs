@@ -16,7 +16,7 @@ internal static class StartFollowsRule
     /// <summary>A node that is declared before its host has joined is taken for lost a moment later.</summary>
     public static ClusterSnapshot WithNewNodesLost(ClusterSnapshot snapshot) => snapshot with
     {
-        Members = snapshot.Members.AddRange(
+        Members = snapshot.Members.SetItems(
             from node in snapshot.OfKind(Kind.Node)
             where snapshot.Cluster.StartupFencing && node.Node.Addresses.Count == 0
                 && !snapshot.Members.ContainsKey(node.Metadata.Name)

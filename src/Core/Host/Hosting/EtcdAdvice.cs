@@ -21,7 +21,7 @@ internal static class EtcdAdvice
         ["etcdserver: authentication failed, invalid user ID or password"] =
             "set store-user and store-password-file to what etcd knows",
         ["etcdserver: permission denied"] =
-            $"store-user needs a role in etcd that may read and write the keys that begin with {StateKeys.Root}",
+            $"store-user needs a role in etcd that may read and write the keys that begin with {Table.Root}",
     };
 
     /// <summary>Returns what fixes an error; null where that is not known.</summary>

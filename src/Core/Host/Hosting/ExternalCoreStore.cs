@@ -14,6 +14,8 @@ namespace Microkernel.Core.Hosting;
 /// </summary>
 internal sealed class ExternalCoreStore : CoreStore
 {
+    private const string ElectionKey = Table.Root + "election";
+
     /// <summary>Witnesses, which run nothing, lead only when nobody else stands up for this long.</summary>
     private static readonly TimeSpan WitnessPatience = TimeSpan.FromSeconds(1);
 
@@ -33,13 +35,13 @@ internal sealed class ExternalCoreStore : CoreStore
         _store = new EtcdKeyValueStore(external, time);
         var standing = new LeaderElectionOptions
         {
-            Key = StateKeys.Election,
+            Key = ElectionKey,
             Candidate = options.Node,
             Patience = options.Self.IsWitness ? WitnessPatience : TimeSpan.Zero,
         };
         _election = new LeaderElection(_store, standing, time);
         _housekeeping = new EtcdHousekeeping(
-            _store, StateKeys.Election, () => _election.State.IsLeader, time, loggers.CreateLogger<EtcdHousekeeping>());
+            _store, ElectionKey, () => _election.State.IsLeader, time, loggers.CreateLogger<EtcdHousekeeping>());
     }
 
     public override IMemberLog Members { get; } = new ConfiguredMembers();

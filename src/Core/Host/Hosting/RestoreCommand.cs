@@ -48,7 +48,7 @@ internal static class RestoreCommand
             }
 
             var backup = BackupFile.Check(file);
-            var stored = backup.Read(StateKeys.MemberList, RestoredMembers.Nodes);
+            var stored = backup.Read(Tables.MemberList.Key, RestoredMembers.Nodes);
             if (RestoredMembers.Of(options, [.. given.Select(ClusterMember.Parse)], stored) is { } members)
             {
                 options.InitialCluster = RestoredMembers.Renewed(members);

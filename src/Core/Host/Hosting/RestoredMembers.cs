@@ -38,7 +38,7 @@ internal static class RestoredMembers
                     $"--member: this node is missing, or has another number: expected {self}.");
         }
 
-        if (stored.FirstOrDefault(pair => pair.Key.ToStringUtf8() == StateKeys.MemberList) is not { } list)
+        if (stored.FirstOrDefault(pair => pair.Key.ToStringUtf8() == Tables.MemberList.Key) is not { } list)
         {
             CheckSettings(options.InitialCluster, stored);
             return null;

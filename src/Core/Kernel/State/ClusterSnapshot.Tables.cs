@@ -100,8 +100,6 @@ internal sealed partial record ClusterSnapshot
 
     public ImmutableDictionary<ResourceOnNode, long> Refreshes => RowsOf(Tables.Refreshes).Revisions;
 
-    public ImmutableDictionary<string, long> MemberRevisions => Members.Revisions;
-
     public long ObjectsGuardRevision => RowOf(Tables.ObjectsGuard).Revision;
 
     public ArbiterState Arbiter => RowOf(Tables.Arbiter).Record ?? NoArbiter;

@@ -26,7 +26,7 @@ internal sealed class LeaderToken(ulong term, long leaderRevision)
     public long Revision => leaderRevision;
 
     /// <summary>Holds only while no other leader has been recorded.</summary>
-    public Compare Comparison { get; } = StateWriter.AtRevision(StateKeys.Leader, leaderRevision);
+    public Compare Comparison { get; } = Tables.Leader.AtRevision(leaderRevision);
 
     /// <summary>The token of the next action.</summary>
     public FencingToken Next()

@@ -10,7 +10,7 @@ internal static class MemberList
 {
     /// <summary>All members of a restored cluster vote, so those that never may are left out: they rejoin.</summary>
     public static RequestOp Write(IEnumerable<ClusterMember> members) =>
-        StateWriter.Put(StateKeys.MemberList, new MemberListRecord
+        Tables.MemberList.Put(new MemberListRecord
         {
             Members = { members.Where(member => !member.NeverVotes).Select(member => member.ToString()) },
         });

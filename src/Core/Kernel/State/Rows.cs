@@ -47,10 +47,6 @@ internal sealed class Rows<TKey, TRecord>(ImmutableDictionary<TKey, Row<TRecord>
     public Rows<TKey, TRecord> SetItems(IEnumerable<KeyValuePair<TKey, TRecord>> records) =>
         records.Aggregate(this, (changed, pair) => changed.SetItem(pair.Key, pair.Value));
 
-    public Rows<TKey, TRecord> Add(TKey key, TRecord record) => SetItem(key, record);
-
-    public Rows<TKey, TRecord> AddRange(IEnumerable<KeyValuePair<TKey, TRecord>> records) => SetItems(records);
-
     public Rows<TKey, TRecord> Remove(TKey key) => ContainsKey(key) ? new(rows.Remove(key)) : this;
 
     public IEnumerator<KeyValuePair<TKey, TRecord>> GetEnumerator()

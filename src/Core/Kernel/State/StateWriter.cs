@@ -34,25 +34,4 @@ internal sealed class StateWriter(IKeyValueStore store, ClusterTracker tracker)
     /// <summary>Returns a snapshot that shows all that was committed before the call.</summary>
     public async Task<ClusterSnapshot> ReadBarrierAsync(CancellationToken ct) =>
         (await CommitAndWaitAsync(new Transaction(), ct))!;
-
-    // The members below take plain keys. Tables replace them.
-    public async Task<long> PutAsync(string key, IMessage value, CancellationToken ct) =>
-        (await store.PutAsync(Put(key, value).RequestPut, ct)).Header.Revision;
-
-    public Task<long?> TryAsync(IEnumerable<Compare> conditions, IEnumerable<RequestOp> writes, CancellationToken ct) =>
-        CommitAsync(new Transaction(writes).If(conditions), ct);
-
-    public static RequestOp Put(string key, IMessage value) => Put(key, value.ToByteString());
-
-    public static RequestOp Put(string key, ByteString value) => StoreOperations.Put(key, value);
-
-    public static RequestOp Delete(string key) => StoreOperations.Delete(key);
-
-    public static RequestOp DeleteRange(ByteString begin, ByteString end) => StoreOperations.DeleteRange(begin, end);
-
-    public static Compare NotAfter(string key, long revision) => StoreOperations.NotAfter(key, revision);
-
-    public static Compare NoneAfter(string prefix, long revision) => StoreOperations.NoneAfter(prefix, revision);
-
-    public static Compare AtRevision(string key, long revision) => StoreOperations.AtRevision(key, revision);
 }

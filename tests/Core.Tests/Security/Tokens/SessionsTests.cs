@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Api;
 using Microkernel.Api.Security;
 using Microkernel.Core.Tests;
 using Microkernel.Core.Tests.State;
@@ -62,7 +63,7 @@ public sealed class SessionsTests : IAsyncLifetime
     [Fact]
     public async Task End_OfATokenThatAnAdministratorMade_LeavesIt()
     {
-        await _state.PutAsync(StateKeys.Token("1"), new TokenRecord { Name = "grafana" });
+        await _state.WriteAsync(ApiTables.Tokens.Put("1", new TokenRecord { Name = "grafana" }));
 
         await _sessions.EndAsync("1", Cancellation);
 

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Etcdserverpb;
 using Google.Protobuf;
+using Microkernel.Api;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Store;
@@ -15,9 +16,9 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
         PlantedMistake.OrderForgotten => "/objects/Order/",
         PlantedMistake.ColocationForgotten => "/objects/Colocation/",
         PlantedMistake.GroupForgotten => "/objects/Group/",
-        PlantedMistake.DeletionForgotten => StateKeys.Deletions,
-        PlantedMistake.RefreshForgotten => StateKeys.Refreshes,
-        PlantedMistake.MembersExpire => StateKeys.Trust,
+        PlantedMistake.DeletionForgotten => Tables.Deletions.Prefix,
+        PlantedMistake.RefreshForgotten => Tables.Refreshes.Prefix,
+        PlantedMistake.MembersExpire => ApiTables.Trust.Prefix,
         _ => null,
     };
 
@@ -54,11 +55,11 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
         foreach (var put in request.Success.Select(operation => operation.RequestPut).OfType<PutRequest>())
         {
             var key = put.Key.ToStringUtf8();
-            if (key.StartsWith(StateKeys.Members, StringComparison.Ordinal))
+            if (key.StartsWith(Tables.Members.Prefix, StringComparison.Ordinal))
             {
                 put.Value = Misjudge(MemberRecord.Parser.ParseFrom(put.Value)).ToByteString();
             }
-            else if (key.StartsWith(StateKeys.Resources, StringComparison.Ordinal))
+            else if (key.StartsWith(Tables.Resources.Prefix, StringComparison.Ordinal))
             {
                 put.Value = LeaveOut(ResourceRecord.Parser.ParseFrom(put.Value)).ToByteString();
             }
@@ -78,7 +79,7 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
     public Task<PutResponse> PutAsync(PutRequest request, CancellationToken cancellationToken = default)
     {
         if (mistake == PlantedMistake.RenewalsExpire
-            && request.Key.ToStringUtf8().StartsWith(StateKeys.Trust, StringComparison.Ordinal))
+            && request.Key.ToStringUtf8().StartsWith(ApiTables.Trust.Prefix, StringComparison.Ordinal))
         {
             request.Value = new TrustRecord(TrustRecord.Parser.ParseFrom(request.Value)) { NotBefore = null }
                 .ToByteString();
