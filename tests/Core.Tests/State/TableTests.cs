@@ -76,6 +76,14 @@ public sealed class TableTests
     }
 
     [Fact]
+    public void Transaction_WithoutWrites_HasAReadThatNeedsAQuorum()
+    {
+        var request = new Transaction().If(Tables.Leader.AtRevision(1)).ToRequest();
+
+        Assert.False(Assert.Single(request.Success).RequestRange.Serializable);
+    }
+
+    [Fact]
     public async Task Transaction_WhoseRowHasChanged_WritesNothing()
     {
         await using var state = await TestState.StartAsync();

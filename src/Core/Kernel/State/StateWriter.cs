@@ -1,4 +1,3 @@
-using Etcdserverpb;
 using Google.Protobuf;
 using Microkernel.Store;
 
@@ -15,8 +14,7 @@ internal sealed class StateWriter(IKeyValueStore store, ClusterTracker tracker)
     /// <summary>Returns the revision of the commit; null if a condition does not hold.</summary>
     public async Task<long?> CommitAsync(Transaction transaction, CancellationToken ct)
     {
-        var request = new TxnRequest { Compare = { transaction.Conditions }, Success = { transaction.Writes } };
-        var response = await store.TxnAsync(request, ct);
+        var response = await store.TxnAsync(transaction.ToRequest(), ct);
         return response.Succeeded ? response.Header.Revision : null;
     }
 

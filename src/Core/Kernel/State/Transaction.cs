@@ -46,4 +46,17 @@ internal sealed class Transaction(params IEnumerable<RequestOp> writes)
 
     public Transaction Delete<TRecord>(SingleRow<TRecord> row)
         where TRecord : class => Add(row.Delete());
+
+    public TxnRequest ToRequest()
+    {
+        var request = new TxnRequest { Compare = { Conditions }, Success = { Writes } };
+        if (Writes.Count == 0)
+        {
+            // Without any operation, a member of etcd answers from its own state, even if it has no quorum.
+            var read = new RangeRequest { Key = Tables.Leader.Begin, CountOnly = true };
+            request.Success.Add(new RequestOp { RequestRange = read });
+        }
+
+        return request;
+    }
 }
