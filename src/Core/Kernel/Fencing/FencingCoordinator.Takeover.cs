@@ -25,6 +25,7 @@ internal sealed partial class FencingCoordinator
     public async Task<string?> FenceToTakeOverAsync(TakeoverRequest request, CancellationToken ct)
     {
         const string Back = "it answers again";
+        KernelContext.AssertCurrent();
         var node = request.Node;
         if (!_underWay.Add(node))
         {
@@ -160,6 +161,7 @@ internal sealed partial class FencingCoordinator
     /// </summary>
     public async Task ConfirmToTakeOverAsync(string node, Func<Task> takeOver)
     {
+        KernelContext.AssertCurrent();
         var isHeld = _underWay.Add(node);
         try
         {

@@ -29,11 +29,7 @@ internal sealed partial class FencingCoordinator(
     /// <summary>
     /// Whether this node is fencing a node now, for whatever reason: another fence action would do nothing.
     /// </summary>
-    public bool IsBeingFenced(string node)
-    {
-        KernelContext.AssertCurrent();
-        return _underWay.Contains(node);
-    }
+    public bool IsBeingFenced(string node) => _underWay.Contains(node);
 
     /// <summary>How long until a node may be fenced again after a failed attempt.</summary>
     public TimeSpan Wait(string node) =>

@@ -1,6 +1,5 @@
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
-using Microkernel.Kernel.Transitions;
 
 namespace Microkernel.Kernel.Runtime;
 
