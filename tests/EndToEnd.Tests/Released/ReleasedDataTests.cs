@@ -18,51 +18,56 @@ public sealed class ReleasedDataTests : ClusterTest
     // Longer than the time between two monitors, which find out where a restored status is wrong.
     private static readonly TimeSpan RestTime = TimeSpan.FromSeconds(25);
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Disks_OfAReleasedVersion_AreReadWhole(bool upgraded)
+    public static TheoryData<string, bool> Versions => new()
     {
-        var cluster = await StartAsync(upgraded);
+        { "9a3c6d8", false }, { "9a3c6d8", true }, { "6694fc33", false }, { "ac4a3868", false },
+    };
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public async Task Disks_OfAReleasedVersion_AreReadWhole(string version, bool upgraded)
+    {
+        var release = new ReleasedHosts(version);
+        var cluster = await StartAsync(release, upgraded);
         await using var lab = cluster.Lab;
 
         if (upgraded)
         {
-            await UpgradeAsync(cluster);
+            await UpgradeAsync(release, cluster);
         }
 
-        await CheckAsync(cluster);
+        await CheckAsync(release, cluster);
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Backup_OfAReleasedVersion_IsRestoredWhole(bool upgraded)
+    [MemberData(nameof(Versions))]
+    public async Task Backup_OfAReleasedVersion_IsRestoredWhole(string version, bool upgraded)
     {
-        var cluster = await StartAsync(upgraded);
+        var release = new ReleasedHosts(version);
+        var cluster = await StartAsync(release, upgraded);
         await using var lab = cluster.Lab;
         File.Move(Path.Combine(lab.Directory, "backup.mkb"), Path.Combine(lab.Directory, "shared", "backup.mkb"));
 
         await Restoration.RunAsync(
             cluster, Backup,
-            upgraded ? ReleasedHosts.ProgramOnHost(ClusterPrograms.Core) : ClusterPrograms.OnHost(ClusterPrograms.Core),
+            upgraded ? release.ProgramOnHost(ClusterPrograms.Core) : ClusterPrograms.OnHost(ClusterPrograms.Core),
             Cancellation);
         if (upgraded)
         {
-            await UpgradeAsync(cluster);
+            await UpgradeAsync(release, cluster);
         }
 
-        await CheckAsync(cluster);
+        await CheckAsync(release, cluster);
     }
 
-    private static async Task<Cluster> StartAsync(bool ownPrograms)
+    private static async Task<Cluster> StartAsync(ReleasedHosts release, bool ownPrograms)
     {
-        var missing = ClusterPrograms.Missing() ?? (ownPrograms ? ReleasedHosts.MissingPrograms() : null);
+        var missing = ClusterPrograms.Missing() ?? (ownPrograms ? release.MissingPrograms() : null);
         Assert.SkipWhen(missing is not null, missing ?? "");
         var lab = await StartLabAsync();
         try
         {
-            var cluster = await ReleasedHosts.InstallAsync(lab, ownPrograms, Cancellation);
+            var cluster = await release.InstallAsync(lab, ownPrograms, Cancellation);
             await lab.TurnOnAsync(Cancellation);
             await cluster.WaitUntilFormedAsync(Scenario.Observer, Patience);
             return cluster;
@@ -76,7 +81,7 @@ public sealed class ReleasedDataTests : ClusterTest
     }
 
     /// <summary>Replaces one core and lets both versions write for the other, then replaces the rest.</summary>
-    private static async Task UpgradeAsync(Cluster cluster)
+    private static async Task UpgradeAsync(ReleasedHosts release, Cluster cluster)
     {
         // A restored status says what ran when the backup was made, until the nodes have looked.
         var restsSince = Stopwatch.StartNew();
@@ -109,7 +114,7 @@ public sealed class ReleasedDataTests : ClusterTest
             Assert.True(
                 after.Nodes.Single(n => n.Name == node.Name).CoreEpoch > node.CoreEpoch,
                 $"{node.Name} has its old core"));
-        string[] oldClient = [ReleasedHosts.ProgramOnHost(ClusterPrograms.Client), "get", "all", "-o", "yaml"];
+        string[] oldClient = [release.ProgramOnHost(ClusterPrograms.Client), "get", "all", "-o", "yaml"];
         Assert.Equal(
             (await cluster[Scenario.Observer].MkctlAsync("get", "all", "-o", "yaml")).EnsureSuccess().Output,
             (await cluster[Scenario.Observer].Host.ExecuteAsync(oldClient, null, Cancellation)).EnsureSuccess().Output);
@@ -122,7 +127,7 @@ public sealed class ReleasedDataTests : ClusterTest
             TimeSpan.FromMinutes(3), Cancellation)).EnsureSuccess();
     }
 
-    private static async Task CheckAsync(Cluster cluster)
+    private static async Task CheckAsync(ReleasedHosts release, Cluster cluster)
     {
         var node = cluster[Scenario.Observer];
         await cluster.WaitForAsync(
@@ -138,11 +143,29 @@ public sealed class ReleasedDataTests : ClusterTest
         (await node.MkctlAsync("set", "Node/vapp1", "spec.attributes.rack=left")).EnsureSuccess();
         applied = (await node.MkctlAsync("apply", "-f", "/run/host/all.yaml")).EnsureSuccess().Output;
         Assert.Contains("Node/vapp1 configured", applied, StringComparison.Ordinal);
-        var events = EventsJson.Parse(await File.ReadAllTextAsync(ReleasedHosts.PathOf("events.json"), Cancellation));
-        Assert.NotEmpty(events);
-        Assert.Empty(events.Except(await cluster.EventsAsync(Scenario.Observer)));
+        await CheckHistoryAsync(release, cluster);
         // Each sealed value is opened with the old key for it: the secret, the heartbeat keys, the authority's.
         var rotated = (await node.MkctlAsync("secret", "rotate-key", "-o", "json")).EnsureSuccess().Output;
         Assert.Equal(3u, JsonParser.Default.Parse<RotateDataKeyResponse>(rotated).Resealed);
+    }
+
+    /// <summary>The first release had only the events in the store; later ones also have journals.</summary>
+    private static async Task CheckHistoryAsync(ReleasedHosts release, Cluster cluster)
+    {
+        if (File.Exists(release.PathOf("events.json")))
+        {
+            var events = EventsJson.Parse(await File.ReadAllTextAsync(release.PathOf("events.json"), Cancellation));
+            Assert.NotEmpty(events);
+            Assert.Empty(events.Except(await cluster.EventsAsync(Scenario.Observer)));
+            return;
+        }
+
+        var stored = Parse(await File.ReadAllTextAsync($"{cluster.Lab.Directory}/history.json", Cancellation));
+        var since = $"{stored[0].Time.ToDateTime():yyyy-MM-dd}";
+        var history = await cluster[Scenario.Observer].MkctlAsync("history", "--since", since, "-o", "json");
+        Assert.Empty(stored.Except(Parse(history.EnsureSuccess().Output)));
+
+        static HistoryRecord[] Parse(string lines) =>
+            [.. lines.Trim().Split('\n').Select(HistoryRecord.Parser.ParseJson)];
     }
 }

@@ -12,31 +12,34 @@ namespace Microkernel.EndToEnd.Tests.Released;
 /// The hosts of the demonstration with what a released version had left on their disks: log, snapshots, keys, settings
 /// (<c>tests/Released/README.md</c>).
 /// </summary>
-internal static class ReleasedHosts
+internal sealed class ReleasedHosts(string version)
 {
-    /// <summary>The commit that counts as the released version.</summary>
-    public const string Version = "9a3c6d8";
+    private const string Upgraded = "upgraded";
 
-    private static readonly string
-        Data = Path.Combine(LabPaths.Repository, "tests", "Released", Version),
-        Programs = Path.Combine(LabPaths.Repository, "artifacts", "released", Version);
+    private string Data => Path.Combine(LabPaths.Repository, "tests", "Released", version);
+
+    private string Programs => Path.Combine(LabPaths.Repository, "artifacts", "released", version);
+
+    /// <summary>Makes each daemon that starts on a node from now on the one of today.</summary>
+    public static void InstallCurrentPrograms(ClusterNode node) =>
+        File.WriteAllText(Path.Combine(node.Host.Home, Upgraded), "");
 
     /// <summary>Returns what is missing to run the version's own programs; null for nothing.</summary>
-    public static string? MissingPrograms() => File.Exists(Path.Combine(Programs, ClusterPrograms.Core))
+    public string? MissingPrograms() => File.Exists(Path.Combine(Programs, ClusterPrograms.Core))
         ? null
-        : $"Version {Version} is not built: run 'make released'.";
+        : $"Version {version} is not built: run 'make released'.";
 
     /// <summary>Returns the path of a file that is kept of the version.</summary>
-    public static string PathOf(string file) => Path.Combine(Data, file);
+    public string PathOf(string file) => Path.Combine(Data, file);
 
     /// <summary>Returns the path of one of the version's own programs, as hosts see it.</summary>
-    public static string ProgramOnHost(string program) => LabPaths.OnHost(Path.Combine(Programs, program));
+    public string ProgramOnHost(string program) => LabPaths.OnHost(Path.Combine(Programs, program));
 
     /// <summary>Puts the data onto the hosts of a lab, which are off.</summary>
     /// <param name="lab">The lab.</param>
     /// <param name="ownPrograms">Whether the version's own programs start on it; else those of today.</param>
     /// <param name="cancellationToken">Ends it early.</param>
-    public static async Task<Cluster> InstallAsync(Lab lab, bool ownPrograms, CancellationToken cancellationToken)
+    public async Task<Cluster> InstallAsync(Lab lab, bool ownPrograms, CancellationToken cancellationToken)
     {
         var cluster = Cluster.Install(lab, Scenario.ClusterName, launcher: ownPrograms ? WriteLauncher(lab) : null);
         string[] unpack =
@@ -50,11 +53,12 @@ internal static class ReleasedHosts
     }
 
     /// <summary>Writes a program that runs the released program of the same name in place of one of today.</summary>
-    private static string WriteLauncher(Lab lab)
+    private string WriteLauncher(Lab lab)
     {
         var path = Path.Combine(lab.Directory, "shared", "released");
         File.WriteAllText(path, $"""
             #!/bin/sh
+            [ ! -e /run/host/{Upgraded} ] || exec "$@"
             program={LabPaths.OnHost(Programs)}/$(basename "$1")
             shift
             exec "$program" "$@"
