@@ -36,13 +36,16 @@ simulate: publish ## Simulate clusters under faults: SEEDS=1000000 of them, or R
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(FIRST),--first $(FIRST)) $(if $(REPLAY),--replay $(REPLAY)) \
 		$(if $(DEFECT),--defect $(DEFECT)) $(if $(VOTERS),--voters $(VOTERS)) $(if $(PAUSE),--pause $(PAUSE)) \
 		$(if $(WILD_CLOCKS),--wild-clocks $(WILD_CLOCKS)) \
-		$(if $(OVERLOAD),--overload $(OVERLOAD))
+		$(if $(OVERLOAD),--overload $(OVERLOAD)) $(if $(AIM),--aim $(AIM))
 
 simulate-cluster: publish ## Simulate whole cluster managers: SEEDS=100000 of them, or REPLAY=SEED of a failure, HOSTS=2.
 	@$(LAB_PROGRAM) simulate cluster \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(FIRST),--first $(FIRST)) $(if $(REPLAY),--replay $(REPLAY)) \
-		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(HAZARDS),--hazards $(HAZARDS)) \
+		$(if $(HOSTS),--hosts $(HOSTS)) $(if $(HAZARDS),--hazards $(HAZARDS)) $(if $(AIM),--aim $(AIM)) \
 		$(if $(MISTAKE),--mistake $(MISTAKE)) $(if $(KEEP_GOING),--keep-going)
+
+simulate-planted: publish ## Count how many of SEEDS=100 fresh seeds find each planted defect, or those in ONLY.
+	@$(LAB_PROGRAM) simulate planted $(ONLY) --count --seeds $(or $(SEEDS),100) $(if $(FIRST),--first $(FIRST))
 
 history: deps-demo publish ## Torment three real cores for SECONDS=60, and write what clients saw to HISTORY=FILE.
 	@$(LAB_PROGRAM) torture \
@@ -90,7 +93,7 @@ lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME r
 	@MICROKERNEL_PROGRAMS="$$(ls -d $(CURDIR)/artifacts/dist/publish/*/* | paste -sd:)" $(MACHINE_TESTS) --explicit on \
 		$(if $(ONLY),--filter-method "*$(ONLY)*")
 
-released: deps-runner ## Upgrade running clusters of released version 9a3c6d8, which is built first; some minutes.
+released: deps-runner ## Upgrade running clusters of the released versions 9a3c6d8 and ac4a3868, which are built first; some minutes.
 	@tests/run released
 
 released-names: ## Write down what users of VERSION=x.y.z rely on, before it is tagged (tests/Released).

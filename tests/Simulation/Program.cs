@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Microkernel.Consensus.Protocol;
 using Simulation.Cluster;
+using Simulation.Faults;
+using Simulation.Planted;
 using Simulation.Running;
 using Simulation.World;
 
@@ -19,9 +21,10 @@ var pause = new Option<int?>("--pause") { Description = "Longest pause between f
 var wild = new Option<bool?>("--wild-clocks") { Description = "Whether some clocks run wild; drawn unless given." };
 var overload = new Option<bool>("--overload") { Description = "Only overload members: there must be no election." };
 
+var aim = new Option<FaultAim>("--aim") { Description = "Aim the faults at one moment of the protocol." };
 var command = new RootCommand("Runs whole clusters in one thread each, under seeds, with faults of every kind.")
 {
-    seeds, first, threads, replay, defect, voters, pause, wild, overload,
+    seeds, first, threads, replay, defect, voters, pause, wild, overload, aim,
 };
 command.SetAction((parsed, cancellationToken) =>
 {
@@ -33,6 +36,7 @@ command.SetAction((parsed, cancellationToken) =>
         PauseMsMax = parsed.GetValue(pause),
         WildClocks = parsed.GetValue(wild),
         IsOverloaded = parsed.GetValue(overload),
+        Aim = parsed.GetValue(aim),
     };
     if (parsed.GetValue(replay) is not null)
     {
@@ -54,4 +58,5 @@ command.SetAction((parsed, cancellationToken) =>
     return Task.FromResult(failure is null ? 0 : 1);
 });
 command.Add(ClusterCommand.Create());
+command.Add(PlantedCommand.Create());
 return await command.Parse(args).InvokeAsync();

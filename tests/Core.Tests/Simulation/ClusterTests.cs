@@ -29,6 +29,22 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Administrator_WhoDoesEverything_NeverHasAServiceActiveTwice(string hazards) =>
         Assert.Equal(0, await SimulateAsync("--hazards", hazards, "--seeds", "100"));
 
+    [Theory]
+    [InlineData("Moves")]
+    [InlineData("Probes")]
+    [InlineData("Fencing")]
+    [InlineData("Crashes")]
+    [InlineData("Replicas", "StaleData")]
+    [InlineData("Drivers")]
+    [InlineData("Locks")]
+    [InlineData("LongStarts", "SlowAgents,SeparateDrivers")]
+    [InlineData("LongStops", "SlowAgents,SeparateDrivers")]
+    [InlineData("Changes")]
+    [InlineData("Clocks", "Certificates")]
+    [InlineData("Survivors")]
+    public async Task Cores_UnderAimedFaults_RunNothingTwiceAndComeToRest(string aim, string hazards = "None") =>
+        Assert.Equal(0, await SimulateAsync("--aim", aim, "--hazards", hazards, "--seeds", "5"));
+
     [Fact]
     public async Task MoreCoresThanVoters_UnderFaultsAndPartitions_RunNothingTwiceAndComeToRest() =>
         Assert.Equal(0, await SimulateAsync("--hosts", "10", "--seeds", "20"));
@@ -36,7 +52,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public Task Core_KilledBesideADriverThatRunsOn_MeetsTheOtherNodesAgain() => PlayUntilAsync(
         @"(n\d) +its core is killed(?:(?!\1 +(loses its power|its driver is killed|a newer driver)).)*?\1 +its core starts",
-        Enumerable.Range(276, SeedsMax), "--hazards", "None");
+        Enumerable.Range(1, SeedsMax), "--hazards", "None");
 
     [Fact]
     public Task Hosts_AllToBeFenced_DoNotPassTheLeadershipBackAndForth() => PlayUntilAsync(
@@ -47,12 +63,12 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public Task LastHostBesideAWitness_ToBeFenced_DoesNotPassTheLeadershipBackAndForth() => PlayUntilAsync(
         "is to be fenced, but no other node is online to lead",
-        Enumerable.Range(20, SeedsMax).Select(third => 3 * third), "--hosts", "3", "--hazards", "None");
+        Enumerable.Range(1, SeedsMax).Select(third => 3 * third), "--hosts", "3", "--hazards", "AllToBeFenced");
 
     [Fact]
     public Task Resource_ThatAMonitorWronglyReportsGone_IsStoppedBeforeItStartsAgain() => PlayUntilAsync(
         @"(n\d) +the Monitor of (\w+) reports NotRunning for Ok(?:(?!\2 is active).)*?\1 +\2 is stopped",
-        Enumerable.Range(11, SeedsMax), "--hosts", "2", "--hazards", "Lies,StaleData");
+        Enumerable.Range(1, SeedsMax), "--hosts", "2", "--hazards", "Lies,StaleData");
 
     [Theory]
     [InlineData("TwoNodes")]
@@ -98,33 +114,6 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Mistake_Planted_FailsItsScenario(string mistake, string scenario) =>
         Assert.Matches($@"{scenario}\w*: Seed \d+:", (await RunAsync(
             ["--scenario", scenario, "--mistake", mistake, "--seeds", "5"])).Output);
-
-    /// <summary>
-    /// Each is given a seed that finds it, to save the search. Where a change moves that, the output has the new one.
-    /// </summary>
-    [Fact]
-    public async Task Mistakes_Planted_AreAllFound()
-    {
-        string[] planted =
-        [
-            "UnsureLookIsStopped=33", "FailedStopIsStopped=177", "FailedStartNeverBegan=37", "EndsEarly=3",
-            "RestartIsClean=4", "UnverifiedIsOff=22", "RefusedIsOff=77", "SilenceIsDeath=2",
-            "FencingGivenUp=249", "OrderForgotten=1", "ColocationForgotten=1", "GroupForgotten=1",
-            "ChangesMissed=3", "NobodyWatches=38", "PromotedLooksStarted=1", "DriverNotFoundAgain=89",
-            "FailedPeerKept=11", "LockspaceNotStopped=1", "ChangeDropped=2",
-        ];
-
-        Assert.Equal(0, await SimulateAsync(["--hazards", "None", "--planted", .. planted]));
-    }
-
-    [Theory]
-    [InlineData("StaleData", "ScoreKept=48")]
-    [InlineData("SlowAgents,PlannedWork", "ProgramsForgotten=60", "UnfinishedForgotten=7", "StopNotRecorded=10")]
-    [InlineData("PlannedWork", "DefinitionForgotten=69", "DeletionForgotten=3", "RefreshForgotten=2")]
-    [InlineData("Certificates", "MembersExpire=1", "RenewalsExpire=3")]
-    [InlineData("Confirmations", "OldProofCounts=6", "--hosts", "2")]
-    public async Task Mistakes_ThatTakeAHazard_AreFoundByRandomSeeds(string hazards, params string[] planted) =>
-        Assert.Equal(0, await SimulateAsync(["--hazards", hazards, "--planted", .. planted]));
 
     /// <summary>
     /// Plays seeds, each of which must keep all promises, until the story of one has a situation. Any change of the

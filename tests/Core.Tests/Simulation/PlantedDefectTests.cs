@@ -1,64 +1,58 @@
-using System.Globalization;
 using Microkernel.Consensus.Protocol;
-using Simulation.Running;
-using Simulation.World;
+using Simulation.Cluster.Faults;
+using Simulation.Planted;
 
 namespace Simulation.Tests;
 
 /// <summary>
-/// Plants a well-known mistake and shows that the simulator finds it. One is too rare for random faults (it takes the
-/// very sequence of the Raft paper's figure 8) and has a scenario instead: figure8-defect.txt.
+/// Plants each well-known defect, and searches for its expected violation from a random seed. The output has that seed
+/// and the command that replays the find.
 /// </summary>
 public sealed class PlantedDefectTests(ITestOutputHelper output)
 {
-    private static readonly int SeedsMax = int.Parse(
-        Environment.GetEnvironmentVariable("SIMULATION_DEFECT_SEEDS") ?? "1000", CultureInfo.InvariantCulture);
+    /// <summary>Gets all defects but the one that only the scenario figure8-defect.txt finds.</summary>
+    public static TheoryData<string> Defects => [.. Enum.GetNames<PlantedDefects>()
+        .Except([nameof(PlantedDefects.None), nameof(PlantedDefects.CommitEarlierTerm)])];
 
-    public static TheoryData<string> Defects =>
-        [.. Enum.GetNames<PlantedDefects>()
-            .Except([nameof(PlantedDefects.None), nameof(PlantedDefects.CommitEarlierTerm)])];
+    /// <summary>Gets all mistakes but those that only a scenario of <see cref="ClusterTests"/> finds.</summary>
+    public static TheoryData<string> Mistakes => [.. Enum.GetNames<PlantedMistake>().Except(
+    [
+        nameof(PlantedMistake.None), nameof(PlantedMistake.HeardIsWell), nameof(PlantedMistake.UnfitLeaderStays),
+        nameof(PlantedMistake.AloneForgotten),
+    ])];
 
     [Theory]
     [MemberData(nameof(Defects))]
-    public void Defect_Planted_IsFound(string defect)
+    public Task Defect_PlantedInConsensus_BreaksItsRuleUnderFreshSeeds(string defect) => FindAsync(defect);
+
+    [Theory]
+    [MemberData(nameof(Mistakes))]
+    public Task Mistake_PlantedInTheCores_BreaksItsRuleUnderFreshSeeds(string mistake) => FindAsync(mistake);
+
+    [Theory]
+    [InlineData("liveness", null, true)]
+    [InlineData("exactly once", null, false)]
+    [InlineData("liveness", "liveness", false)]
+    [InlineData(null, null, false)]
+    public void Search_CountsOnlyTheExpectedViolationThatTheDefectCauses(string? with, string? without, bool isFound)
     {
-        var first = FirstSeed(Enum.Parse<PlantedDefects>(defect));
-        for (var seed = first; seed < first + SeedsMax; seed++)
+        var search = new Search("defect", "liveness", Play, _ => "");
+
+        Assert.Equal(isFound, search.Find([1], TextWriter.Null));
+
+        void Play(int seed, bool isPlanted)
         {
-            var options = Options(seed, Enum.Parse<PlantedDefects>(defect));
-            if (Record.Exception(new SimulationWorld(options).Run) is { } found)
+            if ((isPlanted ? with : without) is { } rule)
             {
-                output.WriteLine($"{found.Message.Split('\n')[0]}\n{SeedRun.ReplayCommand(options)}");
-                return;
+                throw new Checks.ViolationException(rule, "it is broken");
             }
         }
-
-        Assert.Fail($"{SeedsMax} seeds do not find {defect}.");
     }
 
-    /// <summary>Rare ones begin near a seed that is known to find them, to save time.</summary>
-    private static int FirstSeed(PlantedDefects defect) => defect switch
+    private async Task FindAsync(string name)
     {
-        PlantedDefects.ForgetVote => 1930,
-        PlantedDefects.IgnoreOutgoingVoters => 350,
-        PlantedDefects.TakeOverWithoutProof => 220,
-        PlantedDefects.CountOwnWriteEarly => 70,
-        PlantedDefects.SkipPreviousCheck => 50,
-        PlantedDefects.VoteTwice or PlantedDefects.FixedTimeouts or PlantedDefects.ReadWithoutQuorum => 12,
-        _ => 1,
-    };
-
-    /// <summary>Some defects show only in clusters of some size, or when faults come fast.</summary>
-    private static SimulationOptions Options(int seed, PlantedDefects defect) => defect switch
-    {
-        PlantedDefects.TakeOverWithoutMeeting or PlantedDefects.TakeOverWithoutProof =>
-            new() { Seed = seed, Defects = defect, Voters = 2 },
-        PlantedDefects.ReadWithoutQuorum =>
-            new() { Seed = seed, Defects = defect, Voters = 3, PauseMsMax = 250, WildClocks = true },
-        PlantedDefects.IgnoreOutgoingVoters or PlantedDefects.ForgetVote =>
-            new() { Seed = seed, Defects = defect, Voters = 3, PauseMsMax = 80 },
-        PlantedDefects.CountOwnPauses or PlantedDefects.CountOwnDeafness or PlantedDefects.FixedTimeouts
-            or PlantedDefects.ImpatientWithDisk => new() { Seed = seed, Defects = defect, IsOverloaded = true },
-        _ => new() { Seed = seed, Defects = defect },
-    };
+        var search = await Subprocess.RunAsync(Path.Combine(AppContext.BaseDirectory, "simulate"), ["planted", name]);
+        output.WriteLine(search.Output);
+        Assert.Contains($"{name} is found", search.Succeeded(), StringComparison.Ordinal);
+    }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Faults;
 using Simulation.Running;
 using Simulation.World;
 
@@ -25,6 +26,19 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(failure is null, failure);
     }
 
+    public static TheoryData<string> Aims => [.. Enum.GetNames<FaultAim>().Except([nameof(FaultAim.None)])];
+
+    [Theory]
+    [MemberData(nameof(Aims))]
+    public void Cluster_UnderAimedFaults_KeepsAllPromises(string aim)
+    {
+        foreach (var seed in Enumerable.Range(Setting("SIMULATION_FIRST_SEED", 1), 50))
+        {
+            var failure = SeedRun.Run(new SimulationOptions { Seed = seed, Aim = Enum.Parse<FaultAim>(aim) });
+            Assert.True(failure is null, failure);
+        }
+    }
+
     [Fact]
     public void Cluster_Overloaded_KeepsItsLeader()
     {
@@ -44,7 +58,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     /// The next sync does not try again what a failed one left unwritten, so the last frame must be written again.
     /// </summary>
     [Fact]
-    public void Sync_FailedOnce_LosesNothing() => Assert.Contains(Enumerable.Range(13, 20), seed =>
+    public void Sync_FailedOnce_LosesNothing() => Assert.Contains(Enumerable.Range(1, 200), seed =>
     {
         var world = new SimulationWorld(new SimulationOptions { Seed = seed });
         world.Run();

@@ -11,6 +11,7 @@ namespace Simulation.Checks;
 internal sealed class SafetyOracle
 {
     private readonly Dictionary<ulong, ulong> _leaderOfTerm = [];
+    private readonly Dictionary<(ulong Voter, ulong Term), ulong> _votes = [];
     private readonly List<Entry> _applied = [];
     private readonly List<ulong> _committedBy = [];
     private readonly HashSet<ProposalId> _appliedProposals = [];
@@ -36,6 +37,14 @@ internal sealed class SafetyOracle
         }
 
         return (epoch?.Id ?? 0) == _epoch.Id;
+    }
+
+    /// <summary>A member votes for one candidate in a term, also across restarts: called for each vote.</summary>
+    public void Votes(Message vote)
+    {
+        _votes.TryAdd((vote.From, vote.Term), vote.To);
+        var first = _votes[(vote.From, vote.Term)];
+        Check(first == vote.To, "one vote a term", $"{vote.From} votes for {first} and {vote.To} in term {vote.Term}");
     }
 
     /// <summary>Election safety and leader completeness: called when a member leads.</summary>
@@ -150,6 +159,7 @@ internal sealed class SafetyOracle
     {
         _epoch = epoch;
         _leaderOfTerm.Clear();
+        _votes.Clear();
         _applied.Clear();
         _committedBy.Clear();
     }

@@ -14,6 +14,9 @@ internal sealed record ClusterOptions
     /// <summary>What the world has beside the faults of all worlds; null: drawn.</summary>
     public Hazards? Hazards { get; init; }
 
+    /// <summary>What the faults aim at, instead of being independent. No hazards are drawn then.</summary>
+    public ClusterAim Aim { get; init; }
+
     /// <summary>How long faults continue, in simulated milliseconds.</summary>
     public int FaultsMs { get; init; } = 120_000;
 

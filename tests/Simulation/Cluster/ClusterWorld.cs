@@ -38,7 +38,7 @@ internal sealed class ClusterWorld : IDisposable
         drawn |= (Hazards)(HazardRandom.Next(2 * (int)Hazards.Confirmations) & HazardRandom.Next(
             2 * (int)Hazards.Confirmations))
             & ~(Hazards)((2 * (int)Hazards.ManyHosts) - 1);
-        _hazards = options.Hazards ?? drawn;
+        _hazards = options.Hazards ?? (options.Aim == ClusterAim.None ? drawn : Hazards.None);
         var count = options.Hosts ?? DrawHosts();
         _hazards &= ~Excluded(count);
         Consensus = new SimulationWorld(new SimulationOptions
@@ -50,7 +50,8 @@ internal sealed class ClusterWorld : IDisposable
             TickFactor = RaftTickMs / 10,
             Machine = _ => NextStore!,
         });
-        SharesLocks = Random.Next(3) == 0 && Consensus.Options.Witness == 0 &&
+        var wantsLocks = options.Aim == ClusterAim.None ? Random.Next(3) == 0 : options.Aim == ClusterAim.Locks;
+        SharesLocks = wantsLocks && Consensus.Options.Witness == 0 &&
             !Has(Hazards.Confirmations) &&
             !Has(Hazards.StorageFencing) && !Has(Hazards.Lasting) && !Has(Hazards.PlannedWork)
             && options.Scenario is null
@@ -175,7 +176,11 @@ internal sealed class ClusterWorld : IDisposable
             return;
         }
 
-        if (Has(Hazards.PlannedWork))
+        if (_options.Aim != ClusterAim.None)
+        {
+            new AimedFaults(new Script(this)).Play(_options.Aim, _options.FaultsMs);
+        }
+        else if (Has(Hazards.PlannedWork))
         {
             new PlannedWork(new Script(this)).Play(_options.FaultsMs);
         }
@@ -188,7 +193,8 @@ internal sealed class ClusterWorld : IDisposable
             faults.End();
         }
 
-        new Settling(this).Run(_options.SettleMs);
+        var isQuick = _options.Aim != ClusterAim.None && !Has(Hazards.SlowAgents);
+        new Settling(this).Run(isQuick ? AimedFaults.SettleMs : _options.SettleMs);
         Operator.CheckNothingIsLost();
         if (Has(Hazards.Lasting))
         {
@@ -267,7 +273,7 @@ internal sealed class ClusterWorld : IDisposable
             ? Hazards.StaleData | Hazards.PowerStrip
             : Hazards.None);
 
-    private int DrawHosts() => Random.Next(2) == 0 ? 2
+    private int DrawHosts() => _options.Aim == ClusterAim.Survivors || Random.Next(2) == 0 ? 2
         : Random.Next(2) == 0 ? 3
         : Has(Hazards.ManyHosts) ? 5 + HazardRandom.Next(3) : 4;
 

@@ -13,6 +13,7 @@ internal sealed class FaultPlan
     private readonly DiskFaults _disks;
     private readonly OperatorPlan _operator;
     private readonly OverloadFaults _overload;
+    private readonly AimedFaults _aimed;
     private readonly int _pauseMsMax;
     private readonly bool _isOperatorBusy;
     private readonly bool _crashesAfterVotes;
@@ -27,6 +28,7 @@ internal sealed class FaultPlan
         _disks = new DiskFaults(world, random);
         _operator = new OperatorPlan(world, random, RestartLater);
         _overload = new OverloadFaults(world, network, random);
+        _aimed = new AimedFaults(world, random, _operator);
         _pauseMsMax = world.Options.PauseMsMax ?? 50 + random.Next(600);
         _isOperatorBusy = random.Next(5) == 0;
         _crashesAfterVotes = random.Next(5) == 0 && !world.Options.IsOverloaded;
@@ -43,6 +45,12 @@ internal sealed class FaultPlan
 
         _operator.Begin();
         _network.Begin();
+        if (_world.Options.Aim != FaultAim.None)
+        {
+            _aimed.Begin();
+            return;
+        }
+
         PlanNext();
     }
 
@@ -54,6 +62,7 @@ internal sealed class FaultPlan
             _overload.End();
         }
 
+        _aimed.End();
         _network.End();
         _disks.End();
     }
@@ -61,6 +70,7 @@ internal sealed class FaultPlan
     /// <summary>Sometimes a member that just voted loses power, and is back before the election is over.</summary>
     public void Sent(SimulatedMember sender, Message message)
     {
+        _aimed.Sent(sender, message);
         if (!_hasBegun || _hasEnded || !_crashesAfterVotes
             || message.VoteResult is not { Granted: true, PreVote: false }
             || _random.Next(3) != 0)

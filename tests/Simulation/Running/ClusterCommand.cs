@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Simulation.Checks;
 using Simulation.Cluster;
 using Simulation.Cluster.Administration;
@@ -11,7 +10,7 @@ namespace Simulation.Running;
 /// <summary><c>simulate cluster</c>: whole cluster managers instead of consensus alone.</summary>
 internal static class ClusterCommand
 {
-    private const int LinesMax = 300, SeedsForAMistake = 200;
+    private const int LinesMax = 300;
 
     public static Command Create()
     {
@@ -33,11 +32,7 @@ internal static class ClusterCommand
             Description = "A mistake that each core makes.",
             HelpName = "name",
         };
-        var planted = new Option<string[]>("--planted")
-        {
-            Description = "Mistakes that must be found, each with the seed to begin with, as SilenceIsDeath=1.",
-            AllowMultipleArgumentsPerToken = true,
-        };
+        var aim = new Option<ClusterAim>("--aim") { Description = "Aim the faults at one coincidence." };
         var keepGoing = new Option<bool>("--keep-going")
         {
             Description = "Name each seed that fails, and do not stop at the first.",
@@ -55,7 +50,7 @@ internal static class ClusterCommand
         var command = new Command("cluster",
             "Whole cluster managers: real cores, models of drivers, faults of every kind.")
         {
-            seeds, first, threads, replay, hosts, hazards, mistake, planted, keepGoing, scenario, steps,
+            seeds, first, threads, replay, hosts, hazards, mistake, aim, keepGoing, scenario, steps,
         };
         command.SetAction((parsed, ct) =>
         {
@@ -65,13 +60,9 @@ internal static class ClusterCommand
                 Hosts = parsed.GetValue(hosts),
                 Hazards = parsed.GetValue(hazards),
                 Mistake = parsed.GetValue(mistake),
+                Aim = parsed.GetValue(aim),
                 Steps = parsed.GetValue(steps) is { Length: > 0 } taken ? taken : null,
             };
-            if (parsed.GetValue(planted) is { Length: > 0 } mistakes)
-            {
-                return Task.FromResult(mistakes.Count(one => !IsFound(one, options)));
-            }
-
             if (parsed.GetValue(scenario) is { Length: > 0 } names)
             {
                 var isReplay = parsed.GetValue(replay) is not null;
@@ -105,6 +96,13 @@ internal static class ClusterCommand
         return command;
     }
 
+    /// <summary>Returns the command that replays a seed.</summary>
+    public static string ReplayCommand(ClusterOptions options) => $"simulate cluster --replay {options.Seed}"
+        + (options.Hosts is { } hosts ? $" --hosts {hosts}" : "")
+        + (options.Hazards is { } hazards ? $" --hazards '{hazards}'" : "")
+        + (options.Aim == ClusterAim.None ? "" : $" --aim {options.Aim}")
+        + (options.Mistake == PlantedMistake.None ? "" : $" --mistake {options.Mistake}");
+
     private static int Play(string name, ClusterOptions options, int seeds, bool isTold)
     {
         var scenarios = Scenario.All.Where(one => one.Name.StartsWith(name, StringComparison.Ordinal)).ToList();
@@ -128,24 +126,6 @@ internal static class ClusterCommand
             : failures;
     }
 
-    private static bool IsFound(string planted, ClusterOptions options)
-    {
-        var (mistake, first) = planted.Split('=') is [var name, var number]
-            ? (Enum.Parse<PlantedMistake>(name), int.Parse(number, CultureInfo.InvariantCulture))
-            : throw new ArgumentException($"--planted: '{planted}': expected MISTAKE=SEED");
-        foreach (var seed in Enumerable.Range(first, SeedsForAMistake))
-        {
-            if (Try(new ClusterWorld(options with { Seed = seed, Mistake = mistake })) is { } found)
-            {
-                Console.WriteLine($"{mistake}={seed}: {found.Message.Split('\n')[0]}");
-                return true;
-            }
-        }
-
-        Console.WriteLine($"{mistake}: {SeedsForAMistake} seeds from {first} on do not find it");
-        return false;
-    }
-
     private static string? InOneLine(ClusterOptions options) =>
         Try(new ClusterWorld(options)) is { } found ? $"Seed {options.Seed}: {found.Message.Split('\n')[0]}" : null;
 
@@ -165,9 +145,7 @@ internal static class ClusterCommand
         var (story, again) = Replay(options);
         return $"Seed {options.Seed}: {(found is ViolationException ? found.Message : found)}\n{string.Join('\n', story.TakeLast(LinesMax))}\n"
             + (again?.Message == found.Message ? "It replays exactly" : $"It does NOT replay: {again?.Message}")
-            + $": simulate cluster --replay {options.Seed}{(options.Hosts is { } hosts ? $" --hosts {hosts}" : "")}"
-            + (options.Hazards is { } hazards ? $" --hazards '{hazards}'" : "")
-            + (options.Mistake == PlantedMistake.None ? "" : $" --mistake {options.Mistake}");
+            + $": {ReplayCommand(options)}";
     }
 
     /// <summary>Leaves out each step without which the same rule is still broken, and tells what is left.</summary>

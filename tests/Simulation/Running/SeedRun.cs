@@ -68,6 +68,11 @@ internal static class SeedRun
             words.Add($"WILD_CLOCKS={(wild ? "true" : "false")}");
         }
 
+        if (options.Aim != Faults.FaultAim.None)
+        {
+            words.Add($"AIM={options.Aim}");
+        }
+
         if (options.IsOverloaded)
         {
             words.Add("OVERLOAD=true");

@@ -22,6 +22,9 @@ internal sealed class SimulatedNetwork(Random random, EventQueue events, Action<
     /// <summary>How long most messages take at most.</summary>
     public int DelayMsMax { get; set; } = UsualDelayMsMax;
 
+    /// <summary>How much longer than other messages a vote, or the request for it, takes at most.</summary>
+    public int VoteDelayMsMax { get; set; }
+
     /// <summary>Whether one member gets no connection to another, though packets pass.</summary>
     public Func<ulong, ulong, bool> IsRefused { get; set; } = (_, _) => false;
 
@@ -46,6 +49,11 @@ internal sealed class SimulatedNetwork(Random random, EventQueue events, Action<
         {
             var copy = message.Clone();
             var delay = random.Next(100) < DelayPercent ? random.Next(500) : 1 + random.Next(DelayMsMax);
+            if (VoteDelayMsMax > 0 && message is { VoteRequest.PreVote: false } or { VoteResult.PreVote: false })
+            {
+                delay += random.Next(VoteDelayMsMax);
+            }
+
             events.Plan(delay, () =>
             {
                 if (!IsCut(copy.From, copy.To))

@@ -1,4 +1,5 @@
 using Microkernel.Consensus.Protocol;
+using Simulation.Faults;
 using Simulation.Members;
 
 namespace Simulation.World;
@@ -22,6 +23,9 @@ internal sealed record SimulationOptions
 
     /// <summary>Members are overloaded, and nothing else goes wrong: then there must be no election.</summary>
     public bool IsOverloaded { get; init; }
+
+    /// <summary>What the faults aim at, instead of coming at random times.</summary>
+    public FaultAim Aim { get; init; }
 
     /// <summary>How many times as long as usual the ticks of members are.</summary>
     public int TickFactor { get; init; } = 1;

@@ -130,6 +130,11 @@ internal sealed class SimulationWorld
             Trace($"{message.From}->{message.To} t{message.Term} {message.BodyCase} {Brief(message)}");
         }
 
+        if (message.VoteResult is { Granted: true, PreVote: false })
+        {
+            Oracle.Votes(message);
+        }
+
         if (message.BodyCase == Message.BodyOneofCase.InstallSnapshot)
         {
             SendSnapshot(sender, message.Clone());
@@ -149,6 +154,8 @@ internal sealed class SimulationWorld
 
     private int DrawVoters() => _random.Next(20) switch
     {
+        _ when Options.Aim == FaultAim.Takeovers => 2,
+        _ when Options.Aim != FaultAim.None => 3,
         < 2 => 1,
         < 8 => 2,
         < 15 => 3,

@@ -8,6 +8,7 @@ namespace Simulation.Cluster.Hosts;
 internal sealed class SimulatedSockets(ClusterWorld world, SimulatedHost host, TimeProvider time) : IDriverSockets
 {
     private readonly HashSet<string> _left = [];
+    private bool _hasFound;
 
     public event Action? Changed;
 
@@ -22,9 +23,10 @@ internal sealed class SimulatedSockets(ClusterWorld world, SimulatedHost host, T
     public IReadOnlySet<string> Scan()
     {
         // The socket of a driver that was killed stays.
-        if (_left.Count == 0 || world.Misreading.Mistake != PlantedMistake.DriverNotFoundAgain)
+        if (!_hasFound || world.Misreading.Mistake != PlantedMistake.DriverNotFoundAgain)
         {
             _left.UnionWith(host.Drivers.Where(driver => !driver.IsIdle).Select(driver => driver.Socket));
+            _hasFound = _left.Count > 0;
         }
 
         return new HashSet<string>(_left);
