@@ -79,6 +79,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Actions")]
     [InlineData("Certificates")]
     [InlineData("Renames")]
+    [InlineData("Reporting")]
     [InlineData("Requests")]
     [InlineData("LargeClusters")]
     [InlineData("Traits")]

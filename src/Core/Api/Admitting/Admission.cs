@@ -3,7 +3,6 @@ using Grpc.Core;
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Transitions;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 

@@ -1,4 +1,3 @@
-using Microkernel.Kernel;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;

@@ -1,4 +1,3 @@
-using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;

@@ -32,7 +32,6 @@ internal sealed class AlertFeeder(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
-    private static readonly ByteString Events = Tables.Events.Begin;
 
     private readonly Channel<Event> _own =
         Channel.CreateBounded<Event>(
@@ -143,8 +142,8 @@ internal sealed class AlertFeeder(
 
         var range = new RangeRequest
         {
-            Key = Events,
-            RangeEnd = KeyPrefix.EndOf(Events),
+            Key = Tables.Events.Begin,
+            RangeEnd = Tables.Events.End,
             MinModRevision = after + 1,
             MaxModRevision = until,
             Serializable = true,

@@ -1,4 +1,3 @@
-using Google.Protobuf.Collections;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;

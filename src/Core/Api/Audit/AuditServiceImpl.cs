@@ -2,7 +2,6 @@ using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Api.Calls;
-using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.V1;
 

@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Microkernel.Kernel;
 using Microkernel.Kernel.State;
-using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Calls;

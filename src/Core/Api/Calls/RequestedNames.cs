@@ -26,16 +26,15 @@ internal static class RequestedNames
             name,
             snapshot.OfKind(Object.SpecOneofCase.Resource).Concat(snapshot.OfKind(Object.SpecOneofCase.Group))
                 .Select(found => found.Name()));
-        throw new RpcException(new Status(
-            StatusCode.NotFound,
-            $"no Resource or Group is named '{name}'{(near is null ? "" : $" (did you mean {near}?)")}"));
+        throw CallErrors.NotFound(
+            $"no Resource or Group is named '{name}'{(near is null ? "" : $" (did you mean {near}?)")}");
     }
 
     /// <summary>The Node of a name.</summary>
     /// <exception cref="RpcException">NOT_FOUND.</exception>
     public static Object NodeOf(ClusterSnapshot snapshot, string name) =>
         snapshot.Find(Object.SpecOneofCase.Node, name)
-        ?? throw new RpcException(new Status(StatusCode.NotFound,
+        ?? throw CallErrors.NotFound(
             $"no Node is named '{name}': there are " +
-            string.Join(", ", snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name()))));
+            string.Join(", ", snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name())));
 }

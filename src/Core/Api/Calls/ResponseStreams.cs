@@ -2,7 +2,7 @@ using Grpc.Core;
 
 namespace Microkernel.Api.Calls;
 
-/// <summary>Writes to streams that <see cref="AuthorizationInterceptor"/> may end.</summary>
+/// <summary>Writes to streams that the expiry of a token may end.</summary>
 internal static class ResponseStreams
 {
     /// <summary>

@@ -1,5 +1,4 @@
 using System.Net;
-using Microkernel.Api.Security;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Tls;

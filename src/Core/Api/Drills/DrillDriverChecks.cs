@@ -29,8 +29,8 @@ internal sealed class DrillDriverChecks(
     private const string OnlyToFence = "is run only to fence";
 
     /// <summary>The leader checks a new device within a second.</summary>
-    private static readonly TimeSpan FirstCheckPatience = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan FirstCheckTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
     /// The agent of each device and, where that was changed, the time of the check that was of the one before.
@@ -122,9 +122,9 @@ internal sealed class DrillDriverChecks(
     private async Task<DeviceCheckRecord?> LeadersCheckAsync(string device, string agent, CancellationToken ct)
     {
         var began = time.GetTimestamp();
-        while (!tracker.Current.DeviceChecks.ContainsKey(device) && time.GetElapsedTime(began) < FirstCheckPatience)
+        while (!tracker.Current.DeviceChecks.ContainsKey(device) && time.GetElapsedTime(began) < FirstCheckTimeout)
         {
-            await Task.Delay(LookInterval, time, ct);
+            await Task.Delay(PollInterval, time, ct);
         }
 
         var check = tracker.Current.DeviceChecks.GetValueOrDefault(device);

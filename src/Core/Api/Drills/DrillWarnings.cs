@@ -13,7 +13,7 @@ namespace Microkernel.Api.Drills;
 internal sealed class DrillWarnings(DrillRouter drills, ClusterTracker tracker, TimeProvider time)
 {
     /// <summary>The change is made by then: a warning is not worth a longer wait.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the warning, if any.</summary>
     /// <param name="revision">Of the change; 0 for a dry run.</param>
@@ -31,7 +31,7 @@ internal sealed class DrillWarnings(DrillRouter drills, ClusterTracker tracker, 
             return [];
         }
 
-        using var timer = new CancellationTokenSource(Patience, time);
+        using var timer = new CancellationTokenSource(WaitTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timer.Token);
         try
         {

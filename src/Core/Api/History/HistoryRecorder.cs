@@ -1,4 +1,3 @@
-using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;

@@ -14,7 +14,7 @@ internal sealed class HistorySources(
     DriverRegistry drivers, MemberDirectory members, INodeClients nodes, NodeIdentity self)
 {
     /// <summary>How long another node may take to its first answer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns what each journal that is asked for answers, this node's first; each fails by itself.</summary>
     public IReadOnlyList<HistorySource> All(ListHistoryRequest request, CancellationToken ct) =>
@@ -45,7 +45,7 @@ internal sealed class HistorySources(
         string node, ListHistoryRequest request, [EnumeratorCancellation] CancellationToken ct)
     {
         using var silence = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        silence.CancelAfter(Patience);
+        silence.CancelAfter(WaitTimeout);
         var own = request.Clone();
         own.OwnJournal = true;
         using var call = new HistoryService.HistoryServiceClient(nodes.To(node))

@@ -8,14 +8,12 @@ using Microkernel.Consensus;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Membership;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
 using Microkernel.Node.V1;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Identities;
-using Microkernel.Store;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 using Role = Microkernel.Security.Identities.Role;
@@ -53,10 +51,7 @@ internal sealed class NodeRemoval(
     public void CheckCanLeave(ClusterSnapshot snapshot, string node, IReadOnlyList<Object> dependents)
     {
         CheckNotLost(snapshot, node);
-        if (members.Find(node) is not null)
-        {
-            CheckNotLast(node);
-        }
+        CheckNotLast(node);
 
         Undeclare(snapshot, node, dependents);
     }
@@ -133,7 +128,8 @@ internal sealed class NodeRemoval(
 
     private void CheckNotLast(string node)
     {
-        if (!members.All.Any(other => !other.IsWitness && !other.NeverVotes && other.Name != node))
+        if (members.Find(node) is not null
+            && !members.All.Any(other => !other.IsWitness && !other.NeverVotes && other.Name != node))
         {
             throw CallErrors.Precondition($"{node} is the last member that can lead");
         }

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Microkernel.Api.Security;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;

@@ -121,9 +121,8 @@ internal sealed class RejoinHandler(
             changes.AddRange(isFirst ? NewNode.Joins(snapshot, name, time) : []);
         }
 
-        var revision = await writer.CommitAsync(new Transaction(changes).IfUnchanged(Tables.ObjectsGuard, snapshot), ct)
+        _ = await writer.CommitAndWaitAsync(new Transaction(changes).IfUnchanged(Tables.ObjectsGuard, snapshot), ct)
             ?? throw CallErrors.Unavailable("objects were changed at the same time: try again");
-        await tracker.WaitForAsync(revision, ct);
         var votes = member.NeverVotes ? "; its data directory is in memory, so it never votes" : "";
         events.Record(isFirst
             ? EventFactory.About("Node", name, "NodeAdded", Severity.Info, $"{name} was taken into the cluster{votes}")

@@ -3,12 +3,10 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Calls;
-using Microkernel.Api.Security;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -25,7 +23,7 @@ internal sealed class RemovalRequests(
     Admission admission, NodeIdentity self,
     TimeProvider time)
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Checks a removal, and returns the writes that request it.</summary>
     public Task<List<RequestOp>> AdmitAsync(ClusterSnapshot snapshot, RemoveNodeRequest request, CancellationToken ct)
@@ -61,10 +59,9 @@ internal sealed class RemovalRequests(
         var (earlier, revision) = snapshot.Removals.GetValueOrDefault(node);
         if (earlier is not { Begun: true })
         {
-            var written = await writer.CommitAsync(
+            _ = await writer.CommitAndWaitAsync(
                 new Transaction(writes).If(Tables.Removals.AtRevision(node, revision)), ct)
                 ?? throw CallErrors.Unavailable($"the removal of {node} has just changed: try again");
-            await tracker.WaitForAsync(written, ct);
             events.Record(EventFactory.About(
                 "Node", node, "RemovalRequested", Severity.Info, $"{node} is to be taken out of the cluster"));
         }
@@ -81,7 +78,7 @@ internal sealed class RemovalRequests(
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var ended = tracker.WaitUntilAsync(now => IsGone(now) || !now.Removals.ContainsKey(node), ending.Token);
-        while (await Task.WhenAny(ended, Task.Delay(LookInterval, time, CancellationToken.None)) != ended)
+        while (await Task.WhenAny(ended, Task.Delay(PollInterval, time, CancellationToken.None)) != ended)
         {
             if ((await status.BuildAsync()).Pending.FirstOrDefault(one => one.Kind == PendingKind.Removal
                 && one.About.Name == node) is { Obstacle.Length: > 0 } stuck)

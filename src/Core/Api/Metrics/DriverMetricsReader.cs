@@ -10,12 +10,12 @@ namespace Microkernel.Api.Metrics;
 internal sealed class DriverMetricsReader(DriverRegistry registry)
 {
     /// <summary>A driver that takes longer is left out: the core's own metrics must not wait for it.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// One that took longer the last time is waited for only so long, until it has answered in time again.
     /// </summary>
-    private static readonly TimeSpan ShortPatience = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ShortTimeout = TimeSpan.FromMilliseconds(50);
 
     private readonly ConcurrentDictionary<string, bool> _late = new(StringComparer.Ordinal);
 
@@ -32,7 +32,7 @@ internal sealed class DriverMetricsReader(DriverRegistry registry)
         var answer = FetchAsync(name);
         try
         {
-            return await answer.WaitAsync(_late.ContainsKey(name) ? ShortPatience : Timeout.InfiniteTimeSpan, ct);
+            return await answer.WaitAsync(_late.ContainsKey(name) ? ShortTimeout : Timeout.InfiniteTimeSpan, ct);
         }
         catch (TimeoutException)
         {
@@ -51,7 +51,7 @@ internal sealed class DriverMetricsReader(DriverRegistry registry)
         try
         {
             var response = await driver.Control.GetMetricsAsync(
-                new GetMetricsRequest(), deadline: DateTime.UtcNow + Patience);
+                new GetMetricsRequest(), deadline: DateTime.UtcNow + WaitTimeout);
             _late.TryRemove(name, out _);
             return new DriverSamples(name, response.Metrics);
         }

@@ -17,7 +17,7 @@ namespace Microkernel.Api.Objects;
 /// declared.
 /// </summary>
 internal sealed class AgentChecker(
-    DriverRegistry drivers, RemoteAgentLookup remoteAgents, FenceAgentMetadataStore agentMetadata, SecretVault vault,
+    DriverRegistry drivers, AgentLookup lookup, FenceAgentMetadataStore agentMetadata, SecretVault vault,
     NodeIdentity self, LocalFiles files, KernelContext kernel, TimeProvider time)
 {
     /// <summary>An agent's own check starts a program: of a whole configuration it would take minutes.</summary>
@@ -125,8 +125,6 @@ internal sealed class AgentChecker(
         Object device, ClusterSnapshot snapshot, IReadOnlySet<string> given, CancellationToken ct)
     {
         var spec = device.FenceDevice;
-        FieldProblem About(string field, string? value, string message, string? expected = null) =>
-            new(device.KindName(), device.Name(), field, value, message, expected);
         if (BuiltInDevices.Has(spec.Agent))
         {
             return [];
@@ -134,8 +132,8 @@ internal sealed class AgentChecker(
 
         if (drivers.Active(Capability.Fencing) is not { } driver)
         {
-            return [(About(
-                "spec.agent", spec.Agent, $"no fencing driver acts on {self.Node}, so the agent was not asked"), true)];
+            return [(About(device, "spec.agent", spec.Agent,
+                $"no fencing driver acts on {self.Node}, so the agent was not asked"), true)];
         }
 
         try
@@ -150,30 +148,31 @@ internal sealed class AgentChecker(
             [
                 .. spec.Parameters.Keys.Concat(spec.SecretParameters.Keys)
                     .Where(name => known.Count > 0 && !known.Contains(name) && name is not "action")
-                    .Select(name =>
-                        (About($"spec.parameters.{name}", null, $"{spec.Agent} knows no such parameter"), true)),
+                    .Select(name => (About(
+                        device, $"spec.parameters.{name}", null, $"{spec.Agent} knows no such parameter"), true)),
                 .. FenceParameters.Missing(described.Agent, given)
-                    .Select(name =>
-                        (About($"spec.parameters.{name}", null, $"{spec.Agent} needs it, and nothing gives it"), true)),
+                    .Select(name => (About(
+                        device, $"spec.parameters.{name}", null,
+                        $"{spec.Agent} needs it, and nothing gives it"), true)),
             ];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.NotFound)
         {
-            return [(About("spec.agent", spec.Agent,
+            return [(About(device, "spec.agent", spec.Agent,
                 $"{self.Node} has no such agent{await NearestAsync(driver, "fence:" + spec.Agent, ct)}",
                 "the name of an installed one, as fence_ipmilan or external/rackpdu"),
-                await remoteAgents.AnyAsync(snapshot, "fence:" + spec.Agent, ct))];
+                await lookup.IsElsewhereAsync(snapshot, "fence:" + spec.Agent, ct))];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
         {
-            return [(About("spec.agent", spec.Agent,
+            return [(About(device, "spec.agent", spec.Agent,
                 $"it does not describe itself ({e.Status.Detail}). Until it is known to tell actions apart it is run only to fence, "
                 + "and its success is no proof without trustAgent: true, unless action=status then exits with 2"),
                 true)];
         }
         catch (RpcException e)
         {
-            return [(About("spec.agent", spec.Agent,
+            return [(About(device, "spec.agent", spec.Agent,
                 $"the fencing driver on {self.Node} could not be asked: {e.Status.Detail}"), true)];
         }
     }
@@ -227,23 +226,20 @@ internal sealed class AgentChecker(
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.NotFound)
         {
-            return [(new FieldProblem(
-                resource.KindName(), resource.Name(), "spec.agent", spec.Agent,
+            return [(About(resource, "spec.agent", spec.Agent,
                 $"{self.Node} has no such agent{await NearestAsync(driver, spec.Agent, ct)}",
                 "the full name of an installed one, as ocf:heartbeat:IPaddr2"),
-                await remoteAgents.AnyAsync(snapshot, spec.Agent, ct))];
+                await lookup.IsElsewhereAsync(snapshot, spec.Agent, ct))];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.InvalidArgument || MessageTooLarge.Is(e.Status))
         {
             // It would refuse each start in the same way.
-            return [(new FieldProblem(
-                resource.KindName(), resource.Name(), "spec.parameters", null,
+            return [(About(resource, "spec.parameters", null,
                 $"the driver of {spec.Agent} does not take them: {e.Status.Detail}"), false)];
         }
         catch (RpcException e)
         {
-            return [(new FieldProblem(
-                resource.KindName(), resource.Name(), "spec.agent", spec.Agent,
+            return [(About(resource, "spec.agent", spec.Agent,
                 $"the driver on {self.Node} could not be asked: {e.Status.Detail}"), true)];
         }
     }
@@ -264,8 +260,10 @@ internal sealed class AgentChecker(
         }
     }
 
-    private static FieldProblem Field(Object resource, ParameterProblem problem) => new(
-        resource.KindName(), resource.Name(),
-        problem.Parameter.Length > 0 ? $"spec.parameters.{problem.Parameter}" : "spec.parameters", null,
+    private static FieldProblem Field(Object resource, ParameterProblem problem) => About(
+        resource, problem.Parameter.Length > 0 ? $"spec.parameters.{problem.Parameter}" : "spec.parameters", null,
         problem.Message);
+
+    private static FieldProblem About(Object of, string path, string? value, string message, string? expected = null) =>
+        new(of.KindName(), of.Name(), path, value, message, expected);
 }

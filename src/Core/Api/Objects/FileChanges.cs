@@ -25,8 +25,8 @@ internal static class FileChanges
             before.Reports.Where(report => !report.Value.KeepsFiles).Select(report => report.Key)
                 .Order(StringComparer.Ordinal).ToList() is [_, ..] old)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{rewritten[0].Title()}: the core of {string.Join(", ", old)} is of a version that knows no Files: upgrade it first"));
+            throw CallErrors.Precondition(
+                $"{rewritten[0].Title()}: the core of {string.Join(", ", old)} is of a version that knows no Files: upgrade it first");
         }
 
         var resources = after.OfKind(Object.SpecOneofCase.Resource);

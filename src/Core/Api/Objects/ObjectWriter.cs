@@ -23,7 +23,7 @@ internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange>
 
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
-    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentTraitsLookup traits,
+    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentLookup lookup,
     Admission admission, AuditTrail trail, TimeProvider time)
 {
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
@@ -99,7 +99,7 @@ internal sealed class ObjectWriter(
         response.Results.Add(request.Prune.Select(one =>
             new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
         changes.AddRange(Deleting(snapshot, gone));
-        var learnt = await traits.FindNewAsync(snapshot, changed, ct);
+        var learnt = await lookup.FindNewTraitsAsync(snapshot, changed, ct);
         changes.AddRange(learnt.Select(one => Tables.AgentTraits.Put(one.Key, one.Value)));
         var planned = snapshot with
         {

@@ -1,10 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
-using Grpc.Core;
-using Microkernel.Api.Admitting;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Planning;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;

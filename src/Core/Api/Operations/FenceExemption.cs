@@ -1,6 +1,5 @@
 using Etcdserverpb;
 using Google.Protobuf;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 

@@ -32,7 +32,7 @@ internal sealed class LeaveRequests(
             await KeepAsync(null);
         }
 
-        // A wish ends with the core. A node that is known to have left is refused, so that its host asks again.
+        // A kept request ends with the core. A node that is known to have left is refused, so its host asks again.
         var mayWait = isOwn && (leave || !nodes[0].Node.Leave);
         if (mayWait && !quorum.HasQuorum)
         {

@@ -13,7 +13,6 @@ using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
-using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -62,7 +61,9 @@ internal sealed class OperationServiceImpl(
         }
 
         node.Node.Standby = request.Standby;
-        await ChangeAsync(node, request.Standby ? "standby" : "unstandby", request.Force, context);
+        var audit = trail.Begin(context, node.Title(), request.Standby ? "standby" : "unstandby");
+        await objects.ApplyAsync(new() { Objects = { node }, Force = request.Force }, audit, context.CancellationToken);
+        AuditInterceptor.MarkWritten(context);
         events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
             request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
         return new SetStandbyResponse();
@@ -91,7 +92,7 @@ internal sealed class OperationServiceImpl(
         }
 
         CheckCanFence(snapshot, request);
-        var wish = new FenceRequestRecord
+        var record = new FenceRequestRecord
         {
             Id = Guid.NewGuid().ToString("N"),
             Reason = request.Reason.Length > 0 ? request.Reason : "an operator asked for it",
@@ -99,28 +100,28 @@ internal sealed class OperationServiceImpl(
         };
         if (takeover is not null)
         {
-            await kernel.InvokeAsync(() => takeover.FenceAsync(request.Node, wish.Reason, ct));
+            await kernel.InvokeAsync(() => takeover.FenceAsync(request.Node, record.Reason, ct));
         }
 
         snapshot = tracker.Current;
         while (true)
         {
-            // It is off already: a wish would wait for it to come back. DRBD asks so, of the peer whose loss it has
+            // It is off already: a request would wait for it to come back. DRBD asks so, of the peer whose loss it has
             // just seen.
             if (snapshot.Members.GetValueOrDefault(request.Node) is { State: MemberState.Offline, Proof: { } off })
             {
                 return new FenceResponse { Device = off.Device, Duration = off.Duration };
             }
 
-            wish.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
+            record.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
             var written = await admission.CommitAsync(
                 snapshot,
                 [Tables.Members.Unchanged(request.Node, snapshot)],
-                [Tables.FenceRequests.Put(request.Node, wish)],
+                [Tables.FenceRequests.Put(request.Node, record)],
                 IsForced(request), ct);
             if (written is { } revision)
             {
-                return await FencedAsync(request.Node, wish.Id, revision, ct);
+                return await FencedAsync(request.Node, record.Id, revision, ct);
             }
 
             snapshot = await tracker.WaitForAsync(snapshot.Revision + 1, ct);
@@ -299,13 +300,5 @@ internal sealed class OperationServiceImpl(
         {
             await admission.CheckAsync(snapshot, plans.Suppose(snapshot, request), force: false, ct);
         }
-    }
-
-    /// <summary>Changes a node's declaration; what changed stands in the audit trail.</summary>
-    private async Task ChangeAsync(Object node, string detail, bool force, ServerCallContext context)
-    {
-        var audit = trail.Begin(context, node.Title(), detail);
-        await objects.ApplyAsync(new() { Objects = { node }, Force = force }, audit, context.CancellationToken);
-        AuditInterceptor.MarkWritten(context);
     }
 }

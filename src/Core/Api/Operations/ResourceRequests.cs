@@ -107,8 +107,8 @@ internal sealed class ResourceRequests(
         var failed = snapshot.Resources.Where(pair => members.Contains(InstanceNames.ResourceOf(pair.Key.Resource)) &&
             (request.Node.Length == 0 || pair.Key.Node == request.Node) && ResourceOutcome.NeedsCleanup(pair.Value))
                 .ToList();
-        var wish = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
-        var writes = failed.ConvertAll(one => Tables.Cleanups.Put(one.Key, wish));
+        var cleanup = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
+        var writes = failed.ConvertAll(one => Tables.Cleanups.Put(one.Key, cleanup));
         await WriteAllAsync(await admission.AdmitAsync(snapshot, writes, force: true, CancellationToken.None));
         return new CleanupResponse
         {

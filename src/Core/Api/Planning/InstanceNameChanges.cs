@@ -90,5 +90,5 @@ internal static class InstanceNameChanges
         !snapshot.OfKind(Object.SpecOneofCase.Group)
             .Any(found => found.Group.TargetRole == TargetRole.Stopped && found.Group.Members.Contains(name));
 
-    private static RpcException Refused(string reason) => new(new Status(StatusCode.FailedPrecondition, reason));
+    private static RpcException Refused(string reason) => CallErrors.Precondition(reason);
 }

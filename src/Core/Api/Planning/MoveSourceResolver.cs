@@ -22,9 +22,9 @@ internal static class MoveSourceResolver
         var clone = snapshot.CloneOf(members.First()) ?? snapshot.Find(Object.SpecOneofCase.Group, name)?.Group.Clone_;
         if (clone is { Promotable: null })
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+            throw CallErrors.Precondition(
                 $"{name} is a clone, whose instances are all the same: there is nothing to move. To have a node run " +
-                "none of it: mkctl standby NODE, or a Location with a score of -INFINITY"));
+                "none of it: mkctl standby NODE, or a Location with a score of -INFINITY");
         }
 
         return ActiveState.Anywhere(snapshot)

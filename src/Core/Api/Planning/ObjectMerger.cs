@@ -14,8 +14,7 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
     {
         if (wanted.SpecCase == Object.SpecOneofCase.None)
         {
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"objects: '{wanted.Name()}' has no spec: expected one of {Kinds.Names}"));
+            throw CallErrors.Invalid($"objects: '{wanted.Name()}' has no spec: expected one of {Kinds.Names}");
         }
 
         var next = InstanceNameChanges.Keep(snapshot, wanted).Clone();
@@ -23,8 +22,8 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         var before = snapshot.Find(wanted.SpecCase, wanted.Name());
         if (wanted.Metadata?.Revision is { } expected and > 0 && expected != (before?.Metadata.Revision ?? 0))
         {
-            throw new RpcException(new Status(StatusCode.Aborted,
-                $"{wanted.Title()}: metadata.revision is {expected}, but it was changed at {before?.Metadata.Revision ?? 0}"));
+            throw CallErrors.Aborted(
+                $"{wanted.Title()}: metadata.revision is {expected}, but it was changed at {before?.Metadata.Revision ?? 0}");
         }
 
         if (next.Secret is { } secret)
@@ -46,8 +45,8 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         }
         if (next.Node is { } changed && changed.Id != before.Node.Id)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument,
-                $"{wanted.Title()}: spec.id: '{changed.Id}': expected {before.Node.Id}, it cannot be changed"));
+            throw CallErrors.Invalid(
+                $"{wanted.Title()}: spec.id: '{changed.Id}': expected {before.Node.Id}, it cannot be changed");
         }
 
         next.Metadata.Created = before.Metadata.Created;

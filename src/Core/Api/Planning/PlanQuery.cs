@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Scheduling;

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -29,7 +30,7 @@ internal static class WhatIf
 
         foreach (var name in request.StandbyNodes.Concat(request.ActiveNodes))
         {
-            var node = NodeOf(snapshot, name).Clone();
+            var node = RequestedNames.NodeOf(snapshot, name).Clone();
             node.Node.Standby = request.StandbyNodes.Contains(name);
             objects = objects.SetItem(ObjectCodec.Key(node), node);
         }
@@ -39,12 +40,12 @@ internal static class WhatIf
             ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. objects.Values], [], snapshot.Agents)
                 is [{ } problem, ..])
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, problem.ToString()));
+            throw CallErrors.Invalid(problem.ToString());
         }
 
         foreach (var name in request.LostNodes)
         {
-            NodeOf(snapshot, name);
+            RequestedNames.NodeOf(snapshot, name);
             var member = members.GetValueOrDefault(name)?.Clone() ?? new MemberRecord();
             member.State = MemberState.Unclean;
             member.Reason = $"node {name} is supposed to be lost";
@@ -54,7 +55,7 @@ internal static class WhatIf
         {
             if (move.Node.Length > 0)
             {
-                NodeOf(snapshot, move.Node);
+                RequestedNames.NodeOf(snapshot, move.Node);
             }
 
             moves = moves.SetItem(
@@ -74,10 +75,5 @@ internal static class WhatIf
 
     private static Object Deleted(ClusterSnapshot snapshot, ObjectReference reference) =>
         (Kinds.TryGet(reference.Kind, out var kind) ? snapshot.Find(kind.Case, reference.Name) : null)
-            ?? throw new RpcException(
-                new Status(StatusCode.NotFound, $"{reference.Kind} '{reference.Name}' is not declared"));
-
-    private static Object NodeOf(ClusterSnapshot snapshot, string name) =>
-        snapshot.Find(Object.SpecOneofCase.Node, name)
-            ?? throw new RpcException(new Status(StatusCode.NotFound, $"there is no node {name}"));
+            ?? throw CallErrors.NotFound($"{reference.Kind} '{reference.Name}' is not declared");
 }

@@ -15,7 +15,7 @@ internal sealed class HealthServiceImpl(IQuorum quorum, TimeProvider time) : Hea
     /// <summary>Name under which the quorum is asked for.</summary>
     public const string Quorum = "quorum";
 
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     public override Task<HealthCheckResponse> Check(HealthCheckRequest request, ServerCallContext context) =>
         StatusOf(request.Service) is { } status
@@ -36,7 +36,7 @@ internal sealed class HealthServiceImpl(IQuorum quorum, TimeProvider time) : Hea
             }
 
             last = now;
-            await Task.Delay(LookInterval, time, context.CancellationToken);
+            await Task.Delay(PollInterval, time, context.CancellationToken);
         }
     }
 

@@ -13,17 +13,9 @@ internal sealed class ReadinessEndpoint(IQuorum quorum, ClusterTracker tracker, 
 {
     public const string Path = "/ready";
 
-    public Task AnswerAsync(HttpContext context)
-    {
-        var missing = Missing();
-        context.Response.StatusCode = missing is null
-            ? StatusCodes.Status200OK
-            : StatusCodes.Status503ServiceUnavailable;
-        context.Response.ContentType = "text/plain";
-        return HttpMethods.IsHead(context.Request.Method)
-            ? Task.CompletedTask
-            : context.Response.WriteAsync((missing ?? "ready") + "\n", context.RequestAborted);
-    }
+    public Task AnswerAsync(HttpContext context) => Missing() is { } missing
+        ? ResourceHealthEndpoint.WriteAsync(context, StatusCodes.Status503ServiceUnavailable, missing)
+        : ResourceHealthEndpoint.WriteAsync(context, StatusCodes.Status200OK, "ready");
 
     private string? Missing()
     {

@@ -21,6 +21,11 @@ internal sealed class ResourceHealthEndpoint(ClusterTracker tracker, LocalResour
     public Task AnswerAsync(HttpContext context)
     {
         var (code, text) = Answer(context.Request.Path.Value!);
+        return WriteAsync(context, code, text);
+    }
+
+    public static Task WriteAsync(HttpContext context, int code, string text)
+    {
         context.Response.StatusCode = code;
         context.Response.ContentType = "text/plain";
         context.Response.Headers.CacheControl = "no-store";

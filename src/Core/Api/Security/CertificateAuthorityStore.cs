@@ -63,7 +63,7 @@ internal sealed class CertificateAuthorityStore(
     /// Takes the authority that <c>mkctl init</c> made into the store, unless there is one; afterwards it is known
     /// here.
     /// </summary>
-    public async Task FoundAsync(CancellationToken ct)
+    public async Task InitializeAsync(CancellationToken ct)
     {
         if (tracker.Current.Authority is not null
             || BootstrapAuthority.Read(options.Pki.FoundingAuthority) is not { } founding)

@@ -159,10 +159,9 @@ internal sealed class CertificateIssuer(
             record.Authorities.Add(authority.Create());
         }
 
-        var revision = await writer.CommitAsync(
+        _ = await writer.CommitAndWaitAsync(
             new Transaction().IfUnchanged(ApiTables.Authority, snapshot).Put(ApiTables.Authority, record), ct)
             ?? throw CallErrors.Aborted("the authority was changed at the same time");
-        await tracker.WaitForAsync(revision, ct);
         return new RotateAuthorityResponse
         {
             Fingerprint = CertificateAuthorityStore.FingerprintOf(record.Authorities[^1]),

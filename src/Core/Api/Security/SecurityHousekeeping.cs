@@ -1,11 +1,8 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Kernel;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
-using Microkernel.Security.Sealing;
 
 namespace Microkernel.Api.Security;
 

@@ -60,7 +60,7 @@ internal sealed class TokenIssuer(
         }
 
         // The first token is asked for as soon as the cluster is founded.
-        await authority.FoundAsync(ct);
+        await authority.InitializeAsync(ct);
         var authorities = authority.Authorities;
         if (authorities.Count == 0)
         {

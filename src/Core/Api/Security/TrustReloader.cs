@@ -126,7 +126,7 @@ internal sealed partial class TrustReloader(
 
     private async Task WriteAsync(CancellationToken ct)
     {
-        await authority.FoundAsync(ct);
+        await authority.InitializeAsync(ct);
         var snapshot = tracker.Current;
         await renewer.ServeOldAsync(ct);
         if (await renewer.RenewIfDueAsync(ct))

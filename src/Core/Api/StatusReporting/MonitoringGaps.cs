@@ -40,7 +40,7 @@ internal sealed record MonitoringGaps(
 
     private DateTimeOffset? DriverGone(string node, string agent)
     {
-        var agentClass = agent.Split(':')[0];
+        var agentClass = MissingDrivers.ClassOf(agent);
         if (agentClass.Length == 0 || Snapshot.Reports.GetValueOrDefault(node) is not { } report ||
             report.Drivers.Any(driver => driver.AgentClasses.Contains(agentClass)))
         {

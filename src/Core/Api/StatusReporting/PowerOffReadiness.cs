@@ -1,5 +1,4 @@
 using Microkernel.Kernel.Membership;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 

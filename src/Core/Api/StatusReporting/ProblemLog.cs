@@ -1,7 +1,6 @@
 using Microkernel.Api.History;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Threading;
 using Microkernel.V1;
 
 namespace Microkernel.Api.StatusReporting;

@@ -1,7 +1,6 @@
 using Microkernel.Kernel;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Membership;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -48,13 +47,13 @@ internal static class QuorumLossForecast
             return $"The watchdog of {node} resets it within seconds (noQuorumPolicy Fence).";
         }
 
-        var patience = QuorumLossPolicy.PatienceOf(snapshot, node, state);
-        if (patience == TimeSpan.MaxValue)
+        var timeout = QuorumLossPolicy.PatienceOf(snapshot, node, state);
+        if (timeout == TimeSpan.MaxValue)
         {
             return active.Count > 0 ? $"What runs on {node} keeps running." : $"{node} runs nothing.";
         }
 
-        var left = patience - without;
+        var left = timeout - without;
         var when = left > TimeSpan.Zero
             ? $"in {Math.Ceiling(left.TotalSeconds):F0} s, unless the quorum returns"
             : "now";

@@ -1,4 +1,3 @@
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
 using Microkernel.V1;

@@ -48,8 +48,8 @@ internal static class ApiServices
             .AddSingleton<RemovalRequests>();
         services.AddSingleton<CoreMetrics>().AddSingleton<ScrapedStatus>().AddSingleton<MetricsPage>()
             .AddSingleton<DriverMetricsReader>();
-        services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>().AddSingleton<RemoteAgentLookup>()
-            .AddSingleton<AgentTraitsLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
+        services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>()
+            .AddSingleton<AgentLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
         services.AddSingleton<PlanQuery>();
