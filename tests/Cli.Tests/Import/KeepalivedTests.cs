@@ -28,6 +28,40 @@ public class KeepalivedTests
         stickiness, ImportedTexts.OfHosts(Conf("priority 9"), Conf(settings)).Get("front").Group.Stickiness);
 
     [Fact]
+    public void Instances_ThatShareOnlySomeAddresses_AreOneGroupWithEachOnce()
+    {
+        var result = ImportedTexts.OfHosts(Conf(), Conf().Replace("2.11", "2.12", StringComparison.Ordinal));
+
+        var group = Assert.Single(result.Objects, one => one.Group is not null).Group;
+        Assert.Equal(["ip-192.0.2.10", "ip-192.0.2.11", "ip-192.0.2.12"], group.Members);
+        result.Reports("all move together");
+    }
+
+    [Fact]
+    public void Address_OnAnotherInterface_NeedsThatLinkToo() => Assert.Equal(
+        Scores.MinusInfinity, ImportedTexts.OfHosts(Conf()).Get("front-link-eth1").Location.Rules[0].Score);
+
+    [Theory]
+    [InlineData("conf.d/back.conf", true)]
+    [InlineData("back.conf", true)]
+    [InlineData("conf.d/back.conf.disabled", false)]
+    [InlineData("retired/back.conf", false)]
+    public void File_BesideTheMainOne_CountsOnlyIfItIsIncluded(string path, bool counts)
+    {
+        var result = Importer.Import(
+        [
+            Input("keepalived.conf", Conf() + "\ninclude /etc/keepalived/conf.d/*.conf"),
+            Input(path, "vrrp_instance back { virtual_ipaddress { fd00::1 } }"),
+        ]);
+
+        Assert.Equal(counts, result.Objects.Any(one => one.Name() == "back"));
+        result.Reports(counts ? " 0 left out" : "does not include this file");
+
+        static ImportInput Input(string name, string text) =>
+            new($"n1/{name}", $"n1/{name}", System.Text.Encoding.UTF8.GetBytes(text)) { Host = "n1" };
+    }
+
+    [Fact]
     public void SyncGroup_IsOneGroup() => Assert.Equal(3, ImportedTexts.OfHosts(Conf()
         + "\nvrrp_instance back { virtual_ipaddress { fd00::1 } }\nvrrp_sync_group all { group { front\nback } }")
         .Get("all").Group.Members.Count);

@@ -19,13 +19,13 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
             .Select(root => context.Nodes.Declare(root.File.Host!, root).Object.Name()).Distinct().ToList();
         var importer = new KeepalivedImporter(nodes, context);
         var routers = roots.GroupBy(root => root.File.Host)
-            .SelectMany(files => VirtualRouter.Read([.. files], context)).ToList();
+            .SelectMany(files => VirtualRouter.Read(KeepalivedFiles.InUse([.. files], context), context)).ToList();
         foreach (var empty in routers.Where(router => router.Addresses.Count == 0))
         {
             context.Say(LeftOut, empty.Source, "it has no address");
         }
 
-        foreach (var copies in routers.Where(router => router.Addresses.Count > 0).GroupBy(router => router.Identity))
+        foreach (var copies in VirtualRouter.Join(routers.FindAll(router => router.Addresses.Count > 0)))
         {
             importer.AddGroup([.. copies.OrderByDescending(copy => copy.Priority)]);
         }
@@ -55,17 +55,26 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
         var first = copies[0];
         var spec = new GroupSpec { Stickiness = first.Preempts ? 1 : Scores.Infinity };
         var group = Add(new() { Group = spec }, first.Source.Label, first.Source);
-        spec.Members.AddRange(first.Addresses.Select(address =>
+        var addresses = copies.SelectMany(copy => copy.Addresses).DistinctBy(one => VirtualRouter.KeyOf(one.Spec));
+        spec.Members.AddRange(addresses.Select(address =>
             Add(new() { Resource = address.Spec }, $"ip-{address.Spec.Parameters["ip"]}", address.Source)));
         context.Say(
             ChangedMeaning, first.Source,
             "keepalived took the addresses as soon as their host was silent; here they move only when it is fenced."
                 + " Declare fencing, for which watchdogs will do (docs/migrating/keepalived.md)");
+        foreach (var part in copies.Where(copy => copy.Keys.Count < spec.Members.Count))
+        {
+            context.Say(
+                ChangedMeaning, part.Source,
+                $"it shares an address with an instance that has further ones; all move together, as Group/{group}");
+        }
+
         foreach (var other in copies.Where(copy => !copy.SaysTheSameAs(first)))
         {
             context.Say(
                 LeftOut, other.Source,
-                $"its interfaces or checks differ from {first.Source.File.ShortName}, which counts for all nodes");
+                $"its addresses, interfaces or checks differ from {first.Source.File.ShortName},"
+                    + " whose settings count for all nodes");
         }
 
         AddPriorities(group, copies);

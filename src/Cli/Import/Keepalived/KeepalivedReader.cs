@@ -80,7 +80,8 @@ internal static partial class KeepalivedReader
             Shown = plain is ["vrrp_instance" or "vrrp_sync_group" or "vrrp_script", var name]
                 ? $"{plain[0]} {name}" : plain[0].Split('=')[0],
             Damage = isComputed ? "parameters, templates and conditions are not followed; write the outcome here"
-                : plain[0] == "include" ? "it is not followed; put these files into the folder of their host"
+                : KeepalivedFiles.IsInclude(plain[0]) && block.Parent is not null
+                    ? "it is not followed within a block; write the file's lines here"
                 : plain[0] is "priority" or "weight" or "interval" or "timeout" && plain.Skip(1).Number() is null
                     ? "expected a whole number"
                 : null,

@@ -44,9 +44,31 @@ internal sealed class VirtualRouter
 
     public List<TrackedCheck> Checks { get; } = [];
 
-    /// <summary>Gets what it has in common with that of another host, whatever both are called.</summary>
-    public string Identity =>
-        string.Join(' ', Addresses.Select(address => address.Spec.Parameters["ip"]).Order(StringComparer.Ordinal));
+    public HashSet<string> Keys => [.. Addresses.Select(address => KeyOf(address.Spec))];
+
+    /// <summary>Returns what tells addresses apart: a link-local one may be on several links.</summary>
+    public static string KeyOf(ResourceSpec address) => IPAddress.Parse(address.Parameters["ip"]).IsIPv6LinkLocal
+        ? $"{address.Parameters["ip"]}%{address.Parameters.GetValueOrDefault("nic")}"
+        : address.Parameters["ip"];
+
+    /// <summary>Joins those that share an address, whatever they are called, so that it is declared once.</summary>
+    public static IEnumerable<IEnumerable<VirtualRouter>> Join(List<VirtualRouter> routers)
+    {
+        var holders = routers.SelectMany(router => router.Keys.Select(key => (key, router)))
+            .ToLookup(pair => pair.key, pair => pair.router);
+        var seen = new HashSet<VirtualRouter>();
+        var followed = new HashSet<string>();
+        foreach (var router in routers.Where(seen.Add))
+        {
+            List<VirtualRouter> joined = [router];
+            for (var at = 0; at < joined.Count; at++)
+            {
+                joined.AddRange(joined[at].Keys.Where(followed.Add).SelectMany(key => holders[key]).Where(seen.Add));
+            }
+
+            yield return joined;
+        }
+    }
 
     /// <summary>Reads those in the files of one host.</summary>
     public static IEnumerable<VirtualRouter> Read(List<SourceElement> files, ImportContext context)
@@ -101,6 +123,12 @@ internal sealed class VirtualRouter
             {
                 context.Say(NoCounterpart, entry, word, "of an address, only dev, brd and label are read");
             }
+        }
+
+        // keepalived also watches the interface of each address.
+        if (spec.Parameters.TryGetValue("nic", out var own) && own != link)
+        {
+            Checks.Add(TrackedCheck.OfLink(own, []));
         }
 
         Addresses.Add((spec, entry));
