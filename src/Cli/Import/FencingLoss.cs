@@ -67,6 +67,7 @@ internal sealed partial class FencingLoss
         + @"|fencing[-_](level|topology)|^\s*Level\s*\d|<(fencedevice|device|method)\s|pcmk_host_|sbd_enabled: *(true|yes)")]
     private static partial Regex Declaration();
 
-    [GeneratedRegex("FenceDevice|FencingLevel|^pcs stonith")]
+    // Ansible's list of primitives has the devices too.
+    [GeneratedRegex("FenceDevice|FencingLevel|^pcs stonith|ha_cluster_resource_primitives")]
     private static partial Regex Kind();
 }

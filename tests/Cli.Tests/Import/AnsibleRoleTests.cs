@@ -82,6 +82,21 @@ public class AnsibleRoleTests
     }
 
     [Fact]
+    public void Variable_SetTwice_IsAnError()
+    {
+        var result = Importer.Import($"{Playbook}\n---\n{Playbook}", "site.yml");
+
+        Assert.False(result.Succeeded);
+        result.Reports("Ansible takes only one");
+    }
+
+    [Fact]
+    public void Primitives_ComputedAsAWhole_MayHaveHadTheFencing() => ImportedTexts.Of("""
+        ha_cluster_resource_primitives: "{{ devices + services }}"
+        ha_cluster_cluster_properties: [{ attrs: [{ name: no-quorum-policy, value: freeze }] }]
+        """).Reports("fencing is incomplete");
+
+    [Fact]
     public void Playbook_CutOffAnywhere_GivesAReport() => Assert.All(
         Enumerable.Range(1, Playbook.Length / 7),
         step => Assert.NotEmpty(Importer.Import(Playbook[..(step * 7)], "site.yml").Report));

@@ -123,7 +123,7 @@ public class HostileFileTests
     [Theory]
     [InlineData("primitive b lsb:x params p=\"q", "does not end")]
     [InlineData("primitive b", "expected an agent")]
-    [InlineData("delete everything", "not one of level configure")]
+    [InlineData("delete everything", "is not read, and has no effect")]
     [InlineData("xml <primitive id=", "Not well-formed XML")]
     [InlineData("location l a inf:", "expected a node")]
     [InlineData("colocation c inf: a nobody", "no resource nobody is imported")]

@@ -84,6 +84,31 @@ public class LossTests
             + $"group g a b\n{commands}\nEND\n").Get("g").Group.Members);
 
     [Fact]
+    public void Device_ThatWasDisabled_IsReported() => ImportedTexts
+        .Of("pcs stonith create power fence_apc ip=192.0.2.9 --disabled").Reports("was disabled, but is used here");
+
+    [Fact]
+    public void Group_WithAMemberThatIsLeftOut_KeepsTheOthersTogether()
+    {
+        var result = ImportedTexts.Of("""
+            pcs resource create a Dummy
+            pcs resource create b Dummy state=$UNKNOWN
+            pcs resource create c Dummy
+            pcs resource group add all a b c
+            """);
+
+        Assert.Equal(["a", "c"], result.Get("all").Group.Members);
+        result.Reports("it lacks b");
+    }
+
+    [Theory]
+    [InlineData("stop", "target-role=Stopped")]
+    [InlineData("unmanage", "is-managed=false")]
+    public void Crm_SwitchOfAResource_SetsItsMetaAttribute(string command, string meta) => Assert.Equal(
+        ImportedTexts.Of($"crm configure primitive a Dummy meta {meta}").Get("a").Resource,
+        ImportedTexts.Of($"crm configure primitive a Dummy\ncrm resource {command} a").Get("a").Resource);
+
+    [Fact]
     public void Crm_ResourceCommands_ChangeItsValues()
     {
         var result = ImportedTexts.Of("""

@@ -15,11 +15,24 @@ internal static class AnsibleRoleImporter
         return root;
     }
 
-    public static void Import(IReadOnlyList<SourceElement> roots, ImportContext context) =>
+    public static void Import(IReadOnlyList<SourceElement> roots, ImportContext context)
+    {
+        var places = new Dictionary<string, string>(StringComparer.Ordinal);
         PcsScriptImporter.Import(roots, context, (text, file) =>
         {
             var variables = RoleVariable.Parse(text);
             var commands = new RoleCommands(variables).Translate();
+            var read = variables.Items.Where(one => one.HasReadItems).Select(one => one.Key).ToHashSet();
+            foreach (var variable in variables.Items.Where(one => read.Contains(one.Key)))
+            {
+                if (!places.TryAdd(variable.Key, $"{file.ShortName}:{variable.Line}"))
+                {
+                    context.Say(
+                        Error, file, variable.Line, 1, variable.Key,
+                        $"{places[variable.Key]} sets it too, and Ansible takes only one; import a copy without the other");
+                }
+            }
+
             foreach (var unread in variables.Unread())
             {
                 var (severity, outcome) = OutcomeOf(unread.Key);
@@ -28,6 +41,7 @@ internal static class AnsibleRoleImporter
 
             return commands;
         });
+    }
 
     private static (ImportSeverity, string) OutcomeOf(string key) => key switch
     {
@@ -36,6 +50,7 @@ internal static class AnsibleRoleImporter
         "ha_cluster" or "ha_cluster_transport" or "ha_cluster_totem" or "ha_cluster_quorum" or "device" =>
             (LeftOut, "import corosync.conf of a node together with this file"),
         "ha_cluster_alerts" => (LeftOut, "declare Alerts, or import the file of `pcs cluster cib` instead"),
+        "role" => (NoCounterpart, "ha_cluster ignores it in a location without a rule, which counts for all roles"),
         "container" => (LeftOut, "a bundle is not imported, nor is the resource in it"),
         _ => (NoCounterpart, "the import does not read it, so it has no effect here"),
     };

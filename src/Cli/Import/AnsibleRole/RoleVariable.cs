@@ -20,6 +20,9 @@ internal sealed class RoleVariable(string key, int line)
     /// <summary>Gets whether only Ansible knows its value: a template, an alias, or a value of its vault.</summary>
     public bool IsComputed { get; private set; }
 
+    /// <summary>Gets whether it is a list or mapping, and was read.</summary>
+    public bool HasReadItems => _isRead && _items.Count > 0;
+
     /// <summary>Gets its value; null where it has none.</summary>
     /// <exception cref="DamagedSourceException">It is computed.</exception>
     public string? Text => Known()._text;

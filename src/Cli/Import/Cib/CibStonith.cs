@@ -57,6 +57,14 @@ internal sealed class CibStonith
                 continue;
             }
 
+            if (pair.Name == "target-role" && pair.Value.Equals("Stopped", StringComparison.OrdinalIgnoreCase))
+            {
+                cib.Context.Say(
+                    ChangedMeaning, pair.Element,
+                    $"{draft.Object.Title()} was disabled, but is used here; if it must not be, delete it and its levels");
+                continue;
+            }
+
             cib.Context.Say(
                 pair.Name is "priority" or "target-role" ? Mapped : NoCounterpart, pair.Element,
                 pair.Name == "priority" ? "the order of the FencingLevels"

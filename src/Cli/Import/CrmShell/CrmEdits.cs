@@ -8,6 +8,15 @@ internal static class CrmEdits
 {
     private const string OfMember = "modgroup", OfValue = "resource";
 
+    /// <summary>Commands of the level resource that stand for one meta attribute.</summary>
+    private static readonly Dictionary<string, (string Name, string Value)> Switches = new(StringComparer.Ordinal)
+    {
+        ["start"] = ("target-role", "Started"),
+        ["stop"] = ("target-role", "Stopped"),
+        ["manage"] = ("is-managed", "true"),
+        ["unmanage"] = ("is-managed", "false"),
+    };
+
     /// <summary>Reads <c>modgroup GROUP add ID [after|before ID]</c> and <c>modgroup GROUP remove ID</c>.</summary>
     public static SourceElement ReadMember(CrmWord command, CrmReader words)
     {
@@ -23,7 +32,16 @@ internal static class CrmEdits
     /// <summary>Reads <c>resource meta|param|utilization ID set NAME VALUE</c>, and <c>delete NAME</c>.</summary>
     public static SourceElement ReadValue(CrmWord command, CrmReader words)
     {
-        var set = OneOf(words, "meta", "param", "utilization") switch
+        var verb = OneOf(words, ["meta", "param", "utilization", .. Switches.Keys]);
+        if (Switches.TryGetValue(verb, out var meta))
+        {
+            var change = Begin(command, OfValue, words.Name("a resource"), "set", meta.Name);
+            CrmReader.Set(change, "set", "meta_attributes", command);
+            CrmReader.Set(change, "value", meta.Value, command);
+            return change;
+        }
+
+        var set = verb switch
         {
             "meta" => "meta_attributes",
             "param" => "instance_attributes",
@@ -61,13 +79,15 @@ internal static class CrmEdits
         }
     }
 
-    private static SourceElement Begin(CrmWord command, string kind, CrmReader words, params string[] verbs)
+    private static SourceElement Begin(CrmWord command, string kind, CrmReader words, params string[] verbs) =>
+        Begin(command, kind, words.Name("a resource"), OneOf(words, verbs), words.Name("a name").Text);
+
+    private static SourceElement Begin(CrmWord command, string kind, CrmWord resource, string verb, string name)
     {
-        var resource = words.Name("a resource");
         var edit = CrmReader.New(command, kind, kind, resource.Text);
         CrmReader.Set(edit, "rsc", resource.Text, resource);
-        CrmReader.Set(edit, "verb", OneOf(words, verbs), command);
-        CrmReader.Set(edit, "name", words.Name("a name").Text, command);
+        CrmReader.Set(edit, "verb", verb, command);
+        CrmReader.Set(edit, "name", name, command);
         return edit;
     }
 

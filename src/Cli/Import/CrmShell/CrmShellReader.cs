@@ -122,8 +122,8 @@ internal static class CrmShellReader
             "role" or "user" or "acl_target" or "acl_group" or "schema"
                 or "op_meta" => Unknown(command, words),
             _ => throw new DamagedSourceException(
-                $"The command \"{Shorten(command.Text)}\" is not one of level configure of the crm shell", command.Line,
-                command.Column),
+                $"The command \"{Shorten(command.Text)}\" of the crm shell is not read, and has no effect",
+                command.Line, command.Column),
         };
     }
 

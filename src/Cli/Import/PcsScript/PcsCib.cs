@@ -33,6 +33,9 @@ internal sealed class PcsCib
     /// <summary>Gets or sets what "cluster setup" wrote into corosync.conf; null without that command.</summary>
     public SourceElement? Corosync { get; set; }
 
+    /// <summary>Gets or sets whether a resource that pcs created may be missing here.</summary>
+    public bool LacksResources { get; set; }
+
     public static string? IdOf(SourceElement element) => element.Find("id")?.Value;
 
     /// <summary>Gives an element attributes, those left out that say nothing.</summary>

@@ -42,8 +42,12 @@ internal static class PcsNesting
     public static void AddToGroup(PcsCall call, PcsCib cib)
     {
         var name = call.Name("a group");
-        List<SourceElement> members = [.. new[] { call.Name("a resource") }.Concat(call.Names())
-            .Select(id => cib.Get(id, "resource", "primitive"))];
+        List<ShellWord> ids = [call.Name("a resource"), .. call.Names()];
+        var known = ids.FindAll(id => cib.Find(id.Text, "primitive") is not null);
+
+        // Where a member was left out, the others still belong together.
+        var members = (cib.LacksResources && known.Count > 0 ? known : ids)
+            .ConvertAll(id => cib.Get(id, "resource", "primitive"));
         call.End();
         if (members.Find(member => member.Parent!.Name is not ("resources" or "group")) is { } wrapped)
         {
@@ -52,6 +56,12 @@ internal static class PcsNesting
 
         var (group, index) = PlaceInGroup(name, call, cib);
         group.Add(call.Comments);
+        if (members.Count < ids.Count)
+        {
+            var lost = string.Join(", ", ids.Except(known).Select(id => id.Text));
+            group.Oddity = $"it lacks {lost}, which was left out; the other members would start without it";
+        }
+
         var follower = index is { } at
             ? group.Children.Skip(at).FirstOrDefault(child => !members.Contains(child))
             : null;

@@ -78,6 +78,7 @@ internal static class PcsScriptImporter
                 continue;
             }
 
+            cib.LacksResources |= command.Damage is not null && call.Left.Take(2).SequenceEqual(["resource", "create"]);
             try
             {
                 PcsCommands.Run(command.Damage is null ? call : throw command.Damage, cib);

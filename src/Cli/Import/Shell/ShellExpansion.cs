@@ -119,6 +119,11 @@ internal sealed partial class ShellExpansion(ShellVariables variables)
             {
                 var words = variables.Find(variable.Groups["name"].Value, place);
                 Count(words.Sum(word => word.Length + 1), place);
+                if (splits && quote == ' ' && !words.All(variables.SplitsAtBlanks))
+                {
+                    throw place.Wrong("The script has changed IFS, which is not followed; write the words here");
+                }
+
                 fields.Append(words, splits && quote == ' ');
                 at += variable.Length - 1;
             }

@@ -107,11 +107,15 @@ internal sealed partial class ShellParser(ShellScanner scanner, IReadOnlyCollect
         return isNegated ? [.. all, new Negation()] : all;
     }
 
+    /// <summary>Returns the variables that an arithmetic expression sets.</summary>
+    public static List<string> ChangedBy(string expression) =>
+        [.. Changed().Matches(expression).Select(match => match.Groups["name"].Value)];
+
     private static ShellSyntax ToTest(string text)
     {
         if (text[0] == '(')
         {
-            return new Arithmetic([.. Changed().Matches(text).Select(match => match.Groups["name"].Value)]);
+            return new Arithmetic(ChangedBy(text));
         }
 
         var words = Operand().Matches(text[2..^2]).Select(match => new ShellWord(match.Value, 1, 1));

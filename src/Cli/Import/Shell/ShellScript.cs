@@ -161,9 +161,17 @@ internal sealed partial class ShellScript
         Count(simple.Words[0], simple.Words.Sum(word =>
             word.Text.Length + 1) + (simple.Input?.Lines.Sum(line => line.Text.Length + 1) ?? 0));
         _succeeded = null;
+        simple.Words.ForEach(word => _variables.ForgetSetBy(word.Text));
+        simple.Input?.Lines.ForEach(line => _variables.ForgetSetBy(line.Text));
         var written = simple.Words.SkipWhile(word => Assignment().IsMatch(word.Text)).ToList();
         if (written is [] or [{ Text: "export" or "readonly" or "declare" or "typeset" or "local" }, ..])
         {
+            if (written.Exists(word => ConvertingOption().IsMatch(word.Text)))
+            {
+                // The value too: with -n it names a variable.
+                written.SelectMany(word => word.Text.Split('=')).ToList().ForEach(_variables.MarkConverted);
+            }
+
             simple.Words.ForEach(word => Assign(
                 word, isLocal: written is [{ Text: "local" or "declare" or "typeset" }, ..]));
             if (simple.Words.Find(word => OtherCommands.ConfiguresWithin(word.Text)) is { Line: > 0 } hidden)
@@ -180,7 +188,14 @@ internal sealed partial class ShellScript
         if (words.Count > 0 && _functions.TryGetValue(words[0].Text, out var function) && written[0].Text != "command"
             && !(function.Name.Text is "pcs" or "crm" && _calls.Count > 0))
         {
+            var before = _commands.Count;
             Call(function, damage is null ? [.. words.Skip(1).Select(word => word.Text)] : null, written[0]);
+            if (damage is not null
+                && _commands.Skip(before).Any(one => one is { Program: "pcs" or "crm", Damage: { } }))
+            {
+                // What is lost in the function has its cause in this line.
+                _commands.Add(new ShellCommand([], written[0].Line) { Damage = damage });
+            }
         }
         else if (words.Count > 0 ? !RunBuiltIn(words, isWhole: damage is null) : damage is not null)
         {
@@ -208,6 +223,9 @@ internal sealed partial class ShellScript
         {
             case "shift":
                 _variables[ShellVariables.Arguments] = _variables[ShellVariables.Arguments]?.Skip(number ?? 1).ToList();
+                return true;
+            case "unset" when words is [_, { Text: ShellVariables.Separators }]:
+                _variables[ShellVariables.Separators] = [ShellVariables.Blanks];
                 return true;
             case "unset" or "read" or "let" or "mapfile" or "readarray" or "getopts":
             case "printf" when words is [_, { Text: "-v" }, ..]:
@@ -271,6 +289,7 @@ internal sealed partial class ShellScript
         List<string>? value = null;
         Try(() => value = text is ['(', .. var inner, ')']
             ? ItemsOf(inner)
+            : EscapedBlanks().IsMatch(text) ? [Regex.Unescape(text[2..^1])]
             : [_expansion.Value(word with { Text = text })]);
         _variables[name] = match.Groups["index"].Success ? null
             : !match.Groups["more"].Success ? value
@@ -314,6 +333,13 @@ internal sealed partial class ShellScript
 
     [GeneratedRegex(@"^(?<name>[A-Za-z_]\w*)(?<index>\[[^\]]*\])?(?<more>\+)?=")]
     private static partial Regex Assignment();
+
+    // Of declare: integer, lower case, upper case, reference.
+    [GeneratedRegex("^-[A-Za-z]*[ilun]")]
+    private static partial Regex ConvertingOption();
+
+    [GeneratedRegex(@"^\$'( |\\[nt])*'$")]
+    private static partial Regex EscapedBlanks();
 
     // An option, a variable of the environment, or the time of timeout.
     [GeneratedRegex(@"^(-|[A-Za-z_]\w*=|[\d.]+[smh]?$)")]

@@ -13,9 +13,15 @@ internal sealed partial class ShellVariables
     /// <summary>The name under which the arguments of a function are kept.</summary>
     public const string Arguments = "@";
 
+    /// <summary>The variable with the characters at which words are split, and its default.</summary>
+    public const string Separators = "IFS", Blanks = " \t\n";
+
     private static readonly SearchValues<char> Expanding = SearchValues.Create("$`'\"\\[");
 
-    private readonly Dictionary<string, IReadOnlyList<string>> _values = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, IReadOnlyList<string>> _values =
+        new(StringComparer.Ordinal) { [Separators] = [Blanks] };
+
+    private readonly HashSet<string> _converted = new(StringComparer.Ordinal);
     private readonly List<(string Name, IReadOnlyList<string>? Before)> _changes = [];
 
     /// <summary>Gets how many changes were made, to go back to.</summary>
@@ -26,13 +32,33 @@ internal sealed partial class ShellVariables
     /// </summary>
     public IReadOnlyList<string>? this[string name]
     {
-        get => _values.GetValueOrDefault(name);
+        get => _converted.Contains(name) ? null : _values.GetValueOrDefault(name);
         set
         {
             _changes.Add((name, this[name]));
             Put(name, value);
         }
     }
+
+    /// <summary>Notes that the shell converts each value of a variable, as after <c>declare -i</c>.</summary>
+    public void MarkConverted(string name) => _converted.Add(name);
+
+    /// <summary>Forgets the variables that expanding a text sets, by <c>${A:=1}</c> or <c>$((A++))</c>.</summary>
+    public void ForgetSetBy(string text)
+    {
+        foreach (Match match in SideEffect().Matches(text))
+        {
+            ShellParser.ChangedBy(match.Groups["arithmetic"].Value).ForEach(name => this[name] = null);
+            if (this[match.Groups["name"].Value] is [] or [""])
+            {
+                this[match.Groups["name"].Value] = null;
+            }
+        }
+    }
+
+    /// <summary>Returns whether IFS splits a value as blanks would.</summary>
+    public bool SplitsAtBlanks(string value) =>
+        this[Separators] is [var separators] && value.All(sign => separators.Contains(sign) == Blanks.Contains(sign));
 
     /// <summary>Takes back the changes since a mark; returns the names that they were about.</summary>
     public HashSet<string> GoBack(int mark)
@@ -60,13 +86,14 @@ internal sealed partial class ShellVariables
             (match.Groups["name"].Value, match.Groups["index"].Value, match.Groups["operand"].Value);
         var isArgument = name is "@" or "*" || char.IsAsciiDigit(name[0]);
         var all = this[isArgument ? Arguments : name] ?? throw place.Wrong(isArgument
-            ? $"${name} is an argument of the script; write its value in its place"
+            ? $"${name} is an argument of the script, or of a call with a computed one; write the value in its place"
             : $"The variable {name} has no value in this file, or one that depends on a command; set it above with {name}=VALUE");
         if (name is "@" or "*" || index is "@" or "*")
         {
-            return match.Groups["how"].Success ? throw Computed(place)
+            var joins = name == "*" || index == "*";
+            return match.Groups["how"].Success || (joins && this[Separators] is not [[' ', ..]]) ? throw Computed(place)
                 : match.Groups["count"].Success ? [all.Count.ToString(CultureInfo.InvariantCulture)]
-                : name == "*" || index == "*" ? [string.Join(' ', all)] : all;
+                : joins ? [string.Join(' ', all)] : all;
         }
 
         var number = index.Length > 0 && !char.IsAsciiDigit(index[0]) ? this[index.TrimStart('$')] is [var one] ? one
@@ -123,4 +150,7 @@ internal sealed partial class ShellVariables
     [GeneratedRegex(
         @"^(?<count>#)?(?<name>[A-Za-z_]\w*|\d+|[@*])(\[(?<index>[@*]|\$?\w+)\])?((?<how>:?[-=?]|##?|%%?)(?<operand>.*))?$")]
     private static partial Regex Parameter();
+
+    [GeneratedRegex(@"\$\{(?<name>\w+):?=|\$(\(\(|\[)(?<arithmetic>.{0,2000}?)(\)\)|\]|$)")]
+    private static partial Regex SideEffect();
 }

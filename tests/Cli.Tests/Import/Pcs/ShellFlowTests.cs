@@ -16,6 +16,8 @@ public class ShellFlowTests
     [InlineData("V=2; if [ $V -ge 3 ]; then N=a; elif [[ $V == 2* ]]; then N=b; else N=c; fi; new $N")]
     [InlineData("for n in ab b c; do case $n in a*|c) new x$n;; *) new y$n;; esac; done")]
     [InlineData("E=; [ -z \"$E\" ] && new a; [[ -n $E ]] && new b || new c")]
+    [InlineData(@"IFS=$'\n\t'; N=a; new $N; unset IFS; L='b c'; for n in $L; do new $n; done")]
+    [InlineData("N=a; : ${N:=b}; new $N")]
     [InlineData("N=a; true | N=b; new $N")]
     public void Conditions_ThatTheFileDecides_GiveWhatBashRuns(string script)
     {
@@ -37,6 +39,12 @@ public class ShellFlowTests
     [InlineData("[ -e /done ] && exit 0; new a", "first a", "may end here")]
     [InlineData("i=1; ((i++)); pcs resource create a$i Dummy", "first", "The variable i has no value")]
     [InlineData("for f in *.xml; do pcs resource create $f Dummy; done", "first", "The variable f has no value")]
+    [InlineData("N=; : ${N:=b}; new a$N", "first", "The variable N has no value")]
+    [InlineData("k=1; : $((k+=1)); new a$k", "first", "The variable k has no value")]
+    [InlineData("declare -i k=1; k+=1; new a$k", "first", "The variable k has no value")]
+    [InlineData("declare -l N; N=A; new $N", "first", "The variable N has no value")]
+    [InlineData("L=a,b; IFS=,; new $L", "first", "has changed IFS")]
+    [InlineData("new $(hostname)", "first", "setup.sh:3: left out")]
     [InlineData("said=$(pcs resource create a Dummy)", "first", "not followed")]
     public void WhatOnlyARunDecides_IsReported(string script, string resources, string remark)
     {

@@ -42,7 +42,8 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
 
     public override string RestartByHand => $"{AsOwner} {Programs}/pg_ctl restart -D {Data} -l /dev/null";
 
-    public override HostSpec Equip(HostSpec host) => host with { Suite = Suite, Packages = ["postgresql", .. packages] };
+    public override HostSpec Equip(HostSpec host) =>
+        host with { Suite = Suite, Packages = ["postgresql", .. packages] };
 
     /// <summary>Replaces the paths of Debian 12's PostgreSQL in a text.</summary>
     public string WithOwnPaths(string text) => text.Replace("/15/", $"/{Version}/", StringComparison.Ordinal);
