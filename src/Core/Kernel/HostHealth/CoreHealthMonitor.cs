@@ -159,7 +159,8 @@ internal sealed class CoreHealthMonitor(
                 online.GetValueOrDefault(pair.Key)?.State == MemberState.Online)
             .ToDictionary(pair => pair.Key, pair => pair.Value.Failing!);
 
-        if (failing.Count == _reported.Count && failing.All(pair => pair.Value.Equals(_reported.GetValueOrDefault(pair.Key))))
+        if (failing.Count == _reported.Count
+            && failing.All(pair => pair.Value.Equals(_reported.GetValueOrDefault(pair.Key))))
         {
             return;
         }

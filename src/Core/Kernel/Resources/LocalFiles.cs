@@ -17,7 +17,8 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Has a driver write the declared Files on this host, and reports those that it cannot (ADR 0036).</summary>
 internal sealed class LocalFiles(
     DriverRegistry drivers, DriverGracePeriod gracePeriod, ClusterTracker tracker, SecretVault vault,
-    HostClaims claims, EventRecorder events, KernelOptions options, NodeIdentity self, TimeProvider time) : IReportSource
+    HostClaims claims, EventRecorder events, KernelOptions options, NodeIdentity self, TimeProvider time)
+    : IReportSource
 {
     /// <summary>The driver of these agents is the one that writes files.</summary>
     private const string DriverClass = "ocf";

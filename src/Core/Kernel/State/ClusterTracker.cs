@@ -122,7 +122,8 @@ internal sealed class ClusterTracker(IKeyValueStore store, ClusterSnapshot empty
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, overdue.Token);
         try
         {
-            var request = new RangeRequest { Key = Tables.Leader.Begin, CountOnly = true, Serializable = !linearizable };
+            var request =
+                new RangeRequest { Key = Tables.Leader.Begin, CountOnly = true, Serializable = !linearizable };
             return (await store.RangeAsync(request, limit.Token)).Header.Revision;
         }
         catch (Exception e) when (e is RpcException or OperationCanceledException)

@@ -66,9 +66,8 @@ internal sealed partial class TransitionExecutor(
             && !_backOff.Holds(ActionKey.Of(action), snapshot));
         // What is told to all instances of a clone happens to all of them at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
-        foreach (var action in Bounded(
-            ActionSelector.Next(accompanied[false], snapshot, underWay, dispatcher.LimitOf), snapshot.Cluster.BatchLimit,
-            underWay.Count))
+        var selected = ActionSelector.Next(accompanied[false], snapshot, underWay, dispatcher.LimitOf);
+        foreach (var action in Bounded(selected, snapshot.Cluster.BatchLimit, underWay.Count))
         {
             publisher.Began(ActionKey.Of(action), action.Reason);
             context.Spawn(RunAsync(action, NoLists, snapshot, ct));

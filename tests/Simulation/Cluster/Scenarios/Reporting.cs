@@ -24,7 +24,7 @@ internal static class Reporting
         }
 
         script.Within(30, () => Reports(script.Leader, "MK-INTERNAL"));
-        var lost = script.PlaceOf(ClusterManifest.Once.First());
+        var lost = script.PlaceOf(ClusterManifest.Once[0]);
         script.World.Harm.ExcuseAll();
         script.Isolate(lost);
         script.Within(120, () => !lost.HasPower);

@@ -23,8 +23,8 @@ internal sealed partial class CloneNotifier(
     /// <summary>Whether a clone's instances are being notified of something, or act on it.</summary>
     public bool IsBusy(string resource) => _busy.Contains(resource);
 
-    /// <summary>Notifies the others of the instances that went with a node, once it is surely off. A clone that is being
-    /// notified of something else learns of it by that.</summary>
+    /// <summary>Notifies the others of the instances that went with a node, once it is surely off. A clone that is
+    /// being notified of something else learns of it by that.</summary>
     /// <param name="node">The node.</param>
     /// <param name="before">The store before it was fenced.</param>
     /// <param name="ct">Ends with the leadership.</param>
@@ -42,7 +42,8 @@ internal sealed partial class CloneNotifier(
     /// The actions carry the lists that it gets.</param>
     /// <param name="ct">Ends with the leadership.</param>
     public async Task AccompanyAsync(
-        string resource, ActionKind kind, IReadOnlyList<PlannedAction> planned, Func<IReadOnlyDictionary<string, string>, Task>? act, CancellationToken ct)
+        string resource, ActionKind kind, IReadOnlyList<PlannedAction> planned,
+        Func<IReadOnlyDictionary<string, string>, Task>? act, CancellationToken ct)
     {
         _busy.Add(resource);
 
@@ -67,7 +68,8 @@ internal sealed partial class CloneNotifier(
     {
         var snapshot = tracker.Current;
         var operation = ActionKey.NameOf(kind);
-        var variables = new Dictionary<string, string>(lists) { ["notify_type"] = time, ["notify_operation"] = operation };
+        var variables =
+            new Dictionary<string, string>(lists) { ["notify_type"] = time, ["notify_operation"] = operation };
         await Task.WhenAll(CloneNotification.Audience(snapshot, resource).Select(async at =>
         {
             try
