@@ -15,16 +15,16 @@ public sealed class QuorumLossPolicyTests
 
     [Fact]
     public void PatienceOf_PowerIsCutByFencing_OutlastsAnElectionByFar() =>
-        Assert.Equal(Minute, QuorumLossPolicy.PatienceOf(WithDevice(unfence: false), "a"));
+        Assert.Equal(Minute, QuorumLossPolicy.TimeoutOf(WithDevice(unfence: false), "a"));
 
     [Fact]
     public void PatienceOf_OnlyStorageIsCutByFencing_IsShort() =>
-        Assert.Equal(QuorumLossPolicy.CutOffPatience, QuorumLossPolicy.PatienceOf(WithDevice(unfence: true), "a"));
+        Assert.Equal(QuorumLossPolicy.CutOffTimeout, QuorumLossPolicy.TimeoutOf(WithDevice(unfence: true), "a"));
 
     [Fact]
     public void PatienceOf_Declared_IsWhatWasDeclared() =>
         Assert.Equal(
-            TimeSpan.FromSeconds(20), QuorumLossPolicy.PatienceOf(Declared(WithDevice(unfence: true), 20), "a"));
+            TimeSpan.FromSeconds(20), QuorumLossPolicy.TimeoutOf(Declared(WithDevice(unfence: true), 20), "a"));
 
     [Theory]
     [InlineData(60, 5)]
@@ -37,8 +37,8 @@ public sealed class QuorumLossPolicyTests
             Reports = _snapshot.Reports.SetItem("a", new NodeReport { Watchdog = watchdog }),
         };
 
-        Assert.Equal(TimeSpan.FromSeconds(expectedSeconds), QuorumLossPolicy.PatienceOf(snapshot, "a"));
-        Assert.Equal(TimeSpan.FromSeconds(declaredSeconds), QuorumLossPolicy.PatienceOf(snapshot, "b"));
+        Assert.Equal(TimeSpan.FromSeconds(expectedSeconds), QuorumLossPolicy.TimeoutOf(snapshot, "a"));
+        Assert.Equal(TimeSpan.FromSeconds(declaredSeconds), QuorumLossPolicy.TimeoutOf(snapshot, "b"));
     }
 
     private static ClusterSnapshot Declared(ClusterSnapshot snapshot, int seconds) => snapshot.Declare(

@@ -12,11 +12,11 @@ public sealed class PauseAwareStopwatchTests
         var time = new ManualTime();
         var stopwatch = new PauseAwareStopwatch(time, Interval);
         time.Advance(Interval);
-        stopwatch.Look();
+        stopwatch.Read();
 
         time.Advance(TimeSpan.FromMinutes(5));
 
-        Assert.Equal(2 * Interval, stopwatch.Look());
+        Assert.Equal(2 * Interval, stopwatch.Read());
     }
 
     [Fact]
@@ -27,9 +27,9 @@ public sealed class PauseAwareStopwatchTests
         for (var i = 0; i < 10; i++)
         {
             time.Advance(TimeSpan.FromMilliseconds(300));
-            stopwatch.Look();
+            stopwatch.Read();
         }
 
-        Assert.Equal(TimeSpan.FromSeconds(3), stopwatch.Look());
+        Assert.Equal(TimeSpan.FromSeconds(3), stopwatch.Read());
     }
 }

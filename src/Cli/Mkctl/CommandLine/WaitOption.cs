@@ -49,7 +49,7 @@ internal sealed class WaitOption
         CommandSession session, string doing, Func<GetStatusResponse, string?> missing, CancellationToken cancellation)
     {
         var time = session.Terminal.Time;
-        var (begun, patience) = (time.GetTimestamp(), PatienceOf(session));
+        var (begun, patience) = (time.GetTimestamp(), TimeoutOf(session));
         using var progress = new Progress(session, doing);
         var last = "no server answers";
         while (time.GetElapsedTime(begun) < patience)
@@ -77,7 +77,7 @@ internal sealed class WaitOption
     }
 
     /// <summary>Returns how long the user waits.</summary>
-    public static TimeSpan PatienceOf(CommandSession session) => session.GivenTimeout ?? DefaultPatience;
+    public static TimeSpan TimeoutOf(CommandSession session) => session.GivenTimeout ?? DefaultPatience;
 
     /// <summary>Returns the failure of a wait that took too long.</summary>
     public static CommandFailure TooLong(

@@ -35,7 +35,7 @@ internal static class RealDrill
                 Outages = { loss.Moves.Select(move => new RealDrillOutage { Resource = move.Resource }) },
             };
             using var progress = new Progress(session, $"Waiting for what {loss.Node} ran");
-            while (!report.Survived && time.GetElapsedTime(fenced) < WaitOption.PatienceOf(session))
+            while (!report.Survived && time.GetElapsedTime(fenced) < WaitOption.TimeoutOf(session))
             {
                 var looked = time.GetTimestamp();
                 if (await WaitOption.TryStatusAsync(session, cancellation) is { Quorate: true } status)

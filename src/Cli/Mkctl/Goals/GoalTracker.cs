@@ -128,7 +128,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
 
     private async Task<Outlook> WaitAsync(CancellationToken cancellation)
     {
-        var (begun, patience) = (Time.GetTimestamp(), WaitOption.PatienceOf(session));
+        var (begun, patience) = (Time.GetTimestamp(), WaitOption.TimeoutOf(session));
         using var progress = new Progress(session, goal.Doing);
         var (affected, last, obstacles, stuckLooks) = ((HashSet<string>?)null, (Outlook?)null, new List<string>(), 0);
         do

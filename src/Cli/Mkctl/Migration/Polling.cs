@@ -14,7 +14,7 @@ internal static class Polling
         CancellationToken cancellation)
     {
         var time = session.Terminal.Time;
-        var (began, patience) = (time.GetTimestamp(), WaitOption.PatienceOf(session));
+        var (began, patience) = (time.GetTimestamp(), WaitOption.TimeoutOf(session));
         using var progress = new Progress(session, doing);
         while (await missing() is { } still)
         {

@@ -47,7 +47,7 @@ internal static class QuorumLossForecast
             return $"The watchdog of {node} resets it within seconds (noQuorumPolicy Fence).";
         }
 
-        var timeout = QuorumLossPolicy.PatienceOf(snapshot, node, state);
+        var timeout = QuorumLossPolicy.TimeoutOf(snapshot, node, state);
         if (timeout == TimeSpan.MaxValue)
         {
             return active.Count > 0 ? $"What runs on {node} keeps running." : $"{node} runs nothing.";

@@ -40,7 +40,7 @@ internal sealed class DriverGracePeriod(DriverRegistry drivers, TimeProvider tim
 
     private readonly long _began = time.GetTimestamp();
 
-    /// <summary>Tells why no driver runs an agent.</summary>
+    /// <summary>Explains why no driver runs an agent.</summary>
     public AbsenceKind Of(string agent)
     {
         var agentClass = agent.Split(':')[0];

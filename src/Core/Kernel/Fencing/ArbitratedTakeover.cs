@@ -84,7 +84,7 @@ internal sealed class ArbitratedTakeover(
     /// <summary>
     /// Before a recovery, keeps the other from starting by itself. An operator's word holds also where that fails.
     /// </summary>
-    public async Task NoteRecoveryAsync(string other)
+    public async Task RecordRecoveryAsync(string other)
     {
         if (ArbiterPolicy.DeviceOf(tracker.Current) is not { } device)
         {

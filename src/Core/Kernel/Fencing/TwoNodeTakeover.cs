@@ -115,7 +115,7 @@ internal sealed partial class TwoNodeTakeover(
             Revision = input.Snapshot.Revision,
             MayDropChanges = !TakeoverPolicy.HasAll(input.Status),
         };
-        await arbitrated.NoteRecoveryAsync(node);
+        await arbitrated.RecordRecoveryAsync(node);
         try
         {
             await fencing.ConfirmToTakeOverAsync(
@@ -152,7 +152,7 @@ internal sealed partial class TwoNodeTakeover(
 
         _wasReady = isReady;
         _withoutQuorum = status.HasQuorum ? null : _withoutQuorum ?? new PauseAwareStopwatch(time, IdleInterval);
-        _apart = _withoutQuorum?.Look() ?? TimeSpan.Zero;
+        _apart = _withoutQuorum?.Read() ?? TimeSpan.Zero;
         if (status.IsWaitingForOthers)
         {
             await ResumeAsync(ct);

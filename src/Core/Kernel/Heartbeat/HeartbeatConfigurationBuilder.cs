@@ -60,7 +60,7 @@ internal static class HeartbeatConfigurationBuilder
         return request;
     }
 
-    /// <summary>Whether this core has told that its node left: then it beats no more.</summary>
+    /// <summary>Whether this core has reported that its node left: then it beats no more.</summary>
     public static bool HasLeft(ClusterSnapshot snapshot, CoreHandshake core) =>
         snapshot.Reports.GetValueOrDefault(core.Node) is { Left: true } report && report.CoreEpoch == core.CoreEpoch;
 

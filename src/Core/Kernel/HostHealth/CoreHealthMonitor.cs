@@ -54,7 +54,7 @@ internal sealed class CoreHealthMonitor(
 
     public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        _awake = _stopwatch.Look();
+        _awake = _stopwatch.Read();
         var names = members.All.Select(member => member.Name)
             .Where(node => quorum.IsLeader && snapshot.Reports.GetValueOrDefault(node) is not { Left: true }).ToList();
         foreach (var (node, watched) in _watched)

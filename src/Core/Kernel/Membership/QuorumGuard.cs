@@ -35,14 +35,14 @@ internal sealed partial class QuorumGuard(
         }
 
         _lost ??= new PauseAwareStopwatch(time, PollInterval);
-        var timeout = QuorumLossPolicy.PatienceOf(pendingLeave.Snapshot, self.Node, lease.Standing);
+        var timeout = QuorumLossPolicy.TimeoutOf(pendingLeave.Snapshot, self.Node, lease.Standing);
         // One of two that takes over is the only voter a moment before it has its quorum: its wait must not count then.
         if (timeout == TimeSpan.MaxValue)
         {
             _lost.Restart();
         }
 
-        var since = _lost.Look();
+        var since = _lost.Read();
         if (since >= timeout && NextAction() is not null)
         {
             if (!_isReported)

@@ -15,12 +15,12 @@ internal static class QuorumLossPolicy
     /// <summary>
     /// A node that loses its storage, but not its power, still answers on the addresses that others take over.
     /// </summary>
-    public static readonly TimeSpan CutOffPatience = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan CutOffTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// Time without quorum after which a node stops its resources; <see cref="TimeSpan.MaxValue"/>: it keeps them.
     /// </summary>
-    public static TimeSpan PatienceOf(ClusterSnapshot snapshot, string node, TwoNodeState state = TwoNodeState.None)
+    public static TimeSpan TimeoutOf(ClusterSnapshot snapshot, string node, TwoNodeState state = TwoNodeState.None)
     {
         // What it runs was to stop anyway, and anyone who switches the host off waits for it.
         if (GracefulLeave.IsWantedOf(snapshot, node))
@@ -42,7 +42,7 @@ internal static class QuorumLossPolicy
         }
 
         var timeout = snapshot.Cluster.QuorumLossTimeout
-            ?? (UnfencingPolicy.StepsOf(snapshot, node).Any() ? CutOffPatience : Defaults.QuorumLossTimeout);
+            ?? (UnfencingPolicy.StepsOf(snapshot, node).Any() ? CutOffTimeout : Defaults.QuorumLossTimeout);
         // An armed watchdog resets the host unless all has stopped by the time that the last grant ends.
         var half = snapshot.Reports.GetValueOrDefault(node)?.Watchdog?.Grant.ToTimeSpan() / 2;
         return half < timeout ? half.Value : timeout;

@@ -87,7 +87,7 @@ internal sealed class GroupViewBuilder(GroupRecord before)
         Next(view => view.Lost.Add(node));
     }
 
-    /// <summary>Notes that a member has reached a barrier of this view.</summary>
+    /// <summary>Records that a member has reached a barrier of this view.</summary>
     public void Reach(string node, string barrier)
     {
         var found = Record.Barriers.FirstOrDefault(other => other.Name == barrier);

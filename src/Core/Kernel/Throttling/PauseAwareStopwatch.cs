@@ -5,7 +5,7 @@ namespace Microkernel.Kernel.Throttling;
 /// starved must not take its own pause for the silence of others.
 /// </summary>
 /// <param name="time">The clock.</param>
-/// <param name="interval">How often it is looked at, at least, while the process runs.</param>
+/// <param name="interval">How often it is read, at least, while the process runs.</param>
 internal sealed class PauseAwareStopwatch(TimeProvider time, TimeSpan interval)
 {
     private long _readAt = time.GetTimestamp();
@@ -18,8 +18,8 @@ internal sealed class PauseAwareStopwatch(TimeProvider time, TimeSpan interval)
         _elapsed = TimeSpan.Zero;
     }
 
-    /// <summary>Looks at the clock; answers the time since the last <see cref="Restart"/>, without pauses.</summary>
-    public TimeSpan Look()
+    /// <summary>Returns the time since the last <see cref="Restart"/>, without pauses.</summary>
+    public TimeSpan Read()
     {
         var now = time.GetTimestamp();
         var passed = time.GetElapsedTime(_readAt, now);

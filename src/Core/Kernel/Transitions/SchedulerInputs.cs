@@ -43,7 +43,7 @@ internal sealed class SchedulerInputs
             _observations = new();
         }
 
-        var told = _dampening.Settle(snapshot, uptime);
+        var reported = _dampening.Settle(snapshot, uptime);
         var byResource = underWay.GroupBy(key => key.Resource).ToDictionary(keys => keys.Key, keys => keys.ToHashSet());
         var needed = NeededNodes.Of(snapshot);
         return new SchedulerInput
@@ -56,7 +56,7 @@ internal sealed class SchedulerInputs
             Nodes =
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
-                    snapshot, node, told.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now))
+                    snapshot, node, reported.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now))
                     .Select(one => needed.ContainsKey(one.Name) ? one with { Standby = false, Leaving = false } : one),
             ],
             Moves =
@@ -78,11 +78,11 @@ internal sealed class SchedulerInputs
             && snapshot.DeclarationOf(pair.Key.Resource) is not null);
 
     private NodeObservation NodeOf(
-        ClusterSnapshot snapshot, Object node, Dictionary<string, string> told,
+        ClusterSnapshot snapshot, Object node, Dictionary<string, string> reported,
         Dictionary<string, HashSet<ActionKey>> underWay, DateTimeOffset now)
     {
         var name = node.Name();
-        var attributes = NodeAttributes.Merge(node, told.Select(one => (one.Key, one.Value)));
+        var attributes = NodeAttributes.Merge(node, reported.Select(one => (one.Key, one.Value)));
         var member = snapshot.Members.GetValueOrDefault(name) ?? new MemberRecord();
         var report = snapshot.Reports.GetValueOrDefault(name);
         var busy = underWay.Values.SelectMany(keys => keys).Where(key => key.Node == name)

@@ -64,7 +64,7 @@ internal sealed partial class TransitionExecutor(
         var underWay = publisher.UnderWayKeys;
         var ready = plan.Actions.Where(action => action.IsReady && !dispatched.Contains(ActionKey.Of(action))
             && !_backOff.Holds(ActionKey.Of(action), snapshot));
-        // What is told to all instances of a clone happens to all of them at once.
+        // An action that a clone is notified of runs on all of its instances at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
         var selected = ActionSelector.Next(accompanied[false], snapshot, underWay, dispatcher.LimitOf);
         foreach (var action in Bounded(selected, snapshot.Cluster.BatchLimit, underWay.Count))
@@ -98,7 +98,7 @@ internal sealed partial class TransitionExecutor(
                 && quorum.SinceAnswer(other) < 2 * snapshot.Cluster.HeartbeatTimeout)],
             quorum.Voters);
 
-    /// <summary>Does with a clone's instances what comes first, at once, and has them told of it.</summary>
+    /// <summary>Runs the first kind of action on all instances of a clone at once, with notifications.</summary>
     private void Accompany(
         string resource, List<PlannedAction> actions, Plan plan, ClusterSnapshot snapshot, CancellationToken ct)
     {
