@@ -120,6 +120,23 @@ internal static class Claims
                 .Where(instance => IsUnknown(snapshot, new ResourceOnNode(node, instance)))
             : [];
 
+    /// <summary>
+    /// The refreshes that are due because a node in maintenance has lost its claims, by a boot or by going offline. A
+    /// person may have moved those resources before that, so every node is probed, as at the end of the maintenance.
+    /// </summary>
+    public static HashSet<ResourceOnNode> LapsedInMaintenance(ClusterSnapshot snapshot) =>
+    [
+        .. from node in snapshot.Members.Keys
+           where snapshot.HasOwnMaintenance(node)
+           let lapsed = Math.Max(snapshot.Members.RevisionOf(node), snapshot.Reports.RevisionOf(node))
+           from pair in snapshot.Resources.NotableOn(node)
+           where IsMade(pair.Value) && !IsHeld(snapshot, pair.Key)
+           let scope = Refreshes.All with { Resource = InstanceNames.ResourceOf(pair.Key.Resource) }
+           where snapshot.Refreshes.GetValueOrDefault(scope) < lapsed
+               && snapshot.Refreshes.GetValueOrDefault(Refreshes.All) < lapsed
+           select scope,
+    ];
+
     private static bool KeepsClaims(ClusterSnapshot snapshot, string node) =>
         snapshot.Reports.GetValueOrDefault(node) is not { KeepsClaims: false };
 }

@@ -1,3 +1,4 @@
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
@@ -59,6 +60,13 @@ internal sealed class LeaderController(
 
     private async Task PlanAndDispatchAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        if (Claims.LapsedInMaintenance(snapshot) is { Count: > 0 } scopes)
+        {
+            // The write wakes this controller again.
+            await writer.WriteAsync([.. Refreshes.Writes(scopes)], ct);
+            return;
+        }
+
         var dispatched = publisher.UnderWayKeys;
         var (plan, took) = await planner.PlanAsync(snapshot, ct);
         await writer.WriteAsync([.. plan.FulfilledMoves.Select(move => Tables.Moves.Delete(move.Resource))], ct);

@@ -120,6 +120,23 @@ internal sealed partial class Mistakes
         script.Within(60, () => site.Places is "x@n2" or "x@n3");
     }
 
+    [Scenario(4, Hazards.Administration)]
+    public static void Service_MovedByHandOffANodeThatThenRebootsInMaintenance_IsFound(Script script)
+    {
+        var site = MovedByHandAndSwitchedOff(script);
+        script.Repair(site.First);
+        script.Throughout(40, () => site.Places == "x@n4");
+    }
+
+    [Scenario(4, Hazards.Administration)]
+    public static void Service_MovedByHandOffANodeThatIsConfirmedOffInMaintenance_IsFound(Script script)
+    {
+        var site = MovedByHandAndSwitchedOff(script);
+        script.World.Truth.Proven(site.First);
+        Expect(site.Call(new ConfirmFencedRequest { Node = "n1" }));
+        script.Throughout(40, () => site.Places == "x@n4");
+    }
+
     [Scenario(3, Hazards.Administration)]
     public static void Discovery_Never_AlsoHoldsAtTheEndOfAMaintenance(Script script)
     {
@@ -187,5 +204,16 @@ internal sealed partial class Mistakes
         Expect(Places == "one@n1" && Apply("Secret s = values: { k: two }"));
         Call(new MoveRequest { Resource = "db", Node = "n2" });
         _site.Script.Within(20, () => Places == "two@n2");
+    }
+
+    private static Mistakes MovedByHandAndSwitchedOff(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n1 = maintenance: true");
+        site.Services.End(site.Services.Copies.Single());
+        site.Services.Start(script.World.Hosts[3], "db", "x");
+        Break(site.First);
+        script.Wait(15);
+        return site;
     }
 }
