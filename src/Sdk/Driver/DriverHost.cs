@@ -44,7 +44,9 @@ public sealed partial class DriverHost : IAsyncDisposable
         web.Services.AddSingleton(new HostMetrics(_gate));
         web.Services.AddSingleton(_metrics);
         web.Services.AddSingleton<OperationRunner>();
-        web.Services.AddSingleton(new ActionGuard(new ProgramRecords(options.ActionFolder(builder.Name))));
+        var instance = new ActiveInstance(Path.Combine(options.DriverDirectory, builder.Name, "generation"), session);
+        session.Activated += instance.Record;
+        web.Services.AddSingleton(new ActionGuard(new ProgramRecords(options.ActionFolder(builder.Name)), instance));
         web.Services.AddSingleton(new DriverDescription(
             builder.Name, builder.Version, Guid.NewGuid().ToString("N"), builder.Capabilities));
         web.Services.AddSingleton(_idleLine = new IdleLine(SocketPath, hasWork));

@@ -114,6 +114,26 @@ public sealed class DriverSupervisorTests : IDisposable
     }
 
     [Fact]
+    public async Task Swap_OldInstanceDiesBeforeTheNewOneAttaches_TheNewOneIsKept()
+    {
+        Install("1.0.0");
+        Manifest();
+        await using var core = await CoreBench.StartAsync(_folder);
+        await ActsAsync(core, "1.0.0");
+        Script(Path.Combine(Versions, "1.0.0", "microkernel-driver-test"), "exit 3");
+        var program = Path.Combine(AppContext.BaseDirectory, "microkernel-driver-test");
+        var successor = Script(
+            "successor", $"kill -9 {core.ActingProcess}\nexport TEST_DRIVER_VERSION=2.0.0\nexec {program} \"$@\"");
+
+        var result = await core.Swapper.SwapAsync(
+            "test", new SwapTarget(null, DriverProgram.At(successor)), null, onlyNewer: false, null,
+            TestContext.Current.CancellationToken);
+
+        Assert.True(result.Swapped, result.Reason);
+        await ActsAsync(core, "2.0.0");
+    }
+
+    [Fact]
     public void Manifest_WithAMistake_NamesFileLineFieldAndWhatWasExpected()
     {
         Manifest("memory-max: lots");

@@ -44,7 +44,7 @@ public sealed class IdleDriverTests : IDisposable
         {
             await IdleAsync(driver);
             Assert.Equal(DriverState.Active, driver.State);
-            Assert.Empty(Directory.GetFiles(_folder.File("run/test")));
+            Assert.Equal([_folder.File("run/test/generation")], Directory.GetFiles(_folder.File("run/test")));
 
             var listed = await driver.Control.ListAgentsAsync(new ListAgentsRequest(), cancellationToken: Cancel);
 

@@ -7,7 +7,7 @@ namespace Microkernel.Driver;
 /// the driver, and lets nobody call the resource inactive while one of them lives.
 /// </summary>
 /// <remarks>Callers take turns for each resource.</remarks>
-internal sealed class ActionGuard(ProgramRecords records)
+internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instance)
 {
     /// <summary>
     /// How long a caller is kept waiting before it is refused; a core waits 5 s longer than an action may take.
@@ -47,6 +47,13 @@ internal sealed class ActionGuard(ProgramRecords records)
         if (earlier.Exists(IsWorking))
         {
             return Unknown(Outcome.TimedOut, $"not begun within {operation.Timeout.TotalSeconds} s", earlier);
+        }
+
+        if (operation.Action is ResourceAction.Start or ResourceAction.Promote or ResourceAction.MigrateTo
+            or ResourceAction.MigrateFrom && instance.IsReplaced)
+        {
+            return new ResourceResult(
+                Outcome.Failed, ResourceState.Unspecified, "not begun: another instance of the driver has taken over");
         }
 
         var result = await act();

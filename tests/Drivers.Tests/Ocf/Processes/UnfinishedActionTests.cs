@@ -230,6 +230,19 @@ public sealed class UnfinishedActionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Instance_ReplacedWithoutBeingTold_StartsNothing()
+    {
+        await using var stalled = await StartDriverAsync();
+        await using var successor = await StartDriverAsync();
+        await ActAsync(successor, ResourceAction.Stop);
+
+        var start = await ActAsync(stalled, ResourceAction.Start, request => request.DriverGeneration = 1);
+
+        Assert.Contains("has taken over", start.Reason, StringComparison.Ordinal);
+        Assert.Equal(["stop"], Log());
+    }
+
+    [Fact]
     public async Task RecordsCannotBeWritten_AStartDoesNotRun_AStopDoes()
     {
         await using var driver = await StartDriverAsync();

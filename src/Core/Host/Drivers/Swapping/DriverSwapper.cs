@@ -110,7 +110,8 @@ internal sealed partial class DriverSwapper(
         {
             var successor = await WaitUntilGreetedAsync(process, exited, options, ct);
             version = successor.Handshake!.Version;
-            result = onlyNewer && !SemanticVersion.IsNewer(version, old.Handshake!.Version)
+            result = successor.State == DriverState.Active ? result
+                : onlyNewer && !SemanticVersion.IsNewer(version, old.Handshake!.Version)
                 ? new SwapResult(false,
                     $"{program.Path} is version {version}, which is not newer than {old.Handshake!.Version}", [])
                 : await RunAsync(old, successor, options, ct);
@@ -121,6 +122,13 @@ internal sealed partial class DriverSwapper(
         }
         finally
         {
+            // The node's only instance is kept, even though it was not compared with one that has died meanwhile.
+            var started = registry.Find(old.Name, process.Instance);
+            if (started is { IsAttached: true } && (registry.Active(old.Name) ?? started) == started)
+            {
+                result = new SwapResult(true, "", result.Steps);
+            }
+
             if (!result.Swapped)
             {
                 await context.OffloadAsync(() => ProcessTable.Terminate(process.ProcessId, process.Started));
@@ -150,7 +158,7 @@ internal sealed partial class DriverSwapper(
         while (time.GetElapsedTime(began) < options.StartTimeout)
         {
             var found = registry.Find(process.Name, process.Instance);
-            if (found?.State == DriverState.Observer)
+            if (found?.State is DriverState.Observer or DriverState.Active)
             {
                 return found;
             }
