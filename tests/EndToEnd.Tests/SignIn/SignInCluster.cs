@@ -47,7 +47,7 @@ public sealed class SignInCluster : IAsyncLifetime
         foreach (var node in Nodes.Take(2))
         {
             _programs.Add(Programs.Start("/usr/bin/unshare", SidecarLog, HostAccounts.Around(
-                Cluster.Directory, Sidecar, "--driver-dir",
+                Cluster.Directory, Path.Combine(AppContext.BaseDirectory, "microkernel-signin"), "--driver-dir",
                 Path.Combine(node.Directory, "drivers"),
                 "--oidc-issuer", $"http://127.0.0.1:{ProviderPort}/o", "--oidc-client-id", "console",
                 "--oidc-secret-file", secret,
@@ -56,10 +56,6 @@ public sealed class SignInCluster : IAsyncLifetime
         }
         await AwaitAllAsync();
     }
-
-    /// <summary>The one that was built with the tests, unless a variable names another, as a package's.</summary>
-    private static string Sidecar => Environment.GetEnvironmentVariable("MICROKERNEL_SIGNIN")
-        ?? Path.Combine(AppContext.BaseDirectory, "microkernel-signin");
 
     public ValueTask DisposeAsync()
     {

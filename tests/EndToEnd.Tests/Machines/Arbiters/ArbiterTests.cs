@@ -33,18 +33,6 @@ public sealed class ArbiterTests : MachineTest
     }
 
     [Fact(Explicit = true)]
-    public async Task Arm64Server_WhenAHostLosesPower_LetsTheOtherTakeOver()
-    {
-        await using var pair = await StartAsync(ArbiterPlace.Arm64Server);
-        var first = await pair.CountsAsync();
-
-        await first.KillAsync(Cancellation);
-
-        await pair.CountsAsync(pair.Beside(first));
-        AssertOneWriter(pair);
-    }
-
-    [Fact(Explicit = true)]
     public async Task Both_LosePower_TheOneWithTheNewestStateStartsByItself()
     {
         await using var pair = await StartAsync(ArbiterPlace.Disks);

@@ -13,9 +13,6 @@ public enum ArbiterPlace
     /// <summary>On microkernel-arbiter.</summary>
     Server,
 
-    /// <summary>On the same, from the package for arm64.</summary>
-    Arm64Server,
-
     /// <summary>On three disks that both machines have.</summary>
     Disks,
 
@@ -137,18 +134,15 @@ internal sealed class ArbitratedPair : IAsyncDisposable
             }
         }
 
-        var server = place == ArbiterPlace.Arm64Server
-            ? Arm64Packages.Install(Lab[Outside], ClusterPrograms.Arbiter, $"/usr/sbin/{ClusterPrograms.Arbiter}")
-            : [ClusterPrograms.OnHost(ClusterPrograms.Arbiter)];
-        if (place is ArbiterPlace.Server or ArbiterPlace.Arm64Server)
+        if (place == ArbiterPlace.Server)
         {
-            new HostService(Lab[Outside], "arbiter").Install(server);
+            new HostService(Lab[Outside], "arbiter").Install([ClusterPrograms.OnHost(ClusterPrograms.Arbiter)]);
         }
 
         await Lab.TurnOnAsync(TestContext.Current.CancellationToken);
         var arbiter = place switch
         {
-            ArbiterPlace.Server or ArbiterPlace.Arm64Server => await AddToServerAsync(server),
+            ArbiterPlace.Server => await AddToServerAsync(),
             ArbiterPlace.Disks =>
                 $"parameters: {{ gateway: 10.1.4.10, disks: '{string.Join(',', Disks.Skip(1).Select(disk => disk.Path))}' }} }}",
             _ => await Lab[Outside].RunAsync(SanHost.Start) + "parameters: { disks: /dev/mapper/arbiter } }",
@@ -176,9 +170,9 @@ internal sealed class ArbitratedPair : IAsyncDisposable
         exec multipathd -d
         """;
 
-    private async Task<string> AddToServerAsync(string[] server)
+    private async Task<string> AddToServerAsync()
     {
-        var said = await Lab[Outside].RunAsync($"{string.Join(' ', server)} add pair");
+        var said = await Lab[Outside].RunAsync($"{ClusterPrograms.OnHost(ClusterPrograms.Arbiter)} add pair");
         return $$"""
             parameters: { gateway: 10.1.4.10, server: 10.30.1.9, fingerprint: '{{Regex.Match(said, "fingerprint=(.*)").Groups[1]}}' },
               secretParameters: { key: { secret: arbiter, key: key } } }
