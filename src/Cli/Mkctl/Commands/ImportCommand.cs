@@ -138,6 +138,7 @@ internal sealed class ImportCommand : ClusterCommand
         {
             session.Remark(
                 $"note: this adds to a cluster, so it does not change {string.Join(", ", kept.Select(o => o.Title()))}."
+                    + " Your cluster's default timeouts and stickiness count for the new resources, not the files'."
                     + " To replace these too, import into a file and apply that.",
                 Tone.Warning);
         }

@@ -152,6 +152,7 @@ public class CreateTests
 
     [Theory]
     [InlineData("10.1.4/24", "an address")]
+    [InlineData("10.1.4.0/24", "not that of its network")]
     [InlineData("10.1.4.150/33", "from 1 to 32")]
     [InlineData("10.1.4.150 --prefer d", "one of a, b, c")]
     [InlineData("10.1.4.150 --interface eth0:1", "the name of an interface")]

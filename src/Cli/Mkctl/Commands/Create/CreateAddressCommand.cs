@@ -122,6 +122,11 @@ internal sealed class CreateAddressCommand : CreateCommand
                 throw CommandFailure.Usage("ADDRESS", text, $"a prefix length from 1 to {bits}");
             }
 
+            if (length < bits - 1 && new IPNetwork(ip, length).BaseAddress.Equals(ip))
+            {
+                throw CommandFailure.Usage("ADDRESS", text, "the address of a host, not that of its network");
+            }
+
             spec.Parameters["cidr_netmask"] = length.ToString(CultureInfo.InvariantCulture);
         }
 
