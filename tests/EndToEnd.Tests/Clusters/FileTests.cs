@@ -104,7 +104,8 @@ public sealed class FileTests : InstancesTest
             s => Scenario.ActiveNode(s) == "vapp1" && Find(s, "guest").State == RunState.Stopped
                 && s.Transition is null,
             "all but the guest on vapp1");
-        Assert.Equal(["monitor nothing"], TakeActions(running, "vapp1").Distinct());
+        // The second probe reads the stand-in.
+        Assert.Equal(["monitor nothing", "monitor two"], TakeActions(running, "vapp1").Distinct());
         Assert.True(await running.Lab["vapp1"].IsOnAsync(Cancellation));
 
         Directory.Delete(obstacle);

@@ -34,9 +34,11 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
             values[parameter] = secrets[reference];
         }
 
+        var started = definition with { SecretParameters = values };
         // A revoked password fails every action, and no node is fenced for that.
-        return await files.WithEarlierAsync(changed, () => FindAsync(
-            definition with { SecretParameters = values }, "earlier", secrets.Count > 0 ? Runs : MayRun, probe, stop));
+        return await files.WithEarlierAsync(changed, async () => await FindAsync(
+            await files.WithStandInsAsync(started, changed) ?? started, "earlier", secrets.Count > 0 ? Runs : MayRun,
+            probe, stop));
     }
 
     /// <summary>The same with stand-ins for the declared Files that are not in place.</summary>

@@ -103,15 +103,18 @@ internal sealed class LocalFiles(
     /// Writes stand-ins for the Files of a resource that are not known to be in place, and returns a definition whose
     /// parameters name those instead. Null where there is none.
     /// </summary>
-    public async Task<ResourceDefinition?> WithStandInsAsync(ResourceDefinition definition)
+    /// <remarks>Earlier contents, if they are given, get stand-ins of their own.</remarks>
+    public async Task<ResourceDefinition?> WithStandInsAsync(
+        ResourceDefinition definition, List<Object>? earlier = null)
     {
         var paths = new Dictionary<string, string>();
-        foreach (var file in tracker.Current.FilesOf(definition.Name)
+        foreach (var file in (earlier ?? tracker.Current.FilesOf(definition.Name))
             .Where(file => !IsInPlace(file) && definition.Parameters.Values.Contains(file.File.Path)))
         {
             using var lease = await UseDriverAsync(file.Name(), CancellationToken.None);
             var (snapshot, sequence) = Newest();
-            var standIn = new V1.FileSpec(file.File) { Path = StandInOf(file), Owner = "", Group = "", Mode = "0700" };
+            var path = StandInOf(file, isEarlier: earlier is not null);
+            var standIn = new V1.FileSpec(file.File) { Path = path, Owner = "", Group = "", Mode = "0700" };
             if (lease is not null
                 && await CallAsync(lease.Driver, snapshot, standIn, sequence, CancellationToken.None) is { Error: "" })
             {
@@ -185,7 +188,7 @@ internal sealed class LocalFiles(
         }
 
         var keep = snapshot.OfKind(Object.SpecOneofCase.File)
-            .SelectMany(file => new[] { file.File.Path, StandInOf(file) })
+            .SelectMany(file => new[] { file.File.Path, StandInOf(file), StandInOf(file, isEarlier: true) })
             .Concat(inUse)
             .Concat(snapshot.OfKind(Object.SpecOneofCase.Resource)
                 .SelectMany(resource => resource.Resource.Parameters.Values));
@@ -210,8 +213,9 @@ internal sealed class LocalFiles(
         || _placed.GetValueOrDefault(file.Name()) == Fingerprints.OfFile(file));
 
     /// <summary>It keeps its name, from which some agents take that of the service.</summary>
-    private string StandInOf(Object file) =>
-        Path.Join(Path.GetDirectoryName(options.Socket), "files", file.Name(), Path.GetFileName(file.File.Path));
+    private string StandInOf(Object file, bool isEarlier = false) => Path.Join(
+        Path.GetDirectoryName(options.Socket), isEarlier ? "earlier-files" : "files", file.Name(),
+        Path.GetFileName(file.File.Path));
 
     private async Task<DriverLease?> UseDriverAsync(string name, CancellationToken ct)
     {

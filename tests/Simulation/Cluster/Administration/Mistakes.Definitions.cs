@@ -88,6 +88,19 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void File_WhoseEarlierContentsCannotBePutBack_ItsServiceIsStillStopped(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Services.Start(site.Second, "guest", "k");
+        Expect(site.Apply(Guest));
+        site.Apply("Resource guest = parameters: { config: /etc/two }, maintenance: true");
+        Expect(site.Apply("File b = path: /etc/two, text: m"));
+        site.Second.ReadOnlyPath = "/etc";
+        site.Apply("Resource guest = parameters: { config: /etc/two }, targetRole: Stopped");
+        script.Within(30, () => site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void File_ThatAHostCannotWrite_ItsServiceIsFoundAndStoppedThere(Script script)
     {
         var site = new Mistakes(script);
