@@ -23,7 +23,13 @@ internal sealed partial class StoreHousekeeping(
         using var observed = metrics;
         while (true)
         {
-            await Task.Delay(store.Options.UpkeepPeriod, store.Time, stoppingToken);
+            await Task.Delay(store.Options.UpkeepPeriod, store.Time, stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (stoppingToken.IsCancellationRequested)
+            {
+                return;
+            }
+
             var idle = Forget();
             try
             {
