@@ -56,6 +56,19 @@ internal sealed class ClusterFolder : IDisposable
     /// <summary>Puts down what the cluster knew when an operation began, for its agent to ask.</summary>
     public void Write(ResourceOperation operation)
     {
+        try
+        {
+            WholeFile.Write(FactsOf(operation.Resource), Format(operation));
+        }
+        catch (IOException) when (
+            operation.Action is ResourceAction.Monitor or ResourceAction.Stop or ResourceAction.Demote)
+        {
+            // A full file system must not stop a healthy service, or fail a stop, for which the host would be fenced.
+        }
+    }
+
+    private string Format(ResourceOperation operation)
+    {
         var taken = Attributes.Settle(operation.Nodes);
         var text = new StringBuilder($"taken {taken}\n");
         foreach (var node in operation.Nodes)
@@ -69,7 +82,7 @@ internal sealed class ClusterFolder : IDisposable
                 }
             }
         }
-        WholeFile.Write(FactsOf(operation.Resource), text.ToString());
+        return text.ToString();
     }
 
     /// <summary>

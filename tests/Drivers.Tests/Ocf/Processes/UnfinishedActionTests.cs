@@ -243,6 +243,19 @@ public sealed class UnfinishedActionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task FactsCannotBeWritten_AMonitorAndAStopStillRun()
+    {
+        await using var driver = await StartDriverAsync();
+        await ActAsync(driver, ResourceAction.Start);
+        File.Delete(_folder.File("state/facts/r1"));
+        Directory.CreateDirectory(_folder.File("state/facts/r1"));
+
+        Assert.Equal(Outcome.Ok, (await ActAsync(driver, ResourceAction.Monitor)).Outcome);
+        Assert.Equal(Outcome.Ok, (await ActAsync(driver, ResourceAction.Stop)).Outcome);
+        Assert.Equal(["start", "monitor", "stop"], Log());
+    }
+
+    [Fact]
     public async Task RecordsCannotBeWritten_AStartDoesNotRun_AStopDoes()
     {
         await using var driver = await StartDriverAsync();
