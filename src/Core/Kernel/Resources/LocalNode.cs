@@ -21,7 +21,7 @@ internal sealed class LocalNode(
     private bool _isClosed;
 
     /// <summary>Carries out an action and records what it led to.</summary>
-    /// <exception cref="RpcException">ABORTED: the term is over. FAILED_PRECONDITION: for another incarnation.
+    /// <exception cref="RpcException">ABORTED: an earlier term. FAILED_PRECONDITION: for another incarnation.
     /// UNAVAILABLE: no driver runs such agents.</exception>
     public async Task<ExecuteResponse> ExecuteAsync(ExecuteRequest request, CancellationToken ct)
     {

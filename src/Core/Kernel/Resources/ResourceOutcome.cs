@@ -52,7 +52,7 @@ internal static class ResourceOutcome
             next.FencedForStop = before.State == RecordedState.Started ? null : before.FencedForStop;
         }
 
-        // What an earlier probe found wrong is over, or is found again.
+        // This probe replaces the failure of an earlier one.
         if (kind == Order.Probe && next.LastFailure?.Operation == Name(Order.Probe))
         {
             next.Failures = Math.Max(next.Failures, 1) - 1;

@@ -31,11 +31,26 @@ internal sealed class ControllerRuntime(
     {
         foreach (var controller in controllers)
         {
-            controller.Watch(new Triggers(controller, tracker, quorum, errors, ct));
+            Watch(controller, ct);
         }
 
         return Task.WhenAll(controllers.Select(controller => LoopAsync(controller, ct)));
     });
+
+    /// <summary>A controller that fails to declare its triggers is woken by each change of store or quorum.</summary>
+    private void Watch(Controller controller, CancellationToken ct)
+    {
+        var triggers = new Triggers(controller, tracker, quorum, errors, ct);
+        try
+        {
+            controller.Watch(triggers);
+        }
+        catch (Exception e)
+        {
+            errors.Report(controller.GetType().Name, e);
+            triggers.Store().Quorum();
+        }
+    }
 
     private async Task LoopAsync(Controller controller, CancellationToken ct)
     {

@@ -21,4 +21,7 @@ internal sealed partial class StoreHousekeeping
 
     [LoggerMessage(4004, LogLevel.Debug, "A round of upkeep failed.")]
     private partial void LogRoundFailed(Exception exception);
+
+    [LoggerMessage(4006, LogLevel.Error, "Internal error in the store's housekeeping; it is tried again.")]
+    private partial void LogInternalError(Exception exception);
 }

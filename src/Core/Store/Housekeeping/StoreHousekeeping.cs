@@ -30,9 +30,9 @@ internal sealed partial class StoreHousekeeping(
                 return;
             }
 
-            var idle = Forget();
             try
             {
+                var idle = Forget();
                 if (store.Log.LeaderId == store.Log.MemberId)
                 {
                     await RunAsync(stoppingToken);
@@ -45,6 +45,11 @@ internal sealed partial class StoreHousekeeping(
             {
                 // Leadership or the majority is gone; the next leader does it.
                 LogRoundFailed(e);
+            }
+            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
+            {
+                // Housekeeping must not end the process that serves the store.
+                LogInternalError(e);
             }
         }
     }

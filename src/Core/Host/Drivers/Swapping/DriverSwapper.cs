@@ -124,7 +124,7 @@ internal sealed partial class DriverSwapper(
         {
             // The node's only instance is kept, even though it was not compared with one that has died meanwhile.
             var started = registry.Find(old.Name, process.Instance);
-            if (started is { IsAttached: true } && (registry.Active(old.Name) ?? started) == started)
+            if (started is { IsAttached: true } && (started.State == DriverState.Active || !old.IsAttached))
             {
                 result = new SwapResult(true, "", result.Steps);
             }
