@@ -17,8 +17,14 @@ public static class Defaults
     /// <summary>Time between two heartbeats.</summary>
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Silence after which a node is lost.</summary>
+    /// <summary>Silence after which a node is suspect.</summary>
     public static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMilliseconds(450);
+
+    /// <summary>Wait for a suspect node whose host may be on.</summary>
+    public static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(6);
+
+    /// <summary>Time that a node needs after a pause to connect again and catch up.</summary>
+    public static readonly TimeSpan ResumeTime = TimeSpan.FromSeconds(10);
 
     /// <summary>Wait of a fresh cluster before it fences nodes that it has not met.</summary>
     public static readonly TimeSpan PostJoinDelay = TimeSpan.FromSeconds(10);

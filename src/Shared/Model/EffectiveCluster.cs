@@ -23,8 +23,14 @@ public sealed record EffectiveCluster
     /// <summary>Gets the time between two heartbeats.</summary>
     public required TimeSpan HeartbeatInterval { get; init; }
 
-    /// <summary>Gets the silence after which a node is lost.</summary>
+    /// <summary>Gets the silence after which a node is suspect.</summary>
     public required TimeSpan HeartbeatTimeout { get; init; }
+
+    /// <summary>Gets the wait for a suspect node whose host may be on.</summary>
+    public required TimeSpan GracePeriod { get; init; }
+
+    /// <summary>Gets the longest silence that a node survives. The defaults of other timeouts follow from it.</summary>
+    public TimeSpan Tolerance => HeartbeatTimeout + GracePeriod;
 
     /// <summary>Gets the wait of a fresh cluster before it fences nodes that it has not met.</summary>
     public required TimeSpan PostJoinDelay { get; init; }
@@ -68,6 +74,9 @@ public sealed record EffectiveCluster
     public static EffectiveCluster Of(ClusterSpec? spec)
     {
         spec ??= new ClusterSpec();
+        var timeout = spec.HeartbeatTimeout.ToTimeSpanOrNull() ?? Defaults.HeartbeatTimeout;
+        var grace = spec.GracePeriod.ToTimeSpanOrNull()
+            ?? (spec.HeartbeatTimeout is null ? Defaults.GracePeriod : TimeSpan.Zero);
         return new EffectiveCluster
         {
             NoQuorumPolicy = spec.NoQuorumPolicy == NoQuorumPolicy.Unspecified
@@ -77,9 +86,11 @@ public sealed record EffectiveCluster
             Maintenance = spec.Maintenance,
             Stickiness = spec.HasStickiness ? spec.Stickiness : Defaults.Stickiness,
             HeartbeatInterval = spec.HeartbeatInterval.ToTimeSpanOrNull() ?? Defaults.HeartbeatInterval,
-            HeartbeatTimeout = spec.HeartbeatTimeout.ToTimeSpanOrNull() ?? Defaults.HeartbeatTimeout,
+            HeartbeatTimeout = timeout,
+            GracePeriod = grace,
             PostJoinDelay = spec.PostJoinDelay.ToTimeSpanOrNull() ?? Defaults.PostJoinDelay,
-            CoreTimeout = spec.CoreTimeout.ToTimeSpanOrNull() ?? Defaults.CoreTimeout,
+            CoreTimeout = spec.CoreTimeout.ToTimeSpanOrNull()
+                ?? new[] { Defaults.CoreTimeout, timeout + grace + Defaults.ResumeTime }.Max(),
             QuorumLossTimeout = spec.QuorumLossTimeout.ToTimeSpanOrNull(),
             OperationTimeout = spec.OperationTimeout.ToTimeSpanOrNull() ?? Defaults.OperationTimeout,
             MonitorInterval = spec.MonitorInterval.ToTimeSpanOrNull() ?? Defaults.MonitorInterval,

@@ -32,6 +32,23 @@ public class MembershipPolicyTests
         Assert.Equal(MemberState.Unclean, change.After.State);
     }
 
+    [Theory]
+    [InlineData(5.9, false, false)]
+    [InlineData(6, false, true)]
+    [InlineData(0, true, true)]
+    public void Evaluate_Silent_IsLostAfterItsGracePeriodOrWhenSeenOff(double seconds, bool isSeenOff, bool isLost)
+    {
+        var changes = Judge(new NodeEvidence(Online("b", "b1"), "b")
+        {
+            Listening = TimeSpan.FromMinutes(1),
+            Peer = Silent("b")("b"),
+            SuspectFor = TimeSpan.FromSeconds(seconds),
+            IsSeenOff = isSeenOff,
+        });
+
+        Assert.Equal(isLost ? [MemberState.Unclean] : [], changes.Select(change => change.After.State));
+    }
+
     [Fact]
     public void Evaluate_SilentOnTheRingsButItsCoreAnswers_IsNotLost()
     {
@@ -376,20 +393,31 @@ public class MembershipPolicyTests
         ClusterSnapshot snapshot, Func<string, PeerChange?> peer, TimeSpan? listening, TimeSpan? leading = null,
         TimeSpan? coreDetached = null, Func<string, bool>? fencing = null, TimeSpan? sinceAnswer = null,
         bool straggles = false) =>
-        [
-            .. MembershipPolicy.Evaluate(new MembershipInput(
-                snapshot, "a", Now, listening, leading ?? TimeSpan.FromMinutes(1), peer, _ => straggles,
-                node => node == "b" ? coreDetached : null, _ => sinceAnswer, fencing ?? (_ => false),
-                _ => CoreCondition.Works))
-            .Where(change => change.Node != "a"),
-        ];
+        Judge(
+            new NodeEvidence(snapshot, "b")
+            {
+                Listening = listening,
+                Peer = peer("b"),
+                HasStaleHeartbeat = straggles,
+                CoreDetached = coreDetached,
+                SinceAnswer = sinceAnswer,
+                IsBeingFenced = fencing?.Invoke("b") ?? false,
+                Core = CoreCondition.Works,
+                SuspectFor = Defaults.GracePeriod,
+            },
+            leading);
+
+    /// <summary>The changes of one node, where the evidence about all nodes is the same.</summary>
+    private static IReadOnlyList<MemberChange> Judge(NodeEvidence node, TimeSpan? leading = null)
+    {
+        var all = node.Snapshot.OfKind(Object.SpecOneofCase.Node).Select(one => node with { Node = one.Name() });
+        var input = new MembershipInput(node.Snapshot, "a", Now, leading ?? TimeSpan.FromMinutes(1), [.. all]);
+        return [.. MembershipPolicy.Evaluate(input).Where(change => change.Node == node.Node)];
+    }
 
     private static MemberState? WithCore(ClusterSnapshot snapshot, CoreCondition? core) =>
-        MembershipPolicy.Evaluate(new MembershipInput(
-                snapshot, "a", Now, TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), Heard("b"), _ => false, _ => null,
-                _ => null, _ => false,
-                _ => core))
-            .SingleOrDefault(change => change.Node == "b")?.After.State;
+        Judge(new(snapshot, "b") { Listening = TimeSpan.FromMinutes(1), Peer = Heard("b")("b"), Core = core })
+            .SingleOrDefault()?.After.State;
 
     private static Func<string, PeerChange?> Heard(string node, ulong epoch = 0) =>
         name => name == node

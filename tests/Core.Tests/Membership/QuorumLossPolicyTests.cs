@@ -18,8 +18,8 @@ public sealed class QuorumLossPolicyTests
         Assert.Equal(Minute, QuorumLossPolicy.TimeoutOf(WithDevice(unfence: false), "a"));
 
     [Fact]
-    public void PatienceOf_OnlyStorageIsCutByFencing_IsShort() =>
-        Assert.Equal(QuorumLossPolicy.CutOffTimeout, QuorumLossPolicy.TimeoutOf(WithDevice(unfence: true), "a"));
+    public void PatienceOf_OnlyStorageIsCutByFencing_EndsASecondAfterTheTolerance() =>
+        Assert.Equal(TimeSpan.FromMilliseconds(7450), QuorumLossPolicy.TimeoutOf(WithDevice(unfence: true), "a"));
 
     [Fact]
     public void PatienceOf_Declared_IsWhatWasDeclared() =>

@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Microkernel.Consensus;
 using Microkernel.Driver.V1;
-using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Model;
@@ -12,11 +12,15 @@ public sealed class TakeoverPolicyTests
 {
     private static readonly PeerChange Heard = new() { State = PeerState.Heard, CoreAttached = true };
 
+    private static readonly NodeEvidence Silent = new(ClusterSnapshot.Empty, "b")
+    {
+        Peer = new PeerChange { State = PeerState.Silent },
+        Listening = TimeSpan.FromMinutes(1),
+        SinceAnswer = TimeSpan.FromSeconds(10),
+    };
+
     private static readonly TakeoverInput Lost = new(
-        new RaftStatus { Id = 1, Voters = [1, 2], MayTakeOver = true }, ClusterSnapshot.Empty, "a", "b",
-        new PeerChange { State = PeerState.Silent }, Listening: TimeSpan.FromMinutes(1),
-        SinceAnswer: TimeSpan.FromSeconds(10),
-        Apart: TimeSpan.FromSeconds(1));
+        new RaftStatus { Id = 1, Voters = [1, 2], MayTakeOver = true }, "a", Silent, Apart: TimeSpan.FromSeconds(1));
 
     [Fact]
     public void Other_Silent_IsLostAndFenced()
@@ -68,8 +72,8 @@ public sealed class TakeoverPolicyTests
     {
         var declared = ManifestReader.Read($"kind: {kind}\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}")
             .Single().Object;
-        var input =
-            Lost with { Snapshot = ClusterSnapshot.Empty.With(ObjectCodec.Key(declared), declared.ToByteString(), 1) };
+        var snapshot = ClusterSnapshot.Empty.With(ObjectCodec.Key(declared), declared.ToByteString(), 1);
+        var input = With(Silent with { Snapshot = snapshot });
 
         Objects(expected, input);
         Assert.Null(TakeoverPolicy.Obstacle(input));
@@ -81,32 +85,33 @@ public sealed class TakeoverPolicyTests
 
     [Fact]
     public void Loss_CoreAnswered_IsNone() =>
-        Assert.Null(TakeoverPolicy.Loss(Lost with { SinceAnswer = TimeSpan.FromMilliseconds(100) }));
+        Assert.Null(TakeoverPolicy.Loss(With(Silent with { SinceAnswer = TimeSpan.FromMilliseconds(100) })));
 
     [Theory]
     [InlineData(0.6, false)]
     [InlineData(2, true)]
     public void Loss_NeverHeard_TheDriverIsGivenTime(double listening, bool isLost) => Assert.Equal(
         isLost,
-        TakeoverPolicy.Loss(Lost with { Peer = null, Listening = TimeSpan.FromSeconds(listening) }) is not null);
+        TakeoverPolicy.Loss(With(Silent with { Peer = null, Listening = TimeSpan.FromSeconds(listening) }))
+            is not null);
 
     [Fact]
     public void Loss_NoHeartbeatDriver_TakesTheCoreTimeout() =>
-        IsLostAfter(30, Lost with { Peer = null, Listening = null });
+        IsLostAfter(30, With(Silent with { Peer = null, Listening = null }));
 
     [Fact]
     public void Loss_LeftAndKeptItsVote_TakesTheCoreTimeout() =>
-        IsLostAfter(30, Lost with { Self = "c", Peer = new PeerChange { State = PeerState.Left } });
+        IsLostAfter(30, With(Silent with { Peer = new PeerChange { State = PeerState.Left } }, self: "c"));
 
     [Fact]
     public void Loss_HeardWithoutItsCore_TakesTheCoreTimeout() =>
-        IsLostAfter(30, Lost with { Self = "c", Peer = new PeerChange { State = PeerState.Heard } });
+        IsLostAfter(30, With(Silent with { Peer = new PeerChange { State = PeerState.Heard } }, self: "c"));
 
     [Fact]
     public void Loss_BothCoresLive_OneOfThemWaitsLonger()
     {
-        IsLostAfter(30, Lost with { Peer = Heard });
-        IsLostAfter(45, Lost with { Self = "b", Other = "a", Peer = Heard });
+        IsLostAfter(30, With(Silent with { Peer = Heard }));
+        IsLostAfter(45, With(Silent with { Node = "a", Peer = Heard }, self: "b"));
     }
 
     private static void IsLostAfter(int seconds, TakeoverInput input)
@@ -117,4 +122,7 @@ public sealed class TakeoverPolicyTests
 
     private static void Objects(string expected, TakeoverInput input) =>
         Assert.Contains(expected, TakeoverPolicy.Objection(input) ?? "nothing", StringComparison.Ordinal);
+
+    private static TakeoverInput With(NodeEvidence evidence, string self = "a") =>
+        Lost with { Evidence = evidence, Self = self };
 }

@@ -64,7 +64,7 @@ public sealed class WatchdogFeederTests : IDisposable
         using var feeder = Feeder(state, grants);
         await StartArmedAsync(state, grants, feeder);
 
-        _time.Skip(GrantRenewer.Lifetime * 2);
+        _time.Skip(GrantRenewer.LifetimeFor(ClusterSnapshot.Empty.Cluster) * 2);
 
         var fed = _device.Fed;
         await Eventually.TrueAsync(() => _device.Fed > fed + 2, "feeding");
@@ -116,7 +116,7 @@ public sealed class WatchdogFeederTests : IDisposable
         await RunGuestAsync(state);
         (_lease.Standing, _quorum.HasQuorum) = (TwoNodeState.Unarbitrated, hasQuorum);
 
-        _time.Skip(GrantRenewer.Lifetime * 2);
+        _time.Skip(GrantRenewer.LifetimeFor(ClusterSnapshot.Empty.Cluster) * 2);
 
         var fed = _device.Fed;
         await Eventually.TrueAsync(() => _device.Fed > fed + 2, "feeding");
@@ -206,7 +206,7 @@ public sealed class WatchdogFeederTests : IDisposable
         await state.SetMemberAsync(MemberState.Online);
         await grants.ReconcileAsync(state.Tracker.Current, Cancel);
         await Eventually.TrueAsync(() => grants.SinceGrant is not null, "a grant");
-        _time.Skip(GrantRenewer.Lifetime);
+        _time.Skip(GrantRenewer.LifetimeFor(ClusterSnapshot.Empty.Cluster));
 
         feeder.Reconcile();
 
@@ -251,7 +251,7 @@ public sealed class WatchdogFeederTests : IDisposable
     /// <summary>Lets the last grant run out; returns why the node is to be reset, as the disk has it.</summary>
     private async Task<string> ReasonAfterGrantsEndAsync()
     {
-        _time.Skip(GrantRenewer.Lifetime);
+        _time.Skip(GrantRenewer.LifetimeFor(ClusterSnapshot.Empty.Cluster));
         await Eventually.TrueAsync(() => new FileInfo(_note) is { Exists: true, Length: > 0 }, "the reason on disk");
         return await File.ReadAllTextAsync(_note, Cancel);
     }

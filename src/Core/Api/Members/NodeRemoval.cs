@@ -225,10 +225,9 @@ internal sealed class NodeRemoval(
     /// <exception cref="RpcException">Always; UNAVAILABLE when another node leads now.</exception>
     public async Task HandOverAsync(string node, CancellationToken ct)
     {
-        var successor = LeadershipTransfer.Candidates(tracker.Current, node, quorum).FirstOrDefault()
+        _ = await LeadershipTransfer.RunAsync(tracker.Current, node, quorum, ct)
             ?? throw CallErrors.Precondition(
                 $"{node} leads, and no other node that can lead is online: start one first");
-        await quorum.HandOverAsync(successor.Metadata.Name, ct);
         throw CallErrors.Unavailable($"{node} led; it has handed over: ask again");
     }
 }

@@ -5,6 +5,7 @@ using Grpc.Core;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Consensus;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Events;
@@ -27,10 +28,21 @@ namespace Microkernel.Api.Members;
 internal sealed class RejoinHandler(
     JoinHandler joins, TokenIssuer tokens, CertificateAuthorityStore authority, ClusterTracker tracker,
     StateWriter writer, MemberDirectory members, IMemberLog log, IQuorum quorum, FencingCoordinator fencing,
-    WaitingHosts waiting, EventRecorder events, CoreOptions options, KernelContext kernel, TimeProvider time)
+    WaitingHosts waiting, EventRecorder events, CoreOptions options, KernelContext kernel, StartFailures failures,
+    TimeProvider time)
 {
     public async Task<RejoinResponse> AnswerAsync(RejoinRequest request, Caller caller, CancellationToken ct)
     {
+        if (request.Failure.Length > 0)
+        {
+            failures.Record(Identify(request, caller).Name(), caller.Origin, request.Failure);
+            return new RejoinResponse
+            {
+                FromLeader = quorum is { IsLeader: true, HasQuorum: true },
+                LeaderAddresses = { members.Find(quorum.Leader)?.Addresses ?? [] },
+            };
+        }
+
         if (options.ExternalStore is not null)
         {
             throw CallErrors.Precondition("the state is in an external etcd: no node has any to lose");

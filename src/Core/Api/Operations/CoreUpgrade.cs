@@ -154,16 +154,11 @@ internal sealed partial class CoreUpgrade(
             throw CallErrors.Precondition($"{self.Node} leads, and no other node is online to lead");
         }
 
-        if (LeadershipTransfer.Candidates(tracker.Current, self.Node, quorum).FirstOrDefault() is not { } successor)
-        {
-            return;
-        }
-
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(HandoverTimeout);
         try
         {
-            await quorum.HandOverAsync(successor.Metadata.Name, limit.Token);
+            await LeadershipTransfer.RunAsync(tracker.Current, self.Node, quorum, limit.Token);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {

@@ -6,11 +6,13 @@ using Microkernel.Api.Members;
 using Microkernel.Api.Objects;
 using Microkernel.Api.Planning;
 using Microkernel.Api.Security;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Heartbeat;
+using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
@@ -26,7 +28,7 @@ namespace Microkernel.Api.Operations;
 /// <summary>Serves operators' requests: each is written to the store, where the leader finds it.</summary>
 internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
-    FencingHistory history, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
+    FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
     KernelContext kernel, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
@@ -180,47 +182,24 @@ internal sealed class OperationServiceImpl(
         }
 
         var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
-        if (state is MemberState.Online or MemberState.Offline)
+        var isSuspect = SilenceProblems.SuspectSince(snapshot, request.Node) is not null;
+        if (state is MemberState.Online or MemberState.Offline && !isSuspect)
         {
             throw CallErrors.Precondition(
                 $"{request.Node} is {state.ToString().ToLowerInvariant()}: only a node that is lost can be confirmed off");
         }
 
-        var now = time.GetUtcNow().ToTimestamp();
-        var record = new MemberRecord
-        {
-            State = MemberState.Offline,
-            Since = now,
-            Reason = "an operator confirmed that it is off",
-            Incarnation = snapshot.Members.GetValueOrDefault(request.Node)?.Incarnation ?? "",
-            Proof = new FenceProof { Time = now, ConfirmedByHand = true },
-        };
         var unchanged = Tables.Members.Unchanged(request.Node, snapshot);
-        var written = await admission.CommitAsync(
-            snapshot, [unchanged],
-            [
-            Tables.Members.Put(request.Node, record),
-            Tables.FenceRequests.Delete(request.Node),
-            Tables.FenceResults.Delete(request.Node),
-            ], force: true, context.CancellationToken);
-        if (written is null)
+        var reason = isSuspect ? "it was silent" : snapshot.Members.GetValueOrDefault(request.Node)?.Reason ?? "";
+        var isRecorded = await fencings.RecordConfirmationAsync(request.Node, reason, writes =>
+            admission.CommitAsync(snapshot, [unchanged], writes, force: true, context.CancellationToken));
+        if (!isRecorded)
         {
             throw CallErrors.Aborted(
                 $"{request.Node} has just changed: see 'mkctl status', then confirm again if it is still off");
         }
 
         events.Record(MembershipEvents.FencingConfirmed(request.Node, "an operator"));
-        await history.AddAsync(
-            new FencingRecord
-            {
-                Node = request.Node,
-                Reason = snapshot.Members.GetValueOrDefault(request.Node)?.Reason ?? "",
-                Leader = snapshot.Leader?.Node ?? "",
-                Began = now,
-                VerifiedOff = true,
-                ConfirmedByHand = true,
-            },
-            context.CancellationToken);
         return new ConfirmFencedResponse();
     }
 

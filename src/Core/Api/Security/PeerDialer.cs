@@ -1,6 +1,9 @@
 using System.Globalization;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using System.Security.Authentication;
+using System.Text;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Tls;
 
@@ -26,6 +29,13 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
     /// </summary>
     private static readonly TimeSpan AcknowledgeTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>A request that fills a jumbo frame. Every version answers it, or closes the connection.</summary>
+    private static readonly byte[] LargeRequest =
+        Encoding.ASCII.GetBytes($"HEAD / HTTP/1.1\r\nPadding: {new string('x', 9000)}\r\n\r\n");
+
+    private readonly ConditionalWeakTable<Socket, string> _sockets = [];
+    private volatile HashSet<string> _avoided = [];
+
     /// <summary>Gets the scheme of addresses.</summary>
     public string Scheme => tls is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
 
@@ -47,9 +57,7 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
                 using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
                 var (host, port) = Split(address);
                 var stream = await OpenAsync(host, port, deadline.Token);
-                stream.Socket.SetRawSocketOption(
-                    (int)ProtocolType.Tcp, TcpUserTimeout,
-                    BitConverter.GetBytes((int)AcknowledgeTimeout.TotalMilliseconds));
+                LimitAcknowledgements(stream.Socket);
                 timeout.CancelAfter(HandshakeTimeout);
                 return await SecureAsync(stream, host, deadline.Token);
             }
@@ -62,6 +70,39 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
         throw new IOException($"{member.Name} does not answer on {string.Join(", ", member.Addresses)}", last);
     }
 
+    /// <summary>Ends the connections to some addresses, and makes none to them until the next call.</summary>
+    public void Avoid(IEnumerable<string> addresses)
+    {
+        _avoided = [.. addresses.Select(address => Split(address).Host)];
+        foreach (var (socket, _) in _sockets.Where(open => _avoided.Contains(open.Value)))
+        {
+            socket.Dispose();
+        }
+    }
+
+    /// <summary>Whether frames of full size reach an address; null where not even a connection is made.</summary>
+    public async Task<bool?> CarriesLargeFramesAsync(string address, CancellationToken ct)
+    {
+        using var timeout = new CancellationTokenSource(HandshakeTimeout, time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        var isConnected = false;
+        try
+        {
+            var (host, port) = Split(address);
+            LimitAcknowledgements(socket);
+            await socket.ConnectAsync(host, port, deadline.Token);
+            isConnected = true;
+            await socket.SendAsync(LargeRequest, deadline.Token);
+            await socket.ReceiveAsync(new byte[1024], deadline.Token);
+            return true;
+        }
+        catch (Exception e) when (e is SocketException or OperationCanceledException)
+        {
+            return isConnected ? e is not SocketException { SocketErrorCode: SocketError.TimedOut } : null;
+        }
+    }
+
     /// <summary>Splits <c>host:port</c>.</summary>
     public static (string Host, int Port) Split(string address)
     {
@@ -72,8 +113,16 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
     private async Task<Stream> SecureAsync(Stream stream, string host, CancellationToken ct) =>
         tls is null ? stream : await tls.DialAsync(stream, host, ct);
 
-    private static async Task<NetworkStream> OpenAsync(string host, int port, CancellationToken ct)
+    private static void LimitAcknowledgements(Socket socket) => socket.SetRawSocketOption(
+        (int)ProtocolType.Tcp, TcpUserTimeout, BitConverter.GetBytes((int)AcknowledgeTimeout.TotalMilliseconds));
+
+    private async Task<NetworkStream> OpenAsync(string host, int port, CancellationToken ct)
     {
+        if (_avoided.Contains(host))
+        {
+            throw new IOException($"the network to {host} drops large frames");
+        }
+
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
@@ -84,6 +133,7 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
             socket.Dispose();
             throw;
         }
+        _sockets.Add(socket, host);
         return new NetworkStream(socket, ownsSocket: true);
     }
 }

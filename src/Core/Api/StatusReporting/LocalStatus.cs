@@ -23,7 +23,7 @@ internal sealed record LocalView(
 internal sealed class LocalStatus(
     ClusterTracker tracker, IQuorum quorum, LocalResources local, DriverRegistry drivers, PendingLeave pendingLeave,
     ILeaseHolder lease, WaitingHosts waiting, FencingCoordinator fencing, NodeIdentity self, TimeProvider time,
-    TwoNodeTakeover? takeover = null)
+    StartFailures failures, TwoNodeTakeover? takeover = null)
 {
     private (DateTimeOffset Since, long Timestamp)? _loss;
 
@@ -76,6 +76,8 @@ internal sealed class LocalStatus(
         new DriverReports(drivers).AddTo(report);
         report.WaitingHosts.Clear();
         waiting.AddTo(report);
+        report.StartFailures.Clear();
+        failures.AddTo(report);
         return snapshot with { Resources = resources, Reports = snapshot.Reports.SetItem(self.Node, report) };
     }
 }

@@ -77,7 +77,7 @@ internal static class ProblemFinder
 
         foreach (var ring in status.Rings)
         {
-            AddRing(problems, ring, status);
+            AddRing(problems, ring, status, snapshot);
         }
 
         foreach (var (name, value, nodes) in NodeAttributes.Shared(snapshot))
@@ -147,10 +147,10 @@ internal static class ProblemFinder
         List<Problem> problems, NodeStatus node, GetStatusResponse status, IReadOnlyCollection<string> missing,
         ClusterSnapshot snapshot)
     {
-        var lostState = DataDirectoryProblems.Of(node, status, snapshot);
-        if (lostState is not null)
+        var keptOut = DataDirectoryProblems.Of(node, status, snapshot) ?? StartFailures.Of(node, status, snapshot);
+        if (keptOut is not null)
         {
-            problems.Add(lostState);
+            problems.Add(keptOut);
             if (node.State is NodeState.Offline or NodeState.Unknown)
             {
                 // Its host is on, whatever is recorded of it.
@@ -317,11 +317,12 @@ internal static class ProblemFinder
     private static bool IsAtRest(GetStatusResponse status) =>
         status is { Quorate: true, Transition: null } && status.Nodes.All(node => node.State != NodeState.Joining);
 
-    private static void AddRing(List<Problem> problems, RingStatus ring, GetStatusResponse status)
+    private static void AddRing(
+        List<Problem> problems, RingStatus ring, GetStatusResponse status, ClusterSnapshot snapshot)
     {
-        var unheard = ring.Peers.Where(peer => !peer.Heard &&
-            status.Nodes.Any(node => node.Name == peer.Node && node.State == NodeState.Online))
-                .Select(peer => peer.Node).ToList();
+        var unheard = ring.Peers.Where(peer => !peer.Heard).Select(peer => peer.Node)
+            .Where(peer => status.Nodes.Any(node => node.Name == peer && node.State == NodeState.Online))
+            .Where(peer => SilenceProblems.SuspectSince(snapshot, peer) is null).ToList();
         if (unheard.Count > 0)
         {
             problems.Add(ProblemKind.RingFault.About("Ring", ring.Name,

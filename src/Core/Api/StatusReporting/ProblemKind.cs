@@ -30,6 +30,9 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Internal = new("MK-INTERNAL", Severity.Warning),
         ClaimKept = new("MK-CLAIM-KEPT", Severity.Warning),
         SharedIdentity = new("MK-SHARED-IDENTITY", Severity.Critical),
+        CannotJoin = new("MK-CANNOT-JOIN", Severity.Critical),
+        NodeSuspect = new("MK-NODE-SUSPECT", Severity.Warning),
+        LargeFrames = new("MK-LARGE-FRAMES", Severity.Warning),
         NoLeader = new("MK-NO-LEADER", Severity.Warning),
         NodeOffline = new("MK-NODE-OFFLINE", Severity.Warning),
         WitnessLost = new("MK-WITNESS-LOST", Severity.Warning),
@@ -53,6 +56,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Alert = new("MK-ALERT", Severity.Warning),
         File = new("MK-FILE", Severity.Warning),
         FileReplaced = new("MK-FILE-REPLACED", Severity.Info),
+        NearMiss = new("MK-NEAR-MISS", Severity.Info),
         KeyRotation = new("MK-KEY-ROTATION", Severity.Info),
         NodeLeft = new("MK-NODE-LEFT", Severity.Info);
 
@@ -67,6 +71,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Alert,
         Arbiter, ArbiterDisk, File, FileReplaced,
         Planner, ActionRefused, ClaimKept, Internal,
+        CannotJoin, NodeSuspect, LargeFrames, NearMiss,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

@@ -68,7 +68,7 @@ internal sealed class StatusBuilder(
 
         response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(snapshot, ring)));
         var heldUp = plans.ReadHeldUp();
-        var gaps = new MonitoringGaps(snapshot, self.Node, lost, CoreGone);
+        var gaps = new MonitoringGaps(snapshot, self.Node, lost, node => CoreGone(snapshot, node));
         response.Resources.Add(ResourceStatuses.Of(gaps, publisher, heldUp, time.GetUtcNow()));
         response.Pending.Add(new PendingRequests(snapshot, response, heldUp).All());
         response.FenceDevices.Add(snapshot.OfKind(Object.SpecOneofCase.FenceDevice)
@@ -92,6 +92,8 @@ internal sealed class StatusBuilder(
 
         response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore, heldUp, _wereDown)
             .Concat(gaps.Problems(response))
+            .Concat(SilenceProblems.Of(snapshot, time.GetUtcNow()))
+            .Concat(BlackHoleMonitor.Problems(snapshot))
             .Concat(ArbiterProblems.Of(self.Node, snapshot, quorum.Pair))
             .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))
             .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow()))
@@ -103,10 +105,10 @@ internal sealed class StatusBuilder(
         return response;
     }
 
-    private DateTimeOffset? CoreGone(string node) =>
+    private DateTimeOffset? CoreGone(ClusterSnapshot snapshot, string node) =>
         MissingCore(node) is { } missing && missing > HeartbeatProblems.CoreReturnTime ? time.GetUtcNow() - missing
         : cores.Failing.TryGetValue(node, out var failing) ? failing.Since.ToDateTimeOffset()
-        : null;
+        : SilenceProblems.SuspectSince(snapshot, node);
 
     private TimeSpan? MissingCore(string node) =>
         peers.Find(node)?.CoreDetachedSince is { } since ? time.GetElapsedTime(since) : null;

@@ -34,6 +34,7 @@ internal static class ApiServices
         services.AddController<StatusFeed>();
         services.AddController<ProblemLog>();
         services.AddController<HostHealthMonitor>();
+        services.AddController<BlackHoleMonitor>();
 
         services.AddLeaderController<NodeRemovalController>();
         services.AddLeaderController<SecurityHousekeeping>();
@@ -58,7 +59,8 @@ internal static class ApiServices
             .AddSingleton<CallRateLimiter>().AddSingleton<AuthorizationInterceptor>()
             .AddSingleton<CertificateAuthorityStore>().AddSingleton<TokenIssuer>().AddSingleton<CertificateIssuer>()
             .AddSingleton<DataKeyRotation>();
-        services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>()
+        services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>().AddSingleton<StartFailures>()
+            .AddAlias<IReportSource, StartFailures>().AddAlias<IReportSource, BlackHoleMonitor>()
             .AddAlias<IReportSource, HostHealthMonitor>();
         services.AddSingleton<ConsoleFiles>();
     }

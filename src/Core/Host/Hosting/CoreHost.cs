@@ -36,11 +36,12 @@ internal static class CoreHost
     private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Runs the core; answers the exit code: 0 after an orderly stop, 1 when the log, the disk or a service failed;
+    /// Runs the core; answers the exit code: 0 after an orderly stop, 1 when a service failed;
     /// and the program that shall go on in its place, where there is one.
     /// </summary>
     /// <param name="load">Reads the settings, some of which change when the node rejoins.</param>
     /// <param name="ct">Stops it.</param>
+    /// <exception cref="IOException">The log, the disk or a listener failed. The other nodes were told.</exception>
     public static async Task<(int ExitCode, string? Successor)> RunAsync(Func<CoreOptions> load, CancellationToken ct)
     {
         var options = load();
@@ -64,6 +65,11 @@ internal static class CoreHost
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
                 return (0, null);
+            }
+            catch (Exception e)
+            {
+                await new RejoinClient(options, TimeProvider.System).ReportFailureAsync(e.Message, ct);
+                throw;
             }
         }
     }
@@ -89,6 +95,7 @@ internal static class CoreHost
     {
         Directory.CreateDirectory(options.DataDirectory);
         var time = TimeProvider.System;
+        await CloneGuard.WaitAsync(options, time, ct);
         // What is counted before the first scrape counts too.
         using var metrics = new MeterMetrics();
         using var loggers = LoggerFactory.Create(logging => ConfigureLogging(logging, options));
@@ -148,8 +155,7 @@ internal static class CoreHost
             await EndAsync(app, shutdown);
             throw cause;
         }
-        await Console.Error.WriteLineAsync($"microkerneld: {store.Completion.Exception.GetBaseException().Message}");
-        return (1, null);
+        throw new IOException(store.Completion.Exception.GetBaseException().Message, store.Completion.Exception);
     }
 
     /// <summary>Waits for the shutdown, which stops each service once.</summary>

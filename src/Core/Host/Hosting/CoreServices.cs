@@ -10,7 +10,6 @@ using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
-using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.SelfFencing;

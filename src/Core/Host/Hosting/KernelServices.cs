@@ -34,6 +34,7 @@ internal static class KernelServices
         services.AddController<CoreHealthMonitor>();
         services.AddController<GracefulLeave>();
         services.AddController<LeadershipTransferGuard>();
+        services.AddController<NodeObserver>();
         services.AddController<QuorumGuard>();
         services.AddController<NodeReporter>();
         services.AddController<LocalResources>();
@@ -58,11 +59,13 @@ internal static class KernelServices
         services.AddSingleton<FenceDeviceClient>().AddSingleton<WatchdogFence>().AddSingleton<FenceDeviceDispatcher>()
             .AddSingleton<FencingLevels>().AddSingleton<InFlightFencing>().AddSingleton<FencingHistory>()
             .AddSingleton<FencingMetrics>().AddSingleton<FencingCoordinator>().AddSingleton<FenceAgentMetadataStore>()
+            .AddSingleton<FencingRecorder>().AddSingleton<PowerInquiry>()
             .AddSingleton<UnfencedDevices>().AddScoped<Unfencer>().AddAlias<IReportSource, UnfencedDevices>();
         services.AddSingleton<PeerInquiry>().AddAlias<IHeartbeatHandover, HeartbeatConfigurator>()
             .AddAlias<IReportSource, HeartbeatConfigurator>();
         services.AddAlias<IReportSource, CoreHealthMonitor>();
-        services.AddScoped<MemberRecorder>().AddScoped<SilenceChecker>().AddSingleton<PendingLeave>()
+        services.AddScoped<MemberRecorder>().AddSingleton<SilenceChecker>().AddSingleton<PendingLeave>()
+            .AddSingleton<NearMisses>().AddAlias<IReportSource, NearMisses>().AddAlias<IReportSource, NodeObserver>()
             .AddAlias<IReportSource, GracefulLeave>();
         services.AddSingleton<GroupStore>().AddSingleton<GroupMembers>();
         services.AddSingleton<AgentCaller>().AddSingleton<ResourceAgentMetadata>()

@@ -5,6 +5,7 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
+using Microkernel.Kernel.Threading;
 using Microkernel.Security.Certificates;
 using Microkernel.Security.Tls;
 using Microkernel.Security.Tokens;
@@ -62,6 +63,20 @@ internal sealed class RejoinClient(CoreOptions options, TimeProvider time)
         }
 
         return new RejoinResponse { Obstacle = failure };
+    }
+
+    /// <summary>Tells the other nodes why this core cannot run, as far as they can be reached.</summary>
+    public async Task ReportFailureAsync(string failure, CancellationToken ct)
+    {
+        // An earlier version would take a request without a member for one to rejoin.
+        if (options.InitialCluster.FirstOrDefault(member => member.Name == options.Node) is not { } self)
+        {
+            return;
+        }
+
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        limit.CancelAfter(CallTimeout);
+        await AskAsync(new() { Node = self.Name, MemberId = self.Id, Failure = failure }, limit.Token).Ended();
     }
 
     /// <summary>Without a leader all are asked, so that each can show in its status who waits.</summary>

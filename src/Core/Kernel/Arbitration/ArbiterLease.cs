@@ -115,7 +115,7 @@ internal sealed partial class ArbiterLease(
         _apartSince = null;
         _refusal = "";
         // Until there is a grant the lease feeds the watchdog.
-        if (_held is { } held && (grants.SinceGrant < ArbiterPolicy.Lease || SinceLease > GrantRenewer.Lifetime))
+        if (_held is { } held && (grants.SinceGrant < ArbiterPolicy.Lease || SinceLease > GrantRenewer.LifetimeMin))
         {
             await ReleaseAsync(held, ct);
         }

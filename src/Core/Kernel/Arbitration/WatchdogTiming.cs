@@ -22,7 +22,7 @@ internal static class WatchdogTiming
         Identity = identity,
         Timeout = Duration.FromTimeSpan(deviceTimeout * TimeoutsUntilReset),
         DeviceTimeout = Duration.FromTimeSpan(deviceTimeout),
-        Grant = Duration.FromTimeSpan(GrantRenewer.Lifetime),
+        Grant = Duration.FromTimeSpan(GrantRenewer.LifetimeMin),
     };
 
     /// <summary>The longest time from the last keep-alive to the reset, for a node of any version.</summary>

@@ -1,4 +1,5 @@
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Kernel.Events;
@@ -12,6 +13,15 @@ internal static class MembershipEvents
     public static Event Silent(string node, TimeSpan silence) => EventFactory.About(
         "Node", node, "NodeSilent", Severity.Warning,
         $"{node} does not respond on any ring (last heard {EventFactory.Milliseconds(silence)} ms ago)",
+        ("silence_ms", EventFactory.Milliseconds(silence)));
+
+    public static Event Suspect(string node, TimeSpan grace) => EventFactory.About(
+        "Node", node, "NodeSuspect", Severity.Info,
+        $"{node} is silent; unless it is off, it has {DurationText.Format(grace)} to answer");
+
+    public static Event NearMiss(string node, TimeSpan silence) => EventFactory.About(
+        "Node", node, "NodeAnswered", Severity.Info,
+        $"{node} answers again after {EventFactory.Milliseconds(silence)} ms of silence, and is not fenced",
         ("silence_ms", EventFactory.Milliseconds(silence)));
 
     public static Event Lost(string node, string reason) => EventFactory.About(

@@ -57,7 +57,7 @@ internal sealed class FenceDeviceClient(
     /// <exception cref="RpcException">No driver answers, or the device is not declared.</exception>
     public async Task<FenceResponse> UseAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
-        FencingToken? token, CancellationToken ct)
+        FencingToken? token, CancellationToken ct, TimeSpan? limit = null)
     {
         using var lease = await drivers.UseAsync(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)
@@ -65,7 +65,8 @@ internal sealed class FenceDeviceClient(
         var driver = lease.Driver;
         var device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice
             ?? throw new RpcException(new Status(StatusCode.NotFound, $"fence device {step.Device} is not declared"));
-        var timeout = EffectiveFenceDevice.Of(device).Timeout;
+        var declared = EffectiveFenceDevice.Of(device).Timeout;
+        var timeout = limit < declared ? limit.Value : declared;
         var request = new FenceRequest
         {
             OperationId = operationId,

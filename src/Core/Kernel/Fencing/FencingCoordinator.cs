@@ -1,190 +1,174 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
-using Microkernel.Node.V1;
+using Microkernel.Model;
 using Microkernel.Scheduling;
 using Microkernel.V1;
+using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Fencing;
 
 /// <summary>
-/// Fences nodes for the leader. Only when all devices of one level have verified a node off is it recorded as offline;
-/// anything else leaves it unclean.
+/// The one routine that fences, for a leader and for one of two voters. Only when all devices of one level have
+/// verified a node off is it recorded as offline. Until then nobody else judges or fences the node.
 /// </summary>
-internal sealed partial class FencingCoordinator(
-    ClusterTracker tracker, StateWriter writer, FencingLevels levels, InFlightFencing pending, FencingHistory history,
-    FencingMetrics metrics, NodeIdentity self, IFencingAudit audit, EventRecorder events, TimeProvider time,
-    ILogger<FencingCoordinator> logger)
+internal sealed class FencingCoordinator(
+    ClusterTracker tracker, FencingLevels levels, InFlightFencing pending, FencingRecorder recorder, NodeIdentity self,
+    EventRecorder events, TimeProvider time)
 {
-    private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
+    private const string Back = "it answers again";
 
     private readonly HashSet<string> _underWay = [];
-    private readonly Dictionary<string, TimeSpan> _notBefore = [];
 
     /// <summary>Whether the fencing of a node is under way, this leader's or a slow one of an earlier leader.</summary>
     public bool IsUnderWay(string node) => IsBeingFenced(node) || pending.MayHit(node);
 
-    /// <summary>
-    /// Whether this node is fencing a node now, for whatever reason: another fence action would do nothing.
-    /// </summary>
+    /// <summary>Whether this node is fencing a node now, so that another fence action would do nothing.</summary>
     public bool IsBeingFenced(string node) => _underWay.Contains(node);
 
-    /// <summary>How long until a node may be fenced again after a failed attempt.</summary>
-    public TimeSpan Wait(string node) =>
-        _notBefore.GetValueOrDefault(node) - time.Uptime() is { Ticks: > 0 } wait ? wait : TimeSpan.Zero;
-
-    /// <summary>Fences a node and records what came of it.</summary>
-    public async Task FenceAsync(string node, LeaderToken leader, string reason, CancellationToken ct)
+    /// <summary>Fences a node and records the result. Returns what went wrong; null when it is proven off.</summary>
+    public async Task<string?> FenceAsync(FencingRequest request, CancellationToken ct)
     {
-        Invariant.Holds(node != self.Node, "no node fences itself");
-        if (!_underWay.Add(node))
+        KernelContext.AssertCurrent();
+        Invariant.Holds(request.Node != self.Node, "no node fences itself");
+        if (!_underWay.Add(request.Node))
         {
-            return;
+            return "it is being fenced already";
         }
 
         try
         {
             var snapshot = tracker.Current;
             var bound = FencingTimeouts.Bound(
-                snapshot, FencingLevels.Of(snapshot, node).Select(level => level.FencingLevel));
-            if (!await pending.BeginAsync(node, reason, bound, leader, ct))
+                snapshot, FencingLevels.Of(snapshot, request.Node).Select(level => level.FencingLevel));
+            if (request.TakeOver is null
+                && !await pending.BeginAsync(request.Node, request.Reason, bound, request.Authority, ct))
             {
-                return;
+                return "this node no longer leads";
             }
 
-            events.Record(MembershipEvents.FencingStarted(node, reason));
-            await RunLevelsAsync(snapshot, node, leader, reason, ct);
+            events.Record(MembershipEvents.FencingStarted(request.Node, request.Reason));
+            await Task.Delay(request.Delay, time, ct);
+            return request.IsWanted?.Invoke() == false ? Back : await RunLevelsAsync(snapshot, request, ct);
         }
         finally
         {
-            _underWay.Remove(node);
+            _underWay.Remove(request.Node);
         }
     }
 
-    private FencingRecord NewRecord(string node, string reason) => new()
+    /// <summary>Takes over on an operator's confirmation that a node is off; nobody fences it meanwhile.</summary>
+    public async Task ConfirmToTakeOverAsync(string node, Func<Task> takeOver)
     {
-        Node = node,
-        Reason = reason,
-        Leader = self.Node,
-        Began = time.GetUtcNow().ToTimestamp(),
+        KernelContext.AssertCurrent();
+        var isHeld = _underWay.Add(node);
+        try
+        {
+            await takeOver();
+            await recorder.RecordConfirmationAsync(node, "an operator had this node continue alone");
+        }
+        finally
+        {
+            if (isHeld)
+            {
+                _underWay.Remove(node);
+            }
+        }
+    }
+
+    private async Task<string?> RunLevelsAsync(ClusterSnapshot snapshot, FencingRequest request, CancellationToken ct)
+    {
+        var node = request.Node;
+        var began = time.GetTimestamp();
+        var record = recorder.NewRecord(node, request.Reason);
+        var shots = new List<FenceShot>();
+        var isOver = false;
+        Func<bool>? isWanted = request.IsWanted is null ? null : () => !isOver && request.IsWanted();
+        var power = request.UsesPower
+            ? levels.TakePowerAsync(snapshot, node, request.Authority, shots, ct, isWanted)
+            : Task.FromResult<Object?>(null);
+        try
+        {
+            var hasOutlasted = await OutlastAsync(request, power, ct);
+            isOver = hasOutlasted;
+            var level = hasOutlasted ? ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter) : await power;
+            record.Took = time.GetElapsedTime(began).ToDuration();
+            record.VerifiedOff = level is not null;
+            record.Shots.Add(power.IsCompleted ? shots : []);
+            if (level is null)
+            {
+                var problem = ProblemOf(snapshot, record);
+                await recorder.RecordFailureAsync(request, record, problem, ct);
+                return problem;
+            }
+
+            // Told before it is written: what the record sets going must not appear to come first.
+            var devices = FencingLevels.DevicesOf(level);
+            events.Record(MembershipEvents.FencingSucceeded(node, devices, record.Took.ToTimeSpan()));
+            if (hasOutlasted)
+            {
+                record.Shots.Add(WatchdogWait(level, record.Took));
+            }
+            else if (request.TakeOver is { } takeOver)
+            {
+                await takeOver(devices);
+            }
+
+            await recorder.RecordProofAsync(request, level, record.Took, ct);
+            if (level.FencingLevel.PowerOn)
+            {
+                await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);
+            }
+
+            await recorder.RecordEndAsync(record, ct);
+            return null;
+        }
+        finally
+        {
+            // A board that gets its power back may yet do what it was asked: the node is not let in before that.
+            isOver = true;
+            await power.Ended();
+        }
+    }
+
+    /// <summary>
+    /// A board without power takes minutes to fail, so the wait for the watchdog runs beside it. The first proof
+    /// counts.
+    /// </summary>
+    private static async Task<bool> OutlastAsync(
+        FencingRequest request, Task<Object?> power, CancellationToken ct)
+    {
+        if (request.OutlastWatchdog is not { } outlast)
+        {
+            return false;
+        }
+
+        using var needless = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var waiting = outlast(needless.Token);
+        if (await Task.WhenAny(waiting, power) == power && power is { IsCompletedSuccessfully: true, Result: not null })
+        {
+            needless.Cancel();
+        }
+
+        return await waiting;
+    }
+
+    private FenceShot WatchdogWait(Object level, Duration took) => new()
+    {
+        Level = level.FencingLevel.Level,
+        Device = FencingLevels.DevicesOf(level),
+        By = self.Node,
+        Action = "off",
+        Succeeded = true,
+        Took = took,
     };
 
-    private static string DevicesOf(Microkernel.V1.Object level) =>
-        string.Join(" and ", level.FencingLevel.Devices.Select(step => step.Device));
-
-    private async Task PowerOnAsync(
-        ClusterSnapshot snapshot, string node, Microkernel.V1.Object level, LeaderToken leader, FencingRecord record,
-        CancellationToken ct)
-    {
-        if (!level.FencingLevel.PowerOn)
-        {
-            return;
-        }
-
-        await levels.GivePowerAsync(snapshot, node, level, leader, record.Shots, ct);
-        foreach (var shot in record.Shots.Where(shot => shot is { Action: "on", Succeeded: false }))
-        {
-            events.Record(MembershipEvents.PowerOnFailed(node, shot.Device, shot.Reason));
-        }
-    }
-
-    private async Task RunLevelsAsync(
-        ClusterSnapshot snapshot, string node, LeaderToken leader, string reason, CancellationToken ct)
-    {
-        var began = time.GetTimestamp();
-        var record = NewRecord(node, reason);
-        var level = await levels.TakePowerAsync(snapshot, node, leader, record.Shots, ct);
-        var took = time.GetElapsedTime(began);
-        record.Took = Duration.FromTimeSpan(took);
-        record.VerifiedOff = level is not null;
-        if (level is null)
-        {
-            await RecordFailureAsync(node, leader, Problems(snapshot, node, record), ct);
-        }
-        else
-        {
-            var devices = DevicesOf(level);
-            // Told before it is written: what the record sets going must not appear to come first.
-            events.Record(MembershipEvents.FencingSucceeded(node, devices, took));
-            await RecordProofAsync(node, leader, level, took, ct);
-            await PowerOnAsync(snapshot, node, level, leader, record, ct);
-        }
-        metrics.Ended(record);
-        await RecordAsync(record, ct);
-    }
-
-    private async Task RecordAsync(FencingRecord record, CancellationToken ct)
-    {
-        await history.AddAsync(record, ct);
-        await audit.WriteAsync(record);
-    }
-
-    private static string Problems(ClusterSnapshot snapshot, string node, FencingRecord record) =>
-        FencingLevels.Of(snapshot, node).Count == 0
-            ? $"no FencingLevel is declared for {node}"
-            // Each device once: what it said last.
+    /// <summary>What each device said last.</summary>
+    private static string ProblemOf(ClusterSnapshot snapshot, FencingRecord record) =>
+        FencingLevels.Of(snapshot, record.Node).Count == 0
+            ? $"no FencingLevel is declared for {record.Node}"
             : string.Join("; ", record.Shots.Where(shot => !shot.Succeeded).GroupBy(shot => shot.Device)
-                .Select(shots => $"{shots.Key}: {shots.Last().Reason}"));
-
-    private async Task RecordProofAsync(
-        string node, LeaderToken? leader, Microkernel.V1.Object level, TimeSpan took, CancellationToken ct)
-    {
-        var snapshot = tracker.Current;
-        var now = time.GetUtcNow().ToTimestamp();
-        var device = DevicesOf(level);
-        var proof = new FenceProof
-        {
-            Device = device,
-            Time = now,
-            Duration = Duration.FromTimeSpan(took),
-            BootId = UnfencingPolicy.BootToEnd(snapshot, node, level.FencingLevel),
-        };
-        var result = new FenceResultRecord
-        {
-            RequestId = snapshot.FenceRequests.GetValueOrDefault(node)?.Id ?? "",
-            Proof = proof,
-            Time = now,
-        };
-        var fenced = MarkOff(node, $"verified off by {device}", proof).Put(Tables.FenceResults, node, result);
-        _notBefore.Remove(node);
-        if (await writer.CommitAndWaitAsync(leader is null ? fenced : fenced.If(leader.Comparison), ct) is null)
-        {
-            LogNotLeader(logger, node);
-        }
-    }
-
-    private Transaction MarkOff(string node, string reason, FenceProof proof) => new Transaction()
-        .Put(Tables.Members, node, new MemberRecord
-        {
-            State = MemberState.Offline,
-            Since = proof.Time,
-            Reason = reason,
-            Incarnation = tracker.Current.Members.GetValueOrDefault(node)?.Incarnation ?? "",
-            Proof = proof,
-        })
-        .Delete(Tables.FenceRequests, node).Delete(Tables.InFlightFencings, node);
-
-    private async Task RecordFailureAsync(string node, LeaderToken leader, string problem, CancellationToken ct)
-    {
-        var snapshot = tracker.Current;
-        var failures = (snapshot.FenceResults.GetValueOrDefault(node)?.Failures ?? 0) + 1;
-        _notBefore[node] = time.Uptime() + Waits.BackOff(RetryMin, (int)failures, RetryMax);
-        events.Record(MembershipEvents.FencingFailed(node, problem));
-        var result = new FenceResultRecord
-        {
-            RequestId = snapshot.FenceRequests.GetValueOrDefault(node)?.Id ?? "",
-            Reason = problem,
-            Time = time.GetUtcNow().ToTimestamp(),
-            Failures = failures,
-        };
-        var failure = new Transaction().Put(Tables.FenceResults, node, result).Delete(Tables.InFlightFencings, node);
-        await writer.CommitAsync(failure.If(leader.Comparison), ct);
-    }
-
-    [LoggerMessage(1500, LogLevel.Warning,
-        "{Node} was fenced, but this node leads no more; the new leader will see for itself",
-        EventName = "FencedAfterLeadership")]
-    private static partial void LogNotLeader(ILogger logger, string node);
+                .Select(shots => $"{shots.Key}: {shots.Last().Reason}").DefaultIfEmpty(Back));
 }

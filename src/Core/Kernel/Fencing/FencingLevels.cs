@@ -18,6 +18,9 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, Random random,
         .. snapshot.FencingLevelsOf(node).OrderBy(level => level.FencingLevel.Level),
     ];
 
+    public static string DevicesOf(Object level) =>
+        string.Join(" and ", level.FencingLevel.Devices.Select(step => step.Device));
+
     /// <summary>Answers the level that has verified the node off; null when none has.</summary>
     /// <param name="snapshot">What is declared.</param>
     /// <param name="node">Node to fence.</param>

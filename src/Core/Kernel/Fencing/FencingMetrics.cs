@@ -9,6 +9,7 @@ internal sealed class FencingMetrics : IDisposable
     private readonly Meter _meter = new("Microkernel.Core.Fencing");
     private readonly Counter<long> _fencings;
     private readonly Counter<long> _shots;
+    private readonly Counter<long> _nearMisses;
 
     public FencingMetrics()
     {
@@ -16,7 +17,10 @@ internal sealed class FencingMetrics : IDisposable
             description: "Nodes fenced while this node led, by result: verified_off or failed.");
         _shots = _meter.CreateCounter<long>("microkernel_fence_device_uses_total",
             description: "Uses of fence devices while this node led, by device, action and result: succeeded or failed.");
+        _nearMisses = _meter.CreateCounter<long>("microkernel_near_misses_total",
+            description: "Silent nodes that this node waited for, and that answered within their grace period.");
         // A counter that appears with its first failure shows no rise.
+        _nearMisses.Add(0);
         _fencings.Add(0, Result("verified_off"));
         _fencings.Add(0, Result("failed"));
     }
@@ -31,6 +35,8 @@ internal sealed class FencingMetrics : IDisposable
                 Result(shot.Succeeded ? "succeeded" : "failed"));
         }
     }
+
+    public void NearMiss() => _nearMisses.Add(1);
 
     public void Dispose() => _meter.Dispose();
 

@@ -122,13 +122,10 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
     private async Task<bool> RevokeGrantAsync(
         ClusterSnapshot snapshot, string node, LeaderToken leader, CancellationToken ct)
     {
-        var member = snapshot.Members.GetValueOrDefault(node)?.Clone() ?? new MemberRecord();
-        if (!GrantRenewer.IsRevoked(snapshot, node))
-        {
-            member.State = MemberState.Unclean;
-            member.Reason = "its watchdog is to reset it";
-            member.Since = time.GetUtcNow().ToTimestamp();
-        }
+        var member = GrantRenewer.IsRevoked(snapshot, node)
+            ? snapshot.Members[node]
+            : new MemberTransition(MemberEvent.Lost, "its watchdog is to reset it")
+                .Apply(snapshot.Members.GetValueOrDefault(node), time.GetUtcNow());
 
         // Written also when it is unclean already: what an earlier leader wrote may still be on its way here.
         var revocation = new Transaction().If(leader.Comparison, Tables.Reports.NotAfter(node, snapshot.Revision))

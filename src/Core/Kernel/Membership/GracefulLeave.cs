@@ -3,7 +3,6 @@ using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Model;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
@@ -60,7 +59,7 @@ internal sealed partial class GracefulLeave(
         Become(left: !quorum.IsLeader || successor is null);
         if (!HasLeft && successor is { Node.Leave: false })
         {
-            await quorum.HandOverAsync(successor.Name(), ct);
+            await LeadershipTransfer.RunAsync(snapshot, self.Node, quorum, ct);
         }
 
         return HasLeft ? null : Quiet;

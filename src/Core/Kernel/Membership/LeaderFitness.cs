@@ -20,9 +20,7 @@ internal static class LeaderFitness
     public static (string Node, string Reason)? Successor(
         ClusterSnapshot snapshot, string self, IEnumerable<Object> candidates, Func<string, CoreCondition?> core)
     {
-        var staying = candidates.Where(successor => !successor.Node.Leave
-            && !snapshot.FenceRequests.ContainsKey(successor.Name()))
-            .Select(successor => successor.Name()).ToList();
+        var staying = candidates.Where(node => !node.Node.Leave).Select(node => node.Name()).ToList();
         var working = staying.Where(successor => core(successor) is { Fault: null }).ToList();
         if (core(self) is { } own && own.HasFailed(snapshot.Cluster.CoreTimeout) && staying.Count > 0)
         {

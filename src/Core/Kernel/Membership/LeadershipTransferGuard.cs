@@ -1,6 +1,7 @@
 using Microkernel.Kernel.HostHealth;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 
 namespace Microkernel.Kernel.Membership;
 
@@ -28,7 +29,7 @@ internal sealed partial class LeadershipTransferGuard(
         {
             _unfit = 0;
             LogHandsOver(logger, better.Node, better.Reason);
-            await quorum.HandOverAsync(better.Node, ct);
+            await LeadershipTransfer.RunAsync(snapshot, self.Node, quorum, ct, node => node.Name() == better.Node);
         }
 
         return quorum.IsLeader ? Interval : null;

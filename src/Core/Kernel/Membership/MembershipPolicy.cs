@@ -1,10 +1,8 @@
-using Google.Protobuf.WellKnownTypes;
+using System.Diagnostics;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
-using Microkernel.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Membership;
 
@@ -12,285 +10,188 @@ namespace Microkernel.Kernel.Membership;
 /// <param name="Snapshot">The store.</param>
 /// <param name="Self">The leader's own name.</param>
 /// <param name="Now">Wall clock, for records.</param>
-/// <param name="Listening">How long this node's heartbeat driver has listened; null when it does not.</param>
 /// <param name="Leading">How long this node has led.</param>
-/// <param name="Peer">What the rings say of a node; null when nothing.</param>
-/// <param name="HasStaleHeartbeat">Whether what they last heard of a node may be from before it was proven off.</param>
-/// <param name="CoreDetached">How long a node's heartbeats have come without its core; null when its core is
-/// there.</param>
-/// <param name="SinceAnswer">How long ago a node's core last answered this leader; null when it never has.</param>
-/// <param name="Fencing">Whether the fencing of a node is under way.</param>
-/// <param name="Core">What this leader's checks say of a node's core; null when nothing.</param>
+/// <param name="Nodes">The evidence about each declared node.</param>
 internal sealed record MembershipInput(
-    ClusterSnapshot Snapshot, string Self, DateTimeOffset Now, TimeSpan? Listening, TimeSpan Leading,
-    Func<string, PeerChange?> Peer, Func<string, bool> HasStaleHeartbeat, Func<string, TimeSpan?> CoreDetached,
-    Func<string, TimeSpan?> SinceAnswer,
-    Func<string, bool> Fencing, Func<string, CoreCondition?> Core)
-{
-    /// <summary>What came of asking about a node that is not heard; null where nobody is asked.</summary>
-    public Func<string, SilenceFinding?> Silence { get; init; } = _ => null;
-
-    /// <summary>Whether a node can be given a vote.</summary>
-    public Func<string, bool> CanVote { get; init; } = _ => true;
-}
+    ClusterSnapshot Snapshot, string Self, DateTimeOffset Now, TimeSpan Leading, IReadOnlyList<NodeEvidence> Nodes);
 
 /// <summary>A change of a node's membership state.</summary>
 internal sealed record MemberChange(string Node, MemberRecord Before, MemberRecord After);
 
 /// <summary>
-/// Decides which nodes are online, lost or surely off, from heartbeats and the nodes' reports. Pure. Silence alone
-/// never makes a node offline: that takes its own report that it left, a fence device's proof, or an operator's
-/// confirmation.
+/// Decides which transition follows for a node from its phase and the evidence. Pure. Silence alone never makes a node
+/// offline: that takes its own report that it left, a fence device's proof, or an operator's confirmation.
 /// </summary>
-internal static class MembershipPolicy
+internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
 {
-    private const string HasLeft = "it stopped all that it ran and left";
+    private static readonly MemberTransition HasLeft = new(MemberEvent.Left, "it stopped all that it ran and left");
+
+    private ClusterSnapshot Snapshot => input.Snapshot;
+
+    private bool HasRings => Snapshot.OfKind(V1.Object.SpecOneofCase.Ring).Any();
+
+    private bool HasNewCore => node.Member.Incarnation != node.Report?.Incarnation;
+
+    private bool IsNeverSeen => node is { Report: null, Member: { State: MemberState.Unspecified, Incarnation: "" } };
+
+    private bool IsUnfenced => node.Member.State == MemberState.Online
+        || (!UnfencingPolicy.MustReboot(Snapshot, node.Node) && !UnfencingPolicy.Missing(Snapshot, node.Node).Any());
+
+    /// <summary>A node that was fenced, even without success, is believed again only with a new core.</summary>
+    private bool WasFenced => Snapshot.FenceRequests.ContainsKey(node.Node)
+        || Snapshot.FenceResults.GetValueOrDefault(node.Node)?.Failures > 0;
+
+    /// <summary>Whether this leader has had contact with it, so that it is not a host that boots late.</summary>
+    private bool WasMet => node.Peer?.State is PeerState.Silent or PeerState.Left
+        // A node without a vote may answer a new leader in Raft before it sends heartbeats there.
+        || (node.Inquiry is null ? node.SinceAnswer is not null : node.Inquiry == SilenceFinding.Confirmed);
+
+    /// <summary>That an observer hears it counts only until its core has had its time.</summary>
+    private bool IsSilent => (CoreFault() is null ? node : node with { Inquiry = null }).IsSilent;
 
     /// <summary>Changes that follow from the input; none when all is as recorded.</summary>
     public static IReadOnlyList<MemberChange> Evaluate(MembershipInput input)
     {
-        var changes = new List<MemberChange>();
-        foreach (var node in input.Snapshot.OfKind(Object.SpecOneofCase.Node))
-        {
-            var name = node.Metadata.Name;
-            var before = input.Snapshot.Members.GetValueOrDefault(name) ?? new MemberRecord();
-            var report = input.Snapshot.Reports.GetValueOrDefault(name);
-            if (Judge(input, node, before, report) is not { } verdict)
-            {
-                continue;
-            }
-
-            if (verdict.State == MemberState.Unclean && IsSpared(input.Snapshot, name, before))
-            {
-                continue;
-            }
-
-            if (verdict.State == MemberState.Unclean && ShutdownGracePeriod.WaitFor(input, name, before) is { } wait)
-            {
-                verdict = (MemberState.Unspecified, wait);
-            }
-
-            var incarnation = verdict.State == MemberState.Online ? report!.Incarnation : before.Incarnation;
-            if (verdict.State == before.State && incarnation == before.Incarnation)
-            {
-                continue;
-            }
-
-            changes.Add(new MemberChange(name, before, new MemberRecord
-            {
-                State = verdict.State,
-                Since = input.Now.ToTimestamp(),
-                Reason = verdict.Reason,
-                Incarnation = incarnation,
-                MayBeShutDown = verdict.State == MemberState.Unspecified,
-            }));
-        }
+        List<MemberChange> changes =
+        [
+            .. from node in input.Nodes
+               let after = new MembershipPolicy(input, node).Next()?.Apply(node.Member, input.Now) ?? node.Member
+               where after.State != node.Member.State || after.Incarnation != node.Member.Incarnation
+               select new MemberChange(node.Node, node.Member, after),
+        ];
         ShutdownGracePeriod.Mark(input, changes);
         return changes;
     }
 
-    /// <summary>
-    /// Without startup fencing, a node whose core has never reported is waited for, unless somebody wants it fenced.
-    /// </summary>
-    private static bool IsSpared(ClusterSnapshot snapshot, string node, MemberRecord record) =>
-        !snapshot.Cluster.StartupFencing && record is { State: MemberState.Unspecified, Incarnation: "" } &&
-        !snapshot.Reports.ContainsKey(node) && !snapshot.FenceRequests.ContainsKey(node);
-
-    private static (MemberState State, string Reason)? Judge(
-        MembershipInput input, Object node, MemberRecord before, NodeReport? report)
+    private MemberTransition? Next() => node.Node == input.Self ? OfLeader() : node.Phase switch
     {
-        var name = node.Metadata.Name;
-        var mayJoin = before.State == MemberState.Online ||
-            !UnfencingPolicy.MustReboot(input.Snapshot, name) && !UnfencingPolicy.Missing(input.Snapshot, name).Any();
-        if (name == input.Self)
-        {
-            return report is { Left: true } ? (MemberState.Offline, HasLeft)
-                : report is null || !mayJoin ? null
-                : (MemberState.Online, "it leads");
-        }
+        NodePhase.Unknown or NodePhase.Booting => Declaration() ?? Request() ?? Absence() ?? Arrival(),
+        NodePhase.Online => Request() ?? Departure() ?? CoreFault() ?? MissingCore() ?? Silence() ?? Arrival(),
+        NodePhase.Suspect => Departure() ?? CoreFault() ?? MissingCore(),
+        NodePhase.Unclean or NodePhase.Held or NodePhase.Fenced => Arrival(),
+        NodePhase.Left => Request() ?? Arrival(),
+        NodePhase.Fencing => null,
+        _ => throw new UnreachableException(),
+    };
 
-        if (node.Node.Addresses.Count > 0 && report is null
-            && before is { State: MemberState.Unspecified, Incarnation: "" })
-        {
-            return (MemberState.Offline, "its host has yet to boot and join");
-        }
+    private MemberTransition? OfLeader() =>
+        node.Report is { Left: true } ? HasLeft : node.Report is not null && IsUnfenced ? Joined("it leads") : null;
 
-        if (input.Fencing(name))
+    private MemberTransition? Declaration() => IsNeverSeen && node.Spec is { Addresses.Count: > 0 }
+        ? new(MemberEvent.Added, "its host has yet to boot and join")
+        : null;
+
+    private MemberTransition? Request() =>
+        Snapshot.FenceRequests.TryGetValue(node.Node, out var request) ? new(MemberEvent.Lost, request.Reason) : null;
+
+    private MemberTransition? Departure() => node.Report is { Left: true } && !HasNewCore ? HasLeft : null;
+
+    /// <summary>Its core has not worked for too long, whatever the rings say.</summary>
+    private MemberTransition? CoreFault()
+    {
+        var timeout = Snapshot.Cluster.CoreTimeout;
+        if (node.Core is not { } core || !core.HasFailed(timeout))
         {
             return null;
         }
 
-        // One that left in order has power as well; only one that was seen to be off is off.
-        if (input.Snapshot.FenceRequests.TryGetValue(name, out var request) &&
-            before is not ({ State: MemberState.Unclean } or { State: MemberState.Offline, Proof: not null }))
-        {
-            return (MemberState.Unclean, request.Reason);
-        }
-
-        var witness = node.Node.Role == NodeRole.Witness;
-        if (report is { Left: true } && before.State == MemberState.Online && report.Incarnation == before.Incarnation)
-        {
-            return (MemberState.Offline, HasLeft);
-        }
-
-        if ((before.State == MemberState.Online || StoreHistory.IsUnmet(before)) && Fault(input, name) is { } fault)
-        {
-            return (witness ? MemberState.Offline : MemberState.Unclean, fault);
-        }
-
-        if (input.Listening is not { } listening)
-        {
-            return JudgeWithoutRings(input, name, before, report, mayJoin, witness);
-        }
-
-        var peer = input.Peer(name);
-        return peer is { State: PeerState.Heard } && !(before.Proof is not null && input.HasStaleHeartbeat(name))
-            ? mayJoin ? JudgeHeard(input, name, before, report, peer!, witness) : null
-            : JudgeSilent(input, name, before, peer, listening, witness);
-    }
-
-    /// <summary>Says what is wrong with a core that has not worked for too long; null where nothing is.</summary>
-    private static string? Fault(MembershipInput input, string name)
-    {
-        var bound = input.Snapshot.Cluster.CoreTimeout;
         // A leader that reaches nobody first tries to hand over.
-        if (LeaderFitness.ReachesNobody(input.Snapshot, input.Self, input.Core, TimeSpan.Zero))
-        {
-            bound *= 2;
-        }
-
-        return input.Core(name) is { } core && core.HasFailed(bound)
-            ? $"its core {core.Fault}, for {core.For.TotalSeconds:F0} s now"
-            : null;
+        var reachesNobody = LeaderFitness.ReachesNobody(
+            Snapshot, input.Self, name => input.Nodes.FirstOrDefault(other => other.Node == name)?.Core, TimeSpan.Zero);
+        return reachesNobody && !core.HasFailed(2 * timeout)
+            ? null
+            : Lost($"its core {core.Fault}, for {core.For.TotalSeconds:F0} s now");
     }
 
-    /// <summary>No heartbeat driver listens: all that is known is whether cores answer.</summary>
-    private static (MemberState, string)? JudgeWithoutRings(
-        MembershipInput input, string name, MemberRecord before, NodeReport? report, bool mayJoin, bool witness)
+    private MemberTransition? MissingCore() => !node.IsWitness && node.CoreDetached >= Snapshot.Cluster.CoreTimeout
+        ? Lost($"its heartbeats come but its core has been missing for {node.CoreDetached.Value.TotalSeconds:F0} s")
+        : null;
+
+    private MemberTransition? Silence() =>
+        !node.IsSilent || (node.CoreDetached is not null && !node.IsWitness) ? null
+        : node.IsHeard ? Lost("its heartbeats arrive, but ours reach it on no ring, and its core does not answer")
+        : WasMet ? Lost("it does not respond on any ring")
+        : NoHeartbeats();
+
+    /// <summary>A node that is not met has not come in time.</summary>
+    private MemberTransition? Absence()
     {
-        var hasRings = input.Snapshot.OfKind(Object.SpecOneofCase.Ring).Any();
-        var isNew = before.Incarnation != report?.Incarnation;
-        if (!hasRings && report is { Left: false } &&
-            (before.State == MemberState.Unspecified || (before.State != MemberState.Unclean && isNew && mayJoin)))
+        var fault = CoreFault();
+        if (fault is not null && StoreHistory.IsUnmet(node.Member))
         {
-            return (MemberState.Online, "it reported; no ring is declared, so its loss would be seen late");
+            return fault;
         }
 
-        // The driver may be about to listen.
-        if (input.Leading < input.Snapshot.Cluster.PostJoinDelay)
+        if (node.Listening is null)
+        {
+            return HasRings && input.Leading >= Snapshot.Cluster.PostJoinDelay ? fault : null;
+        }
+
+        return IsSilent && !node.IsHeard ? NoHeartbeats() : null;
+    }
+
+    private MemberTransition? NoHeartbeats() =>
+        input.Leading >= Snapshot.Cluster.PostJoinDelay && node.Listening >= Snapshot.Cluster.PostJoinDelay
+            ? Lost("no heartbeats since the cluster formed")
+            : null;
+
+    private MemberTransition? Arrival()
+    {
+        if (node.Report is not { Left: false } report)
         {
             return null;
         }
 
-        if (hasRings && before.State == MemberState.Unspecified && Fault(input, name) is { } fault)
+        if (node.Listening is null)
         {
-            return (witness ? MemberState.Offline : MemberState.Unclean, fault);
+            return ArrivalWithoutHeartbeats();
         }
 
-        return report is { Left: false } && mayJoin && input.Core(name) is { Fault: null } &&
-            (isNew || before.Proof is null && !WasFenced(input, name))
-            ? (MemberState.Online, "its core answers")
-            : null;
-    }
-
-    private static (MemberState, string)? JudgeHeard(
-        MembershipInput input, string name, MemberRecord before, NodeReport? report, PeerChange peer, bool witness)
-    {
-        if (input.CoreDetached(name) is { } detached && before.State == MemberState.Online && !witness)
-        {
-            var bound = input.Snapshot.Cluster.CoreTimeout;
-            return detached < bound
-                ? null
-                : (MemberState.Unclean,
-                    $"its heartbeats come but its core has been missing for {detached.TotalSeconds:F0} s");
-        }
-        if (peer.Deaf && !MayLive(input, name, before))
-        {
-            const string OneWay = "its heartbeats arrive, but ours reach it on no ring, and its core does not answer";
-            return before.State == MemberState.Online
-                ? (witness ? MemberState.Offline : MemberState.Unclean, OneWay)
-                : null;
-        }
-        if (report is null || report.Left || (peer.CoreEpoch != 0 && peer.CoreEpoch != report.CoreEpoch))
+        var isOfAnotherCore = node.Peer is { CoreEpoch: not 0 } peer && peer.CoreEpoch != report.CoreEpoch;
+        if (!node.IsHeard || IsSilent || isOfAnotherCore || !IsUnfenced)
         {
             return null;
-        }
-
-        if (before.State == MemberState.Offline && before.Incarnation == report.Incarnation && before.Proof is not null)
-        {
-            return (MemberState.Unclean, "its heartbeats arrive though it was recorded as off: fencing did not hold");
         }
 
         // Heartbeats alone do not bring back a node that may have been lost for its core.
-        if ((before.State == MemberState.Unclean || witness && before.State == MemberState.Offline) &&
-            before.Incarnation == report.Incarnation
-            && (input.Core(name) is not { Fault: null } || input.CoreDetached(name) is not null))
+        var hasWorkingCore = node is { Core.Fault: null, CoreDetached: null };
+        return node.Phase switch
         {
-            return null;
-        }
-
-        return before.State == MemberState.Unclean && before.Incarnation == report.Incarnation && WasFenced(input, name)
-            ? null
-            : (MemberState.Online, before.State == MemberState.Unclean
-                ? "its heartbeats arrive again"
-                : "its heartbeats arrive and its core reported");
+            NodePhase.Online when node is { CoreDetached: not null, IsWitness: false } => null,
+            NodePhase.Fenced when !HasNewCore =>
+                new(MemberEvent.Lost, "its heartbeats arrive though it was recorded as off: fencing did not hold"),
+            NodePhase.Unclean or NodePhase.Held =>
+                HasNewCore || (hasWorkingCore && !WasFenced) ? Joined("its heartbeats arrive again") : null,
+            NodePhase.Left when node.IsWitness && !HasNewCore && !hasWorkingCore => null,
+            _ => Joined("its heartbeats arrive and its core reported"),
+        };
     }
 
-    private static (MemberState, string)? JudgeSilent(
-        MembershipInput input, string name, MemberRecord before, PeerChange? peer, TimeSpan listening, bool witness)
+    /// <summary>No heartbeat driver listens: all that is known is whether cores answer.</summary>
+    private MemberTransition? ArrivalWithoutHeartbeats()
     {
-        if (before.State is MemberState.Offline or MemberState.Unclean)
+        var state = node.Member.State;
+        var isNew = state == MemberState.Unspecified || (state != MemberState.Unclean && HasNewCore && IsUnfenced);
+        if (isNew && !HasRings)
         {
-            return null;
+            return Joined("it reported; no ring is declared, so its loss would be seen late");
         }
 
-        var timeout = input.Snapshot.Cluster.HeartbeatTimeout;
-        if (MayLive(input, name, before))
-        {
-            return null;
-        }
-
-        // A driver that just began to listen has heard nobody yet.
-        if (peer is not { State: PeerState.Silent or PeerState.Left } && listening < timeout * 2)
-        {
-            return null;
-        }
-
-        // A node without a vote may answer a new leader in Raft before it sends heartbeats there.
-        var met = peer is { State: PeerState.Silent or PeerState.Left } || (input.Silence(name) is { } finding
-            ? finding == SilenceFinding.Confirmed
-            : input.SinceAnswer(name) is not null);
-        if (before.State == MemberState.Unspecified || !met)
-        {
-            var grace = input.Snapshot.Cluster.PostJoinDelay;
-            if (input.Leading < grace || listening < grace)
-            {
-                return null;
-            }
-        }
-        if (witness)
-        {
-            return (MemberState.Offline, "it does not respond; a witness runs nothing");
-        }
-
-        return (MemberState.Unclean, met && before.State != MemberState.Unspecified
-            ? "it does not respond on any ring"
-            : "no heartbeats since the cluster formed");
+        // The driver may be about to listen.
+        var hasWaited = input.Leading >= Snapshot.Cluster.PostJoinDelay;
+        var isBelieved = HasNewCore || (node.Member.Proof is null && !WasFenced);
+        return hasWaited && isBelieved && IsUnfenced && node.Core is { Fault: null }
+            ? Joined("its core answers")
+            : null;
     }
 
-    /// <summary>
-    /// Its heartbeat driver may have been killed, or only the way to the leader be cut: a node is not lost while its
-    /// core answers or another node hears it. <see cref="Fault"/> bounds the wait for the second.
-    /// </summary>
-    private static bool MayLive(MembershipInput input, string name, MemberRecord before) =>
-        input.SinceAnswer(name) < input.Snapshot.Cluster.HeartbeatTimeout
-        || input.Silence(name) == SilenceFinding.MayLive && Fault(input, name) is null
-        && before.State is MemberState.Online or MemberState.Unspecified;
+    private MemberTransition Joined(string reason) =>
+        new(MemberEvent.Joined, reason) { Incarnation = node.Report!.Incarnation };
 
-    /// <summary>
-    /// A node that was fenced, even without success, is not believed again until it comes back again.
-    /// </summary>
-    private static bool WasFenced(MembershipInput input, string name) =>
-        input.Snapshot.FenceRequests.ContainsKey(name) ||
-        input.Snapshot.FenceResults.TryGetValue(name, out var result) && result.Failures > 0;
+    /// <summary>Without startup fencing, a node whose core has never reported is waited for.</summary>
+    private MemberTransition? Lost(string reason) =>
+        node.IsWitness ? new(MemberEvent.Left, $"{reason}; a witness runs nothing")
+        : IsNeverSeen && !Snapshot.Cluster.StartupFencing ? null
+        : ShutdownGracePeriod.WaitFor(input, node) is { } wait ? new(MemberEvent.Awaited, wait)
+        : new(MemberEvent.Lost, reason);
 }

@@ -1,5 +1,4 @@
 using Etcdserverpb;
-using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
@@ -15,13 +14,8 @@ internal static class NewNode
     /// <param name="time">The clock.</param>
     /// <param name="before">The record of the node's last machine. If that only lost its storage, it still has to boot
     /// before it is let in.</param>
-    public static MemberRecord Record(string reason, TimeProvider time, MemberRecord? before = null) => new()
-    {
-        State = MemberState.Offline,
-        Since = time.GetUtcNow().ToTimestamp(),
-        Reason = reason,
-        Proof = before?.Proof is { BootId.Length: > 0 } proof ? proof : null,
-    };
+    public static MemberRecord Record(string reason, TimeProvider time, MemberRecord? before = null) =>
+        new MemberTransition(MemberEvent.Added, reason).Apply(before, time.GetUtcNow());
 
     /// <summary>
     /// What is written as it joins; nothing where an earlier machine of its name may still run something.

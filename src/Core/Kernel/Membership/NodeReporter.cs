@@ -53,7 +53,7 @@ internal sealed class NodeReporter(
 
     public override void Watch(Triggers on)
     {
-        on.While(IsForgotten);
+        on.While(IsForgotten).Change(now => now.Cluster.Tolerance);
         errors.Reported += _ => Wake();
         foreach (var source in sources)
         {

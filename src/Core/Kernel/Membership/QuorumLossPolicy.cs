@@ -1,6 +1,8 @@
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 
 namespace Microkernel.Kernel.Membership;
@@ -12,11 +14,6 @@ namespace Microkernel.Kernel.Membership;
 /// </summary>
 internal static class QuorumLossPolicy
 {
-    /// <summary>
-    /// A node that loses its storage, but not its power, still answers on the addresses that others take over.
-    /// </summary>
-    public static readonly TimeSpan CutOffTimeout = TimeSpan.FromSeconds(5);
-
     /// <summary>
     /// Time without quorum after which a node stops its resources; <see cref="TimeSpan.MaxValue"/>: it keeps them.
     /// </summary>
@@ -41,10 +38,12 @@ internal static class QuorumLossPolicy
             return snapshot.Cluster.QuorumLossTimeout ?? TimeSpan.MaxValue;
         }
 
-        var timeout = snapshot.Cluster.QuorumLossTimeout
-            ?? (UnfencingPolicy.StepsOf(snapshot, node).Any() ? CutOffTimeout : Defaults.QuorumLossTimeout);
+        // A node that loses its storage, but not its power, still answers on the addresses that others take over.
+        var timeout = snapshot.Cluster.QuorumLossTimeout ?? (UnfencingPolicy.StepsOf(snapshot, node).Any()
+            ? GrantRenewer.LifetimeFor(snapshot.Cluster) - GrantRenewer.StopTime
+            : Waits.Longest(Defaults.QuorumLossTimeout, snapshot.Cluster.Tolerance + Defaults.ResumeTime));
         // An armed watchdog resets the host unless all has stopped by the time that the last grant ends.
-        var half = snapshot.Reports.GetValueOrDefault(node)?.Watchdog?.Grant.ToTimeSpan() / 2;
-        return half < timeout ? half.Value : timeout;
+        var latest = snapshot.Reports.GetValueOrDefault(node)?.Watchdog?.Grant.ToTimeSpan() - GrantRenewer.StopTime;
+        return latest < timeout ? latest.Value : timeout;
     }
 }

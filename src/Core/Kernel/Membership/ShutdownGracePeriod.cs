@@ -1,7 +1,7 @@
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.Node.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Membership;
 
@@ -16,14 +16,12 @@ internal static class ShutdownGracePeriod
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
 
     /// <summary>Says why a node that seems lost is waited for; null when it is not.</summary>
-    public static string? WaitFor(MembershipInput input, string node, MemberRecord record)
+    public static string? WaitFor(MembershipInput input, NodeEvidence node)
     {
-        var timeout = input.Snapshot.Cluster.PostJoinDelay > BootTime
-            ? input.Snapshot.Cluster.PostJoinDelay
-            : BootTime;
-        return record is { MayBeShutDown: true, State: MemberState.Online or MemberState.Unspecified } &&
-            !input.Snapshot.FenceRequests.ContainsKey(node) && !(input.SinceAnswer(node) < input.Leading)
-            && input.Leading < timeout && WaitingHosts.ObstacleOf(input.Snapshot, node) is null
+        var timeout = Waits.Longest(BootTime, input.Snapshot.Cluster.PostJoinDelay);
+        var hasBooted = node.SinceAnswer < input.Leading
+            || WaitingHosts.ObstacleOf(input.Snapshot, node.Node) is not null;
+        return node.Member.MayBeShutDown && !hasBooted && input.Leading < timeout
             ? $"it may have been shut down after the others, and has {DurationText.Format(timeout)} to boot"
             : null;
     }
@@ -31,29 +29,21 @@ internal static class ShutdownGracePeriod
     /// <summary>Adds to the leader's changes those of the marks.</summary>
     public static void Mark(MembershipInput input, List<MemberChange> changes)
     {
-        var nodes = input.Snapshot.OfKind(Object.SpecOneofCase.Node).ToList();
-        var online = nodes.Select(node => (
-                Node: node,
-                Record: changes.Find(change => change.Node == node.Name())?.After
-                    ?? input.Snapshot.Members.GetValueOrDefault(node.Name())))
-            .Where(member => member.Record?.State == MemberState.Online).ToList();
-        // Votes pass to the nodes that stay, so the quorum lasts as long as enough of those are left.
-        var isEnding = nodes.Any(node => node.Node.Leave)
-            && online.Count(member => !member.Node.Node.Leave && input.CanVote(member.Node.Name()))
-                <= ClusterSize.VotersOf(input.Snapshot, nodes.Count(node => input.CanVote(node.Name()))) / 2;
-        foreach (var (node, record) in online.Where(member => member.Record!.MayBeShutDown != isEnding))
-        {
-            var name = node.Name();
-            if (!isEnding && input.Core(name) is not { Fault: null })
-            {
-                continue;
-            }
+        MemberRecord After(NodeEvidence node) => changes.Find(change => change.Node == node.Node)?.After ?? node.Member;
 
-            var marked = record!.Clone();
-            marked.MayBeShutDown = isEnding;
-            changes.RemoveAll(change => change.Node == name);
-            changes.Add(
-                new MemberChange(name, input.Snapshot.Members.GetValueOrDefault(name) ?? new MemberRecord(), marked));
+        var online = input.Nodes.Where(node => After(node).State == MemberState.Online).ToList();
+        // Votes pass to the nodes that stay, so the quorum lasts as long as enough of those are left.
+        var isEnding = input.Nodes.Any(node => node.Spec!.Leave)
+            && online.Count(node => node is { Spec.Leave: false, CanVote: true })
+                <= ClusterSize.VotersOf(input.Snapshot, input.Nodes.Count(node => node.CanVote)) / 2;
+        foreach (var node in online)
+        {
+            if (After(node).MayBeShutDown != isEnding && (isEnding || node.Core is { Fault: null }))
+            {
+                var marked = MemberTransition.MarkForShutdown(After(node), isEnding);
+                changes.RemoveAll(change => change.Node == node.Node);
+                changes.Add(new MemberChange(node.Node, node.Member, marked));
+            }
         }
     }
 }

@@ -25,11 +25,9 @@ internal sealed class SilenceChecker(
     public event Action? Changed;
 
     /// <summary>Begins to ask about the nodes that are in doubt, and ends that for all others.</summary>
-    /// <param name="snapshot">The store.</param>
-    /// <param name="ct">Ends with the leadership.</param>
     public void Follow(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var doubted = ClusterSize.IsLarge(snapshot) && peers.ListeningSince is not null
+        var doubted = quorum.IsLeader && ClusterSize.IsLarge(snapshot) && peers.ListeningSince is not null
             ? snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name())
                 .Where(node => IsInDoubt(snapshot, node)).ToList()
             : [];

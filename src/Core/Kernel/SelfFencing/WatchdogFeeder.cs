@@ -1,8 +1,10 @@
+using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -21,6 +23,7 @@ internal sealed partial class WatchdogFeeder(
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TimeSpan _grantLifetime;
     private bool _wasFed = true;
     private bool _isFailing;
     private bool _disposed;
@@ -37,7 +40,12 @@ internal sealed partial class WatchdogFeeder(
     /// <summary>Time between two calls of <see cref="Reconcile"/>.</summary>
     public TimeSpan Interval => options.WatchdogTimeout / 10;
 
-    public void AddTo(NodeReport report) => report.Watchdog = Report;
+    /// <summary>The lifetime of grants never shrinks, since one of the longer ones may still be in use.</summary>
+    public void AddTo(NodeReport report)
+    {
+        _grantLifetime = Waits.Longest(_grantLifetime, GrantRenewer.LifetimeFor(tracker.Current.Cluster));
+        report.Watchdog = Report is { } armed ? new(armed) { Grant = _grantLifetime.ToDuration() } : null;
+    }
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -130,7 +138,7 @@ internal sealed partial class WatchdogFeeder(
 
         var whyNot = WhyNot(since);
         // Opening is a keep-alive too, and the timer of an earlier core may still be running.
-        if (_device is null && (whyNot is not null || since >= GrantRenewer.Lifetime))
+        if (_device is null && (whyNot is not null || since >= GrantRenewer.LifetimeMin))
         {
             return;
         }
@@ -186,8 +194,8 @@ internal sealed partial class WatchdogFeeder(
         }
 
         string[] active = [.. local.MaybeActive().Select(resource => resource.Resource)];
-        return SelfFencePolicy.WhyNot(active, since, GrantRenewer.Lifetime, Fences())
-            ?? (since < GrantRenewer.Lifetime ? null : SelfFencePolicy.WhyNotWhenFenced(tracker.Current, self));
+        return SelfFencePolicy.WhyNot(active, since, grants.Lifetime, Fences())
+            ?? (since < grants.Lifetime ? null : SelfFencePolicy.WhyNotWhenFenced(tracker.Current, self));
     }
 
     /// <summary>

@@ -14,9 +14,6 @@ internal sealed class LeaderWriter(StateWriter writer, LeaderToken leader)
     public Task<ClusterSnapshot?> CommitAndWaitAsync(Transaction transaction, CancellationToken ct) =>
         writer.CommitAndWaitAsync(transaction.If(leader.Comparison), ct);
 
-    /// <inheritdoc cref="StateWriter.ReadBarrierAsync"/>
-    public Task<ClusterSnapshot> ReadBarrierAsync(CancellationToken ct) => writer.ReadBarrierAsync(ct);
-
     /// <summary>Commits writes, if there are any, and waits until the snapshot shows them.</summary>
     /// <exception cref="RpcException">ABORTED: the term has ended.</exception>
     public async Task WriteAsync(IReadOnlyCollection<RequestOp> writes, CancellationToken ct)

@@ -41,9 +41,9 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     /// <remarks>
     /// A recovery voids no state of a node: the survivor knows its own, and the operator has confirmed the other's.
     /// </remarks>
-    public async Task<TxnRequest> BeginAsync(ClusterSnapshot snapshot, string id, CancellationToken ct)
+    public async Task<Transaction> BeginAsync(ClusterSnapshot snapshot, string id, CancellationToken ct)
     {
-        var beginning = new TxnRequest();
+        var beginning = new Transaction();
         var isRecovered = snapshot.Leader?.Term < log.RecoveredTerm;
         if (!isRecovered && (log.RestoredRevision == 0 || snapshot.History.Revision > log.RestoredRevision))
         {
@@ -58,14 +58,14 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
             if (value != pair.Value)
             {
                 var key = pair.Key.ToStringUtf8();
-                beginning.Compare.Add(StoreOperations.AtRevision(key, pair.ModRevision));
-                beginning.Success.Add(value is null ? StoreOperations.Delete(key) : StoreOperations.Put(key, value));
+                beginning.If(StoreOperations.AtRevision(key, pair.ModRevision));
+                beginning.Add(value is null ? StoreOperations.Delete(key) : StoreOperations.Put(key, value));
             }
         }
         if (!isRecovered)
         {
             // A resource may since have run where the backup says not to look. An empty record has it probed there.
-            beginning.Success.Add(
+            beginning.Add(
                 from node in snapshot.OfKind(Object.SpecOneofCase.Node)
                 where node.Node.Role != V1.NodeRole.Witness
                 from resource in snapshot.NotProbedOn(node.Metadata.Name)
@@ -76,8 +76,8 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
                     new(node.Metadata.Name, snapshot.Renamed.InstanceNameOf(instance)),
                     new ResourceRecord()));
         }
-        beginning.Success.Add(Refreshes.Writes([Refreshes.All]));
-        beginning.Success.Add(Tables.History.Put(id));
+        beginning.Add(Refreshes.Writes([Refreshes.All]));
+        beginning.Add(Tables.History.Put(id));
         return beginning;
     }
 
@@ -88,13 +88,11 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
             ? new Object(leaving) { Node = { Leave = false } }.ToByteString()
         : pair.Value;
 
-    /// <summary>A boot that was cut from its storage must still end before the node gets its storage back.</summary>
-    private static MemberRecord Forget(MemberRecord member) => new()
-    {
-        Incarnation = Restored,
-        Reason = "it has not reported since the backup was restored",
-        Proof = member.Proof is { BootId.Length: > 0 } ? member.Proof : null,
-    };
+    private static MemberRecord Forget(MemberRecord member) =>
+        new MemberTransition(MemberEvent.Restored, "it has not reported since the backup was restored")
+        {
+            Incarnation = Restored,
+        }.Apply(member, now: null);
 
     private static bool IsUnder(KeyValue pair, params Table[] tables)
     {

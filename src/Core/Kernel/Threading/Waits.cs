@@ -20,6 +20,8 @@ internal static class Waits
     public static TimeSpan BackOff(TimeSpan first, int failures, TimeSpan max) =>
         TimeSpan.FromTicks(Math.Min(first.Ticks << Math.Clamp(failures - 1, 0, 16), Math.Max(first.Ticks, max.Ticks)));
 
+    public static TimeSpan Longest(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
     /// <summary>Reads the monotonic clock, which all processes of one boot share.</summary>
     public static TimeSpan Uptime(this TimeProvider time) => time.GetElapsedTime(0);
 

@@ -5,6 +5,7 @@ using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Scheduling.Plans;
 
 namespace Microkernel.Kernel.Transitions;
@@ -20,8 +21,6 @@ internal sealed class LeaderController(
 {
     /// <summary>Silence grows without any event, so it is judged at least this often.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
-
-    private static readonly TimeSpan SuspectInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Longest rest between two plans; what happened meanwhile goes into one.</summary>
     private static readonly TimeSpan RestMax = TimeSpan.FromMilliseconds(500);
@@ -53,9 +52,8 @@ internal sealed class LeaderController(
         }
 
         await PlanAndDispatchAsync(tracker.Current, ct);
-        var wait = members.IsAnyNodeSuspect(tracker.Current) ? SuspectInterval : PollInterval;
         var recheck = planner.RecheckIn;
-        return recheck < wait ? TimeSpan.FromTicks(Math.Max(recheck.Value.Ticks, TimeSpan.TicksPerMillisecond)) : wait;
+        return recheck < PollInterval ? Waits.Longest(recheck.Value, TimeSpan.FromMilliseconds(1)) : PollInterval;
     }
 
     private async Task PlanAndDispatchAsync(ClusterSnapshot snapshot, CancellationToken ct)

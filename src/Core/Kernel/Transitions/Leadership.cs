@@ -69,17 +69,13 @@ internal sealed partial class Leadership(
         }
 
         var beginning = await history.BeginAsync(before, $"{term}-{self.Incarnation}", ct);
-        var election = new Transaction(beginning.Success).If(beginning.Compare).IfUnchanged(Tables.Leader, before)
+        var election = beginning.IfUnchanged(Tables.Leader, before)
             .Put(Tables.Leader, new LeaderRecord { Node = self.Node, Term = term });
         foreach (var node in ClusterFormation.Unmet(before, self.Node, self.BootId))
         {
-            var unmet = new MemberRecord(before.Members[node])
-            {
-                State = MemberState.Unspecified,
-                Reason = "no heartbeats since this leader's host was off",
-            };
+            var unmet = new MemberTransition(MemberEvent.Outdated, "no heartbeats since this leader's host was off");
             // An operator may be confirming it off just now. A node that is there reports again at once.
-            election.IfUnchanged(Tables.Members, node, before).Put(Tables.Members, node, unmet)
+            election.IfUnchanged(Tables.Members, node, before).Add(unmet.Write(before, node, time.GetUtcNow()))
                 .Delete(Tables.Reports, node);
         }
 

@@ -21,7 +21,7 @@ namespace Microkernel.Kernel.Transitions;
 internal sealed partial class TransitionExecutor(
     ActionDispatcher dispatcher, CloneNotifier notifier, FencingCoordinator fencing, TransitionPublisher publisher,
     PlanFaults faults, LeaderToken leader, IQuorum quorum, NodeIdentity self, KernelContext context,
-    InternalErrors errors, TimeProvider time, ILogger<TransitionExecutor> logger)
+    FencingRecorder fencings, InternalErrors errors, TimeProvider time, ILogger<TransitionExecutor> logger)
 {
     private static readonly Dictionary<string, string> NoLists = [];
 
@@ -87,7 +87,7 @@ internal sealed partial class TransitionExecutor(
 
     private string? AgainstFencing(string node, ClusterSnapshot snapshot) =>
         fencing.IsBeingFenced(node) ? "another fencing of it is under way"
-        : fencing.Wait(node) > TimeSpan.Zero ? "its last fencing failed, and is tried again after a pause"
+        : fencings.Wait(node) > TimeSpan.Zero ? "its last fencing failed, and is tried again after a pause"
         : HasDecidingVote(node, snapshot) ? "it answers again, and without its vote there is no quorum" : null;
 
     /// <summary>What an operator or a driver asked for is done all the same.</summary>
@@ -137,7 +137,7 @@ internal sealed partial class TransitionExecutor(
             errors.Report(nameof(TransitionExecutor), failure);
         }
 
-        var wait = attempt.IsCompletedSuccessfully ? fencing.Wait(key.Node) : _backOff.Failed(key, snapshot);
+        var wait = attempt.IsCompletedSuccessfully ? fencings.Wait(key.Node) : _backOff.Failed(key, snapshot);
         publisher.Ended(key, attempt.IsCompletedSuccessfully);
         Progressed?.Invoke();
         context.Spawn(WakeAfterAsync(Task.Delay(wait, time, ct)));
@@ -151,7 +151,7 @@ internal sealed partial class TransitionExecutor(
             return;
         }
 
-        await fencing.FenceAsync(action.Node, leader, action.Reason, ct);
+        await fencing.FenceAsync(new FencingRequest(action.Node, action.Reason, leader), ct);
         // Begun before the next plan is made, and not waited for: what else ran there starts meanwhile.
         context.Spawn(WakeAfterAsync(notifier.NotifyOfLossAsync(action.Node, snapshot, ct)));
     }
@@ -180,14 +180,11 @@ internal sealed partial class TransitionExecutor(
     private async Task HandOverAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         // One that is to be fenced too would hand it back.
-        var successor = LeadershipTransfer.Candidates(snapshot, self.Node, quorum).Select(node => node.Name())
-            .FirstOrDefault(node =>
-                !snapshot.FenceRequests.ContainsKey(node)
-                && !_planned.Any(action => action.Kind == ActionKind.Fence && action.Node == node))
+        var successor = await LeadershipTransfer.RunAsync(snapshot, self.Node, quorum, ct,
+                node => !_planned.Any(action => action.Kind == ActionKind.Fence && action.Node == node.Name()))
             ?? throw new RpcException(new Status(
                 StatusCode.FailedPrecondition, $"{self.Node} is to be fenced, but no other node is online to lead"));
         LogHandOver(logger, successor);
-        await quorum.HandOverAsync(successor, ct);
     }
 
     /// <param name="action">What is dispatched.</param>
@@ -256,7 +253,7 @@ internal sealed partial class TransitionExecutor(
         EventName = "OrderNotDone")]
     private static partial void LogNotDone(ILogger logger, ActionKey action, string reason);
 
-    [LoggerMessage(1701, LogLevel.Warning, "This node is to be fenced; it hands leadership over to {Successor}",
+    [LoggerMessage(1701, LogLevel.Warning, "This node is to be fenced; it has handed leadership over to {Successor}",
         EventName = "HandOver")]
     private static partial void LogHandOver(ILogger logger, string successor);
 }

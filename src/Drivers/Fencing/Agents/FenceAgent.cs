@@ -56,6 +56,7 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
             $"{name} is run only to fence: it may ignore the action and switch a node off whenever it runs. Make it print"
             + $" its description for action=metadata ({traits.Undescribed})",
         FenceAction.Monitor when traits.IsUseless => $"{traits.NoProof}. Declare a power device or a watchdog",
+        FenceAction.Status when !traits.HasStatus => $"{name} cannot be asked whether a node is on",
         FenceAction.Status => traits.NoProof,
         _ => null,
     };

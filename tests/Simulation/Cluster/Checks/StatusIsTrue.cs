@@ -1,4 +1,3 @@
-using Microkernel.Api.StatusReporting;
 using Microkernel.V1;
 using Simulation.Cluster.Hosts;
 
@@ -53,7 +52,7 @@ internal sealed class StatusIsTrue(ClusterWorld world)
             }
         }
 
-        if (status.Problems.Count > 0
+        if (status.Problems.Any(problem => problem.Code != "MK-NEAR-MISS")
             || status.Resources.Any(resource => resource.State is not (RunState.Started or RunState.Stopped)))
         {
             yield break;

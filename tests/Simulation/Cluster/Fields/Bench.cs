@@ -74,6 +74,11 @@ internal sealed class Bench(ClusterWorld world)
             return new FenceResponse { Verdict = FenceVerdict.NotVerified, Reason = "it still has power" };
         }
 
+        if (request.Action == FenceAction.Status && target is not null)
+        {
+            return new() { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target.HasPower };
+        }
+
         if (isOff)
         {
             target?.PowerOff("it is fenced");

@@ -68,6 +68,9 @@ internal static class ClusterEffects
             ("~", "100"), ("50ms", "50")),
         new("Cluster.heartbeatTimeout", "Cluster cluster = heartbeatTimeout: $", s => s.Lead("n1").Break("n3")
             .Wait(5).Fencings, ("~", "power n3"), ("20s", "nothing")),
+        new("Cluster.gracePeriod", "Cluster cluster = gracePeriod: $",
+            s => s.Lead("n1").Mark().Do(() => s.Script.Isolate(s["n3"])).Wait(4).Fencings,
+            ("~", "nothing"), ("1s", "power n3")),
         new("Cluster.ringMode", "Cluster cluster = ringMode: $", s =>
             $"{s.Heartbeats.RingMode}", ("~", "Active"), ("Active", "Active"), ("Passive", "Passive")),
         new("Cluster.heartbeatKeySerial", "Cluster cluster = heartbeatKeySerial: $", Keys, ("~", "1"), ("1", "2")),

@@ -21,6 +21,7 @@ internal static class ClusterRules
         var millisecond = TimeSpan.FromMilliseconds(1);
         InRange(o, spec.HeartbeatInterval, "heartbeatInterval", HeartbeatIntervalMin, HeartbeatIntervalMax, problems);
         InRange(o, spec.CoreTimeout, "coreTimeout", millisecond, LongMax, problems);
+        InRange(o, spec.GracePeriod, "gracePeriod", TimeSpan.Zero, LongMax, problems);
         InRange(o, spec.PostJoinDelay, "postJoinDelay", TimeSpan.Zero, LongMax, problems);
         InRange(o, spec.QuorumLossTimeout, "quorumLossTimeout", TimeSpan.Zero, LongMax, problems);
         InRange(o, spec.OperationTimeout, "operationTimeout", millisecond, TimeSpan.FromDays(1), problems);

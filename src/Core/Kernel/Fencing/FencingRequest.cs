@@ -2,15 +2,18 @@ using Microkernel.Kernel.State;
 
 namespace Microkernel.Kernel.Fencing;
 
-/// <summary>The fence action by which one of two voters fences the other in order to continue alone.</summary>
-/// <param name="Node">The other.</param>
+/// <summary>One fencing. The properties are for one of two voters, which fences in order to continue alone.</summary>
+/// <param name="Node">The node to fence.</param>
 /// <param name="Reason">Why.</param>
-/// <param name="Alone">This node's authority.</param>
-/// <param name="IsWanted">Whether the other is still lost; asked before each attempt.</param>
-/// <param name="TakeOver">Takes over, given the devices that verified the other off.</param>
-internal sealed record TakeoverRequest(
-    string Node, string Reason, LeaderToken Alone, Func<bool> IsWanted, Func<string, Task> TakeOver)
+/// <param name="Authority">A leader's term, or <see cref="LeaderToken.Alone"/>.</param>
+internal sealed record FencingRequest(string Node, string Reason, LeaderToken Authority)
 {
+    /// <summary>Whether the other is still lost; asked before each attempt.</summary>
+    public Func<bool>? IsWanted { get; init; }
+
+    /// <summary>Takes over, given the devices that verified the other off. Nothing can be written before.</summary>
+    public Func<string, Task>? TakeOver { get; init; }
+
     /// <summary>How long the other may fence first.</summary>
     public TimeSpan Delay { get; init; }
 

@@ -1,26 +1,25 @@
 using Microkernel.Consensus;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Kernel.Fencing;
+namespace Microkernel.Kernel.Membership;
 
 /// <summary>What a node knows when it decides whether to take over.</summary>
 /// <param name="Status">What consensus says.</param>
-/// <param name="Snapshot">The store, as both last had it.</param>
 /// <param name="Self">This node.</param>
-/// <param name="Other">The other of the two.</param>
-/// <param name="Peer">What the rings say of the other; null when nothing.</param>
-/// <param name="Listening">How long this node's heartbeat driver has listened; null when it does not.</param>
-/// <param name="SinceAnswer">How long ago the other's core last answered; null when it never has.</param>
+/// <param name="Evidence">About the other of the two.</param>
 /// <param name="Apart">How long the two cores have not worked together; zero while they do.</param>
-internal sealed record TakeoverInput(
-    RaftStatus Status, ClusterSnapshot Snapshot, string Self, string Other, PeerChange? Peer, TimeSpan? Listening,
-    TimeSpan? SinceAnswer, TimeSpan Apart)
+internal sealed record TakeoverInput(RaftStatus Status, string Self, NodeEvidence Evidence, TimeSpan Apart)
 {
+    public ClusterSnapshot Snapshot => Evidence.Snapshot;
+
+    public string Other => Evidence.Node;
+
     /// <summary>Where this node stands with the arbiter.</summary>
     public TwoNodeState Standing { get; init; }
 
@@ -106,14 +105,16 @@ internal static class TakeoverPolicy
     public static string? Loss(TakeoverInput input)
     {
         var cluster = input.Snapshot.Cluster;
-        if (!input.Status.HasQuorum && IsSilent(input) && !(input.SinceAnswer < cluster.HeartbeatTimeout))
+        var peer = input.Evidence.Peer;
+        if (!input.Status.HasQuorum && input.Evidence is { IsSilent: true, IsSuspect: false }
+            && peer?.State is not (PeerState.Heard or PeerState.Left))
         {
             return "it is lost, and with it the quorum of two";
         }
 
         // Two cores that live count the same time, and would power each other off.
         var mayShootBack = input.Standing != TwoNodeState.HoldsLease
-            && input.Peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });
+            && peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });
         var yields = mayShootBack && PriorityFencing.Yields(input.Snapshot, input.Self, input.Other);
         return input.Apart >= cluster.CoreTimeout * (yields ? 1.5 : 1)
             ? $"its core has not worked with this one for {input.Apart.TotalSeconds:F0} s"
@@ -126,12 +127,4 @@ internal static class TakeoverPolicy
 
     private static string? LeaseRefusal(TakeoverInput input) =>
         input is { Standing: TwoNodeState.NeedsLease, LeaseRefusal.Length: > 0 } ? input.LeaseRefusal : null;
-
-    /// <summary>A driver that just began to listen has heard nobody yet.</summary>
-    private static bool IsSilent(TakeoverInput input) => input.Listening is { } listening && input.Peer?.State switch
-    {
-        PeerState.Silent => true,
-        PeerState.Heard or PeerState.Left => false,
-        _ => listening >= input.Snapshot.Cluster.HeartbeatTimeout * 2,
-    };
 }

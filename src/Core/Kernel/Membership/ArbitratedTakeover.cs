@@ -10,7 +10,7 @@ using Microkernel.V1;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
 using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
 
-namespace Microkernel.Kernel.Fencing;
+namespace Microkernel.Kernel.Membership;
 
 /// <summary>
 /// The takeovers in which one of two nodes continues alone because their arbiter allows it (ADR 0026).

@@ -4,7 +4,7 @@ using Microkernel.Consensus;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
-using Microkernel.Kernel.HostHealth;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
@@ -13,7 +13,7 @@ using FenceProof = Microkernel.Raft.V1.FenceProof;
 using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
 using RecoverResponse = Microkernel.V1.RecoverResponse;
 
-namespace Microkernel.Kernel.Fencing;
+namespace Microkernel.Kernel.Membership;
 
 /// <summary>
 /// Lets one of two voters continue alone: when the other is lost, and with it the quorum, a fence device has to verify
@@ -21,8 +21,8 @@ namespace Microkernel.Kernel.Fencing;
 /// Silence is no proof.
 /// </summary>
 internal sealed partial class TwoNodeTakeover(
-    IRaftMember raft, NodeIdentity self, MemberDirectory members, IQuorum quorum, PeerTable peers,
-    ClusterTracker tracker, CoreHealthMonitor cores, FencingCoordinator fencing, ArbiterLease lease,
+    IRaftMember raft, NodeIdentity self, MemberDirectory members, PeerTable peers, FencingRecorder fencings,
+    ClusterTracker tracker, NodeObserver observer, FencingCoordinator fencing, ArbiterLease lease,
     ArbitratedTakeover arbitrated, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
     : Controller
 {
@@ -104,7 +104,7 @@ internal sealed partial class TwoNodeTakeover(
         var input = Observe()
             ?? throw Refusal($"{raft.Status.Voters.Count} nodes vote: only one of exactly two can continue alone");
         var node = input.Other;
-        if (input.Peer?.State == Microkernel.Driver.V1.PeerState.Heard)
+        if (input.Evidence.Peer?.State == Microkernel.Driver.V1.PeerState.Heard)
         {
             throw Refusal($"heartbeats of {node} arrive: it is not off");
         }
@@ -138,6 +138,7 @@ internal sealed partial class TwoNodeTakeover(
     {
         on.Quorum();
         peers.Changed += Wake;
+        observer.Changed += Wake;
     }
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
@@ -164,7 +165,7 @@ internal sealed partial class TwoNodeTakeover(
         else if (status.HasQuorum)
         {
             _failure = null;
-            await fencing.RecordUnwrittenAsync(ct);
+            await fencings.RecordUnwrittenAsync(ct);
         }
 
         return isPair && !status.HasQuorum ? PollInterval : isPair || status.Voters.Count <= 2 ? IdleInterval : null;
@@ -229,9 +230,11 @@ internal sealed partial class TwoNodeTakeover(
         }
         try
         {
-            return await fencing.FenceToTakeOverAsync(
-                new TakeoverRequest(node, reason, LeaderToken.Alone(input.Status.Term), IsWanted, VerifiedAsync)
+            return await fencing.FenceAsync(
+                new FencingRequest(node, reason, LeaderToken.Alone(input.Status.Term))
                 {
+                    IsWanted = IsWanted,
+                    TakeOver = VerifiedAsync,
                     Delay = needsLease ? TimeSpan.Zero : PriorityFencing.Of(input.Snapshot, self.Node, node),
                     UsesPower = input.Status.MayTakeOver,
                     OutlastWatchdog = input.MayOutlastWatchdog
@@ -274,11 +277,10 @@ internal sealed partial class TwoNodeTakeover(
             return null;
         }
 
-        return new TakeoverInput(
-            status, tracker.Current, self.Node, other, peers.Find(other)?.Change,
-            peers.ListeningSince is { } since ? time.GetElapsedTime(since) : null, quorum.SinceAnswer(other),
-            // A follower whose disk hangs answers its leader, and lets it commit nothing.
-            status.HasQuorum ? cores.Of(other)?.For ?? TimeSpan.Zero : _apart)
+        var evidence = observer.Of(tracker.Current, other);
+        // A follower whose disk hangs answers its leader, and lets it commit nothing.
+        var apart = status.HasQuorum ? evidence.Core?.For ?? TimeSpan.Zero : _apart;
+        return new TakeoverInput(status, self.Node, evidence, apart)
         {
             Standing = lease.Standing,
             LeaseRefusal = lease.Refusal,

@@ -1,0 +1,76 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using Microkernel.Api.Configuration;
+using Microkernel.Api.Security;
+using Microkernel.Kernel.Threading;
+using Microkernel.Linux;
+
+namespace Microkernel.Core.Rejoining;
+
+/// <summary>
+/// Keeps a copy of a host from speaking for its original, whose fence device would not reach it. A renumbered host
+/// keeps its network cards, and a repaired one its addresses. A copy has neither.
+/// </summary>
+internal static class CloneGuard
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns when this host may use its data directory. Until then it tells the others why not.</summary>
+    public static async Task WaitAsync(CoreOptions options, TimeProvider time, CancellationToken ct)
+    {
+        var file = Path.Combine(options.DataDirectory, "network-cards");
+        var reason = $"it seems to be a clone, as it has neither an address nor a network card of {options.Node}. "
+            + $"Switch a clone off. If this is the original on new hardware, delete {file}";
+        using var notice = new SystemdNotice();
+        for (var round = 0; !Admits(file, await AddressesAsync(options, ct), [.. Cards()]); round++)
+        {
+            if (round == 0)
+            {
+                await Console.Error.WriteLineAsync($"microkerneld: this host waits: {reason}");
+                // The wait has no bound, and must not hold up the host's boot.
+                notice.Ready();
+            }
+
+            await new RejoinClient(options, time).ReportFailureAsync(reason, ct);
+            await Task.Delay(Interval, time, ct);
+        }
+    }
+
+    /// <summary>Decides, and records in the file which cards have the node's addresses.</summary>
+    public static bool Admits(string file, IReadOnlyCollection<IPAddress> ofNode, IReadOnlyList<Card> cards)
+    {
+        var recorded = File.Exists(file) ? File.ReadAllLines(file) : [];
+        var own = cards.Where(card => card.Addresses.Intersect(ofNode).Any()).Select(card => card.Mac).Order().ToList();
+        if (own.Count > 0 && !own.SequenceEqual(recorded))
+        {
+            File.WriteAllLines(file, own);
+        }
+
+        return own.Count > 0 || recorded.Length == 0 || cards.Any(card => recorded.Contains(card.Mac));
+    }
+
+    private static IEnumerable<Card> Cards() =>
+        from link in NetworkInterface.GetAllNetworkInterfaces()
+        where link.NetworkInterfaceType != NetworkInterfaceType.Loopback
+        select new Card(
+            $"{link.GetPhysicalAddress()}", [.. link.GetIPProperties().UnicastAddresses.Select(one => one.Address)]);
+
+    private static async Task<List<IPAddress>> AddressesAsync(CoreOptions options, CancellationToken ct)
+    {
+        var found = new List<IPAddress>();
+        foreach (var address in options.Self.Addresses)
+        {
+            // A name may not resolve yet.
+            var lookUp = LookUpAsync(PeerDialer.Split(address).Host);
+            await lookUp.Ended();
+            found.AddRange(lookUp.IsCompletedSuccessfully ? lookUp.Result : []);
+        }
+
+        return found;
+
+        async Task<IPAddress[]> LookUpAsync(string host) =>
+            await Dns.GetHostAddressesAsync(host, ct).WaitAsync(Interval, ct);
+    }
+
+    public sealed record Card(string Mac, IReadOnlyList<IPAddress> Addresses);
+}

@@ -1,0 +1,141 @@
+using Google.Protobuf.WellKnownTypes;
+using Microkernel.V1;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Hosts;
+using static Simulation.Cluster.Scenarios.Script;
+
+namespace Simulation.Cluster.Scenarios;
+
+/// <summary>Hosts that stand still or are cut off for a while, beside hosts that are really lost.</summary>
+internal static class Pauses
+{
+    [Scenario(2)]
+    public static void EachOfTwo_IsSilentForSeconds_LosesNothing(Script script) => DisturbEach(script, 5000);
+
+    [Scenario(3)]
+    public static void EachOfThree_IsSilentForSeconds_LosesNothing(Script script) => DisturbEach(script, 5000);
+
+    [Scenario(2, Hazards.Watchdog)]
+    public static void EachOfTwoWithWatchdogs_IsSilentForSeconds_LosesNothing(Script script) =>
+        DisturbEach(script, 5000, pauses: false);
+
+    [Scenario(4, Hazards.Watchdog)]
+    public static void EachWithAWatchdog_IsCutOffWithinALongGracePeriod_LosesNothing(Script script)
+    {
+        script.Rest();
+        script.ChangeCluster(script.Leader, cluster => cluster.GracePeriod = new Duration { Seconds = 90 });
+        script.Wait(5);
+        DisturbEach(script, 70_000, pauses: false);
+    }
+
+    [Scenario(3, Hazards.StorageFencing)]
+    public static void EachThatIsFencedByItsStorage_IsSilentForSeconds_LosesNothing(Script script) =>
+        DisturbEach(script, 5000);
+
+    [Scenario(3)]
+    public static void Each_IsSilentWithinADeclaredHeartbeatTimeout_LosesNothing(Script script)
+    {
+        script.Rest();
+        script.ChangeCluster(script.Leader, cluster => cluster.HeartbeatTimeout = new Duration { Seconds = 90 });
+        script.Wait(5);
+        DisturbEach(script, 70_000, pauses: false);
+    }
+
+    [Scenario(2)]
+    public static void OneOfTwo_IsOff_IsNotWaitedFor(Script script) => Host_IsOff_IsNotWaitedFor(script);
+
+    [Scenario(3)]
+    public static void Host_IsOff_IsNotWaitedFor(Script script)
+    {
+        script.Rest();
+        script.ChangeCluster(script.Leader, cluster => cluster.GracePeriod = new Duration { Seconds = 600 });
+        script.Wait(1);
+        Break(script.PlaceOf("web"));
+
+        script.Within(60, () => script.AllRuns);
+    }
+
+    [Scenario(3)]
+    public static void Host_StaysCutOff_IsSuspectAndThenFenced(Script script)
+    {
+        var host = IsolateFollower(script);
+
+        script.Within(3, () => Reports(script.Leader, "MK-NODE-SUSPECT"));
+        script.Throughout(4, () => host.HasPower);
+        script.Within(6, () => !host.HasPower);
+    }
+
+    [Scenario(3)]
+    public static void Host_AnswersInTime_IsShownAsANearMissOnAllNodes(Script script)
+    {
+        IsolateFollower(script);
+        script.Wait(3);
+        script.Heal();
+
+        script.Within(10, () => script.World.Hosts.All(host =>
+            Status(host).Problems is [{ Code: "MK-NEAR-MISS", Severity: Severity.Info }]));
+    }
+
+    [Scenario(3)]
+    public static void Quorum_ReturnsWithoutOneHost_ItsGracePeriodBeginsAgain(Script script)
+    {
+        var late = IsolateFollower(script);
+        script.Wait(4);
+        script.Isolate(script.Leader);
+        script.Wait(15);
+        script.Heal();
+        script.Isolate(late);
+        script.Wait(4);
+        script.Heal();
+
+        script.Throughout(30, () => script.World.Hosts.All(host => host is { HasPower: true, Boots: 1 }));
+    }
+
+    [Scenario(3)]
+    public static void Suspect_IsConfirmedOff_IsRecoveredAtOnce(Script script)
+    {
+        script.Rest();
+        script.ChangeCluster(script.Leader, cluster => cluster.GracePeriod = new Duration { Seconds = 600 });
+        script.World.Moods.Power = PowerMood.Refuses;
+        var host = IsolateFollower(script);
+        Break(host);
+        script.Within(5, () => Reports(script.Leader, "MK-NODE-SUSPECT"));
+        script.World.Truth.Proven(host);
+
+        script.Ask(script.Leader, core => core.Operations.ConfirmFenced(new() { Node = host.Name }, Call));
+
+        script.Within(60, () => script.AllRuns && Reports(script.Leader, "MK-NODE-OFFLINE"));
+    }
+
+    private static SimulatedHost IsolateFollower(Script script)
+    {
+        script.Rest();
+        var host = script.World.Hosts.First(host => host != script.Leader && !host.IsWitness);
+        script.Isolate(host);
+        return host;
+    }
+
+    /// <summary>The world's own check fails the run at the first stop or fencing, since nothing excuses one.</summary>
+    private static void DisturbEach(Script script, int ms, bool pauses = true)
+    {
+        script.Rest();
+        foreach (var host in script.World.Hosts)
+        {
+            script.Isolate(host);
+            Outlast();
+            if (pauses)
+            {
+                host.Pause(ms);
+                Outlast();
+            }
+        }
+
+        void Outlast()
+        {
+            script.World.Harm.AtRest();
+            script.Wait(ms / 1000);
+            script.Heal();
+            script.Throughout(20, () => script.AllRuns && script.World.Hosts.All(host => host.Boots == 1));
+        }
+    }
+}
