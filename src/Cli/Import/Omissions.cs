@@ -11,17 +11,7 @@ internal static class Omissions
     {
         foreach (var draft in context.Drafts)
         {
-            // Pacemaker's configuration says nothing of membership, so nothing is missing from it.
-            if (draft is { Object.Cluster.HeartbeatTimeout: null, Source.Name: not "configuration" })
-            {
-                context.Say(
-                    ChangedMeaning, draft.Source, draft.Object.Title(),
-                    "no file says when a silent node is lost, so the old cluster waited a second or more; here it is"
-                        + $" {DurationText.Format(Defaults.HeartbeatTimeout)}. Set heartbeatTimeout where hosts or"
-                        + " networks may stall for longer",
-                    draft);
-            }
-            else if (AdviceOn(draft.Object.FenceDevice) is { } advice)
+            if (AdviceOn(draft.Object.FenceDevice) is { } advice)
             {
                 context.Say(
                     ChangedMeaning, draft.Source, draft.Object.Title(),

@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Import.Tests;
@@ -12,12 +13,15 @@ public class LossTests
         """;
 
     [Theory]
-    [InlineData("totem {\nversion: 2\n}", true)]
-    [InlineData(Setup, true)]
-    [InlineData(Nodes + "</cluster>", true)]
-    [InlineData("totem {\ntoken: 3000\n}", false)]
-    public void Token_LeftAtTheOldDefault_IsReportedAsShorter(string file, bool isReported) => Assert.Equal(
-        isReported, ImportedTexts.Of(file).ToText().Contains("Set heartbeatTimeout", StringComparison.Ordinal));
+    [InlineData("totem {\nversion: 2\n}", 6.6)]
+    [InlineData(Setup, 6.6)]
+    [InlineData("pcs cluster setup office n1 n2 n3\n", 8.03)]
+    [InlineData(Nodes + "</cluster>", 12)]
+    [InlineData("totem {\ntoken: 5000\nconsensus: 7000\n}", 12)]
+    public void Silence_ThatTheOldClusterBore_IsToleratedHere(string file, double seconds) => Assert.InRange(
+        EffectiveCluster.Of(ImportedTexts.Of(file).Objects.Select(one => one.Cluster).Single(one => one != null))
+            .Tolerance.TotalSeconds,
+        seconds, seconds + 0.5);
 
     [Fact]
     public void Disk_WithoutItsDrbdConf_IsReported() => ImportedTexts

@@ -31,7 +31,7 @@ internal static class ClusterSection
         }
 
         ImportCman(root, context, draft);
-        ImportTotem(root, spec, context, draft);
+        ImportTotem(root, context, draft);
         ImportFenceDaemon(root, spec, context, draft);
     }
 
@@ -58,11 +58,12 @@ internal static class ClusterSection
         }
     }
 
-    private static void ImportTotem(SourceElement root, ClusterSpec spec, ImportContext context, ObjectDraft draft)
+    private static void ImportTotem(SourceElement root, ImportContext context, ObjectDraft draft)
     {
-        foreach (var totem in root.TakeChildren("totem"))
+        var nodes = root.Children.Where(part => part.Name == "clusternodes").Sum(list => list.Children.Count);
+        foreach (var totem in root.TakeChildren("totem").DefaultIfEmpty())
         {
-            TotemTiming.Import(totem, spec, draft, context);
+            TotemTiming.ImportCman(totem, nodes, draft, context);
         }
     }
 

@@ -34,7 +34,8 @@ internal static class CorosyncConfImporter
                     draft);
             }
 
-            TotemTiming.Import(totem, draft.Object.Cluster, draft, context);
+            var nodes = root.Children.Where(part => part.Name == "nodelist").Sum(list => list.Children.Count);
+            TotemTiming.ImportCorosync(totem, nodes, draft, context);
             RedundancySection.ImportMode(totem, draft, context);
         }
     }

@@ -63,6 +63,11 @@ internal static class HaCfImporter
             spec.HeartbeatTimeout = Duration.FromTimeSpan(DeadTimeDefault);
             draft.Comment("spec.heartbeatTimeout", "Heartbeat's default");
         }
+        else if (spec.HeartbeatTimeout is null)
+        {
+            spec.GracePeriod = Duration.FromTimeSpan(DeadTimeDefault);
+            draft.Comment("spec.gracePeriod", "Heartbeat's default deadtime");
+        }
 
         var times = EffectiveCluster.Of(spec);
         var longest = TimeSpan.FromMilliseconds(Math.Floor(times.HeartbeatTimeout.TotalMilliseconds / BeatsMin));

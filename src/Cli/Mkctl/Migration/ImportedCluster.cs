@@ -144,6 +144,7 @@ internal sealed class ImportedCluster
             (spec.HeartbeatInterval, spec.HeartbeatTimeout) = (before.HeartbeatInterval, before.HeartbeatTimeout);
         }
 
+        spec.GracePeriod = before.GracePeriod ?? spec.GracePeriod;
         spec.CoreTimeout ??= before.CoreTimeout;
         spec.PostJoinDelay ??= before.PostJoinDelay;
         spec.QuorumLossTimeout ??= before.QuorumLossTimeout;

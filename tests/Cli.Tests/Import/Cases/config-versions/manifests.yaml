@@ -1,8 +1,6 @@
 # From cluster.conf.current:2: <cluster name="tidegauge" config_version="12">
 # cluster.conf.current:2: name="tidegauge": the name is a setting of each node's daemon (cluster: tidegauge),
 #   here a note only
-# cluster.conf.current:2: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a
-#   second or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 apiVersion: microkernel/v1
 kind: Cluster
 metadata:
@@ -10,6 +8,8 @@ metadata:
   annotations:
     cluster-name: tidegauge
     imported-from: cluster.conf.current:2
+spec:
+  gracePeriod: 22s # cman tolerated 22s: token and consensus
 ---
 # From cluster.conf.current:7: <clusternode nodeid="1" name="ebb">
 apiVersion: microkernel/v1

@@ -1,8 +1,8 @@
 # From corosync.conf:2: totem {}
 # corosync.conf:4: cluster_name: modern: the name is a setting of each node's daemon (cluster: modern), here a
 #   note only
-# corosync.conf:6: token: 200: heartbeatTimeout 200ms: silence on every ring, not loss of a token; without it
-#   450ms is the default, which fails over sooner
+# corosync.conf:6: token: 200: heartbeatTimeout 200ms: silence on every ring, not loss of a token; move it into
+#   gracePeriod, and a host that is off fails over sooner
 # and from corosync.conf:40: quorum {}
 # corosync.conf:1 says: Made up: three nodes of today on two links.
 apiVersion: microkernel/v1
@@ -16,6 +16,7 @@ spec:
   heartbeatInterval: 66ms
   heartbeatTimeout: 200ms # was totem token=200
   waitForAll: true
+  gracePeriod: 1s670ms # corosync tolerated 1s870ms: token and consensus
 ---
 # From corosync.conf:21: node {}
 apiVersion: microkernel/v1

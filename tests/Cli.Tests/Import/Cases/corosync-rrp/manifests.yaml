@@ -1,6 +1,6 @@
 # From corosync.conf:2: totem {}
-# corosync.conf:5: token: 1000: heartbeatTimeout 1s: silence on every ring, not loss of a token; without it
-#   450ms is the default, which fails over sooner
+# corosync.conf:5: token: 1000: heartbeatTimeout 1s: silence on every ring, not loss of a token; move it into
+#   gracePeriod, and a host that is off fails over sooner
 # and from corosync.conf:37: quorum {}
 # corosync.conf:1 says: Made up: two hosts on two multicast rings that take turns, as of corosync 1.4.
 apiVersion: microkernel/v1
@@ -13,6 +13,7 @@ spec:
   heartbeatTimeout: 1s # was totem token=1000
   ringMode: Passive
   waitForAll: true
+  gracePeriod: 1s200ms # corosync tolerated 2s200ms: token and consensus
 ---
 # From corosync.conf:24: node {}
 apiVersion: microkernel/v1

@@ -6,8 +6,6 @@
 #   meanwhile
 # cluster.conf:16: expected_votes="1": votes are counted from the Node objects: one each
 # and from openais.conf:1: totem {}
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: two editing stations that both write to one replicated disk; cman is there for
 #   its fencing alone.
 apiVersion: microkernel/v1
@@ -20,6 +18,7 @@ metadata:
 spec:
   postJoinDelay: 25s # was post_join_delay=25
   ringMode: Passive
+  gracePeriod: 6s600ms # corosync tolerated 6s600ms: token and consensus
 ---
 # From cluster.conf:8: <clusternode nodeid="1" name="reel.post.example.com">
 apiVersion: microkernel/v1

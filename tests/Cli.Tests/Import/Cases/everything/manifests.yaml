@@ -1,8 +1,8 @@
 # From cluster.conf:3: <cluster name="everything" alias="all" config_version="42">
 # cluster.conf:3: name="everything": the name is a setting of each node's daemon (cluster: everything), here a
 #   note only
-# cluster.conf:7: token="54000": heartbeatTimeout 54s: silence on every ring, not loss of a token; without it
-#   450ms is the default, which fails over sooner
+# cluster.conf:7: token="54000": heartbeatTimeout 54s: silence on every ring, not loss of a token; move it into
+#   gracePeriod, and a host that is off fails over sooner
 # cluster.conf:11: post_join_delay="-1": fenced waited for ever; postJoinDelay is 1h at most
 # cluster.conf:11: clean_start="1": fenced took nodes not met at start to be off without fencing them; that
 #   risks data, and here they are fenced, or an operator confirms that they are off
@@ -17,6 +17,7 @@ metadata:
 spec:
   heartbeatTimeout: 54s # was totem token=54000
   postJoinDelay: 1h
+  gracePeriod: 4s800ms # cman tolerated 58s800ms: token and consensus
 ---
 # From cluster.conf:15: <clusternode name="alpha" nodeid="1" votes="2" weight="10">
 # cluster.conf:15: votes="2": each node has one vote here

@@ -1,8 +1,6 @@
 # From cluster.conf:3: <cluster config_version="40" name="Ticketing">
 # cluster.conf:3: name="Ticketing": the name is a setting of each node's daemon (cluster: Ticketing), here a
 #   note only
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: three guests on two hypervisors, which a script from the web switches off by
 #   their machines' names.
 apiVersion: microkernel/v1
@@ -12,6 +10,8 @@ metadata:
   annotations:
     cluster-name: Ticketing
     imported-from: cluster.conf:3
+spec:
+  gracePeriod: 22s # cman tolerated 22s: token and consensus
 ---
 # From cluster.conf:9: <clusternode nodeid="1" name="stalls">
 apiVersion: microkernel/v1

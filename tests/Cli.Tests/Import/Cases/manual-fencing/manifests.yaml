@@ -5,8 +5,6 @@
 #   continues once the other is fenced; a witness, a third node that votes and runs nothing, keeps its quorum
 #   meanwhile
 # cluster.conf:15: expected_votes="1": votes are counted from the Node objects: one each
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: a print server. A graphical tool has left empty sections, and the porter is the
 #   fence device.
 apiVersion: microkernel/v1
@@ -16,6 +14,8 @@ metadata:
   annotations:
     cluster-name: PrintShop
     imported-from: cluster.conf:3
+spec:
+  gracePeriod: 12s # cman tolerated 12s: token and consensus
 ---
 # From cluster.conf:17: <clusternode nodeid="3" name="recto" votes="1">
 apiVersion: microkernel/v1

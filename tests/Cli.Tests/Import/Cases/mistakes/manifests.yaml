@@ -1,8 +1,6 @@
 # From cluster.conf:3: <cluster name="mistakes" config_version="x">
 # cluster.conf:3: name="mistakes": the name is a setting of each node's daemon (cluster: mistakes), here a note
 #   only
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: well-formed, and wrong in many places.
 apiVersion: microkernel/v1
 kind: Cluster
@@ -11,6 +9,8 @@ metadata:
   annotations:
     cluster-name: mistakes
     imported-from: cluster.conf:3
+spec:
+  gracePeriod: 22s # cman tolerated 22s: token and consensus
 ---
 # From cluster.conf:7: <clusternode name="a" nodeid="1">
 apiVersion: microkernel/v1

@@ -5,8 +5,6 @@
 #   continues once the other is fenced; a witness, a third node that votes and runs nothing, keeps its quorum
 #   meanwhile
 # cluster.conf:29: expected_votes="1": votes are counted from the Node objects: one each
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: a scanning office. A script unlocks the disk, which is mounted and exported to
 #   two kinds of clients.
 apiVersion: microkernel/v1
@@ -16,6 +14,8 @@ metadata:
   annotations:
     cluster-name: scanroom
     imported-from: cluster.conf:3
+spec:
+  gracePeriod: 12s # cman tolerated 12s: token and consensus
 ---
 # From cluster.conf:9: <clusternode nodeid="1" name="platen">
 apiVersion: microkernel/v1

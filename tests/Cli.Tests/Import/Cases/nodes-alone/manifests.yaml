@@ -4,8 +4,6 @@
 # cluster.conf:8: two_node="1": with cman each of two nodes continued alone at once; here the survivor continues
 #   once the other is fenced; a witness, a third node that votes and runs nothing, keeps its quorum meanwhile
 # cluster.conf:8: expected_votes="1": votes are counted from the Node objects: one each
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: a pair on its first day, before anybody has declared fencing or a service.
 apiVersion: microkernel/v1
 kind: Cluster
@@ -14,6 +12,8 @@ metadata:
   annotations:
     cluster-name: orchard
     imported-from: cluster.conf:3
+spec:
+  gracePeriod: 12s # cman tolerated 12s: token and consensus
 ---
 # From cluster.conf:5: <clusternode nodeid="11" name="quince">
 apiVersion: microkernel/v1

@@ -1,6 +1,4 @@
 # From openais.conf:6: totem {}
-# openais.conf:6: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # openais.conf:1 says: Made up: two rings that are known by their networks alone, as of openais 0.80.
 # openais.conf:10 says: The control room's switch.
 # openais.conf:18 says: A cable from host to host; pasted in without indentation.
@@ -12,3 +10,4 @@ metadata:
     imported-from: openais.conf:6
 spec:
   ringMode: Passive
+  gracePeriod: 6s600ms # corosync tolerated 6s600ms: token and consensus

@@ -5,8 +5,6 @@
 #   continues once the other is fenced; a witness, a third node that votes and runs nothing, keeps its quorum
 #   meanwhile
 # cluster.conf:18: expected_votes="1": votes are counted from the Node objects: one each
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: nodes with full host names, on two ports of a switch whose agent no package
 #   carries today.
 apiVersion: microkernel/v1
@@ -18,6 +16,7 @@ metadata:
     imported-from: cluster.conf:3
 spec:
   postJoinDelay: 45s # was post_join_delay=45
+  gracePeriod: 12s # cman tolerated 12s: token and consensus
 ---
 # From cluster.conf:11: <clusternode nodeid="7" name="vega.dome.example.net">
 apiVersion: microkernel/v1

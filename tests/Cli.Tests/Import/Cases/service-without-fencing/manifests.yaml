@@ -1,8 +1,6 @@
 # From cluster.conf:3: <cluster name="resolvers" config_version="17">
 # cluster.conf:3: name="resolvers": the name is a setting of each node's daemon (cluster: resolvers), here a
 #   note only
-# cluster.conf:3: Cluster/cluster: no file says when a silent node is lost, so the old cluster waited a second
-#   or more; here it is 450ms. Set heartbeatTimeout where hosts or networks may stall for longer
 # cluster.conf:2 says: Made up: three resolvers with two floating addresses, and nothing that fences.
 apiVersion: microkernel/v1
 kind: Cluster
@@ -11,6 +9,8 @@ metadata:
   annotations:
     cluster-name: resolvers
     imported-from: cluster.conf:3
+spec:
+  gracePeriod: 22s # cman tolerated 22s: token and consensus
 ---
 # From cluster.conf:13: <clusternode nodeid="4" name="wren">
 apiVersion: microkernel/v1

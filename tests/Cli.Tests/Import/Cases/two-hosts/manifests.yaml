@@ -1,8 +1,8 @@
 # From alpha/etc/corosync.conf:1: totem {}
 # alpha/etc/corosync.conf:3: cluster_name: twohosts: the name is a setting of each node's daemon (cluster:
 #   twohosts), here a note only
-# alpha/etc/corosync.conf:4: token: 3000: heartbeatTimeout 3s: silence on every ring, not loss of a token;
-#   without it 450ms is the default, which fails over sooner
+# alpha/etc/corosync.conf:4: token: 3000: heartbeatTimeout 3s: silence on every ring, not loss of a token; move
+#   it into gracePeriod, and a host that is off fails over sooner
 apiVersion: microkernel/v1
 kind: Cluster
 metadata:
@@ -12,6 +12,7 @@ metadata:
     imported-from: alpha/etc/corosync.conf:1
 spec:
   heartbeatTimeout: 3s # was totem token=3000
+  gracePeriod: 3s600ms # corosync tolerated 6s600ms: token and consensus
 ---
 # From alpha/etc/corosync.conf:7: node {}
 apiVersion: microkernel/v1
