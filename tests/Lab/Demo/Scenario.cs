@@ -50,6 +50,8 @@ public static class Scenario
         narrator.Show(import.EnsureSuccess().Output);
         // The report, line by line of the file, is for anyone who imports a cluster of their own.
         narrator.Show(import.Error.TrimEnd().Split('\n')[^1]);
+        narrator.Say("mkctl set cluster gracePeriod=     # our default instead of cman's");
+        (await node.MkctlAsync("set", "cluster", "gracePeriod=")).EnsureSuccess();
         var status = await cluster.WaitForAsync(
             observer, s => ActiveNode(s) is not null, $"{Service} started on one node", Patience);
         var active = ActiveNode(status)!;

@@ -56,6 +56,12 @@ public class Host
     public virtual async Task<long> KillAsync(CancellationToken cancellationToken = default)
     {
         using var first = Process.GetProcessById(await FirstProcessAsync(cancellationToken));
+        if (Spec.Machine is null)
+        {
+            var (line, input) = Site.Switch.Silence(Spec);
+            await _lab.ExecuteAsync(line, input);
+        }
+
         var sent = Stopwatch.GetTimestamp();
         first.Kill();
         return sent;

@@ -45,7 +45,7 @@ public sealed class LoadRun(LoadOptions options, Action<string> tell)
                 throw new InvalidOperationException(missing);
             }
 
-            await using var peer = await PacemakerSubject.StartAsync(tokenMs: null, cancellationToken);
+            await using var peer = await PacemakerSubject.StartAsync(cancellationToken);
             await using var measurement = await Measurement.StartAsync(peer, options.AnswerTimeout, cancellationToken);
             tell(ResultTable.Line(await new LoadPhases(peer, measurement, options, cancellationToken).ApplyAsync()));
             peer.Lab.KeepDirectory = options.KeepLogs;

@@ -22,6 +22,14 @@ internal sealed class MachineCards(HostSpec host, string home)
         c.Arguments.ToJsonString(),
     ]);
 
+    /// <summary>Gets the options for parts of the board, which a running machine cannot be given.</summary>
+    public string[] Board => host.Machine!.Watchdog switch
+    {
+        "iTCO_wdt" => ["-machine", "q35", "-global", "ICH9-LPC.noreboot=false"],
+        "ipmi_watchdog" => ["-device", "ipmi-bmc-sim,id=bmc", "-device", "isa-ipmi-kcs,bmc=bmc"],
+        _ => [],
+    };
+
     /// <summary>Gets the lines of <see cref="MachineHome.Cables"/>.</summary>
     public IEnumerable<string> Cables => host.Networks.Select((network, i) => $"{Mac(i)} {network}");
 
@@ -38,7 +46,7 @@ internal sealed class MachineCards(HostSpec host, string home)
         }
     }
 
-    private IEnumerable<(string, JsonObject)> Watchdog() => host.Machine!.HasWatchdog
+    private IEnumerable<(string, JsonObject)> Watchdog() => host.Machine!.Watchdog == "i6300esb"
         ? [("device_add", new JsonObject
         {
             ["driver"] = "i6300esb",

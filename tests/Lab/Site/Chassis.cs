@@ -87,6 +87,8 @@ public sealed class Chassis(HostSpec host, LabTopology topology, string director
         if (!launcher.HasExited)
         {
             using var first = Process.GetProcessById(_firstProcess);
+            var (line, input) = Switch.Silence(host);
+            await Command.RunAsync(line, input, null, cancellationToken);
             first.Kill();
         }
 

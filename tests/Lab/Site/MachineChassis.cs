@@ -8,7 +8,7 @@ namespace Microkernel.EndToEnd.Site;
 /// <summary>The power of a host that is a virtual machine: it is on while its QEMU runs.</summary>
 /// <remarks>
 /// The first start resumes <see cref="SavedState"/>; each later one boots, as after a power cut, and so does each with
-/// Xen.
+/// Xen or another board.
 /// </remarks>
 public sealed class MachineChassis(HostSpec host, LabTopology topology, string directory) : IChassis
 {
@@ -81,9 +81,10 @@ public sealed class MachineChassis(HostSpec host, LabTopology topology, string d
             await MachineHome.MakeDiskAsync(_home, cancellationToken);
             Run([.. QemuLine.OfXen(_home), .. cards.Options]);
         }
-        else if (File.Exists(disk))
+        else if (File.Exists(disk) || cards.Board.Length > 0)
         {
-            Run([.. QemuLine.Of(_home), .. cards.Options]);
+            await MachineHome.MakeDiskAsync(_home, cancellationToken);
+            Run([.. QemuLine.Of(_home), .. cards.Board, .. cards.Options]);
         }
         else if (SavedState.Exists)
         {

@@ -33,6 +33,13 @@ public static class Switch
             cancellationToken);
     }
 
+    /// <summary>
+    /// The command that takes a host's ports off their bridges. It comes before a power cut, or the kernel would close
+    /// the connections of the killed processes, which a real host cannot. It fails for a host that is off.
+    /// </summary>
+    public static (string[] Line, string Input) Silence(HostSpec host) => (
+        ["ip", "-batch", "-"], string.Concat(host.Networks.Select(n => $"link set {host.PortOn(n)} nomaster\n")));
+
     /// <summary>Removes the ports of a host, so that nothing of it answers any more.</summary>
     /// <remarks>The kernel does so itself a moment after the last process of the host is gone.</remarks>
     public static async Task UnplugAsync(HostSpec host, CancellationToken cancellationToken)

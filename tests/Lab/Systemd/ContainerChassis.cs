@@ -49,10 +49,12 @@ public sealed class ContainerChassis(HostSpec host, LabTopology topology, string
         return nspawn;
     }
 
-    private protected override void Cut()
+    private protected override async Task CutAsync()
     {
         if (_group.IsPopulated)
         {
+            var (line, input) = Site.Switch.Silence(host);
+            await Command.RunAsync(line, input, null, CancellationToken.None);
             _group.Kill();
         }
     }

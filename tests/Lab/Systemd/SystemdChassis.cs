@@ -51,7 +51,7 @@ public abstract class SystemdChassis(string home) : IChassis
         try
         {
             _isCut = true;
-            Cut();
+            await CutAsync();
         }
         finally
         {
@@ -72,7 +72,7 @@ public abstract class SystemdChassis(string home) : IChassis
     private protected abstract Task<Process> BootAsync();
 
     /// <summary>Ends all that runs of the host at once; there may be nothing.</summary>
-    private protected abstract void Cut();
+    private protected abstract Task CutAsync();
 
     /// <summary>Removes what a boot has left, and returns how the host has ended it.</summary>
     private protected abstract Task<string> EndAsync(int exitCode);

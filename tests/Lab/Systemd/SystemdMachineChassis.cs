@@ -22,7 +22,11 @@ public sealed class SystemdMachineChassis(HostSpec host, LabTopology topology, s
         return _qemu;
     }
 
-    private protected override void Cut() => _qemu?.Kill();
+    private protected override Task CutAsync()
+    {
+        _qemu?.Kill();
+        return Task.CompletedTask;
+    }
 
     // QEMU ends with 0 either way; the kernel's last words tell.
     private protected override Task<string> EndAsync(int exitCode)

@@ -8,9 +8,10 @@ public sealed record MachineSpec(params IReadOnlyList<DiskSpec> Disks)
     public bool HasXen { get; init; }
 
     /// <summary>
-    /// Gets whether it has the watchdog of Intel's 6300ESB, which resets it whatever its kernel does.
+    /// Gets its watchdog, by the kernel's module: <c>i6300esb</c>, <c>iTCO_wdt</c>, <c>ipmi_watchdog</c> or
+    /// <c>softdog</c>.
     /// </summary>
-    public bool HasWatchdog { get; init; }
+    public string? Watchdog { get; init; }
 
     /// <summary>Gets whether it has no disk, and boots by iPXE from a <see cref="Machines.BootServer"/>.</summary>
     public bool IsDiskless { get; init; }

@@ -32,6 +32,34 @@ public sealed class ArbiterTests : MachineTest
         AssertOneWriter(pair);
     }
 
+    /// <summary>The core is killed shortly before the reset, so that Linux feeds the device once more.</summary>
+    [Theory(Explicit = true)]
+    [InlineData("iTCO_wdt", 16)]
+    [InlineData("i6300esb", 7)]
+    [InlineData("ipmi_watchdog", 7)]
+    [InlineData("softdog", 7)]
+    public async Task Watchdog_OfAHostWhoseCoreHangsAndDies_ResetsItBeforeTheOtherWrites(string watchdog, int killAfter)
+    {
+        await using var pair = await StartAsync(ArbiterPlace.Disks, watchdog);
+        var first = await pair.CountsAsync();
+        await first.RunAsync($"""
+            core=$(cat /run/services/microkerneld.pid)
+            kill -STOP $core
+            setsid sh -c "sleep {killAfter}; kill -KILL $core" >/dev/null 2>&1 &
+            """);
+        var hung = DateTime.UtcNow;
+        await pair.Lab.Links.CutAsync("n1", "n2");
+
+        await pair.CountsAsync(pair.Beside(first));
+
+        var wrote = File.GetLastWriteTimeUtc(Path.Combine(first.Home, "log", "acknowledged")) - hung;
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{watchdog}: the host wrote until {wrote.TotalSeconds:F1} s, "
+            + $"the other from {(DateTime.UtcNow - hung).TotalSeconds:F1} s");
+        await EventuallyAsync(() => Task.FromResult(ArbitratedPair.Boots(first) == 2), "the host to have been reset");
+        AssertOneWriter(pair);
+    }
+
     [Fact(Explicit = true)]
     public async Task Both_LosePower_TheOneWithTheNewestStateStartsByItself()
     {
@@ -111,10 +139,10 @@ public sealed class ArbiterTests : MachineTest
         }
     }
 
-    private static async Task<ArbitratedPair> StartAsync(ArbiterPlace place)
+    private static async Task<ArbitratedPair> StartAsync(ArbiterPlace place, string watchdog = "i6300esb")
     {
         Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        return await ArbitratedPair.StartAsync(await BuildLabAsync(ArbitratedPair.Topology), place);
+        return await ArbitratedPair.StartAsync(await BuildLabAsync(ArbitratedPair.TopologyWith(watchdog)), place);
     }
 
     private static void AssertOneWriter(ArbitratedPair pair)

@@ -40,13 +40,13 @@ internal sealed class ArbitratedPair : IAsyncDisposable
     private ArbitratedPair(Lab lab) =>
         _cluster = Cluster.Install(lab, "pair", kernelDrivers: ClusterPrograms.ArbiterDriver);
 
-    public static LabTopology Topology { get; } = new(
+    public static LabTopology TopologyWith(string watchdog) => new(
         [new(LabTopology.FirstRing, "10.20.1"), new(Storage, "10.30.1"), new(LabTopology.Service, "10.1.4")],
         [
             .. Enumerable.Range(1, 2).Select(number => new HostSpec(
                 $"n{number}", number, [LabTopology.FirstRing, Storage, LabTopology.Service])
             {
-                Machine = new MachineSpec(Disks) { HasWatchdog = true },
+                Machine = new MachineSpec(Disks) { Watchdog = watchdog },
             }),
             new(Outside, 9, [Storage, LabTopology.Service]),
             new(Gateway, 10, [LabTopology.Service]),
@@ -127,7 +127,9 @@ internal sealed class ArbitratedPair : IAsyncDisposable
             await File.AppendAllTextAsync(
                 Path.Combine(host.Home, "microkerneld.yaml"),
                 $"watchdog: /dev/watchdog\nwatchdog-timeout: {WatchdogTimeout.TotalSeconds}s\n");
-            new HostService(host, "boots").Install(["sh", "-c", "echo booted; modprobe i6300esb"]);
+            // The first two find the chip set's timer and the BMC, where there is one.
+            var modules = $"lpc_ich ipmi_si {host.Spec.Machine!.Watchdog}";
+            new HostService(host, "boots").Install(["sh", "-c", $"echo booted; modprobe -a {modules} 2>/dev/null"]);
             if (place == ArbiterPlace.Multipath)
             {
                 new HostService(host, "san").Install(["sh", "-ec", LogIn]);

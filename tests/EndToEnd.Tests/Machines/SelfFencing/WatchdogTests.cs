@@ -38,6 +38,33 @@ public sealed class WatchdogTests : MachineTest
             "the machine has booted anew");
     }
 
+    /// <summary>Linux can carry the permission to stop the timer over from one holder to the next.</summary>
+    [Fact(Explicit = true)]
+    public async Task Core_IsKilledAfterAnEarlierOneDisarmed_TheWatchdogKeepsRunning()
+    {
+        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
+        await using var lab = await BuildLabAsync(Alone);
+        var host = Cluster.Install(lab, "alone")["n1"].Host;
+        await File.AppendAllTextAsync(Path.Combine(host.Home, "microkerneld.yaml"), Settings, Cancellation);
+        new HostService(host, "a-softdog").Install(["modprobe", "softdog"]);
+        var core = new HostService(host, "microkerneld");
+        Task BecomesAsync(string state) => EventuallyAsync(
+            async () => await ReadAsync(host, "/sys/class/watchdog/watchdog0/state") == state, $"it is {state}");
+        await lab.TurnOnAsync(Cancellation);
+        await BecomesAsync("active");
+        await core.StopAsync(Cancellation);
+        await BecomesAsync("inactive");
+        await core.StartAsync(Cancellation);
+        await BecomesAsync("active");
+
+        await host.ExecuteAsync(["sh", "-c", "kill -KILL $(cat /run/services/microkerneld.pid)"], null, Cancellation);
+
+        await EventuallyAsync(
+            async () => (await host.ExecuteAsync(["dmesg"], null, Cancellation)).Output
+                .Contains("watchdog did not stop", StringComparison.Ordinal),
+            "the kernel keeps the timer running");
+    }
+
     private static async Task<string> ReadAsync(Host host, string file)
     {
         try

@@ -5,7 +5,7 @@ using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Load.Subjects;
 
-/// <summary>Debian's corosync and Pacemaker on the same hosts, with their defaults and without fencing.</summary>
+/// <summary>Debian's corosync and Pacemaker on the same hosts, with their defaults.</summary>
 public sealed class PacemakerSubject : ISubject
 {
     private const string Service = "corosync", Membership = "A new membership (";
@@ -36,9 +36,7 @@ public sealed class PacemakerSubject : ISubject
             : null;
 
     /// <summary>Builds the lab and forms the cluster; its web service is declared.</summary>
-    /// <param name="tokenMs">After how long corosync misses a node; null for its default.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    public static async Task<PacemakerSubject> StartAsync(int? tokenMs, CancellationToken cancellationToken)
+    public static async Task<PacemakerSubject> StartAsync(CancellationToken cancellationToken)
     {
         var lab = await Lab.StartAsync(
             new LabOptions { Topology = LabTopology.ThreeAlike, KeepDirectory = true }, cancellationToken);
@@ -49,15 +47,6 @@ public sealed class PacemakerSubject : ISubject
             foreach (var file in Directory.EnumerateFiles(LabPaths.Asset("pacemaker")))
             {
                 File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
-            }
-
-            if (tokenMs is not null)
-            {
-                var file = Path.Combine(folder, "corosync.conf");
-                var text = await File.ReadAllTextAsync(file, cancellationToken);
-                await File.WriteAllTextAsync(
-                    file, text.Replace("totem {", $"totem {{\n    token: {tokenMs}", StringComparison.Ordinal),
-                    cancellationToken);
             }
 
             foreach (var host in subject.Hosts)
@@ -109,6 +98,15 @@ public sealed class PacemakerSubject : ISubject
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => Lab.DisposeAsync();
+
+    /// <summary>Has it fence by the same agent as Microkernel. Until then it does not fence.</summary>
+    public Task EnableFencingAsync(CancellationToken cancellationToken) => AdministerAsync(
+        ["--modify", "--allow-create", "--scope", "configuration", "--xml-file", "/run/lab/pacemaker/fencing.xml"],
+        cancellationToken);
+
+    /// <summary>Returns the name of the designated controller.</summary>
+    public async Task<string> LeaderAsync(CancellationToken cancellationToken) =>
+        (await Hosts[0].ExecuteAsync(["crmadmin", "--quiet", "--dc_lookup"], null, cancellationToken)).Output.Trim();
 
     /// <summary>Waits until all hosts are online.</summary>
     public async Task WaitUntilFormedAsync(CancellationToken cancellationToken)
