@@ -163,6 +163,17 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Forecast_HasComeTrue_NothingIsOverBeforeTheServiceIsBack()
+    {
+        _night.Has("MK-DRILL", Severity.Warning, "a").Pass(60).HasNo("MK-DRILL").Loses("a").Pass(600);
+        Assert.DoesNotContain(_night.Subjects, subject => subject.StartsWith("OVER", StringComparison.Ordinal));
+
+        _night.Fences("a").Pass(60);
+
+        Assert.Contains("OVER: MK-DRILL of a", _night.Subjects);
+    }
+
+    [Fact]
     public void Quorum_IsLostForAnElection_IsNotReported() =>
         Assert.Empty(_night.LosesQuorum().Pass(3).HasQuorum().Pass(60).Subjects);
 

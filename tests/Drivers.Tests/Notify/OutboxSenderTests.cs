@@ -15,6 +15,7 @@ public sealed class OutboxSenderTests
     private readonly List<string> _tried = [];
     private readonly OutboxSender _sender;
     private bool _mailWorks;
+    private DeliveryResult? _firstResult;
 
     public OutboxSenderTests()
     {
@@ -60,9 +61,48 @@ public sealed class OutboxSenderTests
         Assert.InRange(_tried.Count, 60, 70);
     }
 
+    [Fact]
+    public void Message_IsRefusedForGood_HoldsNoLaterOneBack()
+    {
+        FailFirst(new(false, "too large") { IsRefused = true });
+
+        Assert.Equal(["mail 1", "chat 1", "mail 2", "chat 2"], _tried);
+        Assert.Empty(_state.Outbox);
+    }
+
+    [Fact]
+    public void Recipient_IsDeferred_AloneGetsTheMessageLater()
+    {
+        _receivers[0].Spec.Mail = new MailAlert { To = { " a", " b" } };
+
+        FailFirst(new(false, "greylisted") { Deferred = [" b"] });
+
+        Assert.Equal(["mail 1 a b", "chat 1", "mail 2 a b", "chat 2", "mail 1 b"], _tried);
+    }
+
+    [Fact]
+    public void Receiver_AsksForAPause_GetsIt()
+    {
+        FailFirst(new(false, "too many") { RetryAfter = TimeSpan.FromMinutes(5) });
+
+        Assert.Equal(["mail 1", "chat 1", "chat 2"], _tried);
+    }
+
+    private void FailFirst(DeliveryResult result)
+    {
+        _mailWorks = true;
+        _firstResult = result;
+        Pass(120);
+    }
+
     private Task<DeliveryResult> SendAsync(Receiver receiver, Notification message)
     {
-        _tried.Add($"{receiver.Name} {message.Id}");
+        _tried.Add($"{receiver.Name} {message.Id}{string.Concat(receiver.Spec.Mail?.To ?? [])}");
+        if (_tried.Count == 1 && _firstResult is not null)
+        {
+            return Task.FromResult(_firstResult);
+        }
+
         return Task.FromResult(
             receiver.Name == "chat" || _mailWorks ? DeliveryResult.Delivered("ok") : DeliveryResult.Failed("refused"));
     }

@@ -3,7 +3,7 @@
 usage: receivers.py ADDRESS FOLDER STARTTLS_PORT IMPLICIT_TLS_PORT PLAIN_PORT HTTP_PORT HTTPS_PORT
 
 FOLDER has server.pem with certificate and key, and gets received.jsonl once all ports are open. Mail over TLS needs the login
-ha / s3cret-word, and nobody@ is refused. HTTP answers 200, or the status that the path ends in.
+ha / s3cret-word, nobody@ is refused, and later@ deferred. HTTP answers 200, or the status that the path ends in.
 """
 import email
 import email.policy
@@ -36,23 +36,28 @@ class Mail:
     async def handle_RCPT(self, server, session, envelope, recipient, options):
         if recipient.startswith("nobody@"):
             return "550 no such user"
+        if recipient.startswith("later@"):
+            return "450 greylisted"
         envelope.rcpt_tos.append(recipient)
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
         keep(by="mail", to=",".join(envelope.rcpt_tos), subject=mail["subject"], text=mail.get_content(),
-             id=mail["message-id"], headers=",".join(mail.keys()))
+             helo=session.host_name, id=mail["message-id"], headers=",".join(mail.keys()))
         return "250 queued"
 
 
 class Webhook(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        keep(by="webhook", to=self.path, authorization=self.headers.get("Authorization", ""),
+        keep(by="webhook", to=self.path, authorization=self.headers.get("Authorization", ""), headers=str(self.headers),
              text=self.rfile.read(int(self.headers["Content-Length"])).decode())
         self.send_response(int(self.path[-3:]) if self.path[-3:].isdigit() else 200)
         self.send_header("Location", "/elsewhere")
+        self.send_header("Retry-After", "90")
         self.end_headers()
+        if self.path.endswith(("400", "429")):
+            self.wfile.write(f"no channel at {self.path}".encode())
 
     def log_message(self, *_):
         pass

@@ -29,7 +29,7 @@ const first: Record<string, readonly string[]> = {
   FileSpec: ["path", "text", "owner", "group", "mode"],
   AlertSpec: ["criticalOnly"],
   MailAlert: ["server", "from", "to", "tls", "username", "password"],
-  WebhookAlert: ["url", "token"],
+  WebhookAlert: ["url", "format", "token"],
   ScriptAlert: ["path", "recipient"],
 };
 

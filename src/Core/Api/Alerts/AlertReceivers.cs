@@ -42,6 +42,11 @@ internal sealed class AlertReceivers(
             ["token"] = spec.Webhook?.Token,
             ["community"] = spec.Snmp?.Community,
         };
+        foreach (var (header, reference) in spec.Webhook?.SecretHeaders ?? [])
+        {
+            named[$"header:{header}"] = reference;
+        }
+
         var references = spec.Script?.SecretParameters.Clone() ?? [];
         references.MergeFrom(named.Where(one => one.Value is not null).ToDictionary(one => one.Key, one => one.Value!));
         return new Receiver { Name = alert.Name(), Spec = spec, Secrets = { vault.Resolve(snapshot, references) } };

@@ -22,14 +22,17 @@ internal static class OperationEvents
                 $"{Name(kind)} {resource} succeeded in {took} ms", ("operation", Name(kind)), ("duration_ms", took))
             : EventFactory.About("Resource", resource, "OperationFailed", Severity.Warning,
                 $"{Name(kind)} {resource} failed after {took} ms: {failure.Reason}", ("operation", Name(kind)),
-                ("duration_ms", took), ("exit_code", $"{failure.ExitCode}"));
+                ("duration_ms", took), ("exit_code", $"{failure.ExitCode}"), OutcomeOf(failure));
     }
 
     public static Event MonitorFailed(string resource, OperationFailure failure, TimeSpan interval) =>
         EventFactory.About(
             "Resource", resource, "MonitorFailed", Severity.Warning, $"monitor of {resource} failed: {failure.Reason}",
             ("operation", "monitor"), ("interval_ms", EventFactory.Milliseconds(interval)),
-            ("exit_code", $"{failure.ExitCode}"));
+            ("exit_code", $"{failure.ExitCode}"), OutcomeOf(failure));
+
+    private static (string, string) OutcomeOf(OperationFailure failure) =>
+        ("outcome", $"{(Driver.V1.Outcome)failure.Outcome}");
 
     private static string Name(Order kind) => ResourceOutcome.Name(kind);
 }

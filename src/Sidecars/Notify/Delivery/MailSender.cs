@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using Microkernel.Model;
@@ -9,8 +11,12 @@ namespace Microkernel.Notify.Delivery;
 /// <summary>Sends a message by SMTP.</summary>
 internal static class MailSender
 {
+    /// <summary>RFC 5321, 4.5.3.2.6. A server that is given less may keep a mail that is then sent again.</summary>
+    private static readonly TimeSpan ConfirmationTimeout = TimeSpan.FromMinutes(10);
+
     public static async Task<DeliveryResult> SendAsync(
-        MailAlert alert, IDictionary<string, string> secrets, Notification message, CancellationToken ct)
+        MailAlert alert, IDictionary<string, string> secrets, Notification message, Action<TimeSpan> extendTimeout,
+        CancellationToken ct)
     {
         var server = HostAndPort.Parse(alert.Server)
             ?? throw new FormatException($"server: expected {HostAndPort.Expected}");
@@ -20,13 +26,17 @@ internal static class MailSender
             MailTls.Implicit => (SecureSocketOptions.SslOnConnect, 465),
             _ => (SecureSocketOptions.StartTls, 587),
         };
-        using var client = new Client
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(server.Host, server.Port ?? port, ct);
+        using var client = new Client(() => extendTimeout(ConfirmationTimeout))
         {
+            LocalDomain = alert.Helo.Length > 0 ? alert.Helo : OwnName(socket),
+            Timeout = (int)ConfirmationTimeout.TotalMilliseconds,
             ServerCertificateValidationCallback = ServerCertificate.Check(alert.Ca),
             // Hosts of a cluster seldom reach the lists, and a mail that waits for them is late.
             CheckCertificateRevocation = false,
         };
-        await client.ConnectAsync(server.Host, server.Port ?? port, security, ct);
+        await client.ConnectAsync(socket, server.Host, server.Port ?? port, security, ct);
         if (secrets.TryGetValue("password", out var password))
         {
             try
@@ -39,9 +49,34 @@ internal static class MailSender
             }
         }
         using var mail = Compose(alert, message);
-        var answer = await client.SendAsync(mail, ct);
-        await client.DisconnectAsync(quit: true, ct);
-        return DeliveryResult.Delivered($"{alert.Server} took it{string.Concat(client.Refused)}: {answer}");
+        try
+        {
+            var answer = await client.SendAsync(mail, ct);
+            extendTimeout(TimeSpan.FromSeconds(5));
+            await client.DisconnectAsync(quit: true, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return new(client.Deferred.Count == 0, $"{alert.Server} took it{string.Concat(client.Refused)}: {answer}")
+            {
+                Deferred = client.Deferred,
+            };
+        }
+        catch (SmtpCommandException e) when (e.ErrorCode == SmtpErrorCode.RecipientNotAccepted)
+        {
+            return new(false, e.Message) { Deferred = client.Deferred, IsRefused = client.Deferred.Count == 0 };
+        }
+        catch (SmtpCommandException e) when (IsPermanent(e.StatusCode))
+        {
+            return new(false, $"{alert.Server} refuses it: {(int)e.StatusCode} {e.Message}") { IsRefused = true };
+        }
+    }
+
+    private static bool IsPermanent(SmtpStatusCode code) => (int)code >= 500;
+
+    /// <summary>RFC 5321, 2.3.5: a full name, or else an address.</summary>
+    private static string OwnName(Socket socket)
+    {
+        var name = Dns.GetHostName();
+        var address = ((IPEndPoint)socket.LocalEndPoint!).Address;
+        return name.Contains('.') ? name : $"{(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address)}";
     }
 
     private static MimeMessage Compose(MailAlert alert, Notification message)
@@ -64,15 +99,27 @@ internal static class MailSender
     }
 
     /// <summary>One recipient who has left the company must not keep the mail from the others.</summary>
-    private sealed class Client : SmtpClient
+    private sealed class Client(Action accepted) : SmtpClient
     {
         public List<string> Refused { get; } = [];
 
-        protected override void OnRecipientNotAccepted(
-            MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-            Refused.Add($", NOT for {mailbox.Address} ({response.Response})");
+        public List<string> Deferred { get; } = [];
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) =>
-            throw new InvalidOperationException($"the server takes mail for no recipient{string.Concat(Refused)}");
+        protected override void OnRecipientAccepted(
+            MimeMessage message, MailboxAddress mailbox, SmtpResponse response) => accepted();
+
+        protected override void OnRecipientNotAccepted(
+            MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+        {
+            Refused.Add($", NOT for {mailbox.Address} ({response.Response})");
+            if (!IsPermanent(response.StatusCode))
+            {
+                Deferred.Add(mailbox.Address);
+            }
+        }
+
+        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new SmtpCommandException(
+            SmtpErrorCode.RecipientNotAccepted, SmtpStatusCode.MailboxUnavailable,
+            $"the server takes mail for no recipient{string.Concat(Refused)}");
     }
 }

@@ -9,12 +9,6 @@ namespace Microkernel.Notify.Delivery;
 internal sealed class OutboxSender(
     Func<Receiver, Notification, Task<DeliveryResult>> send, Failures failures, TimeProvider time)
 {
-    /// <summary>More than an outbox has messages.</summary>
-    private const int RememberedMax = 100;
-
-    private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan RetryMax = TimeSpan.FromMinutes(1);
-
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Route> _routes = [];
 
@@ -27,21 +21,13 @@ internal sealed class OutboxSender(
         {
             foreach (var receiver in receivers)
             {
-                if (!_routes.TryGetValue(receiver.Name, out var route))
+                _routes.TryAdd(receiver.Name, new Route(time));
+                var route = _routes[receiver.Name];
+                var waiting = outbox.Where(letter => letter.Alerts.Contains(receiver.Name));
+                if (route.Begin(receiver, [.. waiting.Select(letter => letter.Notification)]) is { } next)
                 {
-                    _routes[receiver.Name] = route = new Route();
+                    _ = SendAsync(route, next.To, next.Message);
                 }
-
-                var waits = receiver.Equals(route.Receiver) && time.GetElapsedTime(route.Tried) < route.Wait;
-                var next = outbox.FirstOrDefault(letter => letter.Alerts.Contains(receiver.Name)
-                    && !route.Delivered.Contains(letter.Notification.Id));
-                if (route.IsBusy || waits || next is null)
-                {
-                    continue;
-                }
-
-                (route.IsBusy, route.Receiver) = (true, receiver);
-                _ = SendAsync(route, receiver, next.Notification);
             }
         }
     }
@@ -63,7 +49,7 @@ internal sealed class OutboxSender(
                 foreach (var alert in letter.Alerts.ToList())
                 {
                     if (!declared.Contains(alert)
-                        || _routes.GetValueOrDefault(alert)?.Delivered.Contains(letter.Notification.Id) == true)
+                        || _routes.GetValueOrDefault(alert)?.IsDone(letter.Notification) == true)
                     {
                         letter.Alerts.Remove(alert);
                     }
@@ -82,10 +68,7 @@ internal sealed class OutboxSender(
     {
         lock (_lock)
         {
-            if (_routes.TryGetValue(alert, out var route))
-            {
-                route.Wait = TimeSpan.Zero;
-            }
+            _routes.GetValueOrDefault(alert)?.RetryNow();
         }
     }
 
@@ -95,34 +78,7 @@ internal sealed class OutboxSender(
         failures.Note(receiver.Name, result);
         lock (_lock)
         {
-            (route.IsBusy, route.Tried) = (false, time.GetTimestamp());
-            route.Wait = result.IsDelivered
-                ? TimeSpan.Zero
-                : TimeSpan.FromTicks(Math.Clamp(route.Wait.Ticks * 2, RetryMin.Ticks, RetryMax.Ticks));
-            if (result.IsDelivered)
-            {
-                route.Delivered.Enqueue(message.Id);
-            }
-
-            if (route.Delivered.Count > RememberedMax)
-            {
-                route.Delivered.Dequeue();
-            }
+            route.End(message, result);
         }
-    }
-
-    /// <summary>How deliveries to one Alert stand.</summary>
-    private sealed class Route
-    {
-        public Queue<string> Delivered { get; } = new();
-
-        /// <summary>As it was last tried: one that was corrected is tried at once.</summary>
-        public Receiver? Receiver { get; set; }
-
-        public bool IsBusy { get; set; }
-
-        public long Tried { get; set; }
-
-        public TimeSpan Wait { get; set; }
     }
 }

@@ -16,14 +16,17 @@ internal static class Senders
         Receiver receiver, Notification message, TimeProvider time, CancellationToken ct)
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
+        var began = time.GetTimestamp();
         DeliveryResult result;
         try
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
             result = await (receiver.Spec switch
             {
-                { Mail: { } mail } => MailSender.SendAsync(mail, receiver.Secrets, message, limit.Token),
-                { Webhook: { } webhook } => WebhookSender.SendAsync(webhook, receiver.Secrets, message, limit.Token),
+                { Mail: { } mail } => MailSender.SendAsync(
+                    mail, receiver.Secrets, message, timeout.CancelAfter, limit.Token),
+                { Webhook: { } webhook } => WebhookSender.SendAsync(
+                    webhook, receiver.Secrets, message, time, limit.Token),
                 { Snmp: { } snmp } => SnmpSender.SendAsync(snmp, receiver.Secrets, message, time, limit.Token),
                 _ => Task.FromResult(
                     DeliveryResult.Failed("this version of microkernel-notify does not know its kind of receiver")),
@@ -32,8 +35,9 @@ internal static class Senders
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             // Each library has exceptions of its own, and none of them may end the deliveries.
-            result = DeliveryResult.Failed(
-                timeout.IsCancellationRequested ? $"no answer within {Timeout.TotalSeconds:F0} s" : Reason(e));
+            result = DeliveryResult.Failed(timeout.IsCancellationRequested
+                ? $"no answer within {time.GetElapsedTime(began).TotalSeconds:F0} s"
+                : Reason(e));
         }
         return result with { Text = OneLine(result.Text, receiver) };
     }

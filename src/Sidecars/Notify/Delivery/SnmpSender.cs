@@ -85,6 +85,11 @@ internal static class SnmpSender
         Text(4, 256, message.Summary);
         Variable(Objects + 5, () => writer.WriteInteger(
             message.State != NotificationState.Open ? 0 : message.Severity == Severity.Critical ? 2 : 1));
+        // Rules for Pacemaker's traps raise an alarm where the return code differs from its target.
+        Variable(Objects + 6, () => writer.WriteInteger(message.State == NotificationState.Open ? 1 : 0));
+        Variable(Objects + 7, () => writer.WriteInteger(0));
+        Text(8, 256, "n/a");
+        Text(9, 256, "n/a");
 
         void Text(int number, int bytesMax, string text)
         {

@@ -253,8 +253,18 @@ internal sealed class IncidentTracker
         }
     }
 
+    /// <summary>Whether a resource is down that an incident took down, or may have warned of.</summary>
+    private bool HasServiceDown(Incident incident) =>
+        (incident.Topics.Any(topic => Topics.IsForecast(topic.Name)) ? _state.Incidents : [incident])
+        .Any(concerned => Outages.IsAnyOpen(concerned, _status));
+
     private void Follow(Incident incident)
     {
+        if (incident.Phase == Phase.Open && HasServiceDown(incident))
+        {
+            return;
+        }
+
         foreach (var topic in incident.Topics)
         {
             topic.BetterSince = Present(topic) < topic.Severity ? topic.BetterSince ?? Now : null;

@@ -98,9 +98,7 @@ internal static class Outages
             return;
         }
 
-        var down = status.Resources.Where(
-            resource => resource is { Disabled: false, State: not (RunState.Started or RunState.Migrating) })
-            .ToDictionary(resource => resource.Name);
+        var down = status.Resources.Where(IsDown).ToDictionary(resource => resource.Name);
         // As after a failure that is to be ignored.
         foreach (var outage in incident.Facts.Outages
             .Where(outage => outage.Until is null && !down.ContainsKey(outage.Resource)).ToList())
@@ -119,6 +117,14 @@ internal static class Outages
             Begin(incident, resource.Name, null);
         }
     }
+
+    /// <summary>Whether a resource that went down with an incident is still down.</summary>
+    public static bool IsAnyOpen(Incident incident, GetStatusResponse status) =>
+        incident.Facts.Outages.Where(outage => outage.Until is null).Select(outage => outage.Resource)
+            .Intersect(status.Resources.Where(IsDown).Select(resource => resource.Name)).Any();
+
+    private static bool IsDown(ResourceStatus resource) =>
+        resource is { Disabled: false, State: not (RunState.Started or RunState.Migrating) };
 
     /// <summary>Days may pass until a node is back: what is stopped and started meanwhile has other reasons.</summary>
     private static bool IsAcute(Incident incident) =>

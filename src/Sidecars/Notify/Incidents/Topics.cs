@@ -13,6 +13,9 @@ internal static class Topics
 
     public static string OfResource(string resource) => $"resource/{resource}";
 
+    /// <summary>Whether it is a forecast of the drill, which also disappears when it has come true.</summary>
+    public static bool IsForecast(string topic) => topic.StartsWith("MK-DRILL", StringComparison.Ordinal);
+
     public static string Of(Problem problem) => Of(problem.Code, problem.About);
 
     public static string Of(Event happened) => Of(happened.Code, happened.About);
@@ -22,7 +25,7 @@ internal static class Topics
         ("MK-QUORUM-LOST", var node) when about?.Kind == "Node" => OfNode(node),
         ("MK-QUORUM-LOST" or "MK-NO-LEADER" or "QuorumLost" or "TookOver" or "RecoveredByOperator", _) => Quorum,
         ("MK-NODE-UNCLEAN" or "MK-NODE-OFFLINE" or "MK-WITNESS-LOST" or "MK-CORE-MISSING" or "MK-TWO-NODES"
-            or "NodeSilent" or "NodeLost"
+            or "MK-NODE-SUSPECT" or "MK-CANNOT-JOIN" or "NodeSilent" or "NodeLost"
             or "FencingStarted" or "FencingSucceeded" or "FencingFailed" or "FencingConfirmed" or "PowerOnFailed"
             or "SelfFencing"
             or "SelfFenced" or "CutOffFromStorage" or HostRestarts.Code, var node) => OfNode(node),

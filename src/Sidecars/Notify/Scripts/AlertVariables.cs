@@ -57,6 +57,7 @@ internal sealed record AlertVariables(AlertKind Kind, Timestamp Time, Dictionary
     private static AlertVariables OfOperation(Event happened)
     {
         var succeeded = happened.Code == "OperationSucceeded";
+        var hasTimedOut = happened.Facts.GetValueOrDefault("outcome") == nameof(Driver.V1.Outcome.TimedOut);
         // One that was out of time has no exit code, and must not look like a success.
         var code = succeeded ? 0
             : int.TryParse(happened.Facts.GetValueOrDefault("exit_code"), out var exit) && exit > 0 ? exit : 1;
@@ -69,10 +70,10 @@ internal sealed record AlertVariables(AlertKind Kind, Timestamp Time, Dictionary
                 .Replace("probe", "monitor", StringComparison.Ordinal),
             ["interval"] = happened.Facts.GetValueOrDefault("interval_ms", "0"),
             ["exec_time"] = happened.Facts.GetValueOrDefault("duration_ms", "0"),
-            ["status"] = "0",
+            ["status"] = hasTimedOut ? "2" : "0",
             ["rc"] = $"{code}",
             ["target_rc"] = "0",
-            ["desc"] = ExitCodes.ElementAtOrDefault(code) ?? "unknown",
+            ["desc"] = hasTimedOut ? "Timed Out" : ExitCodes.ElementAtOrDefault(code) ?? "unknown",
         });
     }
 }

@@ -23,6 +23,16 @@ public sealed class AlertScriptTests(RealReceivers receivers) : IClassFixture<Re
 
     private readonly TestFolder _folder = new();
 
+    [Fact]
+    public void Operation_TimedOut_HasPacemakersStatusForThat()
+    {
+        var failure = Happened("OperationFailed", "web", new() { ["outcome"] = "TimedOut" });
+
+        var values = AlertVariables.Of(failure, new Dictionary<string, uint>())!.Values;
+
+        Assert.Equal(("2", "1", "Timed Out"), (values["status"], values["rc"], values["desc"]));
+    }
+
     [Theory]
     [InlineData(AlertKind.Unspecified, 0)]
     [InlineData(AlertKind.Resource, 2)]

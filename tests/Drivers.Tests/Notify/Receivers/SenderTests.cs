@@ -82,6 +82,86 @@ public sealed class SenderTests(RealReceivers receivers) : IClassFixture<RealRec
         Assert.Contains("NOT for nobody@example.org", result.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Mail_OneRecipientIsDeferred_IsStillOwedToThatOne(int others)
+    {
+        var mail = Mail(receivers.StartTls);
+        mail.To.Clear();
+        mail.To.Add(Enumerable.Repeat("ops@example.org", others).Append("later@example.org"));
+
+        var result = await SendAsync(new AlertSpec { Mail = mail }, ("password", ReceiverFolder.Password));
+
+        Assert.False(result.IsDelivered);
+        Assert.Equal(["later@example.org"], result.Deferred);
+        Assert.Equal(others, Mails.Count);
+    }
+
+    [Theory]
+    [InlineData("", @"\.")]
+    [InlineData("ha.example.org", "^ha.example.org$")]
+    public async Task Mail_GreetsWithAFullNameOrAnAddress(string declared, string greeting)
+    {
+        var mail = new MailAlert(Mail(receivers.StartTls)) { Helo = declared };
+
+        await SendAsync(new AlertSpec { Mail = mail }, ("password", ReceiverFolder.Password));
+
+        Assert.Matches(greeting, Assert.Single(Mails)["helo"]);
+    }
+
+    [Theory]
+    [InlineData(400, true)]
+    [InlineData(429, false)]
+    public async Task Webhook_GivesAReason_ItIsShownWithoutTheSecretPath(int status, bool isRefused)
+    {
+        var result = await SendAsync(
+            new AlertSpec { Webhook = new() }, ("secretUrl", $"http://127.0.0.1:{receivers.Http}/hidden/{status}"));
+
+        Assert.Contains("no channel", result.Text);
+        Assert.DoesNotContain("hidden", result.Text);
+        Assert.Equal((isRefused, TimeSpan.FromSeconds(90)), (result.IsRefused, result.RetryAfter));
+    }
+
+    [Theory]
+    [InlineData("application/json", @"a\u0022\u0026{{id}}")]
+    [InlineData("application/x-www-form-urlencoded", "a%22%26%7B%7Bid%7D%7D")]
+    [InlineData("text/plain", "a\"&{{id}}")]
+    public async Task Webhook_WithTemplateAndHeaders_GetsTheTextEscapedForItsType(string type, string escaped)
+    {
+        _message.Summary = "a\"&{{id}}";
+        var webhook = new WebhookAlert
+        {
+            Url = $"http://127.0.0.1:{receivers.Http}/",
+            Template = "{{about}} {{ summary }}",
+            Headers = { ["content-type"] = type },
+            SecretHeaders = { ["Authorization"] = new() },
+        };
+
+        await SendAsync(new AlertSpec { Webhook = webhook }, ("header:Authorization", "Key k3y\n"));
+
+        Assert.Equal($"{_message.About.Name} {escaped}", Assert.Single(Posts)["text"]);
+        Assert.Contains($"Content-Type: {type}\n", Posts[0]["headers"]);
+        Assert.Equal("Key k3y", Posts[0]["authorization"]);
+    }
+
+    [Theory]
+    [InlineData(WebhookFormat.PagerDuty, """^{"routing_key":"k3y","event_action":"resolve","dedup_key":"2""")]
+    [InlineData(WebhookFormat.Teams, """^{"type":"message","attachments":.{"contentType":"[^"]*card.adaptive""")]
+    [InlineData(WebhookFormat.Slack, """^{"text":".*lt;!channel""")]
+    [InlineData(WebhookFormat.Discord, """^{"content":".*x{1000}\.{3}.*"allowed_mentions":{"parse":\[]}}$""")]
+    [InlineData(WebhookFormat.Ntfy, @"(?s)^\[office\] TEST.{3000,4000}$")]
+    public async Task Webhook_OfAService_GetsALongMessageInItsFormat(WebhookFormat format, string body)
+    {
+        _message.State = NotificationState.Over;
+        _message.Text += "<!channel>" + new string('x', 9000);
+        var webhook = new WebhookAlert { Url = $"http://127.0.0.1:{receivers.Http}/", Format = format };
+
+        await SendAsync(new AlertSpec { Webhook = webhook }, ("token", "k3y"));
+
+        Assert.Matches(body, Assert.Single(Posts)["text"]);
+    }
+
     [Fact]
     public async Task Mail_AnAgentsWordsLookLikeAHeader_StayText()
     {
@@ -134,7 +214,8 @@ public sealed class SenderTests(RealReceivers receivers) : IClassFixture<RealRec
         Assert.True(result.IsDelivered, result.Text);
         await Eventually.TrueAsync(
             () => receivers.Traps.Contains(
-                $".32723.1.4 = STRING: \"{_message.Summary}\"\t.1.3.6.1.4.1.32723.1.5 = INTEGER: 2",
+                $".32723.1.4 = STRING: \"{_message.Summary}\"\t.1.3.6.1.4.1.32723.1.5 = INTEGER: 2"
+                + "\t.1.3.6.1.4.1.32723.1.6 = INTEGER: 1\t.1.3.6.1.4.1.32723.1.7 = INTEGER: 0",
                 StringComparison.Ordinal),
             () => receivers.Traps);
     }

@@ -28,6 +28,8 @@ internal static partial class AlertRules
         if (alert.Webhook is { } webhook)
         {
             Check(o, webhook, problems);
+            CheckBody(o, webhook, problems);
+            CheckHeaders(o, webhook, problems);
         }
 
         if (alert.Snmp is { } snmp)
@@ -63,6 +65,11 @@ internal static partial class AlertRules
                 : "spec.mail.username", null, "Missing", "both username and password, or neither");
         }
 
+        if (mail.Helo.Length > 0 && Uri.CheckHostName(mail.Helo) == UriHostNameType.Unknown)
+        {
+            problems.Add(o, "spec.mail.helo", mail.Helo, "Not a host name", "a full name, as ha.example.org");
+        }
+
         if (mail is { Tls: MailTls.None, Password: not null })
         {
             problems.Add(o, "spec.mail.tls", "None", "The password would be sent unencrypted", "StartTls or Implicit");
@@ -90,6 +97,50 @@ internal static partial class AlertRules
                 problems.Add(
                     o, "spec.webhook.url", null, "The URL has a login, which everybody could read",
                     "secretUrl in place of url");
+            }
+        }
+    }
+
+    private static void CheckBody(V1.Object o, WebhookAlert webhook, ProblemCollector problems)
+    {
+        if (webhook is { Template.Length: > 0, Format: not WebhookFormat.Unspecified })
+        {
+            problems.Add(o, "spec.webhook.template", null, "There are two bodies", "one of format and template");
+        }
+
+        if (webhook is { Format: WebhookFormat.PagerDuty, Token: null })
+        {
+            problems.Add(o, "spec.webhook.token", null, "Missing", "the Secret with PagerDuty's integration key");
+        }
+
+        foreach (var name in MessageTemplate.Unknown(webhook.Template))
+        {
+            problems.Add(
+                o, "spec.webhook.template", name, "Not a field of a message",
+                $"one of {string.Join(", ", MessageTemplate.Names)}");
+        }
+    }
+
+    private static void CheckHeaders(V1.Object o, WebhookAlert webhook, ProblemCollector problems)
+    {
+        const string Path = "spec.webhook.headers";
+        foreach (var name in webhook.Headers.Keys.Concat(webhook.SecretHeaders.Keys))
+        {
+            if (name.Length == 0 || !name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
+            {
+                problems.Add(o, Path, name, "Not the name of a header", "letters, digits and dashes");
+            }
+        }
+
+        foreach (var (name, value) in webhook.Headers)
+        {
+            if (name.Equals("Authorization", StringComparison.OrdinalIgnoreCase))
+            {
+                problems.Add(o, Path, name, "Everybody could read this header", "it in secretHeaders");
+            }
+            else if (value.Any(c => c is < ' ' or > '~'))
+            {
+                problems.Add(o, Path, name, "Its value cannot be sent", "one line of ASCII");
             }
         }
     }
