@@ -47,7 +47,6 @@ internal sealed class ApplyCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        session.Cluster.ConnectAhead(cancellation);
         var (manifests, pruned) = await _manifests.ReadAsync(session, session.Value(_overwrite), cancellation);
         var (objects, dryRun) = (manifests.Select(m => m.Object).ToList(), session.Value(_dryRun));
         var waits = _wait.IsGiven(session) && !dryRun;

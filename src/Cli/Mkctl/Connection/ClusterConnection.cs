@@ -37,15 +37,6 @@ internal sealed class ClusterConnection(
     /// <summary>Gets the servers, as they were named.</summary>
     public IReadOnlyList<ServerAddress> Servers => servers;
 
-    /// <summary>Connects to this host's core while the command has other work. A failure shows in its call.</summary>
-    public void ConnectAhead(CancellationToken cancellation)
-    {
-        if (servers is [{ EndPoint: UnixDomainSocketEndPoint } local])
-        {
-            _ = LookAsync(local, cancellation);
-        }
-    }
-
     /// <summary>Makes a call that ends with one answer.</summary>
     /// <param name="call">Starts the call.</param>
     /// <param name="cancellation">Ends it early.</param>
