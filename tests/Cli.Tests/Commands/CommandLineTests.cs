@@ -66,7 +66,17 @@ public class CommandLineTests
         var run = await CommandRun.StartAsync(arguments);
 
         Assert.Equal((ExitCodes.Usage, ""), (run.ExitCode, run.Output));
-        Assert.Contains("Commands:", run.Error, StringComparison.Ordinal);
+        Assert.Matches("\nCommands.*:\n", run.Error);
+    }
+
+    [Fact]
+    public async Task Help_ListsEachCommandOnceUnderAHeading()
+    {
+        var lines = (await CommandRun.StartAsync("--help")).Output.Split("\nCommands to ", 2)[1].Split('\n');
+
+        Assert.Equal(
+            Root().Subcommands.Where(command => !command.Hidden).Select(command => command.Name).Order(),
+            lines.Where(line => line is [' ', ' ', not ' ', ..]).Select(line => line.Split(' ')[2]).Order());
     }
 
     private static RootCommand Root() => CommandTree.Create(new CommandEnvironment(

@@ -29,23 +29,27 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
     public override int Invoke(ParseResult parseResult)
     {
         var root = parseResult.RootCommandResult.Command;
-        var isRoot = parseResult.CommandResult.Command == root;
+        var output = parseResult.InvocationConfiguration.Output;
+        if (parseResult.CommandResult.Command == root)
+        {
+            using var help = new StringWriter();
+            parseResult.InvocationConfiguration.Output = help;
+            _help.Invoke(parseResult);
+            parseResult.InvocationConfiguration.Output = output;
+            output.Write(CommandGroups.Regroup(help.ToString()));
+            return 0;
+        }
+
         // What every command takes is told once, by 'mkctl --help'.
-        List<Option> common = [.. root.Options.Where(o => o is { Recursive: true, Hidden: false } and not HelpOption
-            && !isRoot)];
+        List<Option> common = [.. root.Options.Where(o => o is { Recursive: true, Hidden: false } and not HelpOption)];
         common.ForEach(option => option.Hidden = true);
         var result = _help.Invoke(parseResult);
         common.ForEach(option => option.Hidden = false);
-        if (!isRoot)
-        {
-            parseResult.InvocationConfiguration.Output.WriteLine(
-                "Options of every command, as --server, --output and --timeout: mkctl --help");
-            parseResult.InvocationConfiguration.Output.WriteLine();
-        }
+        output.WriteLine("Options of every command, as --server, --output and --timeout: mkctl --help");
+        output.WriteLine();
 
         if (parseResult.CommandResult.Command is ClusterCommand { Examples: { Count: > 0 } examples })
         {
-            var output = parseResult.InvocationConfiguration.Output;
             output.WriteLine("Examples:");
             foreach (var (line, remark) in examples)
             {

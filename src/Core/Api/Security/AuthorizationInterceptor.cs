@@ -81,10 +81,12 @@ internal sealed partial class AuthorizationInterceptor(
         }
 
         return caller.Role == Role.None
-            ? RefuseAsync(context, StatusCode.Unauthenticated, WhyUnknown(caller))
+            ? RefuseAsync(context, StatusCode.Unauthenticated, context.Request.Headers.Authorization.Count > 0
+                ? "the token is not valid: it has expired, was deleted, or is mistyped"
+                : WhyUnknown(caller))
             : RefuseAsync(
                 context, StatusCode.PermissionDenied,
-                $"{caller.Name} is {caller.Role.Text()}: {path} is for {Names(rule)}");
+                $"{caller.Name} is {caller.Role.Text()}, but this needs the role {Names(rule)}");
     }
 
     private static bool IsStream(HttpContext context) =>
@@ -174,7 +176,7 @@ internal sealed partial class AuthorizationInterceptor(
     }
 
     private static string Names(MethodRule rule) => string.Join(
-        ", ", RoleNames.All.Where(role => (rule.Roles & role) != 0).Select(RoleNames.Text));
+        " or ", RoleNames.All.Where(role => (rule.Roles & role) != 0).Select(RoleNames.Text));
 
     private static Task RefuseAsync(HttpContext context, StatusCode code, string detail)
     {

@@ -69,7 +69,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
     {
         if (request.Prune.Count > 0)
         {
-            throw Denied("it deletes nothing");
+            throw Denied("it may not delete objects");
         }
 
         foreach (var wanted in request.Objects)
@@ -82,7 +82,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
 
             if (!Switchless(wanted).SaysTheSameAs(Switchless(found)))
             {
-                throw Denied($"of {found.Title()} it only disables and enables");
+                throw Denied($"it may enable and disable {found.Title()}, but not change it");
             }
 
             wanted.Metadata.Revision = found.Metadata.Revision;

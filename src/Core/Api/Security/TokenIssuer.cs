@@ -115,7 +115,10 @@ internal sealed class TokenIssuer(
     {
         if (!tracker.Current.Tokens.ContainsKey(id))
         {
-            throw CallErrors.NotFound($"there is no token {id}");
+            var named = tracker.Current.Tokens.Where(one => one.Value.Name == id).Select(one => one.Key).ToList();
+            throw CallErrors.NotFound(named.Count == 0
+                ? $"no token has the ID {id}"
+                : $"{id} is a token's name; delete it by its ID: {string.Join(", ", named)}");
         }
 
         await writer.CommitAndWaitAsync(new Transaction().Delete(ApiTables.Tokens, id), ct);

@@ -36,7 +36,9 @@ internal static class FailureCounts
         Operation = operation,
         Time = context.Now.ToTimestamp(),
         Uptime = context.Uptime.ToDuration(),
-        Reason = response.Reason.Length > 0 ? response.Reason : $"{operation} ended with code {response.ExitCode}",
+        Reason = response.Reason.Length > 0 ? response.Reason
+            : response.Outcome == Driver.V1.Outcome.NotRunning ? "it is not running"
+            : $"the agent gave no reason (exit code {response.ExitCode})",
         Output = response.Output,
         ExitCode = response.ExitCode,
         Outcome = (int)response.Outcome,

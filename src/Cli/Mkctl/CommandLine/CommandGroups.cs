@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+
+namespace Microkernel.Cli.CommandLine;
+
+/// <summary>The headings under which <c>mkctl --help</c> lists the commands.</summary>
+internal static partial class CommandGroups
+{
+    private static readonly (string Purpose, string Commands)[] Groups =
+    [
+        ("see the state", "status get events why plan version"),
+        ("change the configuration", "create set edit apply delete rename label diff explain"),
+        ("operate resources", "move restart enable disable ban unban cleanup refresh manage unmanage cancel"),
+        ("operate nodes", "standby unstandby maintenance node cluster fence"),
+        ("manage storage, drivers and notifications", "drbd md driver agent notify"),
+        ("check and investigate", "doctor drill history logs replay simulate graph log report"),
+        ("set up and recover a cluster", "init join leave backup restore recover"),
+        ("control access", "token cert secret audit"),
+        ("migrate from another cluster manager", "import migrate export"),
+        ("configure mkctl", "context completion"),
+    ];
+
+    /// <summary>Sorts the list that ends a help text. System.CommandLine can lay it out, but has no headings.</summary>
+    public static string Regroup(string help)
+    {
+        var parts = help.Split("Commands:\n");
+        var entries = Entry().Matches(parts[1]).ToDictionary(entry => entry.Groups[1].Value, entry => entry.Value);
+        return parts[0] + string.Concat(
+            from each in Groups
+            let listed = each.Commands.Split(' ').Select(command => entries[command])
+            select $"Commands to {each.Purpose}:\n{string.Concat(listed)}\n");
+    }
+
+    [GeneratedRegex(@"^  (\S+).*\n(   .*\n)*", RegexOptions.Multiline)]
+    private static partial Regex Entry();
+}
