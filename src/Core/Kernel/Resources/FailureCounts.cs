@@ -71,6 +71,10 @@ internal static class FailureCounts
         record.FencedForStop = null;
     }
 
+    /// <summary>A record that has forgotten all failures but its last.</summary>
+    public static ResourceRecord OnlyLast(ResourceRecord record) =>
+        new(record) { Failures = Math.Min(record.Failures, 1), LastFailure = { Repeats = 1 } };
+
     /// <summary>Forgets the failures of an earlier boot, but not that a stop took the node down.</summary>
     public static void EndWithBoot(ResourceRecord record, string bootId)
     {

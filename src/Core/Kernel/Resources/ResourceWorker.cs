@@ -32,15 +32,23 @@ internal sealed partial class ResourceWorker(
         ResourceOutcome.Inherited(local.RecordOf(instance), self, tracker.Current.DeclarationOf(Name) is not null)
         ?? new ResourceRecord();
 
-    /// <summary>Clears the failures, and waits until the store has the record.</summary>
+    /// <summary>
+    /// Clears the failures so far, and waits until the store has the record. If an operation that is under way fails,
+    /// that failure stays.
+    /// </summary>
     public async Task CleanUpAsync()
     {
+        var asked = local.RecordOf(instance);
         await HandleAsync(() =>
         {
-            if (local.RecordOf(instance) is { } record && ResourceOutcome.NeedsCleanup(record))
+            if (local.RecordOf(instance) is not { } record || !ResourceOutcome.NeedsCleanup(record))
             {
-                Write(ResourceOutcome.WithFailuresCleared(record));
+                return;
             }
+
+            Write(record.LastFailure is null || record.LastFailure.Equals(asked?.LastFailure)
+                ? ResourceOutcome.WithFailuresCleared(record)
+                : FailureCounts.OnlyLast(record));
         });
         await local.FlushAsync(instance, stopping);
     }

@@ -196,6 +196,18 @@ internal sealed partial class Mistakes
         script.Within(5, () => FailuresOf("db") == 0);
         script.Throughout(5, () => FailuresOf("db") == 0);
 
+        // What that monitor finds comes after the cleanup.
+        site.Services.Copies.ToList().ForEach(site.Services.End);
+        script.Within(30, () => site.Services.Copies.Count() == 2 && site._site.IsSteady);
+        script.World.Agents.Hanging = "db";
+        script.Wait(3);
+        site.Call(new CleanupRequest { Resource = "db" });
+        site.Services.Copies.ToList().ForEach(site.Services.End);
+        script.Wait(1);
+        script.World.Agents.Hanging = null;
+        script.Wait(10);
+        Expect(FailuresOf("db") == 1);
+
         uint FailuresOf(string resource) => site.First.Core!.Snapshot.Resources[new("n1", resource)].Failures;
     }
 
