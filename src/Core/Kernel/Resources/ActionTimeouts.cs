@@ -1,4 +1,5 @@
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -20,7 +21,7 @@ internal static class ActionTimeouts
     /// </summary>
     public static TimeSpan Of(
         ClusterSnapshot snapshot, string resource, Order kind, ResourceRecord? record, TimeSpan advised = default) =>
-        Longer(
+        Waits.Longest(
             WithAdvice(snapshot, resource, kind, Declared(snapshot, resource, kind), advised),
             record?.Timeouts.GetValueOrDefault(ResourceOutcome.Name(kind))?.ToTimeSpan() ?? default);
 
@@ -31,12 +32,10 @@ internal static class ActionTimeouts
         SpecOf(snapshot, resource).Operations.Any(said => said.Operation == ActionKindMap.Of(kind).Declared
             && said.Timeout is not null)
             ? timeout
-            : Longer(timeout, advised);
+            : Waits.Longest(timeout, advised);
 
     /// <summary>How long the next action may have to wait for one whose end nobody saw.</summary>
     public static TimeSpan OfUnfinished(ResourceRecord? record) => record?.Unfinished?.Timeout?.ToTimeSpan() ?? default;
-
-    public static TimeSpan Longer(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     private static ResourceSpec SpecOf(ClusterSnapshot snapshot, string resource) =>
         snapshot.DeclarationOf(resource)?.Resource ?? new();

@@ -32,13 +32,14 @@ internal sealed class AgentCaller(
             ?? throw new NoDriverException(self.Node, definition.Agent);
         var driver = lease.Driver;
         var request = Completed(call, definition, driver);
+        // The host may stand still meanwhile, which its driver does not count against the agent.
+        var limit = wait + call.Timeout.ToTimeSpan() + AnswerMargin + tracker.Current.Cluster.Tolerance;
         var began = time.GetTimestamp();
         var outcome = "unanswered";
         try
         {
             var response = await driver.Resources.ExecuteAsync(
-                request, deadline: time.DeadlineAfter(wait + call.Timeout.ToTimeSpan() + AnswerMargin),
-                cancellationToken: ct);
+                request, deadline: time.DeadlineAfter(limit), cancellationToken: ct);
             outcome = response.Outcome.ToString();
             response.Reason = Printable(response.Reason);
             response.Output = Printable(response.Output);

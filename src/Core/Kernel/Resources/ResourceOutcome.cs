@@ -3,6 +3,7 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
@@ -17,7 +18,7 @@ internal static class ResourceOutcome
     public static ResourceRecord Begin(
         ResourceRecord before, ExecuteRequest request, ResourceDefinition definition, TimeSpan timeout)
     {
-        var longest = ActionTimeouts.Longer(timeout, ActionTimeouts.OfUnfinished(before));
+        var longest = Waits.Longest(timeout, ActionTimeouts.OfUnfinished(before));
         var next = InstanceState.Of(before).Begin(request.Order, request.Peer, longest).AppliedTo(before);
         if (request.Order is Order.Expect or Order.MigrateFrom or Order.Start)
         {

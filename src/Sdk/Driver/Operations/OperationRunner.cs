@@ -63,7 +63,7 @@ internal sealed class OperationRunner(DriverSession session, OperationGate gate,
                 await operation.Admit();
                 // While this one waited its turn a newer leader or a newer instance may have taken over.
                 CheckAuthority(operation);
-                using var deadline = new CancellationTokenSource(operation.Timeout, time);
+                await using var deadline = new OperationDeadline(operation.Timeout, time);
                 return await execute(deadline.Token);
             });
         }

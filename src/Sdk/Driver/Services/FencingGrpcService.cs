@@ -56,7 +56,10 @@ internal sealed partial class FencingGrpcService(
     {
         var started = time.GetUtcNow();
         var stamp = time.GetTimestamp();
-        var result = await TryFenceAsync(agent, operation, deadline);
+        // Pauses count here: the next leader lets the node join once this time has passed.
+        using var timeout = new CancellationTokenSource(operation.Timeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline, timeout.Token);
+        var result = await TryFenceAsync(agent, operation, either.Token);
         result = result with { Reason = PrintableText.Of(result.Reason) };
         var duration = time.GetElapsedTime(stamp);
         LogEnded(
