@@ -46,7 +46,7 @@ public sealed class MisdirectedLevelTests
         var dispatcher = new FenceDeviceDispatcher(
             await ShooterAsync(bench, metrics), watchdog: null!, new(), nodes: null!, Self, TimeProvider.System);
 
-        var level = await new FencingLevels(dispatcher, new Random(1), TimeProvider.System)
+        var level = await new FencingLevels(dispatcher, new PowerInquiry(null!), new Random(1), TimeProvider.System)
             .TakePowerAsync(Stored, lost, new LeaderToken(1, 1), [], Cancel);
 
         Assert.Equal([lost], _cloud.SwitchedOff);

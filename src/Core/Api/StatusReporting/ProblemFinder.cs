@@ -147,10 +147,16 @@ internal static class ProblemFinder
         List<Problem> problems, NodeStatus node, GetStatusResponse status, IReadOnlyCollection<string> missing,
         ClusterSnapshot snapshot)
     {
-        var keptOut = DataDirectoryProblems.Of(node, status, snapshot) ?? StartFailures.Of(node, status, snapshot);
-        if (keptOut is not null)
+        var cannotJoin = StartFailures.Of(node, status, snapshot);
+        if (cannotJoin is not null)
         {
-            problems.Add(keptOut);
+            problems.Add(cannotJoin);
+        }
+
+        var lostState = DataDirectoryProblems.Of(node, status, snapshot);
+        if (lostState is not null)
+        {
+            problems.Add(lostState);
             if (node.State is NodeState.Offline or NodeState.Unknown)
             {
                 // Its host is on, whatever is recorded of it.
@@ -196,7 +202,7 @@ internal static class ProblemFinder
         {
             problems.Add(ProblemKind.NodeOffline.About("Node", node.Name,
                 $"{node.Name} is offline: {node.Reason}.",
-                "Find out why it was lost, then power it on; it joins by itself."));
+                cannotJoin is null ? RemedyForOffline(node.Name, snapshot) : $"See {cannotJoin.Code} first."));
         }
         else if (node.State == NodeState.Unknown
             && snapshot.Members.GetValueOrDefault(node.Name) is { MayBeShutDown: true })
@@ -259,6 +265,13 @@ internal static class ProblemFinder
                 $"Start it again there; what it manages keeps running, but is not monitored."));
         }
     }
+
+    private static string RemedyForOffline(string node, ClusterSnapshot snapshot) =>
+        snapshot.Reports.GetValueOrDefault(node) is { Left: false } report
+            && report.Incarnation != snapshot.Members.GetValueOrDefault(node)?.Incarnation
+            ? "Its core has reported since, but it joins only when heartbeats pass both ways. If this lasts, check "
+                + "its heartbeat driver, and that no firewall drops the rings' UDP port."
+            : "Find out why it was lost, then power it on; it joins by itself.";
 
     private static Problem MissingDriver(
         ProblemKind kind, NodeStatus node, IEnumerable<string> missing, string effect) => kind.About(

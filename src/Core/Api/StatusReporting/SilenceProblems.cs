@@ -1,3 +1,4 @@
+using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -8,8 +9,6 @@ namespace Microkernel.Api.StatusReporting;
 /// <summary>The problems of nodes that are in their grace period, or were lately.</summary>
 internal static class SilenceProblems
 {
-    private static readonly TimeSpan NearMissShownFor = TimeSpan.FromHours(1);
-
     /// <summary>Since when the leader waits for a silent node; null where it does not.</summary>
     public static DateTimeOffset? SuspectSince(ClusterSnapshot snapshot, string node) =>
         snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online
@@ -28,11 +27,11 @@ internal static class SilenceProblems
         .. from report in snapshot.Reports.Values
            from miss in report.NearMisses
            where snapshot.Members.ContainsKey(miss.Key)
-           where (now - miss.Value.Time.ToDateTimeOffset()).Duration() < NearMissShownFor
+           where (now - miss.Value.Time.ToDateTimeOffset()).Duration() < NearMisses.ShownFor
            group miss.Value by miss.Key into misses
-           let last = misses.MaxBy(miss => miss.Time)!
+           let worst = misses.MaxBy(miss => miss.Silence)!
            select ProblemKind.NearMiss.About("Node", misses.Key,
-               $"{misses.Key} was silent for {last.Silence.ToTimeSpan().TotalSeconds:F1} s in the last hour, and "
+               $"{misses.Key} was silent for {worst.Silence.ToTimeSpan().TotalSeconds:F1} s in the last hour, and "
                + $"answered in time. A node is lost after about {snapshot.Cluster.Tolerance.TotalSeconds:F0} s.",
                "Look for a snapshot or a network change. If longer pauses are possible, raise gracePeriod."),
     ];

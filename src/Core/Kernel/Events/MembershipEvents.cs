@@ -24,6 +24,11 @@ internal static class MembershipEvents
         $"{node} answers again after {EventFactory.Milliseconds(silence)} ms of silence, and is not fenced",
         ("silence_ms", EventFactory.Milliseconds(silence)));
 
+    public static Event Restarted(string node, TimeSpan silence) => EventFactory.About(
+        "Node", node, "NodeRestarted", Severity.Warning,
+        $"{node} is back with a new core after {EventFactory.Milliseconds(silence)} ms of silence: its host has "
+        + "rebooted, or its daemons were restarted");
+
     public static Event Lost(string node, string reason) => EventFactory.About(
         "Node", node, "NodeLost", Severity.Critical, $"{node} is lost and may still run anything: {reason}");
 

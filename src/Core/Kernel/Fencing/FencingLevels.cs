@@ -10,7 +10,7 @@ namespace Microkernel.Kernel.Fencing;
 /// Tries a node's levels in rising order until all devices of one have verified it off; only then, so that redundant
 /// power supplies are off at the same time, is power given back.
 /// </summary>
-internal sealed class FencingLevels(FenceDeviceDispatcher device, Random random, TimeProvider time)
+internal sealed class FencingLevels(FenceDeviceDispatcher device, PowerInquiry power, Random random, TimeProvider time)
 {
     /// <summary>Levels declared for a node, the lowest first.</summary>
     public static IReadOnlyList<Object> Of(ClusterSnapshot snapshot, string node) =>
@@ -36,7 +36,9 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, Random random,
         Func<bool>? isWanted = null)
     {
         var misdirected = MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents);
-        foreach (var level in Of(snapshot, node))
+        // A BMC that has died with its host takes minutes to fail, while the PDU has already answered.
+        var first = power.TakeLevelThatSawOff(node);
+        foreach (var level in Of(snapshot, node).OrderBy(level => level.Name() != first))
         {
             if (isWanted is not null && level == ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter))
             {

@@ -7,22 +7,30 @@ namespace Microkernel.Kernel.Fencing;
 /// <summary>Asks a silent node's fence devices whether it is off. It switches nothing.</summary>
 internal sealed class PowerInquiry(FenceDeviceClient devices)
 {
+    private readonly Dictionary<string, string> _sawOff = [];
+
+    /// <summary>The level that has last said that a node is off; null where none has. It is returned once.</summary>
+    public string? TakeLevelThatSawOff(string node) => _sawOff.Remove(node, out var level) ? level : null;
+
     /// <summary>True as soon as the devices of one level all say so; false where none does in time.</summary>
     public async Task<bool> IsOffAsync(ClusterSnapshot snapshot, string node, TimeSpan timeout, CancellationToken ct)
     {
+        _sawOff.Remove(node);
         if (!snapshot.Cluster.FencingEnabled || FencingHold.HoldsFencing(snapshot, node))
         {
             return false;
         }
 
-        var levels = FencingLevels.Of(snapshot, node)
-            .Select(level => Task.WhenAll(level.FencingLevel.Devices.Select(SaysOffAsync))).ToList();
+        var levels = FencingLevels.Of(snapshot, node).Select(async level =>
+            (level.Metadata.Name, await Task.WhenAll(level.FencingLevel.Devices.Select(SaysOffAsync)))).ToList();
         while (levels.Count > 0)
         {
-            var level = await Task.WhenAny(levels);
-            levels.Remove(level);
-            if ((await level).OfType<bool>().Distinct().SequenceEqual([true]))
+            var answered = await Task.WhenAny(levels);
+            levels.Remove(answered);
+            var (level, answers) = await answered;
+            if (answers.Contains(true) && !answers.Contains(false))
             {
+                _sawOff[node] = level;
                 return true;
             }
         }

@@ -106,6 +106,7 @@ internal sealed class NodeObserver(
             Suspect(node, ct);
         }
 
+        nearMisses.RecordThoseHeard();
         var before = _silent;
         _silent = silent.ConvertAll(node => (node.Node, node.IsSuspect));
         if (!before.SequenceEqual(_silent))
@@ -121,8 +122,11 @@ internal sealed class NodeObserver(
     {
         if (!_suspicions.TryGetValue(node.Node, out var suspicion))
         {
-            suspicion = new Suspicion(
-                time.GetUtcNow(), peers.Find(node.Node)?.HeardAt, new PauseAwareStopwatch(time, AskInterval / 2));
+            suspicion = new Suspicion(time.GetUtcNow(), new PauseAwareStopwatch(time, AskInterval / 2))
+            {
+                LastSignAt = time.Uptime() - new[] { Since(peers.Find(node.Node)?.HeardAt), node.SinceAnswer }.Min(),
+                CoreEpoch = node.Report?.CoreEpoch ?? 0,
+            };
             _suspicions[node.Node] = suspicion;
             events.Record(MembershipEvents.Suspect(node.Node, node.Snapshot.Cluster.GracePeriod));
         }
@@ -147,16 +151,21 @@ internal sealed class NodeObserver(
     {
         _suspicions.Remove(node.Node, out var suspicion);
         if (node is { Phase: NodePhase.Online, IsSilent: false, IsSeenOff: false, Listening: not null }
-            && Since(suspicion!.HeardAt) is { } silence)
+            && time.Uptime() - suspicion!.LastSignAt is { } silence)
         {
-            nearMisses.Add(node.Node, silence);
+            nearMisses.Answered(node.Node, silence, suspicion.CoreEpoch);
         }
     }
 
     private TimeSpan? Since(long? timestamp) => timestamp is { } at ? time.GetElapsedTime(at) : null;
 
-    private sealed record Suspicion(DateTimeOffset Since, long? HeardAt, PauseAwareStopwatch Waited)
+    private sealed record Suspicion(DateTimeOffset Since, PauseAwareStopwatch Waited)
     {
+        /// <summary>This host's uptime at the node's last heartbeat or answer.</summary>
+        public TimeSpan? LastSignAt { get; init; }
+
+        public ulong CoreEpoch { get; init; }
+
         public Task Question { get; set; } = Task.CompletedTask;
 
         public bool IsSeenOff { get; set; }

@@ -26,6 +26,10 @@ internal sealed class NodeReporter(
     private bool IsForgotten(ClusterSnapshot now) => now.Revision >= _revision && !now.Reports.ContainsKey(self.Node)
         && now.Find(Object.SpecOneofCase.Node, self.Node) is not null;
 
+    /// <summary>Whether a write that seemed to have failed was committed after all.</summary>
+    private bool IsOverwritten(ClusterSnapshot now) => now.Reports.RevisionOf(self.Node) > _revision
+        && now.Reports[self.Node].Incarnation == self.Incarnation;
+
     /// <summary>What this node says of itself now.</summary>
     public NodeReport Build()
     {
@@ -53,7 +57,7 @@ internal sealed class NodeReporter(
 
     public override void Watch(Triggers on)
     {
-        on.While(IsForgotten).Change(now => now.Cluster.Tolerance);
+        on.While(IsForgotten).While(IsOverwritten).Change(now => now.Cluster.Tolerance);
         errors.Reported += _ => Wake();
         foreach (var source in sources)
         {
@@ -69,12 +73,21 @@ internal sealed class NodeReporter(
         }
 
         var report = Build();
-        if (report.Equals(_written) && !IsForgotten(snapshot))
+        if (report.Equals(_written) && !IsForgotten(snapshot) && !IsOverwritten(snapshot))
         {
             return report.InternalErrors.Count > 0 ? InternalErrors.ShownFor / 10 : null;
         }
 
-        _revision = await writer.PutAsync(Tables.Reports, self.Node, report, ct);
+        // A write that arrives late must not replace a newer report: a leader relies on the watchdog that it names.
+        var known = Math.Max(snapshot.Revision, _revision);
+        var write = new Transaction().Put(Tables.Reports, self.Node, report)
+            .If(_written is null ? [] : [Tables.Reports.NotAfter(self.Node, known)]);
+        if (await writer.CommitAsync(write, ct) is not { } revision)
+        {
+            return RetryInterval;
+        }
+
+        _revision = revision;
         _written = report;
         // It may have been deleted again before its revision was known here.
         return TimeSpan.Zero;

@@ -235,7 +235,9 @@ internal sealed partial class TwoNodeTakeover(
                 {
                     IsWanted = IsWanted,
                     TakeOver = VerifiedAsync,
-                    Delay = needsLease ? TimeSpan.Zero : PriorityFencing.Of(input.Snapshot, self.Node, node),
+                    Delay = needsLease || input.Evidence.IsSeenOff
+                        ? TimeSpan.Zero
+                        : PriorityFencing.Of(input.Snapshot, self.Node, node),
                     UsesPower = input.Status.MayTakeOver,
                     OutlastWatchdog = input.MayOutlastWatchdog
                         ? end => arbitrated.OutlastWatchdogAsync(() => !raft.Status.HasQuorum, end)

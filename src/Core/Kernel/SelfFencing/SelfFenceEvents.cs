@@ -10,6 +10,9 @@ internal static class SelfFenceEvents
         "Node", node, "SelfFencing", Severity.Critical,
         $"{node} feeds its watchdog no more and is reset within {within.TotalSeconds:F0} s: {reason}");
 
+    public static Event FedAgain(string node) => EventFactory.About(
+        "Node", node, "WatchdogFed", Severity.Info, $"{node} feeds its watchdog again, and is not reset");
+
     public static Event ResetItself(string node, string reason) => EventFactory.About(
         "Node", node, "SelfFenced", Severity.Critical, $"{node} was reset by its watchdog: {reason}");
 

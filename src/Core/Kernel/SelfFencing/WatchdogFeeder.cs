@@ -25,6 +25,7 @@ internal sealed partial class WatchdogFeeder(
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TimeSpan _grantLifetime;
     private bool _wasFed = true;
+    private bool _isResetAnnounced;
     private bool _isFailing;
     private bool _disposed;
     private Thread? _thread;
@@ -144,6 +145,7 @@ internal sealed partial class WatchdogFeeder(
         }
 
         var device = _device ?? Arm();
+        var resetBound = device.Timeout * WatchdogTiming.TimeoutsUntilReset;
         if (whyNot is null)
         {
             device.Feed();
@@ -151,7 +153,16 @@ internal sealed partial class WatchdogFeeder(
         }
         else if (_wasFed)
         {
-            ReportWithheld(whyNot, device.Timeout * WatchdogTiming.TimeoutsUntilReset);
+            // On disk before the reset, so that the next core can tell it.
+            note.Write(whyNot);
+            LogWithheld(logger, resetBound.TotalSeconds, whyNot);
+        }
+
+        // One of two with an arbiter stops feeding even in a silence that it will survive.
+        if (whyNot is not null && since >= grants.Lifetime && !_isResetAnnounced)
+        {
+            _isResetAnnounced = true;
+            events.Record(SelfFenceEvents.WillReset(self.Node, resetBound, whyNot));
         }
 
         if (whyNot is null && !_wasFed)
@@ -218,20 +229,15 @@ internal sealed partial class WatchdogFeeder(
         return device;
     }
 
-    /// <summary>
-    /// On disk before the reset: the next core tells it, and the others have it from here if they still hear.
-    /// </summary>
-    private void ReportWithheld(string reason, TimeSpan timeout)
-    {
-        note.Write(reason);
-        LogWithheld(logger, timeout.TotalSeconds, reason);
-        events.Record(SelfFenceEvents.WillReset(self.Node, timeout, reason));
-    }
-
     /// <summary>The note must not be taken for the cause of a later reset.</summary>
     private void ResumeFeeding()
     {
         note.Take();
         LogFedAgain(logger);
+        if (_isResetAnnounced)
+        {
+            _isResetAnnounced = false;
+            events.Record(SelfFenceEvents.FedAgain(self.Node));
+        }
     }
 }

@@ -27,7 +27,7 @@ internal static class Topics
         ("MK-NODE-UNCLEAN" or "MK-NODE-OFFLINE" or "MK-WITNESS-LOST" or "MK-CORE-MISSING" or "MK-TWO-NODES"
             or "MK-NODE-SUSPECT" or "MK-CANNOT-JOIN" or "NodeSilent" or "NodeLost"
             or "FencingStarted" or "FencingSucceeded" or "FencingFailed" or "FencingConfirmed" or "PowerOnFailed"
-            or "SelfFencing"
+            or "NodeRestarted" or "SelfFencing"
             or "SelfFenced" or "CutOffFromStorage" or HostRestarts.Code, var node) => OfNode(node),
         ("MK-RESOURCE-FAILED" or "MK-RESOURCE-DOWN" or "MK-RESOURCE-FAILURES" or "OperationFailed"
             or "MonitorFailed", var resource) =>

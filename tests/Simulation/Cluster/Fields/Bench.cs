@@ -63,7 +63,7 @@ internal sealed class Bench(ClusterWorld world)
         var call = new BenchCall<FenceRequest>(request.Node, request, world.NowMs);
         Shots.Add(call);
         var isOff = request.Action == FenceAction.Off;
-        await Task.Delay(isOff && request.Agent == "fence:fence_hanging"
+        await Task.Delay(request.Agent == "fence:fence_dead" || (isOff && request.Agent == "fence:fence_hanging")
             ? request.Timeout.ToTimeSpan()
             : TimeSpan.FromMilliseconds(400), time);
         call.EndedMs = world.NowMs;

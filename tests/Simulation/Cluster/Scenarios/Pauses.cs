@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Fields;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
 
@@ -77,6 +78,38 @@ internal static class Pauses
     }
 
     [Scenario(3)]
+    public static void Host_RebootsWithinItsGracePeriod_IsNoNearMiss(Script script)
+    {
+        var host = BreakUnseen(script);
+
+        script.Repair(host);
+
+        script.Settle();
+        Expect(!Reports(script.Leader, "MK-NEAR-MISS"));
+    }
+
+    [Scenario(4)]
+    public static void Board_DiesWithItsHost_TheLevelThatSaysOffIsUsedFirst(Script script)
+    {
+        var stage = new Stage(script).Then("FenceDevice board = agent: fence_dead; "
+            + "FencingLevel n3 = node: n3, level: 2, devices: [{ device: power }]; "
+            + "FencingLevel board = node: n3, level: 1, devices: [{ device: board }]");
+
+        Expect(stage.Lead("n1").Break("n3").Wait(4).Fencings == "power n3");
+    }
+
+    [Scenario(2)]
+    public static void Leader_CouldNotReportItsSuspicion_LeavesNoneBehind(Script script)
+    {
+        IsolateFollower(script);
+        script.Within(30, () => script.World.Hosts.Any(host => !host.HasPower));
+        script.Heal();
+        script.Rest();
+
+        Expect(script.Leader.Core!.Snapshot.Reports.Values.All(report => report.Suspects.Count == 0));
+    }
+
+    [Scenario(3)]
     public static void Quorum_ReturnsWithoutOneHost_ItsGracePeriodBeginsAgain(Script script)
     {
         var late = IsolateFollower(script);
@@ -94,17 +127,25 @@ internal static class Pauses
     [Scenario(3)]
     public static void Suspect_IsConfirmedOff_IsRecoveredAtOnce(Script script)
     {
+        var host = BreakUnseen(script);
+        script.World.Truth.Proven(host);
+
+        script.Ask(script.Leader, core => core.Operations.ConfirmFenced(new() { Node = host.Name }, Call));
+
+        script.Within(60, () => script.AllRuns && Reports(script.Leader, "MK-NODE-OFFLINE"));
+    }
+
+    /// <summary>A follower is off and suspect, and its device does not say so.</summary>
+    private static SimulatedHost BreakUnseen(Script script)
+    {
         script.Rest();
         script.ChangeCluster(script.Leader, cluster => cluster.GracePeriod = new Duration { Seconds = 600 });
         script.World.Moods.Power = PowerMood.Refuses;
         var host = IsolateFollower(script);
         Break(host);
         script.Within(5, () => Reports(script.Leader, "MK-NODE-SUSPECT"));
-        script.World.Truth.Proven(host);
-
-        script.Ask(script.Leader, core => core.Operations.ConfirmFenced(new() { Node = host.Name }, Call));
-
-        script.Within(60, () => script.AllRuns && Reports(script.Leader, "MK-NODE-OFFLINE"));
+        script.Heal();
+        return host;
     }
 
     private static SimulatedHost IsolateFollower(Script script)
@@ -136,6 +177,7 @@ internal static class Pauses
             script.Wait(ms / 1000);
             script.Heal();
             script.Throughout(20, () => script.AllRuns && script.World.Hosts.All(host => host.Boots == 1));
+            Expect(!Reports(script.Leader, "MK-NODE-SUSPECT"));
         }
     }
 }
