@@ -12,6 +12,9 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
     private readonly ConstraintDependencies _constraints = new(target.State, changes);
     private readonly Dictionary<PlacementProblem, List<InstanceChange>> _probed = [];
 
+    private readonly ILookup<string, Instance> _orphans = target.State.Instances
+        .Where(instance => instance.Resource.IsOrphan).ToLookup(orphan => orphan.Name.Split(':')[0]);
+
     public void Guard(Step step)
     {
         if (step.IsUnderWay || step.Instance is null)
@@ -54,8 +57,31 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
             }
         }
 
-        GuardActivation(step, change, step.Node);
+                GuardActivation(step, change, step.Node);
         AwaitSiblings(step, copy => copy.Stopped);
+    }
+
+    /// <summary>
+    /// What was started before a resource became a globally unique clone, or ceased to be one, is the same service
+    /// under another name. The role of a clone is also shared with the instances that it no longer has.
+    /// </summary>
+    private void AwaitFormerInstances(Step step, Instance instance, bool isRole)
+    {
+        var resource = instance.Declared.Name;
+        var rivals = _orphans[resource].Where(one => isRole || one.Name == resource || instance.Name == resource);
+        foreach (var former in rivals)
+        {
+            var change = changes[former.Index];
+            step.AwaitProbes(change, NodeSet.All);
+            change.Copies.ForEach(copy => step.Await(copy.Stopped, DependencyStrength.Safety));
+            var remains = isRole ? former.PinnedPromoted : former.Pinned;
+            if ((remains | (former.Claimed & _state.Unreachable)) is { Any: true } nodes)
+            {
+                var node = _state.Nodes[nodes.First];
+                var cause = former.Frozen.At(node) ?? node.Because(ReasonKind.MayRunOnLost);
+                step.Obstacle ??= new Reason(ReasonKind.WaitsFor, former.Name) { Cause = cause };
+            }
+        }
     }
 
     private void Promote(Step step, InstanceChange change)
@@ -89,6 +115,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
 
         RequireUnfenced(step, node);
         var isRole = step.Kind == ActionKind.Promote;
+                AwaitFormerInstances(step, change.Instance, isRole);
         _constraints.AwaitFirsts(step, isRole ? ActionKind.Promote : ActionKind.Start, node);
         _constraints.AwaitPartners(step, isRole, node);
         // Dependents that run without it stop first, or the next plan would not know that they need a restart.
