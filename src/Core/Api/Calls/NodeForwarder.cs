@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
 
@@ -36,7 +37,7 @@ internal sealed class NodeForwarder(INodeClients nodes, ClusterTracker tracker, 
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.Unavailable or StatusCode.Internal)
         {
-            throw CallErrors.Unavailable($"the core of {node} does not answer: {e.Status.Detail}");
+            throw CallErrors.Unavailable($"the core of {node} does not answer: {e.Reason()}");
         }
     }
 }

@@ -75,7 +75,7 @@ internal sealed class DrillRouter(
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.Unavailable or StatusCode.Internal)
         {
-            throw CallErrors.Precondition($"microkernel-drill on {self.Node} does not answer: {e.Status.Detail}");
+            throw CallErrors.Precondition($"microkernel-drill on {self.Node} does not answer: {e.Reason()}");
         }
     }
 }

@@ -4,6 +4,7 @@ using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model.History;
 using Microkernel.V1;
 
@@ -33,9 +34,22 @@ internal sealed class HistorySources(
         var journal = drivers.Active(Capability.Journal) ?? throw CallErrors.Unavailable(
             $"{self.Node} has no journal: install and start microkernel-journal");
         using var call = journal.Journal.Read(HistoryRecords.Question(request), cancellationToken: ct);
-        await foreach (var answer in call.ResponseStream.ReadAllAsync(ct))
+                while (await WhileAttachedAsync(call.ResponseStream.MoveNext(ct)))
         {
-            yield return HistoryRecords.Unpack(answer.Record);
+            yield return HistoryRecords.Unpack(call.ResponseStream.Current.Record);
+        }
+
+        // A search through months has no time limit, as long as the journal shows that it is alive.
+        async Task<bool> WhileAttachedAsync(Task<bool> next)
+        {
+            do
+            {
+                await next.WaitAsync(WaitTimeout, ct).Ended();
+                ct.ThrowIfCancellationRequested();
+            }
+            while (!next.IsCompleted && journal.IsAttached);
+
+            return next.IsCompleted ? await next : throw CallErrors.Unavailable("it does not answer");
         }
     }
 

@@ -2,6 +2,7 @@ using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Kernel;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -96,7 +97,7 @@ internal sealed class DataKeyRotation(
         }
         catch (RpcException e)
         {
-            throw CallErrors.Precondition($"{node} does not take the key: {e.Status.Detail}");
+            throw CallErrors.Precondition($"{node} does not take the key: {e.Reason()}");
         }
     }
 

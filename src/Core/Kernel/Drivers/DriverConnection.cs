@@ -119,7 +119,7 @@ internal sealed partial class DriverConnection(
             catch (RpcException e)
             {
                 IsAbandoned = IsRefused(e);
-                Become(DriverState.Unreachable, IsAbandoned ? "no process listens on its socket" : e.Status.Detail);
+                Become(DriverState.Unreachable, IsAbandoned ? "no process listens on its socket" : e.Reason());
             }
             catch (Exception e)
             {

@@ -61,7 +61,7 @@ internal static class SuccessorCheck
         }
         catch (RpcException e)
         {
-            throw new SwapFailedException($"instance {successor.InstanceName} does not answer: {e.Status.Detail}");
+            throw new SwapFailedException($"instance {successor.InstanceName} does not answer: {e.Reason()}");
         }
         return $"version {before.Version} to {after.Version}, protocol {after.ProtocolVersion}";
     }
