@@ -34,7 +34,7 @@ internal sealed class HistorySources(
         var journal = drivers.Active(Capability.Journal) ?? throw CallErrors.Unavailable(
             $"{self.Node} has no journal: install and start microkernel-journal");
         using var call = journal.Journal.Read(HistoryRecords.Question(request), cancellationToken: ct);
-                while (await WhileAttachedAsync(call.ResponseStream.MoveNext(ct)))
+        while (await WhileAttachedAsync(call.ResponseStream.MoveNext(ct)))
         {
             yield return HistoryRecords.Unpack(call.ResponseStream.Current.Record);
         }

@@ -57,7 +57,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
             }
         }
 
-                GuardActivation(step, change, step.Node);
+        GuardActivation(step, change, step.Node);
         AwaitSiblings(step, copy => copy.Stopped);
     }
 
@@ -115,7 +115,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
 
         RequireUnfenced(step, node);
         var isRole = step.Kind == ActionKind.Promote;
-                AwaitFormerInstances(step, change.Instance, isRole);
+        AwaitFormerInstances(step, change.Instance, isRole);
         _constraints.AwaitFirsts(step, isRole ? ActionKind.Promote : ActionKind.Start, node);
         _constraints.AwaitPartners(step, isRole, node);
         // Dependents that run without it stop first, or the next plan would not know that they need a restart.
