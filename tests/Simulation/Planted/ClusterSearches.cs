@@ -32,7 +32,7 @@ internal static class ClusterSearches
         Of(FencingGivenUp, "liveness while a fault stays", ClusterAim.Fencing, Hazards.Lasting),
         Of(NobodyWatches, "status is true", ClusterAim.Crashes),
         Of(ScoreKept, Lost, ClusterAim.Replicas, Hazards.StaleData),
-        Of(DriverNotFoundAgain, "no needless harm", ClusterAim.Drivers),
+        Of(DriverNotFoundAgain, "liveness", ClusterAim.Drivers),
         Of(FailedPeerKept, "journals of the dead are replayed", ClusterAim.Locks),
         Of(LockspaceNotStopped, "a lockspace has one list of members", ClusterAim.Locks),
         Of(ProgramsForgotten, Twice, ClusterAim.LongStarts, Slow),

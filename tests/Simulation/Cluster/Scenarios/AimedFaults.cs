@@ -62,6 +62,11 @@ internal sealed class AimedFaults(Script script)
                 // This is no reason to stop anything.
                 _world.Harm.AtRest();
                 host.KillDriver();
+                script.Wait(10);
+                // A driver is missed only when there is work for it.
+                _world.Harm.Changed();
+                _world.Truth.Ended(host, resource);
+                script.Wait(20);
                 break;
             case ClusterAim.Locks:
                 host.PowerOff("a fault");
