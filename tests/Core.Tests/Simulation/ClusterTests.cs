@@ -29,6 +29,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Administrator_WhoDoesEverything_NeverHasAServiceActiveTwice(string hazards) =>
         Assert.Equal(0, await SimulateAsync("--hazards", hazards, "--seeds", "100"));
 
+    [Fact]
+    public async Task Leader_LeavesBesideAWitnessThatWasDeclaredAMember_LeadershipComesToRest() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "12310632", "--seeds", "1"));
+
     [Theory]
     [InlineData("Moves")]
     [InlineData("Probes")]

@@ -38,6 +38,9 @@ internal sealed class RaftQuorum : IQuorum, IDisposable
 
     public bool CanLead(string node) => !_raft.Status.Members.Any(member => member.Name == node && member.NeverVotes);
 
+    public bool JoinedAsWitness(string node) =>
+        _raft.Status.Members.Any(member => member.Name == node && member.IsWitness);
+
     public bool IsNeeded(string node) => Voters == 2 && Votes(node);
 
     public NodePair? Pair => NodePair.Of(_raft.Status, _members);

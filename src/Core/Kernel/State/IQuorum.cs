@@ -35,6 +35,9 @@ internal interface IQuorum
     /// </summary>
     bool WitnessesHandBack => false;
 
+    /// <summary>Whether consensus treats a node as a witness, whatever role its Node object has by now.</summary>
+    bool JoinedAsWitness(string node) => false;
+
     /// <summary>How many vote.</summary>
     int Voters { get; }
 

@@ -13,7 +13,8 @@ internal static class LeadershipTransfer
         snapshot.OfKind(Object.SpecOneofCase.Node)
             .Where(node => node.Name() != leader && !snapshot.FenceRequests.ContainsKey(node.Name())
                 && snapshot.Members.GetValueOrDefault(node.Name())?.State == MemberState.Online)
-            .Where(node => quorum.CanLead(node.Name()) && (!IsWitness(node) || !quorum.WitnessesHandBack))
+            .Where(node => quorum.CanLead(node.Name()))
+            .Where(node => !quorum.WitnessesHandBack || !(IsWitness(node) || quorum.JoinedAsWitness(node.Name())))
             .OrderBy(node => !quorum.Votes(node.Name())).ThenBy(node => node.Node.Leave).ThenBy(IsWitness);
 
     /// <summary>Has the best candidate that the caller accepts lead. Returns its name; null if there is none.</summary>
