@@ -116,11 +116,11 @@ public sealed class DriverSupervisorTests : IDisposable
     [Fact]
     public async Task Swap_OldInstanceDiesBeforeTheNewOneAttaches_TheNewOneIsKept()
     {
-        Install("1.0.0");
+        // It starts only once. A program that is rewritten instead would make the supervisor begin a swap of its own.
+        Install("1.0.0", first: $"mkdir {_folder}/started || exit 3");
         Manifest();
         await using var core = await CoreBench.StartAsync(_folder);
         await ActsAsync(core, "1.0.0");
-        Script(Path.Combine(Versions, "1.0.0", "microkernel-driver-test"), "exit 3");
         var program = Path.Combine(AppContext.BaseDirectory, "microkernel-driver-test");
         var successor = Script(
             "successor", $"kill -9 {core.ActingProcess}\nexport TEST_DRIVER_VERSION=2.0.0\nexec {program} \"$@\"");
@@ -222,13 +222,13 @@ public sealed class DriverSupervisorTests : IDisposable
         Assert.Equal(version, core.Host.Active("test")!.Handshake!.Version);
     }
 
-    private void Install(string version)
+    private void Install(string version, string first = "")
     {
         var folder = Directory.CreateDirectory(Path.Combine(Versions, version)).FullName;
         var program = Path.Combine(AppContext.BaseDirectory, "microkernel-driver-test");
         Script(
             Path.Combine(folder, "microkernel-driver-test"),
-            $"export TEST_DRIVER_VERSION={version}\nexec {program} \"$@\" --log-level error");
+            $"{first}\nexport TEST_DRIVER_VERSION={version}\nexec {program} \"$@\" --log-level error");
     }
 
     private void Manifest(string more = "")
