@@ -40,6 +40,10 @@ internal static class Claims
             || (member.Proof is null && report is not { Left: true } && ActiveState.IsPossible(record));
     }
 
+    /// <summary>Whether it is the claim of a resource that was declared after a backup that is now restored.</summary>
+    public static bool IsForgotten(ClusterSnapshot snapshot, ResourceOnNode at) =>
+        snapshot.Resources[at].Forgotten && snapshot.DeclarationOf(at.Resource) is null && IsHeld(snapshot, at);
+
     /// <summary>
     /// What stays claimed after a probe or a monitor outside of management, whatever it saw: a person may be in the
     /// middle of a restart.

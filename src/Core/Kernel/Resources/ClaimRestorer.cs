@@ -15,11 +15,9 @@ internal sealed class ClaimRestorer(HostClaims claims, ResourceWorkers workers, 
             return;
         }
 
-        // What was declared after the backup keeps running: with a claim it would be stopped as an orphan.
         await Task.WhenAll(
             from claim in claims.Records
-            where snapshot.DeclarationOf(snapshot.Renamed.NameOf(claim.Key)) is not null
-                && !snapshot.Renamed.IsLeftOver(claim.Key)
+            where !snapshot.Renamed.IsLeftOver(claim.Key)
             select workers.Of(claim.Key).ReclaimAsync(claim.Value));
     }
 }

@@ -43,6 +43,7 @@ internal static class ResourceOutcome
         var isStopped = state == RecordedState.Stopped;
         var next = InstanceState.Of(before).End(kind, response, state, definition.IsPromotable).AppliedTo(before);
         next.NotWatchedSince = null;
+        next.Forgotten = false;
         next.LookedRevision = context.Revision;
         next.Since = state == before.State ? before.Since : context.Now.ToTimestamp();
         next.UnmanagedFinding = isStopped && !context.IsManaged ? before.UnmanagedFinding : "";
@@ -171,8 +172,8 @@ internal static class ResourceOutcome
         InstanceState.Of(before).Invalidate().AppliedTo(before);
 
     /// <summary>The record for a claim that the store had lost: only its definition is known.</summary>
-    public static ResourceRecord Reclaimed(ResourceRecord claim) =>
-        InstanceState.Of(new()).AppliedTo(new(WithFailuresCleared(claim)) { LookedRevision = 0 });
+    public static ResourceRecord Reclaimed(ResourceRecord claim, bool isDeclared) => InstanceState.Of(new())
+        .AppliedTo(new(WithFailuresCleared(claim)) { LookedRevision = 0, Forgotten = !isDeclared });
 
     /// <summary>Name of an action as agents and people know it, as "migrate_to".</summary>
     public static string Name<T>(T kind)

@@ -74,7 +74,7 @@ internal sealed partial class ResourceWorker(
         {
             if (Record.Agent.Length == 0 || !Claims.IsSameDefinition(Record, claim))
             {
-                Write(ResourceOutcome.Reclaimed(claim));
+                Write(ResourceOutcome.Reclaimed(claim, isDeclared: tracker.Current.DeclarationOf(Name) is not null));
             }
         });
         await local.FlushAsync(instance, stopping);

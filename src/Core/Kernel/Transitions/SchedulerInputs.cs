@@ -88,6 +88,7 @@ internal sealed class SchedulerInputs
         var busy = underWay.Values.SelectMany(keys => keys).Where(key => key.Node == name)
             .Select(key => key.Resource).ToHashSet();
         var plain = _observations.PlainOn(snapshot, name, member, attributes);
+        var isStandby = node.Node.Standby || snapshot.Removals.ContainsKey(name);
         return new NodeObservation
         {
             Name = name,
@@ -105,7 +106,7 @@ internal sealed class SchedulerInputs
                 _ => NodeCondition.Unknown,
             },
             Reason = member.Reason,
-            Standby = node.Node.Standby || snapshot.Removals.ContainsKey(name),
+            Standby = isStandby,
             Leaving = node.Node.Leave,
             Maintenance = node.Node.Maintenance,
             Witness = node.Node.EffectiveRole() == NodeRole.Witness,
@@ -119,7 +120,9 @@ internal sealed class SchedulerInputs
                 .. busy.Count == 0
                     ? plain
                     : plain.Select(seen => busy.Contains(seen.Resource) ? Observe(new(name, seen.Resource)) : seen),
-                .. snapshot.Resources.NotableOn(name).Select(pair => Observe(pair.Key)),
+                // Nobody has deleted a forgotten resource, so it is an orphan only when its node has to be emptied.
+                .. snapshot.Resources.NotableOn(name).Select(pair => pair.Key)
+                    .Where(at => isStandby || node.Node.Leave || !Claims.IsForgotten(snapshot, at)).Select(Observe),
                 // What is not probed on a node has no record there.
                 .. from resource in snapshot.NotProbedOn(name).Order(StringComparer.Ordinal)
                    let unfit = LocalFiles.WhyUnfit(snapshot, name, resource)
