@@ -118,13 +118,35 @@ groups:
           description: 'It is active and broken, or could not be stopped.'
           runbook_url: docs/operator-guide/runbooks.md#mk-resource-failed
       - alert: MicrokernelResourceDown
-        expr: max by (job, resource) (microkernel_resource_wanted) == 1 unless on (job, resource) microkernel_resource_state{state=~"started|starting|migrating"}
+        # A start has a timeout of its own. The second half is for what is unknown, and for cores that give no verdicts.
+        expr: >-
+          (max by (job, resource) (microkernel_resource_availability{availability="down"})
+            unless on (job, resource) microkernel_resource_state{state="starting"})
+          or (max by (job, resource) (microkernel_resource_wanted) == 1
+            unless on (job, resource) microkernel_resource_state{state=~"started|starting|migrating"}
+            unless on (job, resource) microkernel_resource_availability{availability=~"available|degraded|stopped"})
         for: 2m
         labels: { severity: critical, code: MK-RESOURCE-DOWN }
         annotations:
           summary: '{{ $labels.resource }} should run and does not'
           description: 'No node can or may run it.'
           runbook_url: docs/operator-guide/runbooks.md#mk-resource-down
+      - alert: MicrokernelResourceDegraded
+        expr: max by (job, resource) (microkernel_resource_availability{availability="degraded"}) > 0
+        for: 5m
+        labels: { severity: warning, code: MK-RESOURCE-DEGRADED }
+        annotations:
+          summary: '{{ $labels.resource }} is degraded'
+          description: 'It serves, but not as it is declared.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-resource-degraded
+      - alert: MicrokernelNodeUnhealthy
+        expr: max by (job) (microkernel_problems{code="MK-NODE-UNHEALTHY"}) > 0
+        for: 5m
+        labels: { severity: warning, code: MK-NODE-UNHEALTHY }
+        annotations:
+          summary: 'A node is not healthy'
+          description: 'The cluster keeps resources away from it.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-node-unhealthy
       - alert: MicrokernelResourceThreshold
         expr: max by (job, resource, node) (microkernel_resource_failures) >= on (job, resource) group_left () (max by (job, resource) (microkernel_resource_migration_threshold) > 0)
         labels: { severity: warning, code: MK-RESOURCE-FAILURES }

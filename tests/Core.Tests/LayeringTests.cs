@@ -15,7 +15,8 @@ public sealed class LayeringTests
     public void ApiFolder_UsesOnlyThoseBelowIt() => AssertLayers(
         "Api",
         "Configuration", "Calls", "Probes", "History", "Audit", "Planning", "Admitting", "Security", "Objects",
-        "StatusReporting", "Members", "Operations", "Drills", "Alerts", "Metrics", "WebConsole", "Services");
+        "Problems", "Verdicts", "StatusReporting", "Members", "Operations",
+        "Drills", "Alerts", "Metrics", "WebConsole", "Services");
 
     private static void AssertLayers(string project, params List<string> fromBottom) => Assert.Empty(
         from folder in new DirectoryInfo(Path.Combine(Repository.Root, "src", "Core", project)).GetDirectories()

@@ -52,3 +52,46 @@ tests:
               summary: 'web failed 3 times on n1, its threshold'
               description: 'It does not run there again until its failures are cleaned up or have aged.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-resource-failures'
+  - name: MicrokernelResourceDegraded
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_resource_availability{job="mk",instance="a",resource="db",availability="degraded"}', values: '1x30' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: MicrokernelResourceDegraded }
+      - eval_time: 6m
+        alertname: MicrokernelResourceDegraded
+        exp_alerts:
+          - exp_labels: { severity: warning, code: MK-RESOURCE-DEGRADED, job: mk, resource: db }
+            exp_annotations:
+              summary: 'db is degraded'
+              description: 'It serves, but not as it is declared.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-resource-degraded'
+  - name: MicrokernelNodeUnhealthy
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_problems{job="mk",instance="a",code="MK-NODE-UNHEALTHY"}', values: '1x30' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: MicrokernelNodeUnhealthy }
+      - eval_time: 6m
+        alertname: MicrokernelNodeUnhealthy
+        exp_alerts:
+          - exp_labels: { severity: warning, code: MK-NODE-UNHEALTHY, job: mk }
+            exp_annotations:
+              summary: 'A node is not healthy'
+              description: 'The cluster keeps resources away from it.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-node-unhealthy'
+  - name: MicrokernelResourceDown, started without a primary
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_resource_availability{job="mk",instance="a",resource="db",availability="down"}', values: '1x30' }
+      - { series: 'microkernel_resource_state{job="mk",instance="a",resource="db",state="started"}', values: '1x30' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: MicrokernelResourceDown }
+      - eval_time: 6m
+        alertname: MicrokernelResourceDown
+        exp_alerts:
+          - exp_labels: { severity: critical, code: MK-RESOURCE-DOWN, job: mk, resource: db }
+            exp_annotations:
+              summary: 'db should run and does not'
+              description: 'No node can or may run it.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-resource-down'

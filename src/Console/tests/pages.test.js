@@ -123,9 +123,9 @@ test("problems: a headline, one cause and a button; many of a kind are one; no e
 test("events: those of an incident are one entry, which unfolds", () =>
   visit(crisis(), async (page) => {
     const events = page.getByRole("region", { name: "What happened last" });
-    await events.getByText("vapp1 was lost").waitFor();
+    await events.getByText("vapp1 was fenced").waitFor();
     assert.equal(await events.getByRole("listitem").count(), 1);
-    await events.getByText("vapp1 was lost").click();
+    await events.getByText("vapp1 was fenced").click();
     await events.getByText("vapp1 is verified off by bmc1").waitFor();
   }));
 
@@ -213,8 +213,8 @@ test("history: a failover is told from the last heartbeat to the last start, wit
   visit(office(), async (page) => {
     await go(page, "#/history/since=30d&node=vapp1");
     const incident = page.locator(".incident").first();
-    await incident.getByText("vapp1 was lost").waitFor();
-    await incident.getByText("db, shop-ip, shop-web running on vapp2 after 2.87 s").waitFor();
+    await incident.getByText("vapp1 was fenced").waitFor();
+    await incident.getByText("3 resources back after 2.9 s").waitFor();
     const steps = await incident.getByRole("listitem").allInnerTexts();
     assert.match(steps[0], /^0.00 s\s.*last heartbeat of vapp1/s);
     assert.match(steps.at(-1), /^2.26 s\s.*start shop-web on vapp2/s);

@@ -2,6 +2,7 @@
 import { timestampFromMs } from "@bufbuild/protobuf/wkt";
 import { HistoryKind } from "../generated/microkernel/v1/history_service_pb.js";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
+import { NotificationState } from "../generated/microkernel/v1/notification_pb.js";
 
 const dayMs = 86_400_000;
 
@@ -94,6 +95,22 @@ export const failover = (at) => [
     output: "nginx: configuration file /etc/nginx/nginx.conf test is successful",
   }),
 ];
+
+/** That failover as the cluster reports it; with `down`, one more resource has not come back. */
+export const reported = (at, down) => ({
+  id: `${at}`,
+  incident: `${at}`,
+  state: down ? NotificationState.OPEN : NotificationState.OVER,
+  severity: Severity.CRITICAL,
+  began: timestampFromMs(at + 520),
+  about: { kind: "Node", name: "vapp1" },
+  title: "vapp1 was fenced",
+  effect: down ? `${down} DOWN` : "3 resources back after 2.9 s",
+  outages: [
+    ...["db", "shop-ip", "shop-web"].map((resource) => ({ resource, node: "vapp2", until: timestampFromMs(at + 2_871) })),
+    ...(down ? [{ resource: down }] : []),
+  ],
+});
 
 /** A plan that leaves resources without a node. */
 export const planWithout = (at, ...resources) =>

@@ -14,6 +14,7 @@ import { IdentityService } from "../generated/microkernel/v1/identity_pb.js";
 import { NodeDriverService } from "../generated/microkernel/v1/node_driver_service_pb.js";
 import { ObjectService, WatchResponse_Change as Change, WatchResponseSchema } from "../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../generated/microkernel/v1/operation_pb.js";
+import { IncidentService } from "../generated/microkernel/v1/notification_pb.js";
 import { ClusterService, WatchStatusResponseSchema } from "../generated/microkernel/v1/status_pb.js";
 import { readManifest } from "./manifests.js";
 import { recall } from "./past.js";
@@ -25,6 +26,7 @@ const services = [
   FencingService,
   HistoryService,
   IdentityService,
+  IncidentService,
   KV,
   Maintenance,
   NodeDriverService,
@@ -93,6 +95,7 @@ const answersOf = (world, declare) => ({
       .map(({ content }) => ({ event: content.value })),
   ListHistory: (request) =>
     world.hasJournal === false ? unavailable : recall(world.history ?? [], request).map((value) => ({ answer: { case: "record", value } })),
+  ListIncidents: () => (world.incidents ?? []).map((incident) => ({ incident })),
   ListFencings: () => ({ fencings: world.fencings }),
   GetDrill: () => ({ report: world.drill }),
   GetDriver: ({ driver, node }) => ({
@@ -115,7 +118,7 @@ const answersOf = (world, declare) => ({
 });
 
 /**
- * Serves a world: `status` (a WatchStatusResponse), `objects`, `history`, `plan`, `driverProblems` by "DRIVER NODE", `agents` by name,
+ * Serves a world: `status` (a WatchStatusResponse), `objects`, `history`, `incidents`, `plan`, `driverProblems` by "DRIVER NODE", `agents` by name,
  * `refuse` (returns what is wrong with objects, by field), `warn` (returns texts), the caller's `role`, and `hasEnded` for a session
  * that is over. Requests are kept in `asked` by method, what was declared in `applied`.
  * What is published goes to every page that follows the status.

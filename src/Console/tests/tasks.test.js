@@ -138,7 +138,7 @@ test("the node that serves a page is fenced: the loss is said before and stays o
   await open("Resources");
   await stands(group, "started", otherThan(fenced));
   await open("Overview");
-  await panel("Last incident").getByText("payroll was not started again").waitFor();
+  await panel("Last incident").getByText("payroll DOWN").waitFor();
   await checkAccess(page);
   await picture(page, "real-failover");
   await panel("Last incident").getByRole("link", { name: "Show what happened" }).click();

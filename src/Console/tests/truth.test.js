@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
+import { Availability } from "../generated/microkernel/v1/health_pb.js";
+import { NotificationState } from "../generated/microkernel/v1/notification_pb.js";
 import { NodeState, RunState } from "../generated/microkernel/v1/status_pb.js";
 import { checkAccess, go, picture } from "./browser.js";
-import { event, failover, operation, planWithout } from "./past.js";
+import { failover, operation, planWithout, reported } from "./past.js";
 import { serve } from "./scripted.js";
 import { visit } from "./visit.js";
 import { busy, node, office, resource, status } from "./worlds.js";
@@ -76,70 +78,43 @@ test("fencing the node that the quorum needs: the question says so", () => {
 });
 
 const at = Date.now() - 1_800_000;
-const lostQuorum = [
-  event(at, "vapp1", "QuorumLost", Severity.CRITICAL, "Node", "vapp1", "vapp1 has had no quorum for 60000 ms and stops what it runs"),
-  ...operation(at + 10, "vapp1", "payroll", "stop", 100),
-];
-const quorumBack = [
-  event(at + 600_000, "vapp1", "LeaderElected", Severity.INFO, "Cluster", "cluster", "vapp1 leads in term 9"),
-  ...operation(at + 630_000, "vapp1", "payroll", "start", 100),
-];
-const failedForGood = [
-  event(at, "vapp1", "MonitorFailed", Severity.WARNING, "Resource", "payroll", "monitor of payroll failed: not running (OCF_NOT_RUNNING)"),
-  ...operation(at + 10, "vapp1", "payroll", "stop", 50),
-  ...operation(at + 100, "vapp1", "web1", "start", 50),
-  ...operation(at + 200, "vapp1", "payroll", "start", 50, { failure: "failed (OCF_ERR_GENERIC)" }),
-];
 
-for (const [name, history, tone, words] of [
-  ["a failover in which all ran again", failover(at), "good", /vapp1 was lost.*running on vapp2/s],
-  [
-    "a resource of the lost node found no other",
-    [planWithout(at + 530, "payroll"), ...failover(at)],
-    "bad",
-    /payroll was not started again; db, shop-ip, shop-web running/,
-  ],
-  [
-    "one that ran nowhere before is not the incident's",
-    [planWithout(at - 9_000, "payroll"), planWithout(at + 530, "payroll"), ...failover(at)],
-    "good",
-    /^(?!.*payroll)/s,
-  ],
-  ["a resource failed for good while others started", failedForGood, "bad", /payroll failed.*payroll was not started again; web1 running/s],
-  [
-    "it was started by hand later",
-    [...failedForGood, ...operation(at + 900_000, "vapp2", "payroll", "start", 50)],
-    "uneasy",
-    /payroll was down until/,
-  ],
-  [
-    "the majority is lost, and everything stopped",
-    lostQuorum,
-    "bad",
-    /vapp1 lost the quorum.*payroll was not started again; not finished/s,
-  ],
-  [
-    "both hosts are lost, and only the witness is left to record it",
-    [event(at, "witness", "MK-QUORUM-LOST", Severity.CRITICAL, "Cluster", "office", "witness has no quorum: 2 of 3 voters are needed.")],
-    "bad",
-    /witness lost the quorum.*not finished/s,
-  ],
-  ["the majority came back", [...lostQuorum, ...quorumBack], "uneasy", /vapp1 lost the quorum.*payroll running on vapp1 after 10 min/s],
+for (const [name, incident, tone] of [
+  ["all ran again", reported(at), "good"],
+  ["the node is still away", { ...reported(at), state: NotificationState.OPEN }, "uneasy"],
+  ["a resource found no other node", reported(at, "payroll"), "bad"],
 ]) {
-  test(`history: ${name}: the card is ${tone}`, () =>
-    visit({ ...busy(), history }, async (page) => {
-      await go(page, "#/history");
-      const card = page.getByRole("region", { name: "Incidents" }).locator(".incident:not(.faint)");
-      await card.waitFor();
-      assert.equal(await card.getAttribute("class"), `incident ${tone}`);
-      assert.match(await card.locator("> summary").innerText(), words);
-    }));
+  test(`history: ${name}: the card has the cluster's words, no unrelated step, and is ${tone}`, () =>
+    visit(
+      { ...busy(), incidents: [incident], history: [...failover(at), ...operation(at + 2_000, "vapp2", "web1", "start", 50)] },
+      async (page) => {
+        await go(page, "#/history");
+        const card = page.getByRole("region", { name: "Incidents" }).locator(".incident");
+        await card.getByText("verified off by bmc1").waitFor();
+        assert.equal(await card.getAttribute("class"), `incident ${tone}`);
+        assert.match(await card.locator("> summary").innerText(), new RegExp(`${incident.title}.*${incident.effect}`, "s"));
+        assert.doesNotMatch(await card.innerText(), /web1/);
+      },
+    ));
 }
 
-test("without a journal a failover is not called good", () =>
-  visit({ ...busy(), history: failover(at), hasJournal: false }, async (page) => {
-    await page.locator(".incident.uneasy").getByText("without the journal it is not known whether all ran again").waitFor();
-  }));
+for (const [word, severity, tone] of [
+  ["down", Severity.CRITICAL, "bad"],
+  ["degraded", Severity.WARNING, "uneasy"],
+  ["unknown", Severity.WARNING, "uneasy"],
+]) {
+  test(`a started resource that is ${word}: headline, tile and list agree`, () => {
+    const db = resource("db", ["vapp1"], { verdict: { availability: Availability[word.toUpperCase()] } });
+    const health = { severity, headline: `db is ${word}` };
+    return visit({ status: status([node("vapp1")], [db], { health }) }, async (page) => {
+      await page.locator(`.health.${tone}`).getByText(health.headline).waitFor();
+      await page.locator(`.tiles > .${tone}`).getByText(`${word}: db`).waitFor();
+      assert.equal(await page.locator(".placement a[href$='/db']").evaluate((link) => /\bgood\b/.test(link.outerHTML)), false);
+      await go(page, "#/resources");
+      await page.getByRole("row", { name: "db" }).locator(`.${tone}`, { hasText: word }).waitFor();
+    });
+  });
+}
 
 test("a group's history has all its members, on its page and in the journal", () => {
   const history = [
@@ -160,14 +135,14 @@ test("a group's history has all its members, on its page and in the journal", ()
 });
 
 test("after a crash the front page keeps a notice, though all is well, until it is dismissed", () =>
-  visit({ ...busy(), history: failover(at) }, async (page) => {
+  visit({ ...busy(), history: failover(at), incidents: [reported(at)] }, async (page) => {
     const notice = page.getByRole("region", { name: "Last incident" });
     await page.getByRole("heading", { name: "All is well" }).waitFor();
     await page.reload();
-    await notice.getByText("vapp1 was lost").waitFor();
+    await notice.getByText("vapp1 was fenced").waitFor();
     await notice.getByRole("button", { name: "Dismiss" }).click();
     await page.reload();
-    await page.getByRole("region", { name: "What happened last" }).getByText("vapp1 was lost").waitFor();
+    await page.getByRole("region", { name: "What happened last" }).getByText("vapp1 was fenced").waitFor();
     assert.equal(await notice.count(), 0);
   }));
 
@@ -182,8 +157,8 @@ test("the tab's title and icon carry the health", () =>
     await showsInTab(page, "All is well");
     assert.deepEqual(await tabOf(page), ["All is well · office · Overview", "good"]);
     server.publish({ status: office().status.status });
-    await showsInTab(page, "1 critical");
-    assert.deepEqual(await tabOf(page), ["1 critical problem, 1 warning · office · Overview", "bad"]);
+    await showsInTab(page, "shop-web");
+    assert.deepEqual(await tabOf(page), ["shop-web has failed · office · Overview", "bad"]);
   }));
 
 test("its host is dead: nothing is green, nothing is offered, and all is said to be old", () =>
@@ -210,7 +185,7 @@ test("its host is dead: nothing is green, nothing is offered, and all is said to
 
 test("its host falls silent: the page goes on with another node, by the one of its addresses that answers", async () => {
   const world = busy();
-  const other = { ...busy(), history: failover(at) };
+  const other = { ...busy(), history: failover(at), incidents: [reported(at)] };
   other.status.status.node = "vapp2";
   const second = await serve(other);
   world.status.nodes[1].addresses = ["vapp2.test:7400", new URL(second.url).host];
@@ -223,7 +198,7 @@ test("its host falls silent: the page goes on with another node, by the one of i
       await page.clock.fastForward(9_000);
       await page.getByText("live from vapp2").waitFor();
       await page.getByText("this page continues with vapp2").waitFor();
-      await page.getByRole("region", { name: "Last incident" }).getByText("vapp1 was lost").waitFor();
+      await page.getByRole("region", { name: "Last incident" }).getByText("vapp1 was fenced").waitFor();
       await go(page, "#/node/vapp2");
       await page.getByRole("button", { name: "Put into standby" }).click();
       await page.getByRole("dialog").getByRole("button", { name: "Put into standby" }).click();
@@ -293,7 +268,13 @@ test("lost majority: the page says so, and offers nothing that would be refused"
         instances: [{ name: "mail", node: "vapp2", state: RunState.STARTED, notWatchedSince: { seconds: 1n } }],
       }),
     ],
-    { quorate: false, leader: "", quorumLossOutlook, quorumLost: { seconds: BigInt(Math.floor(Date.now() / 1000) - 60) } },
+    {
+      health: { severity: Severity.CRITICAL, headline: "The quorum is lost" },
+      quorate: false,
+      leader: "",
+      quorumLossOutlook,
+      quorumLost: { seconds: BigInt(Math.floor(Date.now() / 1000) - 60) },
+    },
   );
   return visit(world, async (page) => {
     await page.getByRole("heading", { name: "The quorum is lost" }).waitFor();

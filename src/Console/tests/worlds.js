@@ -3,14 +3,16 @@ import { timestampNow, timestampFromMs } from "@bufbuild/protobuf/wkt";
 import { AgentParameterType } from "../generated/microkernel/v1/agent_pb.js";
 import { DrillVerdict, DrillWeight } from "../generated/microkernel/v1/drill_pb.js";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
+import { Availability } from "../generated/microkernel/v1/health_pb.js";
 import { DriverState, NodeState, RunState } from "../generated/microkernel/v1/status_pb.js";
-import { failover, month, planWithout } from "./past.js";
+import { failover, month, planWithout, reported } from "./past.js";
 
 const before = (seconds) => timestampFromMs(Date.now() - 1000 * seconds);
 
 export const node = (name, more = {}) => ({
   name,
   state: NodeState.ONLINE,
+  verdict: { availability: more.state === NodeState.OFFLINE ? Availability.DOWN : Availability.AVAILABLE },
   since: before(86_400),
   version: "0.1.0",
   addresses: [`${name}.test:7400`],
@@ -30,6 +32,13 @@ export const resource = (name, on, more = {}) => ({
   managed: true,
   since: before(7_200),
   state: on.length > 0 ? RunState.STARTED : RunState.STOPPED,
+  verdict: {
+    availability: more.disabled
+      ? Availability.STOPPED
+      : on.length === 0 || more.state === RunState.FAILED
+        ? Availability.DOWN
+        : Availability.AVAILABLE,
+  },
   nodes: on,
   instances: on.map((place) => ({ name, node: place, state: RunState.STARTED })),
   ...more,
@@ -49,6 +58,7 @@ export function status(nodes, resources, more = {}) {
       voters: nodes.length,
       quorum: Math.floor(nodes.length / 2) + 1,
       time: timestampNow(),
+      health: more.problems?.[0] ?? { severity: Severity.INFO, allWell: true, headline: "All is well" },
       ...more,
     },
     nodes,
@@ -60,6 +70,7 @@ export function status(nodes, resources, more = {}) {
 
 /** Two hosts and a witness, a shop, a database with a replica, and some troubles. */
 export function office() {
+  const now = Date.now();
   const failure = {
     node: "vapp2",
     count: 3,
@@ -93,6 +104,7 @@ export function office() {
   const problems = [
     {
       code: "MK-RESOURCE-FAILED",
+      headline: "shop-web has failed",
       severity: Severity.CRITICAL,
       about: { kind: "Resource", name: "shop-web" },
       message: "shop-web failed on vapp2: the configuration has an error",
@@ -100,6 +112,7 @@ export function office() {
     },
     {
       code: "MK-FENCE-DEVICE-SLOW",
+      headline: "Fence device bmc is slow",
       severity: Severity.WARNING,
       about: { kind: "FenceDevice", name: "bmc" },
       message: "Fence device bmc took 18.2 s to answer a check; fencing has 60 s.",
@@ -159,7 +172,8 @@ export function office() {
       ...["vapp1", "vapp2"].map((name) => object(`${name}-1`, "fencingLevel", { node: name, level: 1, devices: [{ device: "bmc" }] })),
       object("ops", "alert", { mail: { server: "mail.test", from: "ha@example.org", to: ["ops@example.org"] } }),
     ],
-    history: month(),
+    history: month(now),
+    incidents: [reported(now - 9_000_000), reported(now - 12 * 86_400_000)],
     agents: {
       "ocf:heartbeat:IPaddr2": {
         summary: "Manages an address.",
@@ -208,6 +222,7 @@ export function founded() {
   const problems = [
     {
       code: "MK-NO-FENCING",
+      headline: "vapp1 cannot be fenced",
       severity: Severity.WARNING,
       about: { kind: "Node", name: "vapp1" },
       message: "vapp1 cannot be fenced: no FencingLevel is declared for it.",
@@ -281,7 +296,18 @@ export function storage() {
   const split =
     "data: split brain: vapp1 and vapp2 were both written while apart, and no longer talk. Compare the data, then say whose is kept";
   return {
-    status: status(nodes, resources, { transition: { id: 1n, done: 1, total: 3, running: ["migrate_to mail"], since: before(12) } }),
+    status: status(nodes, resources, {
+      problems: [
+        {
+          code: "MK-DRBD-SPLIT-BRAIN",
+          severity: Severity.CRITICAL,
+          about: { kind: "Resource", name: "data" },
+          headline: "data has a split brain",
+          message: split,
+        },
+      ],
+      transition: { id: 1n, done: 1, total: 3, running: ["migrate_to mail"], since: before(12) },
+    }),
     objects: [
       declare("bond0", "bonding:bond", { ports: "eth0,eth1", mode: "active-backup" }),
       declare("data", "drbd:resource", {}, { clone: { promotable: {} } }),
@@ -328,14 +354,22 @@ export function crisis() {
           index <= 12 && { state: RunState.FAILED, failures: [failure], instances: [{ name, node: "vapp2", state: RunState.FAILED }] },
         ),
   );
-  const problem = (code, severity, kind, name, message, remedy) => ({ code, severity, about: { kind, name }, message, remedy });
+  const says = { "MK-RESOURCE-DOWN": "is down", "MK-RESOURCE-FAILED": "has failed", "MK-NODE-OFFLINE": "is offline" };
+  const problem = (code, severity, kind, name, message, remedy) => ({
+    code,
+    severity,
+    about: { kind, name },
+    message,
+    remedy,
+    headline: `${name} ${says[code]}`,
+  });
   const problems = [
     problem(
       "MK-RESOURCE-DOWN",
       Severity.CRITICAL,
       "Resource",
       "payroll",
-      "payroll runs nowhere: it is banned from vapp2.",
+      "payroll is down: it is banned from vapp2.",
       "To see why no node can run it: mkctl why payroll",
     ),
     ...resources
@@ -367,6 +401,7 @@ export function crisis() {
   const drill = { verdict: DrillVerdict.FAILS, summary: "would not survive the loss of vapp2", time: before(30) };
   return {
     ...world,
+    incidents: [reported(at, "payroll")],
     history: [planWithout(at + 530, "payroll"), ...failover(at)],
     status: status(nodes, resources, { ...world.status.status, node: "vapp2", leader: "vapp2", problems, drill }),
   };

@@ -31,9 +31,13 @@ internal static class ApiTables
     /// <summary>What the notify drivers have reported, and have yet to.</summary>
     public static readonly SingleRow<NotifyState> Notify = new("notify", NotifyState.Parser);
 
+    /// <summary>The last message about each incident, by its id, which begins with the time.</summary>
+    public static readonly Table<string, V1.Notification> Incidents =
+        new("incidents/", Name, V1.Notification.Parser) { IsInSnapshot = false, RowsMax = 200 };
+
     public static readonly IReadOnlyList<Table> All =
     [
-        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify,
+        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents,
     ];
 
     extension(ClusterSnapshot snapshot)

@@ -45,8 +45,7 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
                 ObserveWithoutQuorum(request);
                 return Task.FromResult(new ObserveResponse());
             }
-            var next = ObserveWithQuorum(request);
-            return Task.FromResult(new ObserveResponse { State = next.Equals(request.State) ? null : next });
+            return Task.FromResult(ObserveWithQuorum(request));
         }
     }
 
@@ -80,7 +79,7 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
         _stop.Dispose();
     }
 
-    private NotifyState ObserveWithQuorum(ObserveRequest request)
+    private ObserveResponse ObserveWithQuorum(ObserveRequest request)
     {
         var next = request.State.Clone();
         if (_alone.State.Incidents.Count > 0 && !NoQuorum.HandOver(_alone.State, next, _time.GetUtcNow()))
@@ -94,10 +93,13 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
             IncidentTracker.Advance(next, status, [.. HostRestarts.Take(
                 next, status, request.Boots), .. request.Events], request.Receivers);
         }
+        var reports = next.Outbox.Select(letter => letter.Notification)
+            .ExceptBy(request.State.Outbox.Select(letter => letter.Notification.Id), report => report.Id).ToList();
+
         // What this node delivered is done, whichever node sends now.
         _sender.Prune(next.Outbox, request.Receivers);
         _failures.Show(next, _session.Node, request.Receivers, sends: request.Status is not null);
-        return next;
+        return next.Equals(request.State) ? new() : new() { State = next, Reports = { reports } };
     }
 
     private void ObserveWithoutQuorum(ObserveRequest request)

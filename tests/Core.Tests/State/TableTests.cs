@@ -25,7 +25,7 @@ public sealed class TableTests
             "groups/events/", "groups/heads/", "heartbeat/keys", "highest-removed-id", "history", "leader",
             "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "refreshes/", "removals/",
             "renames/", "reports/", "resources/", "restarts/", "security/authority", "security/issued/",
-            "security/revoked/", "security/tokens/", "security/trust/",
+            "security/revoked/", "security/tokens/", "security/trust/", "incidents/",
         ];
 
         Assert.Equal(paths.Select(path => "/microkernel/" + path).Order(), All.Select(table => table.Prefix).Order());

@@ -1,3 +1,4 @@
+using Microkernel.Api.Planning;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel.State;

@@ -8,8 +8,6 @@ namespace Microkernel.Core.Tests.StatusReporting;
 
 public class ResourceProblemsTests
 {
-    private static Dictionary<string, string> HeldUp(string name) => new() { [name] = "b is offline" };
-
     [Theory]
     [InlineData(NodeState.Online, true)]
     [InlineData(NodeState.Unclean, true)]
@@ -68,54 +66,6 @@ public class ResourceProblemsTests
         Assert.Equal((code, Severity.Warning, message), (problem.Code, problem.Severity, problem.Message));
     }
 
-    [Theory]
-    [InlineData("vm", NodeState.Online, true)]
-    [InlineData("vm", NodeState.Joining, false)]
-    [InlineData("other", NodeState.Online, false)]
-    public void Find_StoppedAndHeldUp_IsDownOnceNothingMoreCanBeDone(string heldUp, NodeState node, bool told)
-    {
-        var status = new GetStatusResponse
-        {
-            Quorate = true,
-            Leader = "a",
-            Nodes = { new NodeStatus { Name = "a", State = node } },
-            Resources =
-            {
-                new ResourceStatus
-                {
-                    Name = "vm",
-                    State = RunState.Stopped,
-                    Reason = "no such disk",
-                    Failures = { new ResourceFailure { Node = "a", Reason = "no such disk" } },
-                },
-            },
-        };
-
-        var problems = ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null, HeldUp(heldUp));
-
-        Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
-    }
-
-    [Theory]
-    [InlineData("vm", true, true)]
-    [InlineData("vm", false, false)]
-    [InlineData("other", true, false)]
-    public void Find_WhileOtherResourcesAreActedOn_KeepsAnOutageThatWasKnown(string wasDown, bool quorate, bool told)
-    {
-        var status = new GetStatusResponse
-        {
-            Quorate = quorate,
-            Leader = "a",
-            Transition = new TransitionStatus { Total = 1 },
-            Resources = { new ResourceStatus { Name = "vm", State = RunState.Stopped, Reason = "b is offline" } },
-        };
-
-        var problems = ProblemFinder.Find(
-            status, ClusterSnapshot.Empty, _ => null, HeldUp("vm"), new HashSet<string> { wasDown });
-
-        Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
-    }
-
     [Fact]
     public void Find_OneInstanceOfACloneFailed_NamesOnlyItsNode()
     {
@@ -127,27 +77,5 @@ public class ResourceProblemsTests
             ProblemFinder.Find(new GetStatusResponse { Resources = { clone } }, ClusterSnapshot.Empty, _ => null);
 
         Assert.Equal("leg failed on b: busy", problems.Single(one => one.Code == "MK-RESOURCE-FAILED").Message);
-    }
-
-    [Theory]
-    [InlineData("true", false)]
-    [InlineData("false", true)]
-    public void Find_RunsNowhere_IsNoProblemOfAnOptionalResource(string optional, bool told)
-    {
-        var snapshot = Snapshots.Online("a").Declare("disk", o =>
-        {
-            o.Resource = new ResourceSpec { Agent = "iscsi:target" };
-            o.Metadata.Annotations["status/optional"] = optional;
-        });
-        var status = new GetStatusResponse
-        {
-            Quorate = true,
-            Leader = "a",
-            Resources = { new ResourceStatus { Name = "disk", State = RunState.Stopped, Reason = "b is offline" } },
-        };
-
-        var problems = ProblemFinder.Find(status, snapshot, _ => null, HeldUp("disk"));
-
-        Assert.Equal(told, problems.Any(problem => problem.Code == "MK-RESOURCE-DOWN"));
     }
 }

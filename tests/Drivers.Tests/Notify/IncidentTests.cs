@@ -28,6 +28,79 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Failover_WithTheWarningsThatFollowFromIt_IsStillTwoMessages()
+    {
+        _night.Loses("a").Pass(1).Fences("a").Pass(20).Has("MK-DRILL", Severity.Warning, "b")
+            .Has("MK-DRBD-DISCONNECTED", Severity.Warning, "web").Pass(3600);
+
+        _night.HasNo("MK-NODE-OFFLINE").Pass(90).HasNo("MK-DRILL").HasNo("MK-DRBD-DISCONNECTED").Pass(600);
+
+        Assert.Equal([Failover, FailoverOver], _night.Subjects);
+    }
+
+    [Fact]
+    public void Warning_OutlastsTheLossThatExplainedIt_IsReported() => Assert.Equal(
+        [Failover, FailoverOver, "WARNING: MK-DRILL of b"],
+        _night.Loses("a").Pass(1).Fences("a").Has("MK-DRILL", Severity.Warning, "b").Pass(60)
+            .HasNo("MK-NODE-OFFLINE").Pass(320).Subjects);
+
+    [Fact]
+    public void Transition_IsReportedOnlyIfItDoesNotEnd()
+    {
+        _night.Has("MK-IN-TRANSITION", Severity.Critical, "office").Status.Problems[0].Transient = true;
+
+        Assert.Empty(_night.Pass(290).Subjects);
+        Assert.Single(_night.Pass(30).Subjects);
+    }
+
+    [Fact]
+    public void Resource_IsDeclaredDuringAFailover_IsNoOutage()
+    {
+        _night.Loses("a").Pass(1).Status.Resources.Add(
+            new ResourceStatus { Name = "new", State = RunState.Stopped, Created = _night.Status.Time });
+
+        Assert.Equal([Failover], _night.Fences("a").Pass(60).Subjects);
+    }
+
+    [Fact]
+    public void Replica_StartsButIsNotPromoted_TheResourceStaysDown()
+    {
+        _night.Status.Resources[0].Promotable = true;
+        _night.Status.Resources[0].Verdict = new Verdict { Availability = Availability.Down };
+
+        _night.Loses("a").Pass(1).Fences("a").Pass(60).HasNo("MK-NODE-OFFLINE").Pass(600);
+
+        Assert.Equal(["CRITICAL: a was fenced; web DOWN"], _night.Subjects);
+    }
+
+    [Fact]
+    public void Resource_IsDisabledWhileItIsDown_IsNotSaidToBeBack()
+    {
+        _night.Status.Resources[0].State = RunState.Stopped;
+        _night.Has("MK-RESOURCE-DOWN", Severity.Critical, "web").Pass(60).Status.Resources[0].Disabled = true;
+
+        Assert.Equal(
+            [
+                "CRITICAL: MK-RESOURCE-DOWN of web; web DOWN",
+                "OVER: MK-RESOURCE-DOWN of web; web no longer meant to run",
+            ],
+            _night.HasNo("MK-RESOURCE-DOWN").Pass(60).Subjects);
+    }
+
+    [Fact]
+    public void Alert_IsTheFirstToBeDeclared_HearsOnlyOfWhatIsOpen()
+    {
+        var mail = _night.Receivers[0];
+        _night.Receivers.Clear();
+        _night.Has("MK-CLOCK", Severity.Warning, "c").Pass(60).HasNo("MK-CLOCK").Pass(60)
+            .Has("MK-NO-FENCING", Severity.Warning, "a").Pass(60).Receivers.Add(mail);
+
+        var sent = Assert.Single(_night.Pass(60).Letters, letter => letter.Alerts.Count > 0);
+
+        Assert.Equal("MK-NO-FENCING", sent.Notification.Code);
+    }
+
+    [Fact]
     public void Failover_NodeIsBackWithinSeconds_IsOneMessage() => Assert.Equal(
         ["CRITICAL, over already: a was fenced; web back after 1.5 s"],
         _night.Loses("a").Pass(1).Fences("a").Pass(2).HasNo("MK-NODE-OFFLINE").Pass(600).Subjects);

@@ -82,6 +82,11 @@ public sealed class ConsoleTests : InstancesTest
     {
         await BuildAsync();
         await using var running = await StartClusterAsync();
+        foreach (var node in running.Cluster.Nodes.Values)
+        {
+            await Notifications.NotifiedCluster.StartSidecarAsync(node.Host);
+        }
+
         foreach (var sample in samples)
         {
             await ApplyAsync(running, sample);

@@ -34,10 +34,7 @@ internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
         {
             Subprocess.Run("install", "/usr/share/pacemaker/alerts/alert_file.sh.sample", Path.Combine(
                 node.Host.Home, "alert_file.sh")).Succeeded();
-            await RunAsync(
-                node.Host, ClusterPrograms.Notify, ClusterPrograms.OnHost(ClusterPrograms.Notify), "--driver-dir",
-                CoreConfiguration.DriverDirectory,
-                "--directory", "/run/host/notify");
+            await StartSidecarAsync(node.Host);
         }
         await folder.ReadyAsync();
         await cluster.WaitForAsync(
@@ -79,6 +76,10 @@ internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
         service.Install(line);
         await service.StartAsync(Cancellation);
     }
+
+    public static Task StartSidecarAsync(Host host) => RunAsync(
+        host, ClusterPrograms.Notify, ClusterPrograms.OnHost(ClusterPrograms.Notify),
+        "--driver-dir", CoreConfiguration.DriverDirectory, "--directory", "/run/host/notify");
 
     public async Task ApplyAsync(string manifest)
     {

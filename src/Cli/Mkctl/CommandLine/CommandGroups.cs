@@ -7,7 +7,7 @@ internal static partial class CommandGroups
 {
     private static readonly (string Purpose, string Commands)[] Groups =
     [
-        ("see the state", "status get events why plan version"),
+        ("see the state", "status get incidents events why plan version"),
         ("change the configuration", "create set edit apply delete rename label diff explain"),
         ("operate resources", "move restart enable disable ban unban cleanup refresh manage unmanage cancel"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),

@@ -33,6 +33,7 @@ internal static class CommandTree
         });
         root.Add(new ExplainCommand(environment));
         root.Add(new EventsCommand(environment));
+        root.Add(new IncidentsCommand(environment));
         root.Add(new HistoryCommand(environment));
         root.Add(new LogsCommand(environment));
         root.Add(new DiffCommand(environment));

@@ -2,6 +2,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
 using Microkernel.Cli.StatusView;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands;
@@ -71,13 +72,11 @@ internal sealed class StatusCommand(CommandEnvironment environment)
             .Concat(status.Resources.Select(r => $"Resource/{r.Name}"))
             .Concat(status.FenceDevices.Select(d => $"FenceDevice/{d.Name}"));
 
-    private static int ExitCode(GetStatusResponse status)
+    /// <summary>Returns the exit code that a status is shown to people with.</summary>
+    public static int ExitCode(GetStatusResponse status) => status.EffectiveHealth().Severity switch
     {
-        if (!status.Quorate || status.Problems.Any(p => p.Severity == Severity.Critical))
-        {
-            return ExitCodes.Critical;
-        }
-
-        return status.Problems.Any(p => p.Severity != Severity.Info) ? ExitCodes.Warnings : ExitCodes.Ok;
-    }
+        Severity.Info => ExitCodes.Ok,
+        Severity.Warning => ExitCodes.Warnings,
+        _ => ExitCodes.Critical,
+    };
 }

@@ -1,3 +1,4 @@
+using Microkernel.Cli.Commands.Changes;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -11,6 +12,7 @@ internal sealed class AppliedGoal(IEnumerable<V1.Object> applied, IEnumerable<V1
     : Goal("Applying the manifests")
 {
     private readonly HashSet<string> _names = [.. applied.Concat(pruned).SelectMany(ResourcesOf)];
+    private readonly bool _isAboutResources = applied.Concat(pruned).All(item => ResourcesOf(item).Any());
 
     /// <inheritdoc/>
     public override string? Missing(GetStatusResponse status) =>
@@ -19,6 +21,11 @@ internal sealed class AppliedGoal(IEnumerable<V1.Object> applied, IEnumerable<V1
     /// <inheritdoc/>
     public override IEnumerable<string> Obstacles(Outlook outlook) =>
         Ending(outlook.Status).Obstacles(outlook).Concat(Running(outlook.Status).Obstacles(outlook));
+
+    /// <summary>An object that names no resource, as a Node or a File, may affect any.</summary>
+    public override IEnumerable<string> Affected(Outlook outlook) => _isAboutResources
+        ? outlook.Following(outlook.Status.Of([.. _names]))
+        : base.Affected(outlook);
 
     private static IEnumerable<string> ResourcesOf(V1.Object item) =>
         item.Resource is not null || item.Group is not null ? [item.Name()]

@@ -33,6 +33,10 @@ internal abstract class Goal(string doing)
     /// <summary>Returns, a sentence each, what is not so and what no action of the plan brings about.</summary>
     public abstract IEnumerable<string> Obstacles(Outlook outlook);
 
+    /// <summary>Returns the instances whose planned actions a wait includes.</summary>
+    public virtual IEnumerable<string> Affected(Outlook outlook) =>
+        outlook.Plan.Actions.Select(action => action.Resource).Where(resource => resource.Length > 0);
+
     /// <summary>Tells whether the obstacles stay until somebody acts.</summary>
     public virtual bool IsDecided(Outlook outlook) => outlook.KnowsWhereToRun;
 

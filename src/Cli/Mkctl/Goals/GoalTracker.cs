@@ -136,8 +136,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
             var looked = Time.GetTimestamp();
             if (await Outlooks.TryReadAsync(session, cancellation) is { } outlook)
             {
-                affected ??= [.. outlook.Plan.Actions.Where(action => action.Resource.Length > 0)
-                    .Select(action => action.Resource)];
+                affected ??= [.. goal.Affected(outlook)];
                 var next = outlook.Plan.Actions.FirstOrDefault(action => affected.Contains(action.Resource));
                 var (status, missing) = (outlook.Status, goal.Missing(outlook.Status));
                 if (missing is null && (goal.AwaitsOthers ? next is null : status.Transition is null))

@@ -1,34 +1,54 @@
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Model;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Goals;
 
-/// <summary>Resources and groups run; of a clone one instance is enough.</summary>
+/// <summary>Resources and groups serve, by their verdicts; of a clone one instance is enough.</summary>
 internal class RunGoal(string doing, IReadOnlyList<string> names) : Goal(doing)
 {
+    /// <summary>A start can succeed although its process ends at once; the first monitor sees that by then.</summary>
+    private static readonly TimeSpan Probation = TimeSpan.FromSeconds(1);
+
     /// <summary>Gets the resources and groups.</summary>
     protected IReadOnlyList<string> Names => names;
 
     /// <inheritdoc/>
     public override string? Missing(GetStatusResponse status) =>
-        status.Of(names).FirstOrDefault(resource => resource.State != RunState.Started) is { } late ? StateOf(late)
+        status.Of(names).Select(resource => Missing(resource, status)).OfType<string>().FirstOrDefault() is { } late
+            ? late
         : names.FirstOrDefault(name => !status.Of([name]).Any()) is { } absent ? $"{absent} is not declared"
         : null;
 
     /// <inheritdoc/>
     public override IEnumerable<string> Obstacles(Outlook outlook) => outlook.Status.Of(names)
-        .Where(resource => resource.State != RunState.Started
-            && IsStuck(resource, [.. outlook.ActionsOf(resource.Name)]))
-        .SelectMany(resource => FailuresOf(resource).Prepend(
-            resource.State == RunState.Stopped
-                ? outlook.WhyIdle(resource.Name)
-                : outlook.HeldUp(resource.Name) ?? StateOf(resource)));
+        .Where(resource => IsStuck(resource, [.. outlook.ActionsOf(resource.Name)]))
+        .SelectMany(resource => FailuresOf(resource).Prepend(resource.State switch
+        {
+            RunState.Stopped => outlook.WhyIdle(resource.Name),
+            RunState.Started => VerdictOn(resource),
+            _ => outlook.HeldUp(resource.Name) ?? StateOf(resource),
+        }));
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> Affected(Outlook outlook) => outlook.Following(outlook.Status.Of(names));
+
+    private static string? Missing(ResourceStatus resource, GetStatusResponse status) =>
+        resource.State != RunState.Started ? StateOf(resource)
+        : resource.Managed && !resource.EffectiveAvailability().Serves() ? VerdictOn(resource)
+        : resource is { Verdict: not null, Since: { } since }
+            && (status.Time - since).ToTimeSpan().Duration() < Probation ? $"{resource.Name} has only just started"
+        : null;
+
+    private static string VerdictOn(ResourceStatus resource) =>
+        $"{resource.Name} is {resource.Verdict.Availability.Word()}: {resource.Verdict.Reason}";
 
     private static bool IsStuck(ResourceStatus resource, List<PlannedAction> actions) => resource.State switch
     {
         RunState.Stopped => !actions.Exists(action => action.Operation == "start"),
         RunState.Failed or RunState.Unclean => actions.Count == 0,
+        RunState.Started => resource.Verdict is { Availability: Availability.Down, Transient: false },
         _ => false,
     };
 }

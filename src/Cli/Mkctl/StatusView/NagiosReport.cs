@@ -1,4 +1,5 @@
 using Microkernel.Cli.Output;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
@@ -29,15 +30,19 @@ internal static class NagiosReport
         var problems = status.Problems.Where(p => p.Severity != Severity.Info)
             .OrderByDescending(p => p.Severity).ToList();
         var critical = problems.Count(p => p.Severity == Severity.Critical);
-        var (word, code) = !status.Quorate || critical > 0 ? ("CRITICAL", Critical)
-            : problems.Count > 0 ? ("WARNING", Warning) : ("OK", Ok);
+        var health = status.EffectiveHealth();
+        var (word, code) = health.Severity switch
+        {
+            Severity.Info => ("OK", Ok),
+            Severity.Warning => ("WARNING", Warning),
+            _ => ("CRITICAL", Critical),
+        };
         var online = status.Nodes.Count(node => node.State == NodeState.Online);
         var wanted = status.Resources.Count(resource => !resource.Disabled);
         var started = status.Resources.Count(resource => resource is { Disabled: false, State: RunState.Started });
-        var summary = problems is [var worst, ..]
-            ? worst.Message + (problems.Count > 1 ? $" (and {problems.Count - 1} more)" : string.Empty)
-            : status.Quorate ? $"{online} of {status.Nodes.Count} nodes online, {started} of {wanted} resources started"
-            : "no quorum";
+        var summary = code == Ok
+            ? $"{online} of {status.Nodes.Count} nodes online, {started} of {wanted} resources started"
+            : health.Headline;
         // "U" is the plugins' word for a value that is not known.
         var figures = status.Quorate
             ? $"nodes_online={online};;;0;{status.Nodes.Count} resources_started={started};;;0;{wanted} "

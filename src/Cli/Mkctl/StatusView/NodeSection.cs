@@ -1,4 +1,5 @@
 using Microkernel.Cli.Output;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
@@ -61,7 +62,13 @@ internal static class NodeSection
         node.Fencing ? new Cell("being fenced", Tone.Bad)
         : status.QuorumLost is not null && node.Name != status.Node
             ? new Cell($"was {State(node.State).Text}", Tone.Warning)
-        : State(node.State);
+        : node.Verdict?.Availability switch
+        {
+            Availability.Degraded or Availability.Unknown when node.State == NodeState.Online =>
+                new Cell($"online, {node.Verdict.Availability.Word()}", Tone.Warning),
+            Availability.Stopped when node.State == NodeState.Offline => new Cell("offline", Tone.Faint),
+            _ => State(node.State),
+        };
 
     private static Cell State(NodeState state) => state switch
     {

@@ -112,7 +112,8 @@ internal static class ResourceSection
             AgeText.Since(resource.Since, status.Time), resource.Agent);
         table.AddNote(resource.State == RunState.Started || resource.Disabled
             ? string.Empty
-            : Repetition.Unless(status, "Resource", resource.Name, resource.Reason));
+            : Repetition.Unless(status, "Resource", resource.Name,
+                resource.Verdict is { Transient: false } verdict ? verdict.Reason : resource.Reason));
         table.AddNote(resource.Deleted ? "deleted; listed until it has stopped" : string.Empty);
         foreach (var instance in resource.Instances.Where(i => i.NotWatchedSince is not null && status.Quorate))
         {
@@ -136,15 +137,17 @@ internal static class ResourceSection
         var states = group.Select(r => ResourceState.Of(r, status)).OrderBy(s => s.Tone == Tone.Good)
             .DistinctBy(s => s.Text).ToList();
         var since = states.Count == 1 ? group.MaxBy(r => r.Since?.ToDateTimeOffset())?.Since : null;
+        var tone = states.Exists(state => state.Tone == Tone.Bad) ? Tone.Bad : Tone.Warning;
         var places = group.Select(NodeListText.Of).Distinct().ToList();
         table.Add(
-            group.Key, states.Count == 1 ? states[0] : new Cell("mixed", Tone.Warning),
+            group.Key, states.Count == 1 ? states[0] : new Cell("mixed", tone),
             places.Count == 1 ? places[0] : string.Empty, AgeText.Since(since, status.Time),
             $"group of {group.Count()}");
     }
 
     /// <summary>Whether a resource is as it should be, so that its count is enough.</summary>
     private static bool IsQuiet(ResourceStatus r, GetStatusResponse status) => r is { Managed: true, Failures.Count: 0 }
+        && (r.Verdict is null or { Availability: Availability.Available or Availability.Stopped } || !status.Quorate)
         && (r is { Disabled: true, State: RunState.Stopped } || (r is { State: RunState.Started, Nodes.Count: 1 }
             && r.Instances.All(i => i.Progress is null
                 && (i.NotWatchedSince is null || ResourceState.IsOld(r, status)))));

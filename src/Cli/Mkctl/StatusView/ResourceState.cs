@@ -1,4 +1,5 @@
 using Microkernel.Cli.Output;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
@@ -28,7 +29,15 @@ internal static class ResourceState
             RunState.Unclean => ("UNCLEAN", Tone.Bad),
             _ => ("unknown", Tone.Warning),
         };
-        return r.Managed ? new Cell(word, tone) : new Cell($"{word}, unmanaged", Tone.Warning);
+        var cell = r.EffectiveAvailability() switch
+        {
+            Availability.Down => new Cell(r.State == RunState.Started ? "DOWN" : word, Tone.Bad),
+            Availability.Stopped => new Cell(word, Tone.Faint),
+            var verdict and not Availability.Available when r.State == RunState.Started =>
+                new Cell(verdict.Word(), Tone.Warning),
+            _ => new Cell(word, tone),
+        };
+        return r.Managed ? cell : new Cell($"{cell.Text}, unmanaged", cell.Tone == Tone.Bad ? Tone.Bad : Tone.Warning);
     }
 
     /// <summary>Whether it is only known how it stood: a node without quorum cannot ask the others.</summary>

@@ -1,5 +1,6 @@
 using Google.Protobuf.Collections;
 using Microkernel.Cli.Output;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
@@ -67,58 +68,14 @@ internal static class StatusSummary
 
     private static void WriteHealth(StatusPage page, GetStatusResponse status)
     {
-        var critical = status.Problems.Count(p => p.Severity == Severity.Critical);
-        var warnings = status.Problems.Count(p => p.Severity is Severity.Warning or Severity.Unspecified);
-        var missing = Missing(status).ToList();
-        var (text, tone) = (critical, warnings) switch
+        var health = status.EffectiveHealth();
+        var (text, tone) = health.Severity switch
         {
-            (0, 0) when !status.Quorate => ("no quorum", Tone.Bad),
-            (0, 0) when missing.Count > 0 => (string.Empty, Tone.Warning),
-            (0, 0) => ("all is well", Tone.Good),
-            (0, _) => (Count(warnings, "warning"), Tone.Warning),
-            (_, 0) => ($"{critical} CRITICAL", Tone.Bad),
-            _ => ($"{critical} CRITICAL and {Count(warnings, "warning")}", Tone.Bad),
+            Severity.Critical => ($"CRITICAL: {health.Headline}", Tone.Bad),
+            Severity.Warning => ($"warning: {health.Headline}", Tone.Warning),
+            _ => health.AllWell ? ("all is well", Tone.Good) : (health.Headline, Tone.Warning),
         };
-        string[] facts = [text, .. missing, .. Wanted(status)];
-        page.WriteFact("Health", string.Join("; ", facts.Where(fact => fact.Length > 0)), tone);
-    }
-
-    /// <summary>Says what should run and does not.</summary>
-    private static IEnumerable<string> Missing(GetStatusResponse status)
-    {
-        if (Names(status, node => node.State != NodeState.Online) is { Length: > 0 } names)
-        {
-            yield return $"{names} not online";
-        }
-
-        if (status.Resources.Count(r => r is { Disabled: false, State: not RunState.Started }) is > 0 and var idle)
-        {
-            yield return $"{idle} of {Count(status.Resources.Count, "resource")} not running";
-        }
-
-        if (status.Pending.Count(pending => pending.Obstacle.Length > 0) is > 0 and var stuck)
-        {
-            yield return $"{Count(stuck, "request")} held up";
-        }
-    }
-
-    /// <summary>Says what somebody has switched off, and may have forgotten.</summary>
-    private static IEnumerable<string> Wanted(GetStatusResponse status)
-    {
-        if (Names(status, node => node.Standby) is { Length: > 0 } idle)
-        {
-            yield return $"{idle} in standby";
-        }
-
-        if (Names(status, node => node.Maintenance) is { Length: > 0 } kept)
-        {
-            yield return $"{kept} in maintenance";
-        }
-
-        if (status.Resources.Count(r => r.Disabled) is > 0 and var disabled)
-        {
-            yield return $"{Count(disabled, "resource")} disabled";
-        }
+        page.WriteFact("Health", string.Join("; ", health.Notes.Prepend(text)), tone);
     }
 
     private static string Names(GetStatusResponse status, Func<NodeStatus, bool> which) =>

@@ -8,6 +8,7 @@ import { FencingService } from "../../generated/microkernel/v1/fencing_service_p
 import { HistoryService } from "../../generated/microkernel/v1/history_service_pb.js";
 import { IdentityService } from "../../generated/microkernel/v1/identity_pb.js";
 import { NodeDriverService } from "../../generated/microkernel/v1/node_driver_service_pb.js";
+import { IncidentService } from "../../generated/microkernel/v1/notification_pb.js";
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { ClusterService } from "../../generated/microkernel/v1/status_pb.js";
@@ -58,6 +59,7 @@ export const events = createClient(EventService, transport);
 export const fencings = createClient(FencingService, transport);
 export const history = createClient(HistoryService, transport);
 export const identity = createClient(IdentityService, transport);
+export const incidents = createClient(IncidentService, transport);
 export const nodeDrivers = createClient(NodeDriverService, transport);
 export const objects = createClient(ObjectService, transport);
 export const operations = createClient(OperationService, transport);

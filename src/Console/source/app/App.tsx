@@ -3,6 +3,7 @@ import { identity, refusals } from "../api/clients";
 import { repeat } from "../api/connection";
 import { followDriverProblems } from "../api/driverProblems";
 import { followEvents } from "../api/events";
+import { followIncidents } from "../api/incidents";
 import { followObjects } from "../api/objects";
 import { may, session, signOut } from "../api/session";
 import { denial, followStatus, head, lostSince } from "../api/status";
@@ -43,7 +44,7 @@ function Inside() {
   useEffect(() => {
     const end = new AbortController();
     refusals.addEventListener("refused", () => session.value.state === "in" && signOut("Your session has ended."), { signal: end.signal });
-    for (const follow of [followStatus, followObjects, followEvents]) void follow(end.signal);
+    for (const follow of [followStatus, followObjects, followEvents, followIncidents]) void follow(end.signal);
     return () => end.abort();
   }, []);
   useEffect(() => {

@@ -5,7 +5,7 @@ import { Load } from "../node/Load";
 import { remarks } from "../node/remarks";
 import { StateBadge } from "../components/Badge";
 import { Panel } from "../components/Page";
-import { ofInstance, ofNode, ofResource, together, type DisplayState } from "../components/displayState";
+import { ofNode, ofResource, ofResourceOn, together, type DisplayState } from "../components/displayState";
 import { count } from "../components/words";
 
 /** With more nodes than this each has one line. */
@@ -43,10 +43,7 @@ export function Placement() {
   );
 }
 
-const displayStateOn =
-  (node: string) =>
-  ({ instances }: ResourceStatus) =>
-    together(instances.filter((one) => one.node === node).map(ofInstance));
+const displayStateOn = (node: string) => (resource: ResourceStatus) => ofResourceOn(resource, node);
 
 const Card = ({ node, here }: { node: NodeStatus; here: readonly ResourceStatus[] }) => (
   <li>

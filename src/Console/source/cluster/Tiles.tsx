@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
-import { NodeState, RunState } from "../../generated/microkernel/v1/status_pb.js";
+import { Availability, type Verdict } from "../../generated/microkernel/v1/health_pb.js";
+import { NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { declared, specOf } from "../api/objects";
 import { head, lostSince, nodes, resources } from "../api/status";
 import { to } from "../app/route";
@@ -52,47 +53,43 @@ function Tile({
   );
 }
 
+type Judged = readonly { name: string; verdict?: Verdict | undefined }[];
+
+const having = (all: Judged, ...wanted: Availability[]) =>
+  all.filter(({ verdict }) => wanted.includes(verdict?.availability ?? Availability.UNKNOWN)).map(({ name }) => name);
+
+const toneOf = (all: Judged): Tone =>
+  having(all, Availability.DOWN).length > 0
+    ? "bad"
+    : having(all, Availability.DEGRADED, Availability.UNKNOWN).length > 0
+      ? "uneasy"
+      : "good";
+
+/** Lists what is not available, as "down: web; degraded: 4 resources". */
+const remarksOn = (all: Judged, noun: string) =>
+  [Availability.DOWN, Availability.UNKNOWN, Availability.DEGRADED, Availability.STOPPED]
+    .filter((one) => having(all, one).length > 0)
+    .map((one) => `${Availability[one].toLowerCase()}: ${some(having(all, one), noun)}`)
+    .join("; ");
+
 function Nodes() {
-  const away = nodes.value.filter(({ state }) => state !== NodeState.ONLINE);
-  const standby = nodes.value.filter((node) => node.standby).map(({ name }) => name);
-  const tone = away.some(({ state }) => state === NodeState.UNCLEAN) ? "bad" : away.length + standby.length > 0 ? "uneasy" : "good";
+  const all = nodes.value;
+  const online = all.filter(({ state }) => state === NodeState.ONLINE).length;
+  const tone = all.some(({ state }) => state === NodeState.UNCLEAN) ? "bad" : toneOf(all);
   return (
-    <Tile title="Nodes" page="nodes" tone={tone} value={`${nodes.value.length - away.length} of ${nodes.value.length} online`}>
-      {[
-        away.length > 0 &&
-          `missing: ${some(
-            away.map(({ name }) => name),
-            "node",
-          )}`,
-        standby.length > 0 && `${some(standby, "node")} in standby`,
-      ]
-        .filter(Boolean)
-        .join("; ")}
+    <Tile title="Nodes" page="nodes" tone={tone} value={`${online} of ${all.length} online`}>
+      {remarksOn(all, "node").replace("stopped:", "not in use:")}
     </Tile>
   );
 }
 
 function Resources() {
-  const wanted = resources.value.filter(({ disabled, deleted }) => !disabled && !deleted);
-  const idle = wanted.filter(({ state }) => state !== RunState.STARTED);
-  const tone = idle.some(({ state }) => [RunState.FAILED, RunState.UNCLEAN, RunState.STOPPED].includes(state))
-    ? "bad"
-    : idle.length > 0
-      ? "uneasy"
-      : "good";
-  const disabled = resources.value.length - wanted.length;
+  const all = resources.value;
+  const serving = having(all, Availability.AVAILABLE, Availability.DEGRADED).length;
+  const wanted = all.length - having(all, Availability.STOPPED).length;
   return (
-    <Tile title="Resources" page="resources" tone={tone} value={`${wanted.length - idle.length} of ${wanted.length} run`}>
-      {[
-        idle.length > 0 &&
-          `down: ${some(
-            idle.map(({ name }) => name),
-            "resource",
-          )}`,
-        disabled > 0 && `${disabled} disabled`,
-      ]
-        .filter(Boolean)
-        .join("; ")}
+    <Tile title="Resources" page="resources" tone={toneOf(all)} value={`${serving} of ${wanted} run`}>
+      {remarksOn(all, "resource")}
     </Tile>
   );
 }

@@ -1,5 +1,7 @@
 // How things stand, in a word, a tone and a shape: a colour alone never says anything. The words are those of `mkctl status`.
 import { Severity } from "../../generated/microkernel/v1/event_pb.js";
+import { Availability } from "../../generated/microkernel/v1/health_pb.js";
+import { NotificationState } from "../../generated/microkernel/v1/notification_pb.js";
 import {
   DriverState,
   NodeState,
@@ -10,7 +12,7 @@ import {
   type NodeStatus,
   type ResourceStatus,
 } from "../../generated/microkernel/v1/status_pb.js";
-import { isSplitBrain, problemsOf } from "../api/driverProblems";
+import type { Incident } from "../api/incidents";
 import { head, lostSince } from "../api/status";
 
 export type Tone = "good" | "uneasy" | "bad" | "faint";
@@ -45,6 +47,12 @@ const runStates: Partial<Record<RunState, DisplayState>> = {
   [RunState.UNCLEAN]: displayState("unclean", "bad", "question"),
 };
 
+const faults: Partial<Record<Availability, DisplayState>> = {
+  [Availability.DEGRADED]: displayState("degraded", "uneasy", "half"),
+  [Availability.DOWN]: displayState("down", "bad", "cross"),
+  [Availability.UNKNOWN]: unknown,
+};
+
 const driverStates: Partial<Record<DriverState, DisplayState>> = {
   [DriverState.ACTIVE]: displayState("active", "good", "full"),
   [DriverState.OBSERVER]: displayState("observer", "faint", "half"),
@@ -69,6 +77,8 @@ function lastOfNode(node: NodeStatus): DisplayState {
   if (node.fencing) return displayState("being fenced", "bad", "half");
   // A node without quorum knows of others only how they were.
   if (head.value?.quorate === false && node.name !== head.value.node) return displayState(`was ${now.word}`, "uneasy", "question");
+  const verdict = faults[node.verdict?.availability ?? Availability.UNSPECIFIED];
+  if (node.state === NodeState.ONLINE && verdict) return verdict;
   if (node.state === NodeState.ONLINE && node.standby) return displayState("standby", "uneasy", "empty");
   return node.state === NodeState.OFFLINE && node.mayPowerOff ? displayState("out of service", "faint", "empty") : now;
 }
@@ -86,6 +96,12 @@ function lastOfInstance(instance: InstanceStatus): DisplayState {
   return instance.promoted ? displayState("promoted", "good", "diamond") : runStates[RunState.STARTED]!;
 }
 
+/** How a resource stands on one node: no better than its verdict. */
+export function ofResourceOn({ instances, verdict }: ResourceStatus, node: string): DisplayState {
+  const fault = faults[verdict?.availability ?? Availability.UNSPECIFIED];
+  return together([...instances.filter((one) => one.node === node).map(ofInstance), ...(fault ? [aged(fault)] : [])]);
+}
+
 export const ofResource = (resource: ResourceStatus) => aged(lastOfResource(resource));
 
 function lastOfResource(resource: ResourceStatus): DisplayState {
@@ -94,14 +110,26 @@ function lastOfResource(resource: ResourceStatus): DisplayState {
     return resource.instances.length > 0
       ? displayState(`was ${now.word}`, "uneasy", "question")
       : displayState(`not on ${head.value.node}`, "uneasy", "question");
-  const faults = problemsOf(resource.name);
-  if (faults.some(isSplitBrain)) return displayState("split brain", "bad", "cross");
-  if (faults.length > 0 && now.tone === "good") return displayState("started, with a fault", "uneasy", "half");
-  if (!resource.managed) return displayState(`${now.word}, unmanaged`, now.tone === "bad" ? "bad" : "uneasy", now.shape);
-  if (resource.state === RunState.STOPPED && resource.disabled) return displayState("disabled", "faint", "empty");
-  if (resource.state === RunState.STARTED && resource.instances.some((one) => one.notWatchedSince))
-    return displayState("not watched", "uneasy", "question");
-  return now;
+  if (head.value?.problems.some(({ code, about }) => code === "MK-DRBD-SPLIT-BRAIN" && about?.name === resource.name))
+    return displayState("split brain", "bad", "cross");
+  const judged = byVerdict(resource, now);
+  return resource.managed ? judged : displayState(`${judged.word}, unmanaged`, judged.tone === "bad" ? "bad" : "uneasy", judged.shape);
+}
+
+/** The verdict gives the colour, and also the word where "started" would mislead. */
+function byVerdict({ verdict, state, disabled }: ResourceStatus, now: DisplayState): DisplayState {
+  const availability = verdict?.availability ?? Availability.UNSPECIFIED;
+  if (availability === Availability.STOPPED) return displayState(disabled ? "disabled" : "stopped", "faint", "empty");
+  if (state === RunState.STARTED) return faults[availability] ?? now;
+  return availability === Availability.DOWN ? displayState(now.word, "bad", "cross") : now;
+}
+
+/** An incident is green only when it is over and everything came back. */
+export function ofIncident({ state, effect, outages, problems }: Incident): DisplayState {
+  if (outages.some(({ until }) => !until) || problems.some(({ severity }) => severity === Severity.CRITICAL))
+    return displayState(effect || "not over", "bad", "cross");
+  if (state === NotificationState.OPEN) return displayState(effect || "not over", "uneasy", "half");
+  return outages.every(({ node }) => node) ? displayState(effect || "over", "good", "full") : displayState(effect, "uneasy", "half");
 }
 
 export function ofFenceDevice(device: FenceDeviceStatus | undefined): DisplayState {

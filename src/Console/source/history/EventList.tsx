@@ -1,15 +1,18 @@
 import { useMemo, useState } from "preact/hooks";
 import { recentEvents, timeOf, type Happened } from "../api/events";
+import { beginOf, recentIncidents, touches, type Incident } from "../api/incidents";
 import { momentWords } from "../components/Ago";
 import { Badge } from "../components/Badge";
 import { Fold, Reading } from "../components/Page";
 import { ofSeverity } from "../components/displayState";
 import { count, plain, some } from "../components/words";
 import { IncidentCard } from "./IncidentCard";
-import { calmMs, subjectOf, touches, type Incident } from "./incidents";
-import { recentIncidents } from "./recent";
+import { eventsOf, subjectOf } from "./steps";
 
 const pageLength = 20;
+
+/** Starts and stops are one entry until nothing has happened for so long. */
+const calmMs = 10_000;
 
 /** An incident, or events that belong together. */
 type Entry = { at: number; incident: Incident } | { at: number; events: Happened[] };
@@ -52,7 +55,7 @@ const isWork = ({ code }: Happened) => code === "OperationStarted" || code === "
 
 function entriesOf(events: readonly Happened[], incidents: readonly Incident[], about: readonly string[] | undefined): Entry[] {
   const mine = incidents.filter((incident) => !about || touches(incident, about));
-  const told = new Set(mine.flatMap((incident) => incident.events));
+  const told = new Set(mine.flatMap((incident) => eventsOf(incident, events)));
   const others: { at: number; events: Happened[] }[] = [];
   let work: Happened[] = [];
   for (const happened of events) {
@@ -62,7 +65,7 @@ function entriesOf(events: readonly Happened[], incidents: readonly Incident[], 
     else if (work.length > 0 && at - timeOf(work.at(-1)!) < calmMs) work.push(happened);
     else others.push({ at, events: (work = [happened]) });
   }
-  return [...others, ...mine.map((incident) => ({ at: incident.begin, incident }))].sort((one, other) => one.at - other.at).reverse();
+  return [...others, ...mine.map((incident) => ({ at: beginOf(incident), incident }))].sort((one, other) => one.at - other.at).reverse();
 }
 
 /** Starts and stops that followed each other, and went well. */

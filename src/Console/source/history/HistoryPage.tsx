@@ -1,6 +1,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { HistoryKind } from "../../generated/microkernel/v1/history_service_pb.js";
 import type { Happened } from "../api/events";
+import { readIncidents, touches, type Incident } from "../api/incidents";
 import { specOf } from "../api/objects";
 import { useAnswer } from "../api/useAnswer";
 import { route } from "../app/route";
@@ -8,13 +9,11 @@ import { Answered, PageHeading, Panel } from "../components/Page";
 import { FilterBar } from "./FilterBar";
 import { filterOf, kinds, timesOf } from "./filter";
 import { IncidentCard } from "./IncidentCard";
-import { incidentsOf, touches, type Incident } from "./incidents";
-import { clones } from "./recent";
 import { RecordList } from "./RecordList";
 import { readNewest, readRecords } from "./records";
 import { Timeline } from "./Timeline";
 
-/** Events that are read for the timeline and the incidents. */
+/** Events that are read for the timeline and the steps of incidents. */
 const eventsMax = 5_000;
 const incidentsStep = 10;
 const recordsStep = 200;
@@ -41,9 +40,8 @@ export function HistoryPage() {
     limit,
   );
   const events = all.value ?? [];
-  const incidents = useMemo(() => incidentsOf(events, clones.value), [all.value, clones.value]).filter(
-    (one) => (!node || touches(one, [node])) && (!resource || touches(one, names)),
-  );
+  const recorded = useAnswer(`${address} ${round}`, ({ signal }) => readIncidents(timesOf(filter), signal));
+  const incidents = (recorded.value ?? []).filter((one) => (!node || touches(one, [node])) && (!resource || touches(one, names)));
   return (
     <>
       <PageHeading title="History" />
@@ -59,12 +57,10 @@ export function HistoryPage() {
       ))}
       {events.length > 0 && <Timeline events={events} incidents={incidents} filter={filter} />}
       {events.length === eventsMax && (
-        <p class="banner uneasy">
-          Only the newest {eventsMax.toLocaleString()} events were read. Choose a shorter time to see older incidents.
-        </p>
+        <p class="banner uneasy">Only the newest {eventsMax.toLocaleString()} events were read. Choose a shorter time to see older ones.</p>
       )}
       <Panel title="Incidents">
-        <Answered answer={all}>{() => <Incidents incidents={incidents} events={events} />}</Answered>
+        <Answered answer={recorded}>{() => <Incidents incidents={incidents} events={events} />}</Answered>
       </Panel>
       <Panel title="All records">
         <Answered answer={listed}>
@@ -87,11 +83,11 @@ export function HistoryPage() {
 
 function Incidents({ incidents, events }: { incidents: readonly Incident[]; events: readonly Happened[] }) {
   const [length, setLength] = useState(incidentsStep);
-  if (incidents.length === 0) return <p class="empty">None in this time.</p>;
+  if (incidents.length === 0) return <p class="empty">None was recorded in this time.</p>;
   return (
     <>
       {incidents.slice(0, length).map((one, index) => (
-        <IncidentCard key={one.begin} incident={one} events={events} opens={index === 0} />
+        <IncidentCard key={one.incident} incident={one} events={events} opens={index === 0} />
       ))}
       {incidents.length > length && (
         <button type="button" onClick={() => setLength(length + incidentsStep)}>

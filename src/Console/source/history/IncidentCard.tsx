@@ -1,22 +1,22 @@
 import type { Happened } from "../api/events";
-import { momentWords } from "../components/Ago";
+import { beginOf, type Incident } from "../api/incidents";
+import { lengthWords, momentWords } from "../components/Ago";
 import { Badge } from "../components/Badge";
 import { Fold } from "../components/Page";
-import { ofSeverity } from "../components/displayState";
+import { ofIncident, ofSeverity } from "../components/displayState";
 import { plain } from "../components/words";
 import { AgentOutput } from "./AgentOutput";
-import type { Incident, Step } from "./incidents";
-import { secondsWords, titleOf, useOutcome } from "./outcome";
+import { eventsOf, stepsOf, type Step } from "./steps";
 
-/** An incident in a line, which unfolds to each step with its time; `events` has what followed it too. */
+const secondsWords = (ms: number) => (ms < 100_000 ? `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s` : lengthWords(ms / 1000));
+
+/** An incident in a line, which unfolds to each step with its time; `events` may have others too. */
 export function IncidentCard({ incident, events, opens = false }: { incident: Incident; events: readonly Happened[]; opens?: boolean }) {
-  const { begin, steps } = incident;
-  const outcome = useOutcome(incident, events);
-  const date = new Date(begin);
-  const whole = Math.max(1, ...steps.map(({ at, took = 0 }) => at + took - begin));
+  const outcome = ofIncident(incident);
+  const date = new Date(beginOf(incident));
   const summary = (
     <>
-      <Badge {...outcome} /> <strong>{titleOf(incident)}</strong>{" "}
+      <Badge {...outcome} /> <strong>{plain(incident.title)}</strong>{" "}
       <time dateTime={date.toISOString()} title={date.toLocaleString()}>
         {momentWords(date)}
       </time>
@@ -25,17 +25,29 @@ export function IncidentCard({ incident, events, opens = false }: { incident: In
   );
   return (
     <Fold look={`incident ${outcome.tone}`} summary={summary} opens={opens}>
-      {() => (
-        <>
-          {outcome.lost.length > 3 && <p class="failure">Stayed down: {outcome.lost.join(", ")}.</p>}
-          <ol class="steps">
-            {steps.map((step) => (
-              <Line key={`${step.at} ${step.node} ${step.text}`} step={step} begin={begin} whole={whole} />
-            ))}
-          </ol>
-        </>
-      )}
+      {() => <Steps incident={incident} steps={stepsOf(eventsOf(incident, events))} />}
     </Fold>
+  );
+}
+
+function Steps({ incident, steps }: { incident: Incident; steps: readonly Step[] }) {
+  const down = incident.outages.filter(({ until }) => !until).map(({ resource }) => resource);
+  const begin = steps[0]?.at ?? 0;
+  const whole = Math.max(1, ...steps.map(({ at, took = 0 }) => at + took - begin));
+  return (
+    <>
+      {down.length > 1 && <p class="failure">Down: {down.join(", ")}.</p>}
+      <ol class="steps">
+        {steps.map((step) => (
+          <Line key={`${step.at} ${step.node} ${step.text}`} step={step} begin={begin} whole={whole} />
+        ))}
+      </ol>
+      {incident.problems.map(({ message }) => (
+        <p key={message} class="faint">
+          {plain(message)}
+        </p>
+      ))}
+    </>
   );
 }
 

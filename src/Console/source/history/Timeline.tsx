@@ -1,8 +1,8 @@
 import { Severity } from "../../generated/microkernel/v1/event_pb.js";
 import { timeOf, type Happened } from "../api/events";
+import { beginOf, type Incident } from "../api/incidents";
 import { clockWords } from "../components/Ago";
 import { historyOf, type Filter } from "./filter";
-import type { Incident } from "./incidents";
 
 const minuteMs = 60_000;
 const dayMs = 1_440 * minuteMs;
@@ -83,7 +83,7 @@ function barsOf(events: readonly Happened[], incidents: readonly Incident[], { s
     if (!bar) continue;
     bar[happened.severity === Severity.CRITICAL ? "critical" : happened.severity === Severity.WARNING ? "warning" : "info"]++;
   }
-  for (const { begin } of incidents) {
+  for (const begin of incidents.map(beginOf)) {
     const bar = at(begin);
     if (bar) bar.incidents++;
   }

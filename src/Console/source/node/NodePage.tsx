@@ -8,7 +8,7 @@ import { historyOf } from "../history/filter";
 import { Ago, clock } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
 import { Facts, Notes, PageHeading, Panel } from "../components/Page";
-import { ofDriver, ofInstance, ofNode, together } from "../components/displayState";
+import { ofDriver, ofNode, ofResourceOn, together } from "../components/displayState";
 import { Table } from "../components/Table";
 import { resourceOffers } from "../resource/actions";
 import { wholes, type Whole } from "../resource/whole";
@@ -60,7 +60,7 @@ export function NodePage({ name }: { name: string }) {
 }
 
 function Running({ node }: { node: string }) {
-  const here = ({ members }: Whole) => members.flatMap(({ instances }) => instances.filter((one) => one.node === node));
+  const here = ({ members }: Whole) => members.filter(({ instances }) => instances.some((one) => one.node === node));
   return (
     <Panel title="What runs here">
       <Table
@@ -78,7 +78,7 @@ function Running({ node }: { node: string }) {
               </>
             ),
           },
-          { title: "State", cell: (whole) => <StateBadge displayState={together(here(whole).map(ofInstance))} /> },
+          { title: "State", cell: (whole) => <StateBadge displayState={together(here(whole).map((one) => ofResourceOn(one, node)))} /> },
         ]}
       />
     </Panel>

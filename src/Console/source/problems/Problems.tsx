@@ -39,7 +39,7 @@ function Each({ all }: { all: readonly Problem[] }) {
 function One({ problem }: { problem: Problem }) {
   const { code, severity, about, message } = problem;
   const displayState = ofSeverity(severity);
-  const headline = headlineOf(problem, nameOf(problem));
+  const headline = headlineOf(problem);
   const page = about && ["Node", "Resource"].includes(about.kind) ? to(about.kind.toLowerCase(), about.name) : undefined;
   return (
     <article class={`problem ${displayState.tone}`}>

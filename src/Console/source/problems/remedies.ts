@@ -55,6 +55,7 @@ const forOne: Record<string, (name: string) => Offer[]> = {
   "MK-NODE-LEFT": (node) => [rejoin(node)],
   "MK-NODE-OFFLINE": (node) => page(`Show ${node}`, "node", node),
   "MK-NODE-UNCLEAN": (node) => [fence(node), confirmOff(node)],
+  "MK-RESOURCE-DEGRADED": (name) => page("Show why", "resource", name),
   "MK-RESOURCE-DOWN": (name) => [...page("Show why", "resource", name), ...(bansOf([name]).length > 0 ? [unban([wholeOf(name)])] : [])],
   "MK-RING-FAULT": () => page("Show the rings", "rings"),
   "MK-WAITING-FOR-ALL": (name) =>

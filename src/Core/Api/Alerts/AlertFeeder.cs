@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Etcdserverpb;
 using Google.Protobuf;
+using Microkernel.Api.Problems;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
@@ -19,8 +20,8 @@ using Object = Microkernel.V1.Object;
 namespace Microkernel.Api.Alerts;
 
 /// <summary>
-/// Sends the cluster's status to this node's notify driver every second while an Alert is declared, and stores the
-/// driver's answer.
+/// Sends the cluster's status to this node's notify driver, and stores the driver's answer. Without an Alert only the
+/// node that would send does so, for the record of incidents.
 /// </summary>
 internal sealed class AlertFeeder(
     ClusterTracker tracker, IQuorum quorum, PeerTable peers, StatusFeed feed, AlertReceivers receivers,
@@ -31,11 +32,15 @@ internal sealed class AlertFeeder(
     private const int OwnEventsMax = 2000;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan IntervalWithoutAlerts = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Channel<Event> _own =
         Channel.CreateBounded<Event>(
             new BoundedChannelOptions(OwnEventsMax) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    /// <summary>Whether the driver may have an incident from a time without quorum that the store lacks.</summary>
+    private bool _mayHandOver = true;
 
     public override TimeSpan RetryInterval => Interval;
 
@@ -48,42 +53,39 @@ internal sealed class AlertFeeder(
                 _own.Writer.TryWrite(happened);
             }
         };
-        on.Change(now => (HasAlerts(now), now.Notifications is null));
+        on.Change(now => HasAlerts(now));
     }
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        if (HasAlerts(snapshot))
+        if (drivers.Active(Capability.Notify) is { } driver && (HasAlerts(snapshot) || !quorum.HasQuorum
+            || _mayHandOver || NotifierElection.WithQuorum(snapshot, quorum.Leader) == self.Node))
         {
-            if (drivers.Active(Capability.Notify) is { } driver)
-            {
-                await kernel.OffloadAsync(() => FeedAsync(snapshot, driver, ct));
-            }
-            return Interval;
-        }
-        if (snapshot.Notifications is null)
-        {
-            return null;
+            _mayHandOver = await kernel.OffloadAsync(() => FeedAsync(snapshot, driver, ct));
         }
 
-        // The next Alert is not to hear of what happened while there was none.
-        await writer.CommitAsync(
-            new Transaction().IfUnchanged(Tables.ObjectsGuard, snapshot).Delete(ApiTables.Notify), ct);
-        return Interval;
+        return HasAlerts(snapshot) ? Interval : IntervalWithoutAlerts;
     }
 
-    private async Task FeedAsync(ClusterSnapshot snapshot, DriverConnection driver, CancellationToken ct)
+    /// <summary>Returns false if the driver was shown the stored state, and had nothing to add.</summary>
+    private async Task<bool> FeedAsync(ClusterSnapshot snapshot, DriverConnection driver, CancellationToken ct)
     {
         var request = await RequestAsync(snapshot, ct);
         using var timeout = new CancellationTokenSource(CallTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         request.DriverGeneration = driver.Generation;
-        if (await driver.Notify.ObserveAsync(request, cancellationToken: limit.Token) is { State: { } next }
-            && request.State is not null)
+        var answer = await driver.Notify.ObserveAsync(request, cancellationToken: limit.Token);
+        if (answer.State is null || request.State is null)
         {
-            await writer.CommitAsync(
-                new Transaction().IfUnchanged(ApiTables.Notify, snapshot).Put(ApiTables.Notify, next), limit.Token);
+            return request.State is null;
         }
+
+        var reports = answer.Reports.Reverse().DistinctBy(report => report.Incident).Take(Transaction.BatchMax);
+        await writer.CommitAsync(
+            new Transaction().IfUnchanged(ApiTables.Notify, snapshot).Put(ApiTables.Notify, answer.State)
+                .Add(reports.Select(report => ApiTables.Incidents.Put(report.Incident, report))),
+            limit.Token);
+        return true;
     }
 
     private static bool HasAlerts(ClusterSnapshot snapshot) => snapshot.OfKind(Object.SpecOneofCase.Alert).Any();

@@ -1,8 +1,9 @@
 using System.Diagnostics.Metrics;
-using Microkernel.Api.StatusReporting;
+using Microkernel.Api.Problems;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Verdicts;
 
 namespace Microkernel.Api.Metrics;
 
@@ -39,6 +40,9 @@ internal sealed class CoreMetrics : IDisposable
             description: "1 while the cluster is in maintenance.");
         _meter.CreateObservableGauge("microkernel_problems", () => Problems(status),
             description: "Problems that the status shows, by their code.");
+        _meter.CreateObservableGauge("microkernel_health_severity",
+            () => status.Current.EffectiveHealth().Severity - V1.Severity.Info,
+            description: "The health of the cluster as this node sees it: 0 well, 1 warning, 2 critical.");
         NodeGauges.AddTo(_meter, tracker, status);
         RingGauges.AddTo(_meter, status);
         FenceGauges.AddTo(_meter, tracker, status);

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Metrics;
@@ -15,6 +16,10 @@ internal static class NodeGauges
                 1, new("node", node.Name),
                 new("state", status.Current.Quorate ? StateOf(node, tracker.Current) : "unknown"))),
             description: "Always 1; the label is the node's state: online, joining, unclean, offline, left or unknown, as all are without a quorum.");
+        meter.CreateObservableGauge("microkernel_node_availability",
+            () => status.Current.Nodes.Select(node => new Measurement<int>(
+                1, new("node", node.Name), new("availability", node.Verdict.Availability.Word()))),
+            description: "Always 1; the label is the verdict on the node, as for resources.");
         meter.CreateObservableGauge("microkernel_node_resources_allowed",
             () => status.WithQuorum(now => now.Nodes.Select(node => new Measurement<int>(
                 node.Standby || node.Witness ? 0 : 1, new KeyValuePair<string, object?>("node", node.Name)))),

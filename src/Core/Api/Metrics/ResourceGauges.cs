@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -17,6 +18,9 @@ internal static class ResourceGauges
             "Always 1; the label is the resource's state: started, stopped, starting, stopping, failed or unclean.",
             resource => [new Measurement<int>(
                 1, Name(resource), new("state", resource.State.ToString().ToLowerInvariant()))]);
+        Add("microkernel_resource_availability",
+            "Always 1; the label is the verdict on the resource: available, degraded, down, unknown or stopped.",
+            resource => [new(1, Name(resource), new("availability", resource.Verdict.Availability.Word()))]);
         Add("microkernel_resource_active", "1 for each node that a resource is active on.",
             resource => resource.Nodes.Select(node => new Measurement<int>(1, Name(resource), new("node", node))));
         Add(

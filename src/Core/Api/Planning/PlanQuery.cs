@@ -13,7 +13,7 @@ namespace Microkernel.Api.Planning;
 internal sealed class PlanQuery(
     ClusterTracker tracker, IQuorum quorum, TransitionPublisher publisher, SecretVault vault, TimeProvider time)
 {
-    private volatile HeldUp? _heldUp;
+    private volatile CachedPlan? _cached;
 
     /// <exception cref="RpcException">The request names what is not there, or objects that would not be
     /// accepted.</exception>
@@ -55,28 +55,24 @@ internal sealed class PlanQuery(
         }
     }
 
-    /// <summary>
-    /// Why resources are held up, by name: as this node has planned, or would, where another one leads.
-    /// </summary>
-    public IReadOnlyDictionary<string, string> ReadHeldUp()
+    /// <summary>The plan that this node has made, or would make if it led; null where the planner fails.</summary>
+    public Plan? ReadCurrent()
     {
-        if (quorum.IsLeader)
+        if (quorum.IsLeader && publisher.Plan is { } made)
         {
-            return publisher.HeldUpResources;
+            return made;
         }
 
         var snapshot = tracker.Current;
         var now = time.GetUtcNow();
         var basis = (snapshot.ContentRevision, quorum.HasQuorum);
-        if (_heldUp is not { } last || last.Basis != basis || now < last.From || now >= last.Until)
+        if (_cached is not { } last || last.Basis != basis || now < last.From || now >= last.Plan?.RecheckAt)
         {
-            var plan = TryPlan(snapshot);
-            last = new HeldUp(
-                basis, now, plan?.RecheckAt, plan is null ? BlockedResources.None : BlockedResources.By(plan));
-            _heldUp = last;
+            last = new CachedPlan(basis, now, TryPlan(snapshot));
+            _cached = last;
         }
 
-        return last.Reasons;
+        return last.Plan;
     }
 
     private (SchedulerInput Input, Plan Plan) PlanOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay)
@@ -107,7 +103,5 @@ internal sealed class PlanQuery(
             : throw new RpcException(new Status(StatusCode.NotFound, $"there is no resource or group {name}"));
     }
 
-    private sealed record HeldUp(
-        (long Revision, bool Quorate) Basis, DateTimeOffset From, DateTimeOffset? Until,
-        IReadOnlyDictionary<string, string> Reasons);
+    private sealed record CachedPlan((long Revision, bool Quorate) Basis, DateTimeOffset From, Plan? Plan);
 }

@@ -37,7 +37,8 @@ internal sealed partial class AuthorizationInterceptor(
         if (context.Features.Get<Caller>() is not { } caller)
         {
             // No caller was found out: it is the listener for Prometheus, orchestrators and load balancers.
-            if (path is "/metrics" or ReadinessEndpoint.Path || ResourceHealthEndpoint.Serves(path))
+            if (path is "/metrics" or ReadinessEndpoint.Path || ResourceHealthEndpoint.Serves(path)
+                || path.StartsWith(ReadinessEndpoint.Path + "/", StringComparison.Ordinal))
             {
                 return next(context);
             }

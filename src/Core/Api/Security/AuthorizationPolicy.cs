@@ -24,6 +24,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.ClusterService/GetStatus", View | Scoped),
         new("/microkernel.v1.ClusterService/WatchStatus", View),
         new("/microkernel.v1.EventService/ListEvents", View),
+        new("/microkernel.v1.IncidentService/ListIncidents", View),
         new("/microkernel.v1.HistoryService/ListHistory", View),
         new("/microkernel.v1.HistoryService/ListJournals", View),
         new("/microkernel.v1.ObjectService/Get", View | Scoped),

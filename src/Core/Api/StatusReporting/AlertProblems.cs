@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -22,9 +23,7 @@ internal static class AlertProblems
 
         if (!Senders(snapshot).Any())
         {
-            problems.Add(ProblemKind.Alert.About("Cluster", "cluster",
-                "Alerts are declared, but microkernel-notify runs on no node: nobody is notified.",
-                "Install and start it on every node, then: mkctl notify test"));
+            problems.Add(Wording.NoNotifier());
         }
 
         foreach (var failure in snapshot.Notifications?.Failures ?? [])
@@ -32,9 +31,7 @@ internal static class AlertProblems
             if (IsOnline(snapshot, failure.Node)
                 && snapshot.Find(Object.SpecOneofCase.Alert, failure.Alert) is not null)
             {
-                problems.Add(ProblemKind.Alert.About("Alert", failure.Alert,
-                    $"Alert {failure.Alert} is not delivered from {failure.Node}: {failure.Reason}",
-                    $"Fix the cause, then: mkctl notify test {failure.Alert}"));
+                problems.Add(Wording.AlertFails(failure.Alert, failure.Node, failure.Reason));
             }
         }
     }

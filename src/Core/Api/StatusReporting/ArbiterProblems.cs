@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -30,16 +31,12 @@ internal static class ArbiterProblems
                 ?? (snapshot.Arbiter.Use == ArbiterUse.InUse ? null : "the nodes have yet to agree on it");
         if (fault is not null)
         {
-            yield return ProblemKind.Arbiter.About("FenceDevice", device,
-                $"Arbiter {device} is not in use: {fault}. Nothing stops for that.",
-                "Repair it; it is taken into use by itself. Until then a host that loses its power is recovered only by another fence device.");
+            yield return Wording.ArbiterUnused(device, fault);
         }
         else if (reports.SelectMany(one => one.Arbiter?.Problems.Select(problem => $"on {one.Node}, {problem}") ?? [])
             .ToList() is [_, ..] all)
         {
-            yield return ProblemKind.ArbiterDisk.About("FenceDevice", device,
-                $"Arbiter {device} works, but {string.Join("; ", all)}.",
-                "Repair it: one more failure takes it out of use.");
+            yield return Wording.ArbiterDisk(device, string.Join("; ", all));
         }
     }
 }

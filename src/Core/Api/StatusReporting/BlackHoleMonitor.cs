@@ -1,4 +1,5 @@
 using Microkernel.Api.Calls;
+using Microkernel.Api.Problems;
 using Microkernel.Api.Security;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Runtime;
@@ -34,10 +35,7 @@ internal sealed class BlackHoleMonitor(
         group (From: report.Key, To: hole.Value, Host: host) by (Ring: ring, Node: ring is null ? hole.Value : null)
         into paths
         let path = paths.First()
-        select ProblemKind.LargeFrames.About(paths.Key.Ring is null ? "Node" : "Ring", paths.Key.Ring ?? path.To,
-            $"{(paths.Key.Ring is { } name ? $"Ring {name}" : "A network")} drops large frames: only small ones get "
-            + $"from {path.From} to {path.To} ({path.Host}). The cores use another network if they have one.",
-            "Set the same MTU on the hosts and switches of that network.");
+        select Wording.LargeFrames(paths.Key.Ring, path.From, path.To, path.Host);
 
     public void AddTo(NodeReport report) => report.BlackHoles.Add(_found);
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
 
@@ -26,14 +27,6 @@ internal static class CertificateProblems
             yield break;
         }
 
-        var kind = now < begin || now > end
-            ? ProblemKind.Certificate
-            : ProblemKind.Certificate with { Severity = Severity.Warning };
-        yield return kind.About("Node", node,
-            $"The certificate of {node} is valid from {begin:yyyy-MM-dd HH:mm} to {end:yyyy-MM-dd HH:mm} UTC; by its clock it is "
-            + $"{now.UtcDateTime:yyyy-MM-dd HH:mm}.",
-            snapshot.Authority is null
-                ? "Check the clock. Then have your PKI replace the file that tls-cert names: other nodes refuse an expired one."
-                : "Check the clock. The node renews its certificate as soon as it has a quorum.");
+        yield return Wording.Certificate(node, begin, end, now.UtcDateTime, snapshot.Authority is not null);
     }
 }

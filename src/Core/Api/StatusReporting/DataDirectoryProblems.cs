@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -13,18 +14,12 @@ internal static class DataDirectoryProblems
     {
         if (WaitingHosts.ObstacleOf(snapshot, node.Name, status.Quorate ? null : status.Node) is { } obstacle)
         {
-            return ProblemKind.DataDirectory.About("Node", node.Name,
-                $"{node.Name} came back with an empty data directory, and waits to rejoin: {obstacle}.",
-                "If its directory is only not mounted, mount it. Otherwise it rejoins by itself " + (status.Quorate
-                    ? $"once its former self is proven off; to have that now: mkctl fence {node.Name}"
-                    : "once the others have a quorum without it."));
+            return Wording.EmptyDataDirectory(node.Name, obstacle, status.Quorate);
         }
 
         return OnlineNodes.Reports(snapshot)
             .Any(report => report.Value.RefusedMembers.Any(member => ClusterMember.NumberOf(member) == node.Id))
-            ? ProblemKind.DataDirectory.About("Node", node.Name,
-                $"{node.Name} came back with another data directory, and is refused: it has lost its log and its votes.",
-                "Mount its own directory again. If that is gone, empty this one and start its core: it rejoins by itself.")
+            ? Wording.OtherDataDirectory(node.Name)
             : null;
     }
 }

@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;

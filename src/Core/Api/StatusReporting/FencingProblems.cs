@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -12,7 +13,5 @@ internal static class FencingProblems
         MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
             .OrderBy(step => step.Level.Name(), StringComparer.Ordinal)
             .DistinctBy(step => step.Level.Name())
-            .Select(step => ProblemKind.FenceTarget.About("FencingLevel", step.Level.Name(),
-                $"Fence device {step.Device} cannot fence {step.Node}: {step.Reason}. Level {step.Level.Name()} is skipped.",
-                $"Give {step.Node} a device or a plug of its own, or: mkctl delete fencinglevel {step.Level.Name()}")));
+            .Select(step => Wording.FenceTarget(step.Level.Name(), step.Device, step.Node, step.Reason)));
 }

@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -22,16 +23,12 @@ internal static class FileProblems
 
                 if (found.Error.Length > 0)
                 {
-                    problems.Add(ProblemKind.File.About(
-                        "File", name, $"{found.Error}. What needs it does not start there.",
-                        $"Fix the cause on {node}; it tries again every 10 seconds."));
+                    problems.Add(Wording.FileFails(name, node, found.Error));
                 }
 
                 if (found.SavedIn.Length > 0)
                 {
-                    problems.Add(ProblemKind.FileReplaced.About("File", name,
-                        $"{file.Path} on {node} had other content than File/{name}, and was replaced.",
-                        $"On {node}, look at the copies in {found.SavedIn}, then remove them."));
+                    problems.Add(Wording.FileReplaced(name, file.Path, node, found.SavedIn));
                 }
             }
         }

@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -18,10 +19,7 @@ internal static class HeartbeatProblems
     {
         if (ClusterFormation.Waits(snapshot))
         {
-            problems.Add(ProblemKind.WaitingForAll.About("Cluster", "cluster",
-                "The cluster forms, and starts nothing before all its members were online at the same time: waiting for "
-                + $"{string.Join(", ", ClusterFormation.Missing(snapshot))}.",
-                "Power them on. To continue without them: mkctl fence confirm NODE for each that you know is off."));
+            problems.Add(Wording.Forming(ClusterFormation.Missing(snapshot)));
         }
 
         AddKeys(problems, snapshot);
@@ -30,9 +28,7 @@ internal static class HeartbeatProblems
         {
             foreach (var text in report.HeartbeatProblems)
             {
-                problems.Add(ProblemKind.Heartbeat.About("Node", node,
-                    $"The heartbeats of {node}: {text}",
-                    $"Fix what the sentence names. {RingRedundancy.Of(status, [node])}".TrimEnd()));
+                problems.Add(Wording.Heartbeat(node, text, RingRedundancy.Of(status, [node])));
             }
         }
     }
@@ -56,11 +52,7 @@ internal static class HeartbeatProblems
                 continue;
             }
 
-            problems.Add(ProblemKind.CoreMissing.About("Node", node,
-                $"Heartbeats of {node} arrive, but its core has been missing for {time.TotalSeconds:F0} s: what runs there continues "
-                + $"unwatched. After {snapshot.Cluster.CoreTimeout.TotalSeconds:F0} s the node is fenced, unless it is a "
-                + "witness.",
-                $"Look at the log of microkerneld on {node}: its last line says why it ended."));
+            problems.Add(Wording.CoreMissing(node, time.TotalSeconds, snapshot.Cluster.CoreTimeout.TotalSeconds));
         }
     }
 
@@ -73,10 +65,7 @@ internal static class HeartbeatProblems
         .Where(core => snapshot.Members.GetValueOrDefault(core.Key)?.State == MemberState.Online
             && !(missing(core.Key) > CoreReturnTime))
         .OrderBy(core => core.Key, StringComparer.Ordinal)
-        .Select(core => ProblemKind.CoreMissing.About("Node", core.Key,
-            $"The core of {core.Key} {core.Value.Reason}: what runs there is not known. After "
-            + $"{snapshot.Cluster.CoreTimeout.TotalSeconds:F0} s the node is fenced, unless it is a witness.",
-            $"Check that the cores reach each other on their TCP port, and look at the log of microkerneld on {core.Key}."));
+        .Select(core => Wording.CoreFails(core.Key, core.Value.Reason, snapshot.Cluster.CoreTimeout.TotalSeconds));
 
     /// <summary>In a large cluster only the leader hears all nodes.</summary>
     private static void AddLeadersRingFaults(List<Problem> problems, ClusterSnapshot snapshot, GetStatusResponse status)
@@ -91,9 +80,7 @@ internal static class HeartbeatProblems
                where snapshot.Members.GetValueOrDefault(fault.Node)?.State == MemberState.Online
                group fault.Node by fault.Ring into unheard
                where !problems.Exists(own => own.Code == ProblemKind.RingFault.Code && own.About.Name == unheard.Key)
-               select ProblemKind.RingFault.About("Ring", unheard.Key,
-                   $"{status.Leader} does not hear {string.Join(", ", unheard)} on ring {unheard.Key}.",
-                   "Look at its network. Meanwhile another ring carries heartbeats."),
+               select Wording.RingFault(unheard.Key, status.Leader, unheard),
         ]);
     }
 
@@ -107,9 +94,7 @@ internal static class HeartbeatProblems
         var behind = HeartbeatKeyRotation.Behind(snapshot).ToList();
         if (behind.Count > 0)
         {
-            problems.Add(ProblemKind.KeyRotation.About("Cluster", "cluster",
-                $"The new heartbeat key waits until these nodes have it: {string.Join(", ", behind)}.",
-                "If it stays so, check the heartbeat drivers there. Heartbeats continue with the old key."));
+            problems.Add(Wording.KeyRotation(behind));
         }
     }
 }

@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -20,25 +21,19 @@ internal static class HostProblems
         {
             if (report.InternalErrors.Count > 0)
             {
-                problems.Add(ProblemKind.Internal.About("Node", node,
-                    $"The core of {node} had an internal error in {string.Join(", ", report.InternalErrors)}.",
-                    "It keeps running and tries again. Its log has the details; please report them: mkctl report"));
+                problems.Add(Wording.Internal(node, report.InternalErrors));
             }
 
             if (report.DiskFull)
             {
-                problems.Add(ProblemKind.DiskFull.About("Node", node,
-                    $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",
-                    "Free space there; 'mkctl doctor' on that node shows the directory and what is left."));
+                problems.Add(Wording.DiskFull(node));
             }
 
             foreach (var resource in snapshot.OfKind(Object.SpecOneofCase.Resource).Select(each => each.Name()))
             {
                 if (NodeAttributes.BootRemedyAt(snapshot, new ResourceOnNode(node, resource)) is { } command)
                 {
-                    problems.Add(ProblemKind.StartsAtBoot.About("Resource", resource,
-                        $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",
-                        $"On {node}: {command}"));
+                    problems.Add(Wording.StartsAtBoot(resource, node, command));
                 }
 
                 if (NodeAttributes.ProblemAt(snapshot, new ResourceOnNode(node, resource)) is { } problem)
@@ -55,10 +50,7 @@ internal static class HostProblems
 
             foreach (var (other, seconds) in report.ClockOffsets.OrderBy(pair => pair.Key, StringComparer.Ordinal))
             {
-                problems.Add(ProblemKind.Clock.About("Node", other,
-                    $"The clock of {other} is {DurationText.Format(TimeSpan.FromSeconds(Math.Abs(seconds)))} "
-                    + $"{(seconds > 0 ? "ahead of" : "behind")} that of {node}.",
-                    "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend on it."));
+                problems.Add(Wording.Clock(other, node, TimeSpan.FromSeconds(Math.Abs(seconds)), isAhead: seconds > 0));
             }
         }
 

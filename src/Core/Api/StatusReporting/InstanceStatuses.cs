@@ -1,4 +1,5 @@
 using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -48,6 +49,8 @@ internal static class InstanceStatuses
                 Promoted = record.Promoted && record.State == RecordedState.Started && state != RunState.Promoting,
                 MigratingTo = record.MigratedTo,
                 NotWatchedSince = monitoring.GapSince(at.Node, record.Agent) ?? record.NotWatchedSince,
+                Unconfirmed = state == RunState.Started
+                    && (record.State == RecordedState.Unspecified || !Claims.IsCurrent(snapshot, at, record)),
             };
             if (NodeAttributes.PromotionScoreAt(snapshot, at) is { } score)
             {

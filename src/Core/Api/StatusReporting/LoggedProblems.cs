@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.V1;
 
 namespace Microkernel.Api.StatusReporting;
@@ -21,7 +22,7 @@ internal sealed class LoggedProblems
 
         var follows = status is null || (status.Quorate && status.Leader != status.Node);
         var before = _known;
-        _known = (follows ? [] : ProblemKind.OnlyKnown(status!).Problems)
+        _known = (follows ? [] : ProblemKind.OnlyKnown(status!).Problems).Where(problem => !problem.Transient)
             .GroupBy(problem => (problem.Code, problem.About.Kind, problem.About.Name))
             .ToDictionary(same => same.Key, same => same.First());
         return (Except(_known, before), Except(before, _known).FindAll(problem => SeesEnd(problem.Code)));

@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Api.Problems;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -34,9 +35,7 @@ internal sealed record MonitoringGaps(
         where status.Quorate && instance.NotWatchedSince is not null && CoreGone(instance.Node) is null
         where status.Nodes.Any(node => node.Name == instance.Node && node.State is NodeState.Online or NodeState.Joining
             && node.Drivers.All(driver => driver.State == DriverState.Active))
-        select ProblemKind.ResourceFailures.About("Resource", resource.Name,
-            $"{resource.Name} is not watched on {instance.Node}: {resource.Agent} does not answer there.",
-            $"See the log of {instance.Node}; is the agent still installed?");
+        select Wording.AgentSilent(resource.Name, instance.Node, resource.Agent);
 
     private DateTimeOffset? DriverGone(string node, string agent)
     {

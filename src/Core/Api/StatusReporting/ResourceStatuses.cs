@@ -66,6 +66,8 @@ internal static class ResourceStatuses
                     .Select(one => one.At.Node).Distinct(),
             },
             Cloned = (resource.Resource.Clone_ ?? group?.Group.Clone_) is not null,
+            Promotable = (resource.Resource.Clone_ ?? group?.Group.Clone_)?.Promotable is not null,
+            Created = resource.Metadata.Created,
             State = RunState.Stopped,
         };
         foreach (var (at, record) in records)

@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -20,19 +21,14 @@ internal static class SilenceProblems
     [
         .. from node in snapshot.Members.Keys
            where SuspectSince(snapshot, node) is not null
-           select ProblemKind.NodeSuspect.About("Node", node,
-               $"{node} is silent, but may only be paused or cut off. It is lost unless it answers within its grace "
-               + $"period of {DurationText.Format(snapshot.Cluster.GracePeriod)}.",
-               $"Wait. To recover its resources now: mkctl fence {node}"),
+           select Wording.NodeSuspect(node, snapshot.Cluster.GracePeriod),
         .. from report in snapshot.Reports.Values
            from miss in report.NearMisses
            where snapshot.Members.ContainsKey(miss.Key)
            where (now - miss.Value.Time.ToDateTimeOffset()).Duration() < NearMisses.ShownFor
            group miss.Value by miss.Key into misses
            let worst = misses.MaxBy(miss => miss.Silence)!
-           select ProblemKind.NearMiss.About("Node", misses.Key,
-               $"{misses.Key} was silent for {worst.Silence.ToTimeSpan().TotalSeconds:F1} s in the last hour, and "
-               + $"answered in time. A node is lost after about {snapshot.Cluster.Tolerance.TotalSeconds:F0} s.",
-               "Look for a snapshot or a network change. If longer pauses are possible, raise gracePeriod."),
+           select Wording.NearMiss(
+               misses.Key, worst.Silence.ToTimeSpan().TotalSeconds, snapshot.Cluster.Tolerance.TotalSeconds),
     ];
 }

@@ -1,3 +1,4 @@
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -18,9 +19,7 @@ internal sealed class StartFailures(KernelContext context, ClusterTracker tracke
     public static Problem? Of(NodeStatus node, GetStatusResponse status, ClusterSnapshot snapshot) =>
         snapshot.Reports.GetValueOrDefault(status.Quorate ? status.Leader : status.Node)?.StartFailures
             .GetValueOrDefault(node.Name) is { } failure && failure.CoreEpoch == node.CoreEpoch
-            ? ProblemKind.CannotJoin.About("Node", node.Name,
-                $"The host {failure.Origin} is on, but cannot run the core of {node.Name}: {failure.Reason}.",
-                "Remove the cause on that host. Its core tries again by itself.")
+            ? Wording.CannotJoin(node.Name, failure.Origin, failure.Reason)
             : null;
 
     public void AddTo(NodeReport report) => report.StartFailures.Add(_failures);

@@ -1,6 +1,8 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Planning;
+using Microkernel.Api.Problems;
+using Microkernel.Api.Verdicts;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Attributes;
@@ -12,7 +14,9 @@ using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
+using Microkernel.Model.Verdicts;
 using Microkernel.Node.V1;
+using Microkernel.Scheduling.Plans;
 using Microkernel.Security.Tls;
 using Microkernel.V1;
 using NodeState = Microkernel.V1.NodeState;
@@ -26,7 +30,7 @@ internal sealed class StatusBuilder(
     PlanQuery plans, CoreHealthMonitor cores, MemberDirectory members, NodeIdentity self, TimeProvider time,
     TlsOptionsFactory? tls = null)
 {
-    private volatile IReadOnlySet<string>? _wereDown;
+    private volatile Dictionary<string, Verdict> _lastVerdicts = [];
 
     /// <summary>How long the last status took, without the wait for its turn.</summary>
     public TimeSpan Took { get; private set; }
@@ -67,7 +71,8 @@ internal sealed class StatusBuilder(
         }
 
         response.Rings.Add(snapshot.OfKind(Object.SpecOneofCase.Ring).Select(ring => RingOf(snapshot, ring)));
-        var heldUp = plans.ReadHeldUp();
+        var plan = plans.ReadCurrent();
+        var heldUp = plan is null ? BlockedResources.None : BlockedResources.By(plan);
         var gaps = new MonitoringGaps(snapshot, self.Node, lost, node => CoreGone(snapshot, node));
         response.Resources.Add(ResourceStatuses.Of(gaps, publisher, heldUp, time.GetUtcNow()));
         response.Pending.Add(new PendingRequests(snapshot, response, heldUp).All());
@@ -80,29 +85,47 @@ internal sealed class StatusBuilder(
 
         if (view.Takeover is ({ } other, { } reason, { } continuesByItself))
         {
-            response.Problems.Add(ProblemKind.TwoNodes.About("Node", other,
-                $"{self.Node} does not continue without {other}: {reason}.",
-                continuesByItself
-                    ? "Nothing: it continues by itself."
-                    : (peers.Find(other)?.Change.State == PeerState.Heard
-                        ? $"{other} is on: look at its status. If that waits too, switch off the node whose changes may be dropped, then on the other"
-                        : $"Bring {other} back. If it is broken, see that it is off, then on {self.Node}")
-                    + ": mkctl recover --i-know-the-others-are-off"));
+            response.Problems.Add(Wording.TwoNodes(
+                self.Node, other, reason, continuesByItself, peers.Find(other)?.Change.State == PeerState.Heard));
         }
 
-        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore, heldUp, _wereDown)
+        response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore)
             .Concat(gaps.Problems(response))
             .Concat(SilenceProblems.Of(snapshot, time.GetUtcNow()))
             .Concat(BlackHoleMonitor.Problems(snapshot))
             .Concat(ArbiterProblems.Of(self.Node, snapshot, quorum.Pair))
             .Concat(HeartbeatProblems.FailingCores(snapshot, cores.Failing, MissingCore))
-            .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow()))
-            .OrderByDescending(found => found.Severity));
-        _wereDown = response.Problems.Where(found => found.Code == ProblemKind.ResourceDown.Code)
-            .Select(found => found.About.Name).ToHashSet();
+            .Concat(CertificateProblems.Of(self.Node, tls?.Identity.Certificate, snapshot, time.GetUtcNow())));
         DrillSummary.AddTo(response, snapshot, quorum);
+        Judge(response, snapshot, plan);
         Took = time.GetElapsedTime(began);
         return response;
+    }
+
+    /// <summary>Adds the verdicts, the problems that explain them, and what all of it amounts to.</summary>
+    private void Judge(GetStatusResponse status, ClusterSnapshot snapshot, Plan? plan)
+    {
+        var nodes = new NodeJudge(status, snapshot, plan, node => CoreGone(snapshot, node) is not null);
+        foreach (var node in status.Nodes)
+        {
+            node.Verdict = nodes.Of(node);
+        }
+
+        var resources = new ResourceJudge(status, snapshot, plan);
+        var verdicts = new Dictionary<string, Verdict>();
+        foreach (var resource in status.Resources)
+        {
+            resource.Verdict = resources.Of(resource, _lastVerdicts.GetValueOrDefault(resource.Name));
+            verdicts[resource.Name] = resource.Verdict;
+        }
+
+        _lastVerdicts = verdicts;
+        var problems = status.Problems.Concat(VerdictProblems.Of(status))
+            .OrderByDescending(problem => problem.Severity).ToList();
+        problems.ForEach(problem => problem.Headline = Headlines.Of(problem));
+        status.Problems.Clear();
+        status.Problems.Add(problems);
+        status.Health = HealthSummary.Of(status);
     }
 
     private DateTimeOffset? CoreGone(ClusterSnapshot snapshot, string node) =>

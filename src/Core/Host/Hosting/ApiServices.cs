@@ -54,7 +54,8 @@ internal static class ApiServices
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
         services.AddSingleton<PlanQuery>();
-        services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>();
+        services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>()
+            .AddSingleton<VerdictEndpoint>().AddSingleton<IncidentServiceImpl>();
         services.AddSingleton<INodeClients, NodeClients>().AddSingleton<SecurityMetrics>()
             .AddSingleton<CallRateLimiter>().AddSingleton<AuthorizationInterceptor>()
             .AddSingleton<CertificateAuthorityStore>().AddSingleton<TokenIssuer>().AddSingleton<CertificateIssuer>()

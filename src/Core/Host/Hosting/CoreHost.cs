@@ -1,4 +1,5 @@
 using Grpc.AspNetCore.Web;
+using Microkernel.Api.Alerts;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Configuration;
@@ -202,6 +203,7 @@ internal static class CoreHost
         app.MapUntyped<ClusterServiceImpl>();
         app.MapUntyped<OperationServiceImpl>(audit);
         app.MapUntyped<EventServiceImpl>();
+        app.MapUntyped<IncidentServiceImpl>();
         app.MapUntyped<FencingServiceImpl>();
         app.MapUntyped<DrillServiceImpl>(audit);
         app.MapUntyped<HistoryServiceImpl>();
@@ -217,6 +219,8 @@ internal static class CoreHost
         app.MapMethods("/metrics", ["GET", "HEAD"], app.Services.GetRequiredService<MetricsPage>().AnswerAsync);
         app.MapMethods(
             ReadinessEndpoint.Path, ["GET", "HEAD"], app.Services.GetRequiredService<ReadinessEndpoint>().AnswerAsync);
+        app.MapMethods(ReadinessEndpoint.Path + "/{kind}/{name?}", ["GET", "HEAD"],
+            app.Services.GetRequiredService<VerdictEndpoint>().AnswerAsync);
         // HAProxy asks by OPTIONS unless it is told otherwise.
         foreach (var path in (string[])[ResourceHealthEndpoint.Active, ResourceHealthEndpoint.Promoted])
         {

@@ -1,4 +1,4 @@
-using Microkernel.Api.StatusReporting;
+using Microkernel.Api.Problems;
 using Microkernel.Kernel.State;
 using Microkernel.Store.Elections;
 using Microkernel.Store.External;
@@ -36,12 +36,8 @@ internal sealed class EtcdQuorum(LeaderElection election, EtcdHousekeeping house
     public Problem? Problem => housekeeping.Problem switch
     {
         null => null,
-        { IsFull: true } full => ProblemKind.Store.About("Cluster", cluster,
-            $"The external etcd is full and refuses writes: {full.Reason}. Nothing can be started, moved or configured.",
-            "Run 'etcdctl defrag' for each member of etcd, then 'etcdctl alarm disarm'."),
-        var problem => ProblemKind.Store.About("Cluster", cluster,
-            $"The external etcd does not take requests: {problem.Reason}",
-            "Check it with 'etcdctl endpoint status' and 'etcdctl endpoint health'; compare the settings store and store-*."),
+        { IsFull: true } full => Wording.EtcdFull(cluster, full.Reason),
+        var problem => Wording.EtcdFails(cluster, problem.Reason),
     };
 
     /// <summary>Cores do not talk to each other here: only heartbeats tell who lives.</summary>

@@ -39,6 +39,9 @@ internal sealed partial class DriverRegistry(
     /// <summary>An instance that acts says that something changed.</summary>
     public event Action<DriverConnection, WatchStateResponse>? StateReceived;
 
+    /// <summary>A driver has said how well it is.</summary>
+    public event Action? HealthReceived;
+
     /// <summary>Folder of the drivers' sockets.</summary>
     public string Folder => sockets.Folder;
 
@@ -140,6 +143,11 @@ internal sealed partial class DriverRegistry(
         if (driver.State == DriverState.Active)
         {
             Raise(StateReceived, handler => handler(driver, message));
+        }
+
+        if ((message.Health ?? message.Snapshot?.Health) is not null)
+        {
+            HealthReceived?.Invoke();
         }
     }
 

@@ -9,8 +9,17 @@ internal sealed class DriverReports(DriverRegistry drivers) : IReportSource
 {
     public event Action? Changed
     {
-        add => drivers.Changed += value;
-        remove => drivers.Changed -= value;
+        add
+        {
+            drivers.Changed += value;
+            drivers.HealthReceived += value;
+        }
+
+        remove
+        {
+            drivers.Changed -= value;
+            drivers.HealthReceived -= value;
+        }
     }
 
     public void AddTo(NodeReport report)
@@ -29,6 +38,7 @@ internal sealed class DriverReports(DriverRegistry drivers) : IReportSource
                 Pid = handshake?.Pid ?? 0,
                 Generation = driver.Generation,
                 Idle = driver.IsIdle,
+                Problems = { driver.Known.Health.Problems },
                 AgentClasses = { driver.State == Microkernel.V1.DriverState.Active ? handshake!.AgentClasses : [] },
                 Capabilities = { handshake?.Capabilities.Select(capability => (int)capability) ?? [] },
             });

@@ -31,8 +31,8 @@ internal sealed class TransitionPublisher(TimeProvider time)
             .ToDictionary(group => group.Key, group => (group.First().Key.Kind, group.First().Value));
     }
 
-    /// <summary>Why resources are held up, by name.</summary>
-    public IReadOnlyDictionary<string, string> HeldUpResources { get; private set; } = BlockedResources.None;
+    /// <summary>The last plan; null before the first of a term.</summary>
+    public Plan? Plan { get; private set; }
 
     /// <summary>What could not be dispatched when the last plan was made.</summary>
     public IReadOnlyList<Hold> Holds { get; private set; } = [];
@@ -40,7 +40,7 @@ internal sealed class TransitionPublisher(TimeProvider time)
     public void Planned(Plan plan, IReadOnlyList<Hold> holds)
     {
         Holds = holds;
-        HeldUpResources = BlockedResources.By(plan);
+        Plan = plan;
         if (plan.Actions.Count == 0)
         {
             _transition = null;
@@ -67,7 +67,7 @@ internal sealed class TransitionPublisher(TimeProvider time)
     public void Clear()
     {
         _underWay = [];
-        HeldUpResources = BlockedResources.None;
+        Plan = null;
         Holds = [];
         _transition = null;
     }

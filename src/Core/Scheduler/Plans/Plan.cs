@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Microkernel.Scheduling.Observation;
 
 namespace Microkernel.Scheduling.Plans;
@@ -14,6 +15,12 @@ public sealed record Plan
 
     /// <summary>Gets what is held up, and what will surprise.</summary>
     public required IReadOnlyList<Notice> Notices { get; init; }
+
+    /// <summary>Gets the demands by resource, except where one instance is asked for and placed.</summary>
+    public IReadOnlyDictionary<string, Demand> Demands { get; init; } = ReadOnlyDictionary<string, Demand>.Empty;
+
+    /// <summary>Gets why nodes are avoided for their health or for a failure, by node.</summary>
+    public IReadOnlyDictionary<string, string> UnhealthyNodes { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>Gets the move requests that are fulfilled and can be deleted.</summary>
     public required IReadOnlyList<RequestedMove> FulfilledMoves { get; init; }

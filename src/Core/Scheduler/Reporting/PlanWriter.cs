@@ -33,6 +33,9 @@ internal sealed class PlanWriter(TargetPlacement target)
             Placements = writer._placements,
             Actions = actions,
             Notices = [.. writer._notices.Distinct()],
+            Demands = DemandFinder.Find(target),
+            UnhealthyNodes = target.State.Nodes.Where(node => node.WhyUnhealthy is not null)
+                .ToDictionary(node => node.Name, node => $"{node.WhyUnhealthy}"),
             FulfilledMoves = target.Moves.Fulfilled,
             RecheckAt = target.State.RecheckAt,
             IsProvenBest = target.Model.Problems.TrueForAll(problem => problem.IsProven),

@@ -39,7 +39,7 @@ internal enum ReasonKind
     // Of the cluster and its nodes.
     FencingOff, ClusterInMaintenance, Forming, NoQuorum, NoQuorumPolicy, AllStopped,
     NodeIsWitness, NodeOffline, NodeToBeFenced, NodeLost, NodeNotMet, NodeJoining, NodeInMaintenance, NodeLeaving,
-    NodeInStandby,
+    NodeInStandby, HealthAttribute,
     NodeNotUnfenced, NodeMayRunAnything, MayRunOnLost, MayRunOnUnmet,
 
     // Of what is declared.

@@ -36,6 +36,7 @@ internal static class ReasonText
         ReasonKind.NodeInMaintenance => $"{r.Node} is in maintenance",
         ReasonKind.NodeLeaving => $"{r.Node} is leaving",
         ReasonKind.NodeInStandby => $"{r.Node} is in standby",
+        ReasonKind.HealthAttribute => $"its attribute {r.Text}",
         ReasonKind.NodeNotUnfenced => $"{r.Node} has not been unfenced yet",
         ReasonKind.NodeMayRunAnything => r.Text.Length > 0 ? r.Text : $"node {r.Node} is lost and may run anything",
         ReasonKind.MayRunOnLost => $"it may still run on {r.Node}, which is lost and not fenced",

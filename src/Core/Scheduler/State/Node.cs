@@ -39,6 +39,14 @@ internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
         _ => StandbyReason,
     };
 
+    /// <summary>Gets the health attribute or the failure that drives resources away; null for none.</summary>
+    public Reason? WhyUnhealthy => StandbyReason ?? (
+        from attribute in seen.Attributes
+        where Health < 0 && attribute.Key.StartsWith("#health", StringComparison.Ordinal)
+        orderby (ScoreOf(attribute.Value), attribute.Key)
+        select Because(ReasonKind.HealthAttribute) with { Text = $"{attribute.Key} is {attribute.Value}" })
+        .FirstOrDefault();
+
     public string? Attribute(string name) => seen.Attributes.GetValueOrDefault(name) ?? name switch
     {
         "#uname" => Name,

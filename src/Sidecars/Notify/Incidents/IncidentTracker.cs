@@ -43,7 +43,7 @@ internal sealed class IncidentTracker
     private IncidentTracker(NotifyState state, GetStatusResponse status, IReadOnlyList<Receiver> receivers)
     {
         (_state, _status, _receivers) = (state, status, receivers);
-        _problems = status.Problems.Where(problem => problem.Severity >= Severity.Warning).ToLookup(Topics.Of);
+        _problems = ExpectedProblems.Filter(state, status);
         foreach (var incident in state.Incidents)
         {
             foreach (var topic in incident.Topics)
@@ -176,6 +176,13 @@ internal sealed class IncidentTracker
 
     private void Decide(Incident incident)
     {
+        // The first Alert hears of what is open.
+        if (incident is { Unsent: true, Phase: Phase.Open } && _receivers.Count > 0)
+        {
+            Post(incident);
+            return;
+        }
+
         if (incident.DueSince is null)
         {
             Follow(incident);
@@ -185,7 +192,7 @@ internal sealed class IncidentTracker
             Report(incident);
         }
 
-        if (incident.Topics.Count == 0)
+        if (incident.Topics.Count == 0 && incident.Phase != Phase.Open)
         {
             _state.Incidents.Remove(incident);
         }
@@ -232,8 +239,13 @@ internal sealed class IncidentTracker
 
         Outages.Settle(incident, _status, resource =>
             _topics.GetValueOrDefault(Topics.OfResource(resource)).Incident is { } other && other != incident);
+        if (Outages.IsAnyOpen(incident, _status))
+        {
+            incident.Reported = Severity.Critical;
+        }
+
         // The loss of a node is critical where it has to be fenced, whichever events tell of it.
-        if (incident.HasLoss)
+        if (incident.HasLoss || incident.Reported == Severity.Critical)
         {
             incident.Facts.Severity = Severity.Critical;
         }
@@ -297,6 +309,7 @@ internal sealed class IncidentTracker
                 && (!receiver.Spec.CriticalOnly || incident.Facts.Severity == Severity.Critical))
             .Select(receiver => receiver.Name));
         _state.Outbox.Add(letter);
+        incident.Unsent = _receivers.Count == 0;
         while (_state.Outbox.Count > OutboxMax)
         {
             _state.Outbox.RemoveAt(0);

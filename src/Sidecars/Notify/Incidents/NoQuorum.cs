@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
 using Phase = Microkernel.Notify.V1.Incident.Types.Phase;
@@ -21,10 +22,8 @@ internal static class NoQuorum
         }
 
         var peers = status.Rings.SelectMany(ring => ring.Peers).ToList();
-        var silent = peers.GroupBy(peer => peer.Node).Where(rings => !rings.Any(peer => peer.Heard))
-            .Select(rings => rings.Key);
         var seen = status.Clone();
-        seen.Problems.Add(silent.Select(node => new Problem
+        seen.Problems.Add(status.SilentPeers().Select(node => new Problem
         {
             Code = "MK-QUORUM-LOST",
             Severity = Severity.Critical,

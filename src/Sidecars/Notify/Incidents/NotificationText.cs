@@ -1,6 +1,7 @@
 using System.Globalization;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Model;
+using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
 using Phase = Microkernel.Notify.V1.Incident.Types.Phase;
@@ -37,7 +38,7 @@ internal static class NotificationText
                 ? ("MK-NODE-UNCLEAN", gone.About, $"{Names(lost)} lost and NOT fenced")
             : facts.Causes.Where(cause => cause.Code == HostRestarts.Code).ToList() is [var host, ..] hosts
                 ? (host.Code, host.About, $"{Names(hosts)} restarted")
-            : problems is [var worst, ..] ? (worst.Code, worst.About, Headline(worst.Message))
+            : problems is [var worst, ..] ? (worst.Code, worst.About, TitleOf(worst))
             : (first?.Code ?? "", first?.About, Headline(first?.Message ?? ""));
     }
 
@@ -63,8 +64,10 @@ internal static class NotificationText
 
         var word = message.Severity == Severity.Critical ? "CRITICAL" : "WARNING";
         var state = !isOver ? word : incident.Reported == 0 ? $"{word}, over already" : "OVER";
-        message.Summary = $"[{status.Cluster}] {state}: {message.Summary}{Effect(message)}";
-        message.Text = Text(message, problems.Count, status.Quorate);
+        message.Title = message.Summary;
+        message.Effect = Effect(message);
+        message.Summary = $"[{status.Cluster}] {state}: {message.Title}; {message.Effect}".TrimEnd(';', ' ');
+        message.Text = Text(message, problems.Count, status);
         return message;
     }
 
@@ -93,7 +96,12 @@ internal static class NotificationText
         var down = message.Outages.Where(outage => outage.Until is null).ToList();
         if (down.Count > 0)
         {
-            return $"; {Resources(down)} DOWN";
+            return $"{Resources(down)} DOWN";
+        }
+
+        if (message.Outages.Where(outage => outage.Node.Length == 0).ToList() is [_, ..] givenUp)
+        {
+            return $"{Resources(givenUp)} no longer meant to run";
         }
 
         if (message.Outages.Count == 0)
@@ -104,10 +112,10 @@ internal static class NotificationText
         var longest = message.Outages.Max(outage => outage.Since is null
             ? TimeSpan.MaxValue
             : outage.Until.Since(outage.Since));
-        return $"; {Resources(message.Outages)} back{(longest == TimeSpan.MaxValue ? "" : $" after {Span(longest)}")}";
+        return $"{Resources(message.Outages)} back{(longest == TimeSpan.MaxValue ? "" : $" after {Span(longest)}")}";
     }
 
-    private static string Text(Notification message, int problems, bool isQuorate)
+    private static string Text(Notification message, int problems, GetStatusResponse status)
     {
         List<string> lines =
         [
@@ -125,7 +133,7 @@ internal static class NotificationText
             .Select(cause => $"{Clock(cause.Time)} {cause.Message}").ToList();
         Section("Cause", message.Causes.Count > 0 || isOver ? causes : open);
         Section("Outage", message.Outages.Count > 0 ? OutageLines(message)
-            : [isQuorate ? "No resource went down." : "Not known without a quorum."]);
+            : [status.Quorate ? "No resource went down with this incident." : "Not known without a quorum."]);
         if (message.Causes.Count > 0 || isOver)
         {
             Section("Still open", open);
@@ -133,6 +141,11 @@ internal static class NotificationText
 
         List<string> remedies =
             [.. message.Problems.Select(problem => problem.Remedy).Where(remedy => remedy.Length > 0).Distinct()];
+        if (isOver && status.EffectiveHealth() is { Severity: Severity.Critical } health)
+        {
+            remedies.Insert(0, $"The cluster is still critical ({health.Headline}): see 'mkctl status'.");
+        }
+
         Section(
             "Next", remedies.Count > 0 ? remedies : ["Nothing is left to do. 'mkctl history' shows what happened."]);
         return string.Join('\n', lines) + '\n';
@@ -154,6 +167,7 @@ internal static class NotificationText
             {
                 { Until: null, Since: null } => $"{outage.Resource} is down.",
                 { Until: null } => $"{outage.Resource} has been down for {Span(message.Time.Since(outage.Since))}.",
+                { Node: "" } => $"{outage.Resource} did not come back, and is no longer meant to run.",
                 { Since: null } =>
                     $"{outage.Resource} was down until {Clock(outage.Until)}, and was started on {outage.Node}.",
                 _ =>
@@ -178,6 +192,11 @@ internal static class NotificationText
 
     private static string Names(IEnumerable<Event> events) =>
         Cut(string.Join(", ", events.Select(one => one.About.Name).Distinct()), HeadlineCharacters);
+
+    private static string TitleOf(Problem problem) =>
+        problem.Code == "MK-RESOURCE-DOWN" && problem.Headline.Length > 0
+            ? problem.Headline
+            : Headline(problem.Message);
 
     private static string Headline(string text) =>
         Cut(text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.'), HeadlineCharacters);

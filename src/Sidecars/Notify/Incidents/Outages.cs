@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
 using Phase = Microkernel.Notify.V1.Incident.Types.Phase;
@@ -16,6 +17,7 @@ internal static class Outages
     /// <summary>Takes a warning or critical event of an incident.</summary>
     public static void TakeCause(Incident incident, Event cause)
     {
+        incident.Settled &= cause.Code != "NodeLost";
         switch (cause.Code)
         {
             case "NodeSilent" when !incident.HasLoss
@@ -58,7 +60,7 @@ internal static class Outages
         foreach (var incident in incidents.Where(incident => incident.Phase != Phase.Over))
         {
             var last = incident.Facts.Outages.LastOrDefault(outage => outage.Resource == resource.Name);
-            var isConsequence = isService && IsAcute(incident)
+            var isConsequence = isService && IsAcute(incident) && !IsNewer(resource, incident)
                 && (incident.HasLoss || incident.Facts.Outages.Count > 0);
             if (ends)
             {
@@ -67,7 +69,8 @@ internal static class Outages
                     last = Begin(incident, resource.Name, null);
                 }
 
-                if (last is { Until: null })
+                // The start of a replica does not bring the primary back.
+                if (last is { Until: null } && (operation == "promote" || !resource.Promotable || !IsDown(resource)))
                 {
                     (last.Until, last.Node) = (happened.Time, happened.Node);
                 }
@@ -98,24 +101,36 @@ internal static class Outages
             return;
         }
 
-        var down = status.Resources.Where(IsDown).ToDictionary(resource => resource.Name);
-        // As after a failure that is to be ignored.
+        var resources = status.Resources.ToLookup(resource => resource.Name);
         foreach (var outage in incident.Facts.Outages
-            .Where(outage => outage.Until is null && !down.ContainsKey(outage.Resource)).ToList())
+            .Where(outage => outage.Until is null && !resources[outage.Resource].Any(IsDown)).ToList())
         {
-            incident.Facts.Outages.Remove(outage);
+            // It never stopped serving, as after a failure that is to be ignored.
+            var node = resources[outage.Resource].SelectMany(resource => resource.Nodes).FirstOrDefault();
+            if (node is not null && incident.Reported != Severity.Critical)
+            {
+                incident.Facts.Outages.Remove(outage);
+            }
+
+            outage.Until = status.Time;
+            outage.Node = node ?? "";
         }
 
-        if (!incident.HasLoss)
+        var own = incident.Topics.ToDictionary(topic => topic.Name);
+        foreach (var resource in status.Resources.Where(resource => IsDown(resource) && !isOfOther(resource.Name)))
         {
-            return;
+            if (incident is { HasLoss: true, Settled: false } && !IsNewer(resource, incident))
+            {
+                Begin(incident, resource.Name, null);
+            }
+            else if (own.TryGetValue(Topics.OfResource(resource.Name), out var topic)
+                || own.TryGetValue(Topics.Transition, out topic))
+            {
+                Begin(incident, resource.Name, topic.Name == Topics.Transition ? null : topic.Touched);
+            }
         }
 
-        foreach (var resource in down.Values.Where(resource => !isOfOther(resource.Name) &&
-            resource.Instances.All(instance => instance.State != RunState.Started)))
-        {
-            Begin(incident, resource.Name, null);
-        }
+        incident.Settled = status.Nodes.All(node => node.State is not (NodeState.Unclean or NodeState.Unknown));
     }
 
     /// <summary>Whether a resource that went down with an incident is still down.</summary>
@@ -123,12 +138,20 @@ internal static class Outages
         incident.Facts.Outages.Where(outage => outage.Until is null).Select(outage => outage.Resource)
             .Intersect(status.Resources.Where(IsDown).Select(resource => resource.Name)).Any();
 
-    private static bool IsDown(ResourceStatus resource) =>
-        resource is { Disabled: false, State: not (RunState.Started or RunState.Migrating) };
+    /// <summary>What is unknown counts as down, unless it was running when it was last seen.</summary>
+    private static bool IsDown(ResourceStatus resource) => resource.EffectiveAvailability() switch
+    {
+        Availability.Down => true,
+        Availability.Unknown => resource.State != RunState.Started,
+        _ => false,
+    };
+
+    private static bool IsNewer(ResourceStatus resource, Incident incident) =>
+        resource.Created is not null && resource.Created > incident.Facts.Began;
 
     /// <summary>Days may pass until a node is back: what is stopped and started meanwhile has other reasons.</summary>
     private static bool IsAcute(Incident incident) =>
-        incident.DueSince is not null || incident.Reported == Severity.Critical;
+        incident.DueSince is not null || incident is { Reported: Severity.Critical, Settled: false };
 
     private static string? OperationOf(Event happened) => happened.Facts.GetValueOrDefault("operation");
 

@@ -7,7 +7,7 @@ namespace Microkernel.Notify.Incidents;
 /// </summary>
 internal static class Topics
 {
-    public const string Quorum = "quorum";
+    public const string Quorum = "quorum", Transition = "transition";
 
     public static string OfNode(string node) => $"node/{node}";
 
@@ -32,6 +32,7 @@ internal static class Topics
         ("MK-RESOURCE-FAILED" or "MK-RESOURCE-DOWN" or "MK-RESOURCE-FAILURES" or "OperationFailed"
             or "MonitorFailed", var resource) =>
             OfResource(resource),
+        ("MK-IN-TRANSITION", _) => Transition,
         ("MK-FENCE-DEVICE" or "FenceDeviceFailed", var device) => $"device/{device}",
         ("MK-DRIVER-MISSING" or "MK-DRIVER-UNREACHABLE" or "DriverEnded", var node) => $"drivers/{node}",
         (_, var name) => $"{code}/{name}",

@@ -39,7 +39,7 @@ public sealed partial class AlertRuleTests
     [Fact]
     public void Problems_EachThatAStatusTells_HasARunbook()
     {
-        var catalogue = Path.Combine(Repository.Root, "src", "Core", "Api", "StatusReporting", "ProblemKind.cs");
+        var catalogue = Path.Combine(Repository.Root, "src", "Core", "Api", "Problems", "ProblemKind.cs");
         var codes = ProblemCode().Matches(File.ReadAllText(catalogue)).Select(found => found.Value).ToList();
 
         Assert.NotEmpty(codes);

@@ -35,7 +35,7 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
-    public static void Backup_FromBeforeAResourceWasDeclared_LeavesItRunning(Script script)
+    public static void Backup_FromBeforeAResourceWasDeclared_LeavesItRunningUntilItsNodeLeaves(Script script)
     {
         var site = new Mistakes(script);
         var disasters = new Disasters(site._site, site._commands);
@@ -43,6 +43,13 @@ internal sealed partial class Mistakes
         site.Apply("Resource later = parameters: { id: y }");
         disasters.Restore(_ => 0);
         script.Throughout(30, () => site.Services.Copies.Count() == 2);
+        Expect(Reports(script.Leader, "MK-UNDECLARED"));
+
+        var host = site.Services.Copies.Single(copy => copy.Instance == "later").Host;
+        script.SetLeave(host, leave: true);
+        script.Within(60, () => IsDown(host));
+
+        Expect(site.Services.Copies.All(copy => copy.Host != host));
     }
 
     [Scenario(3, Hazards.Administration)]

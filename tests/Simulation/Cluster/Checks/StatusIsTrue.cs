@@ -1,9 +1,14 @@
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 using Simulation.Cluster.Hosts;
 
 namespace Simulation.Cluster.Checks;
 
-/// <summary>No node says "started" or "all is well" for longer than a bound while the world disagrees.</summary>
+/// <summary>
+/// No node gives a state or a verdict, or says "all is well", for longer than a bound while the world disagrees.
+/// </summary>
 internal sealed class StatusIsTrue(ClusterWorld world)
 {
     private const int LookEveryMs = 10_000;
@@ -16,14 +21,14 @@ internal sealed class StatusIsTrue(ClusterWorld world)
 
     public void Check()
     {
-        if (world.NowMs < _nextMs || !world.Operator.HasDeclared || world.Bench is not null || world.Agents is not null)
+        if (world.NowMs < _nextMs || !world.Operator.HasDeclared || world.Bench is not null)
         {
             return;
         }
 
         _nextMs = world.NowMs + LookEveryMs;
         _falseSince = world.Hosts.Where(host => host.Core is not null && host.Member.IsUp)
-            .SelectMany(host => FalseClaims(Scenarios.Script.Status(host))
+            .SelectMany(host => FalseClaims(Scenarios.Script.Status(host), host.Core!.Snapshot)
                 .Select(claim => $"{host.Name} says {claim}"))
             .ToDictionary(claim => claim, claim => _falseSince.GetValueOrDefault(claim, world.NowMs));
         foreach (var (claim, since) in _falseSince)
@@ -38,7 +43,52 @@ internal sealed class StatusIsTrue(ClusterWorld world)
             || status.Resources.Any(one => one.Name == resource && one is { Disabled: false, Managed: true }))
         && ClusterManifest.Below(resource).All(below => IsWanted(status, below));
 
-    private IEnumerable<string> FalseClaims(GetStatusResponse status)
+    private IEnumerable<string> FalseClaims(GetStatusResponse status, ClusterSnapshot snapshot)
+    {
+        var verdicts = status.Resources.Select(resource => resource.Verdict.Availability).ToList();
+        var least = verdicts.Contains(Availability.Down) ? Severity.Critical
+            : verdicts.Concat(status.Nodes.Select(node => node.Verdict.Availability))
+                .All(one => one is Availability.Available or Availability.Stopped) ? Severity.Info : Severity.Warning;
+        world.Check(status.Health.Severity >= least, "status is true", $"{status.Node}: {status.Health.Headline}");
+        return FalseVerdicts(status, snapshot).Concat(world.Agents is null ? FalseStates(status) : []);
+    }
+
+    private IEnumerable<string> FalseVerdicts(GetStatusResponse status, ClusterSnapshot snapshot)
+    {
+        foreach (var node in status.Nodes.Where(node => node.Verdict.Availability == Availability.Available
+            && !world.Hosts.Any(host => host.Name == node.Name && host.Core is { Raft.Status.HasQuorum: true })))
+        {
+            yield return $"that {node.Name} is available, while it does not work";
+        }
+
+        foreach (var resource in status.Resources)
+        {
+            var verdict = resource.Verdict.Availability;
+            var isActive = world.Agents?.Services.Copies.Any(copy =>
+                    InstanceNames.ResourceOf(snapshot.Renamed.NameOf(copy.Instance)) == resource.Name)
+                ?? world.Hosts.Any(host =>
+                    host.Active.Contains(resource.Promotable ? ClusterManifest.Promoted : resource.Name));
+            if (verdict.Serves() && !isActive && IsOftenMonitored(resource, snapshot))
+            {
+                yield return $"that {resource.Name} serves, while no host has it";
+            }
+
+            // What has failed may be active and broken, and what a person has started may not have been probed.
+            if (verdict == Availability.Down && isActive && world.Agents is null
+                && resource is { Managed: true, Failures.Count: 0, Verdict.Transient: false })
+            {
+                yield return $"that {resource.Name} is down, while a host has it";
+            }
+        }
+    }
+
+    /// <summary>An administrator may declare monitors that are slower than the bound.</summary>
+    private static bool IsOftenMonitored(ResourceStatus resource, ClusterSnapshot snapshot) =>
+        resource.Instances.All(instance => RecurringMonitor
+            .Of(snapshot.DeclarationOf(resource.Name)!.Resource, instance.Promoted, snapshot.Cluster)
+            .Any(monitor => monitor.Interval.TotalMilliseconds <= BoundMs / 2));
+
+    private IEnumerable<string> FalseStates(GetStatusResponse status)
     {
         foreach (var resource in status.Resources.Where(resource => resource.Managed))
         {
@@ -52,8 +102,7 @@ internal sealed class StatusIsTrue(ClusterWorld world)
             }
         }
 
-        if (status.Problems.Any(problem => problem.Code != "MK-NEAR-MISS")
-            || status.Resources.Any(resource => resource.State is not (RunState.Started or RunState.Stopped)))
+        if (!status.Health.AllWell)
         {
             yield break;
         }

@@ -29,6 +29,9 @@ internal sealed class Bench(ClusterWorld world)
     /// <summary>How long a call takes; null: a moment.</summary>
     public Func<ExecuteRequest, int?> Milliseconds { get; set; } = _ => null;
 
+    /// <summary>Attributes that active resources report in addition, or in the place of their scores.</summary>
+    public List<(string Node, string Name, string Value)> Attributes { get; } = [];
+
     /// <summary>What is active on hosts that have power.</summary>
     public IEnumerable<(string Resource, string Node, bool IsPromoted)> Active =>
         from pair in _promoted
@@ -126,7 +129,10 @@ internal sealed class Bench(ClusterWorld world)
             Outcome = Outcome.Ok,
             State = isPromoted ? ResourceState.Promoted : ResourceState.Started,
         };
-        if (request.Meta.GetValueOrDefault("promotable") == "true")
+        response.Attributes.Add(Attributes.Where(one => one.Node == host.Name)
+            .Select(one => new AttributeChange { Name = one.Name, Value = one.Value }));
+        if (request.Meta.GetValueOrDefault("promotable") == "true"
+            && response.Attributes.All(one => one.Name != $"promotion:{request.Resource}"))
         {
             // The first host is the best.
             response.Attributes.Add(

@@ -1,6 +1,6 @@
 using Microkernel.Scheduling.Plans;
 
-namespace Microkernel.Kernel.Transitions;
+namespace Microkernel.Api.Planning;
 
 /// <summary>The resources that are blocked from reaching their desired state, with the reasons.</summary>
 internal static class BlockedResources

@@ -1,6 +1,6 @@
 using Microkernel.V1;
 
-namespace Microkernel.Api.StatusReporting;
+namespace Microkernel.Api.Problems;
 
 /// <summary>
 /// The catalogue of problems that can need an operator. Status, logs, metrics and alerts name a problem by its code,
@@ -24,6 +24,13 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         DriverUnreachable = new("MK-DRIVER-UNREACHABLE", Severity.Critical),
         ResourceFailed = new("MK-RESOURCE-FAILED", Severity.Critical),
         ResourceDown = new("MK-RESOURCE-DOWN", Severity.Critical),
+        InTransition = new("MK-IN-TRANSITION", Severity.Critical),
+        ResourceDegraded = new("MK-RESOURCE-DEGRADED", Severity.Warning),
+        ResourceUnknown = new("MK-RESOURCE-UNKNOWN", Severity.Warning),
+        NodeUnhealthy = new("MK-NODE-UNHEALTHY", Severity.Warning),
+        NodeUnknown = new("MK-NODE-UNKNOWN", Severity.Warning),
+        Undeclared = new("MK-UNDECLARED", Severity.Warning),
+        DriverUnwell = new("MK-DRIVER-UNWELL", Severity.Warning),
         ResourceMultiple = new("MK-RESOURCE-MULTIPLE", Severity.Critical),
         Planner = new("MK-PLANNER", Severity.Critical),
         ActionRefused = new("MK-ACTION-REFUSED", Severity.Critical),
@@ -72,18 +79,20 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Arbiter, ArbiterDisk, File, FileReplaced,
         Planner, ActionRefused, ClaimKept, Internal,
         CannotJoin, NodeSuspect, LargeFrames, NearMiss,
+        InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>
     public static IReadOnlyList<ProblemKind> KnownWithoutQuorum { get; } = [QuorumLost, TwoNodes, Store, Certificate];
 
     /// <summary>Makes a problem of this kind about an object.</summary>
-    public Problem About(string kind, string name, string message, string remedy) => new()
+    public Problem About(string kind, string name, Sentence message, string remedy) => new()
     {
         Code = Code,
         Severity = Severity,
         About = new ObjectReference { Kind = kind, Name = name },
-        Message = message,
+        Message = message.ToString(),
+        Arguments = { message.Arguments },
         Remedy = remedy,
     };
 

@@ -1,0 +1,180 @@
+using Microkernel.Scheduling.Reporting;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Problems;
+
+/// <summary>The problems of nodes and their drivers.</summary>
+internal static partial class Wording
+{
+    public static Problem NodeUnclean(
+        string node, string reason, bool isHeld, bool isBeingFenced, uint failures, string failure) =>
+        ProblemKind.NodeUnclean.About("Node", node,
+            $"{node} may still run anything: {reason}.{(isHeld ? " Maintenance holds its fencing back." : "")}"
+            + $"{(failures > 0 ? $" Fencing failed {CountText.Times((int)failures)}: {failure}." : "")} "
+            + $"{(isBeingFenced
+                ? "It is being fenced; what it ran is recovered afterwards."
+                : "Nothing of it is recovered until it is fenced.")}",
+            isBeingFenced && failures == 0
+                ? $"Wait for the fencing to end. If you know that it is off: mkctl fence confirm {node}."
+                : $"If you know that it is off: mkctl fence confirm {node}. To try again: mkctl fence {node}.");
+
+    public static Problem NodeLeft(string node) =>
+        ProblemKind.NodeLeft.About("Node", node,
+            $"{node} has left gracefully.",
+            $"To have it back: mkctl node up {node}");
+
+    public static Problem NewNodeOffline(string node, string reason, NodeSpec? declared, bool isWitness) =>
+        ProblemKind.NodeOffline.About("Node", node,
+            $"{node} is offline: {reason}.",
+            declared switch
+            {
+                { Addresses.Count: > 0 } => "Boot its host; with a boot token it joins by itself. "
+                    + "If it is on, the log of its core says why it does not.",
+                { Id: 0 } => "On its host, run the line that this prints: "
+                    + $"mkctl node add {node}{(isWitness ? " --witness" : "")}",
+                _ => $"Start microkerneld there, or take it out: mkctl node remove {node}",
+            });
+
+    public static Problem NodeOffline(string node, string reason, bool cannotJoin, bool hasReported) =>
+        ProblemKind.NodeOffline.About("Node", node,
+            $"{node} is offline: {reason}.",
+            cannotJoin ? $"See {ProblemKind.CannotJoin.Code} first."
+            : hasReported ? "Its core has reported since, but it joins only when heartbeats pass both ways. "
+                + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port."
+            : "Find out why it was lost, then power it on; it joins by itself.");
+
+    public static Problem NodeAwaited(string node, string reason) =>
+        ProblemKind.WaitingForAll.About("Node", node,
+            $"Nothing starts before {node} is back or fenced: {reason}.",
+            $"Power it on. To continue without it now: mkctl fence {node}");
+
+    public static Problem NodeNotMet(string node, string reason, bool isWitness) =>
+        ProblemKind.NodeOffline.About("Node", node,
+            $"The state of {node}{(isWitness ? "" : " and of what it runs")} is unknown: {reason}.",
+            $"Start microkerneld there. If you know that it is off: mkctl fence confirm {node}");
+
+    public static Problem NodeNeverJoined(string node) =>
+        ProblemKind.NodeOffline.About("Node", node,
+            $"{node} has not joined since it was declared.",
+            $"Start microkerneld there, or take it out: mkctl node remove {node}");
+
+    public static Problem WitnessLost(string node) =>
+        ProblemKind.WitnessLost.About("Node", node,
+            $"Witness {node} does not respond: one more loss costs the quorum.",
+            "Bring it back.");
+
+    public static Problem FencingMayHit(string node) =>
+        ProblemKind.NodeOffline.About("Node", node,
+            $"{node} is back, but a fencing that began earlier may still hit it: what it may run waits.",
+            "Wait: it joins when the timeout of that fencing has passed.");
+
+    public static Problem NoFencing(string node) =>
+        ProblemKind.NoFencing.About("Node", node,
+            $"{node} cannot be fenced: no FencingLevel is declared for it.",
+            "Declare one: otherwise what it runs is not recovered when it is lost.");
+
+    public static Problem NodeUnhealthy(string node, string reason) =>
+        ProblemKind.NodeUnhealthy.About("Node", node,
+            $"{node} is not fit to run resources: {reason}.",
+            "Remove the cause. To see what it means for a resource: mkctl why RESOURCE");
+
+    public static Problem NodeUnknown(string node, string reason) =>
+        ProblemKind.NodeUnknown.About("Node", node,
+            $"{node} is not ready ({reason}).",
+            $"Wait for its probes. If this lasts, look at the log of microkerneld on {node}.");
+
+    public static Problem Undeclared(string node, IEnumerable<string> resources) =>
+        ProblemKind.Undeclared.About("Node", node,
+            $"{node} may run {resources}, which the restored configuration does not declare.",
+            $"Declare the resources again. To stop them instead, empty the node: mkctl standby {node}");
+
+    public static Problem SharedIdentity(string node, string nodes, string name, string value) =>
+        ProblemKind.SharedIdentity.About("Node", node,
+            $"{nodes} have the same {name}, {value}: one can cut the other off.",
+            "Give each a name of its own; the run-book says where.");
+
+    public static Problem DriverMissing(string node, IEnumerable<string> agents, bool blocks) =>
+        (ProblemKind.DriverMissing with { Severity = blocks ? Severity.Critical : Severity.Warning })
+        .About("Node", node,
+            $"No driver on {node} runs {agents}: their resources "
+            + $"{(blocks ? "do not start before it is there" : "run on other nodes only")}.",
+            $"Start that driver on {node}, or install it there.");
+
+    public static Problem DriverUnreachable(string node, string driver, string reason) =>
+        ProblemKind.DriverUnreachable.About("Node", node,
+            $"Driver {driver} on {node} does not answer: {reason}",
+            "Start it again there; what it manages keeps running, but is not monitored.");
+
+    public static Problem DriverUnwell(string node, string driver, string reason) =>
+        ProblemKind.DriverUnwell.About("Node", node,
+            $"Driver {driver} on {node} reports a fault: {reason}",
+            "Fix what the sentence names; the log of that driver has more.");
+
+    public static Problem CannotJoin(string node, string host, string reason) =>
+        ProblemKind.CannotJoin.About("Node", node,
+            $"The host {host} is on, but cannot run the core of {node}: {reason}.",
+            "Remove the cause on that host. Its core tries again by itself.");
+
+    public static Problem Internal(string node, IEnumerable<string> controllers) =>
+        ProblemKind.Internal.About("Node", node,
+            $"The core of {node} had an internal error in {controllers}.",
+            "It keeps running and tries again. Its log has the details; please report them: mkctl report");
+
+    public static Problem DiskFull(string node) =>
+        ProblemKind.DiskFull.About("Node", node,
+            $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",
+            "Free space there; 'mkctl doctor' on that node shows the directory and what is left.");
+
+    public static Problem Clock(string node, string leader, TimeSpan offset, bool isAhead) =>
+        ProblemKind.Clock.About("Node", node,
+            $"The clock of {node} is {offset} {(isAhead ? "ahead of" : "behind")} that of {leader}.",
+            "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend "
+            + "on it.");
+
+    public static Problem NodeSuspect(string node, TimeSpan gracePeriod) =>
+        ProblemKind.NodeSuspect.About("Node", node,
+            $"{node} is silent, but may only be paused or cut off. It is lost unless it answers within its grace "
+            + $"period of {gracePeriod}.",
+            $"Wait. To recover its resources now: mkctl fence {node}");
+
+    public static Problem NearMiss(string node, double seconds, double limit) =>
+        ProblemKind.NearMiss.About("Node", node,
+            $"{node} was silent for {seconds:F1} s in the last hour, and answered in time. A node is lost after "
+            + $"about {limit:F0} s.",
+            "Look for a snapshot or a network change. If longer pauses are possible, raise gracePeriod.");
+
+    public static Problem Certificate(string node, DateTime begin, DateTime end, DateTime now, bool renewsItself) =>
+        (ProblemKind.Certificate with { Severity = now < begin || now > end ? Severity.Critical : Severity.Warning })
+        .About("Node", node,
+            $"The certificate of {node} is valid from {begin:yyyy-MM-dd HH:mm} to {end:yyyy-MM-dd HH:mm} UTC; by "
+            + $"its clock it is {now:yyyy-MM-dd HH:mm}.",
+            "Check the clock. " + (renewsItself
+                ? "The node renews its certificate as soon as it has a quorum."
+                : "Then have your PKI replace the file that tls-cert names: other nodes refuse an expired one."));
+
+    public static Problem EmptyDataDirectory(string node, string reason, bool isQuorate) =>
+        ProblemKind.DataDirectory.About("Node", node,
+            $"{node} came back with an empty data directory, and waits to rejoin: {reason}.",
+            "If its directory is only not mounted, mount it. Otherwise it rejoins by itself " + (isQuorate
+                ? $"once its former self is proven off; to have that now: mkctl fence {node}"
+                : "once the others have a quorum without it."));
+
+    public static Problem OtherDataDirectory(string node) =>
+        ProblemKind.DataDirectory.About("Node", node,
+            $"{node} came back with another data directory, and is refused: it has lost its log and its votes.",
+            "Mount its own directory again. If that is gone, empty this one and start its core: it rejoins by "
+            + "itself.");
+
+    public static Problem CoreMissing(string node, double seconds, double limit) =>
+        ProblemKind.CoreMissing.About("Node", node,
+            $"Heartbeats of {node} arrive, but its core has been missing for {seconds:F0} s: what runs there "
+            + $"continues unwatched. After {limit:F0} s the node is fenced, unless it is a witness.",
+            $"Look at the log of microkerneld on {node}: its last line says why it ended.");
+
+    public static Problem CoreFails(string node, string reason, double limit) =>
+        ProblemKind.CoreMissing.About("Node", node,
+            $"The core of {node} {reason}: what runs there is not known. After {limit:F0} s the node is fenced, "
+            + $"unless it is a witness.",
+            "Check that the cores reach each other on their TCP port, and look at the log of microkerneld on "
+            + $"{node}.");
+}

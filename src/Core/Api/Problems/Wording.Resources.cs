@@ -1,0 +1,100 @@
+using Microkernel.Model.Verdicts;
+using Microkernel.Scheduling.Reporting;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Problems;
+
+/// <summary>The problems of resources and their Files.</summary>
+internal static partial class Wording
+{
+    public static Problem ResourceDown(string resource, string reason) =>
+        ProblemKind.ResourceDown.About("Resource", resource,
+            $"{resource} is down: {reason}.",
+            $"To see what keeps it from each node: mkctl why {resource}");
+
+    public static Problem ResourceDegraded(string resource, string reason) =>
+        ProblemKind.ResourceDegraded.About("Resource", resource,
+            $"{resource} is degraded: {reason}.",
+            $"To see what keeps it from each node: mkctl why {resource}");
+
+    public static Problem ResourceUnknown(string resource, string reason) =>
+        ProblemKind.ResourceUnknown.About("Resource", resource,
+            $"It is not known whether {resource} serves: {reason}.",
+            "Check it by hand until the cluster monitors it again.");
+
+    /// <summary>One problem for all resources with a verdict that is expected to pass, however many they are.</summary>
+    public static Problem InTransition(string cluster, IReadOnlyList<string> resources, Verdict first)
+    {
+        var resource = resources[0];
+        var reason = first.Reason;
+        var problem = ProblemKind.InTransition.About("Cluster", cluster,
+            $"The cluster is still working on {resource} ({reason})"
+            + $"{(resources.Count > 1 ? $" and on {resources.Count - 1} more" : "")}.",
+            "Wait. To see the steps that remain: mkctl plan");
+        problem.Headline = $"{Headlines.Are(resources, "resources")} {first.Availability.Word()} during a change";
+        problem.Severity = first.Availability == Availability.Down ? Severity.Critical : Severity.Warning;
+        problem.Transient = true;
+        return problem;
+    }
+
+    public static Problem ResourceFailed(string resource, IEnumerable<string> nodes, string reason) =>
+        ProblemKind.ResourceFailed.About("Resource", resource,
+            $"{resource} failed on {nodes}: {reason}",
+            $"Fix the cause, then: mkctl cleanup {resource}");
+
+    public static Problem ResourceFailures(string resource, IEnumerable<ResourceFailure> failures) =>
+        ProblemKind.ResourceFailures.About("Resource", resource,
+            $"{string.Join("; ", failures.Select(failure => Describe(resource, failure)))}",
+            $"Fix the cause, then: mkctl cleanup {resource}");
+
+    public static Problem FencedForStop(string resource, IEnumerable<string> nodes) =>
+        ProblemKind.ResourceFailures.About("Resource", resource,
+            $"{resource} failed to stop on {nodes}, which only the end of that boot resolved. If a stop fails "
+            + $"again it stays blocked, and no node is fenced for it.",
+            $"Fix the cause, then: mkctl cleanup {resource}");
+
+    public static Problem AgentSilent(string resource, string node, string agent) =>
+        ProblemKind.ResourceFailures.About("Resource", resource,
+            $"{resource} is not watched on {node}: {agent} does not answer there.",
+            $"See the log of {node}; is the agent still installed?");
+
+    public static Problem ResourceMultiple(string resource, string nodes) =>
+        ProblemKind.ResourceMultiple.About("Resource", resource,
+            $"{resource} is active on {nodes}.",
+            "It is stopped on all and started on one; check its data.");
+
+    public static Problem StartsAtBoot(string resource, string node, string command) =>
+        ProblemKind.StartsAtBoot.About("Resource", resource,
+            $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",
+            $"On {node}: {command}");
+
+    public static Problem ActionRefused(string resource, string refusal) =>
+        ProblemKind.ActionRefused.About("Resource", resource,
+            $"The action {refusal}.",
+            $"Check where it runs, then: mkctl refresh {resource}");
+
+    public static Problem ClaimKept(string resource, string instance, string node, bool isRole) =>
+        ProblemKind.ClaimKept.About("Resource", resource,
+            $"{instance} is no longer {(isRole ? "promoted" : "active")} on {node}, which is in maintenance. No "
+            + $"other node takes it over, as you may be restarting it.",
+            $"Bring it back by hand, or let the cluster recover it: mkctl maintenance off {node}");
+
+    public static Problem FileFails(string file, string node, string reason) =>
+        ProblemKind.File.About("File", file,
+            $"{reason}. What needs it does not start there.",
+            $"Fix the cause on {node}; it tries again every 10 seconds.");
+
+    public static Problem FileReplaced(string file, string path, string node, string savedIn) =>
+        ProblemKind.FileReplaced.About("File", file,
+            $"{path} on {node} had other content than File/{file}, and was replaced.",
+            $"On {node}, look at the copies in {savedIn}, then remove them.");
+
+    private static string Describe(string resource, ResourceFailure failure) => failure.Operation == "probe"
+        ? $"{resource} cannot run on {failure.Node}: {failure.Reason}"
+        : $"{failure.Operation} of {resource} failed {TimesOf(failure)} on {failure.Node}: {failure.Reason}";
+
+    private static string TimesOf(ResourceFailure failure) =>
+        failure.OperationCount > 0 && failure.OperationCount < failure.Count
+            ? $"{CountText.Times((int)failure.OperationCount)} ({failure.Count} failures in all)"
+            : CountText.Times((int)failure.Count);
+}

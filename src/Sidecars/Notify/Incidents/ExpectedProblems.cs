@@ -1,0 +1,48 @@
+using Google.Protobuf.WellKnownTypes;
+using Microkernel.Notify.V1;
+using Microkernel.V1;
+
+namespace Microkernel.Notify.Incidents;
+
+/// <summary>
+/// Keeps problems from becoming incidents while they are to be expected: those that the cluster is working on, and the
+/// reserve that is missing because a node is. What outlasts its cause is reported after all. Pure.
+/// </summary>
+internal static class ExpectedProblems
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly Timestamp NotYet = new();
+
+    /// <summary>Notes the expected problems in the state, and returns the others by topic.</summary>
+    public static ILookup<string, Problem> Filter(NotifyState state, GetStatusResponse status)
+    {
+        var known = state.Incidents.SelectMany(incident => incident.Topics).Select(topic => topic.Name).ToHashSet();
+        var hasLoss = state.Incidents.Any(incident => incident.HasLoss);
+        var isAway = hasLoss && status.Problems.Any(problem =>
+            problem.Code is "MK-NODE-OFFLINE" or "MK-NODE-UNCLEAN" or "MK-WITNESS-LOST");
+        var before = state.Expected.Clone();
+        state.Expected.Clear();
+        var news = new List<Problem>();
+        foreach (var topic in status.Problems.Where(one => one.Severity >= Severity.Warning).GroupBy(Topics.Of))
+        {
+            var earlier = before.GetValueOrDefault(topic.Key);
+            var since = earlier is null || earlier.Equals(NotYet) ? status.Time : earlier;
+            var followsLoss = (hasLoss || earlier is not null) && topic.All(IsLackOfReserve);
+            if (known.Contains(topic.Key) || status.Time.Since(since) >= Patience
+                || !(followsLoss || topic.All(problem => problem.Transient)))
+            {
+                news.AddRange(topic);
+            }
+            else
+            {
+                state.Expected[topic.Key] = followsLoss && isAway ? NotYet : since;
+            }
+        }
+
+        return news.ToLookup(Topics.Of);
+    }
+
+    private static bool IsLackOfReserve(Problem problem) => problem.Severity == Severity.Warning
+        && (Topics.IsForecast(problem.Code) || problem.Code is "MK-RESOURCE-DEGRADED" or "MK-DRBD-DISCONNECTED"
+            or "MK-ARRAY-DEGRADED" or "MK-ISCSI-SESSION-LOST" or "MK-PATHS-MISSING" or "MK-ARBITER");
+}
