@@ -15,7 +15,7 @@ internal sealed class Statements(World world)
     [
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
-        "shut-out",
+        "shut-out", "role-unknown",
         "noncritical",
     ];
 
@@ -253,6 +253,7 @@ internal sealed class Statements(World world)
         FailureCount = Score(options.GetValueOrDefault("failures", "0")),
         MayBePromoted = options.ContainsKey("promoted"),
         Doubtful = options.ContainsKey("doubtful"),
+        RoleUnknown = options.ContainsKey("role-unknown"),
         Reloadable = options.ContainsKey("reloadable"),
         MayNotFence = options.ContainsKey("costly"),
         DependsOn = options.TryGetValue("after", out var after) ? after.Split(',') : [],

@@ -60,6 +60,7 @@ public static class PlanInputReader
             : null,
         Unfit = seen.HasUnfit ? seen.Unfit : null,
         Doubtful = seen.Doubtful,
+        RoleUnknown = seen.RoleUnknown,
         MayBePromoted = seen.MayBePromoted,
         PromotionScore = seen.HasPromotionScore ? seen.PromotionScore : null,
         Utilization = seen.HasUtilizationDigest

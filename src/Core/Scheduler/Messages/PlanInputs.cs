@@ -75,6 +75,7 @@ public static class PlanInputs
             Failures = seen.FailureCount,
             LastFailure = seen.LastFailure is { } failure ? Write(failure) : null,
             Doubtful = seen.Doubtful,
+            RoleUnknown = seen.RoleUnknown,
             MayBePromoted = seen.MayBePromoted,
             LeftAt = seen.LeftAt?.ToTimestamp(),
             Pending = seen.Pending is { } pending ? PlanEnumNames.Write(pending) : PlanEnumNames.None,

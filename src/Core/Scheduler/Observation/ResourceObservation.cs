@@ -35,6 +35,9 @@ public sealed record ResourceObservation
     /// </summary>
     public bool Doubtful { get; init; }
 
+    /// <summary>Gets whether it may be promoted only because that probe named no role.</summary>
+    public bool RoleUnknown { get; init; }
+
     /// <summary>Gets whether what failed there had the promoted role and may still have it.</summary>
     public bool MayBePromoted { get; init; }
 

@@ -126,6 +126,13 @@ internal sealed class CandidateFinder(ClusterState state)
             bans = bans.With(elsewhere - promoted, reason);
         }
 
+        // A failed copy's score dates from before its failure, and so may its data.
+        var healthy = instance.Resource.Instances.Sum(one => ((one.HealthyOn & one.Promoted) - one.FailedOn).Count);
+        if (healthy >= instance.Resource.PromotedMax)
+        {
+            bans = bans.With(instance.FailedOn, new Reason(ReasonKind.Failed) { Text = "failed" });
+        }
+
         var scores = new int[state.Nodes.Length];
         var reported = new int[state.Nodes.Length];
         var cannotRestartOn = NodeSet.None;

@@ -155,6 +155,13 @@ internal sealed class InstanceReader(ClusterState state)
             instance.StickyOn |= here;
         }
 
+        var response = Failures.Response(state, instance, seen);
+        if (response is not (OnFail.Unspecified or OnFail.Ignore)
+            || seen is { State: ObservedState.Stopped, FailureCount: > 0 })
+        {
+            instance.FailedOn |= here;
+        }
+
         if (!IsActive(seen))
         {
             return;
@@ -182,7 +189,6 @@ internal sealed class InstanceReader(ClusterState state)
             return;
         }
 
-        var response = Failures.Response(state, instance, seen);
         if (response is OnFail.Unspecified or OnFail.Ignore or OnFail.Demote)
         {
             instance.HealthyOn |= here;

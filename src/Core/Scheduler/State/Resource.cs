@@ -53,13 +53,13 @@ internal sealed class Resource
 
     /// <summary>
     /// Returns by how many copies <see cref="PromotedMax"/> is raised, so that no healthy copy is demoted to make up
-    /// for a pinned one that counts as promoted only because its probe failed. Nothing is promoted meanwhile.
+    /// for a pinned one that has failed and may be promoted. Nothing is promoted meanwhile.
     /// </summary>
     public int ToleratedPromotions()
     {
         var promoted = Instances.Sum(one => (one.PinnedPromoted | one.SteadyPromoted).Count);
         return promoted <= PromotedMax
             ? 0
-            : Instances.Sum(one => one.PinnedPromoted.Each().Count(node => one.On(node).Doubtful));
+            : Instances.Sum(one => (one.PinnedPromoted & one.FailedOn).Count);
     }
 }

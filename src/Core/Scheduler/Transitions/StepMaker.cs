@@ -167,10 +167,11 @@ internal sealed class StepMaker(TargetPlacement placement)
         var copy = change.On(node);
         var seen = change.Instance.On(node);
         copy.Promoted = null;
-        // Another demotion would fail again, and a stop works in either role.
-        var demoteAlreadyFailed = change.Stops.Has(node)
-            && seen is { State: ObservedState.Failed, LastFailure.Operation: Operation.Demote };
-        if (copy.Stopped is null && !demoteAlreadyFailed)
+        // A stop works in either role. A second demotion would fail again, and that of a mere replica would tell the
+        // other instances that they have lost their primary.
+        var isLeftToStop = change.Stops.Has(node)
+            && (seen.RoleUnknown || seen is { State: ObservedState.Failed, LastFailure.Operation: Operation.Demote });
+        if (copy.Stopped is null && !isLeftToStop)
         {
             copy.Demoted ??= Add(change, ActionKind.Demote, node, WhyEnds(change, !change.Stops.Has(node), node));
         }

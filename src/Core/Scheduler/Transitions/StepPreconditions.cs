@@ -131,9 +131,11 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         var isRole = step.Kind == ActionKind.Demote;
         _constraints.AwaitDependents(step, isRole, Reach.All);
         _constraints.AwaitFirsts(step, isRole ? ActionKind.Demote : ActionKind.Stop, step.Node);
+        // An instance that is being promoted may be copying its data from this one.
+        AwaitSiblings(step, copy => copy.Busy is { Kind: ActionKind.Promote } ? copy.Busy : null);
         if (step.Kind == ActionKind.Stop)
         {
-            AwaitSiblings(step, copy => copy.Demoted);
+            AwaitSiblings(step, copy => copy.Demoted is { Kind: ActionKind.Demote } ? copy.Demoted : null);
         }
 
         // The placement assumes that unprobed resources are stopped. Nothing healthy stops on that assumption.
@@ -170,10 +172,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         {
             foreach (var copy in changes[sibling.Index].Copies)
             {
-                if (phase(copy) is { } before && (step.Kind != ActionKind.Stop || before.Kind == ActionKind.Demote))
-                {
-                    step.Await(before, DependencyStrength.Optional);
-                }
+                step.Await(phase(copy), DependencyStrength.Optional);
             }
         }
     }
