@@ -40,6 +40,6 @@ public class CloneMetaTests
         {
             Cloned = clone,
         };
-        return CloneMeta.Of(snapshot, definition, action, "b").ToDictionary(one => one.Name, one => one.Value);
+        return CloneMeta.Of(snapshot, definition.Name, definition.Cloned, action, "b").ToDictionary();
     }
 }

@@ -83,6 +83,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Actions")]
     [InlineData("Certificates")]
     [InlineData("Renames")]
+    [InlineData("Clones.")]
     [InlineData("Reporting")]
     [InlineData("Requests")]
     [InlineData("LargeClusters")]
@@ -96,7 +97,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task Scenario_OfEachKind_EndsAsItShould() => Assert.Equal(0, await SimulateAsync(
         "--seeds", "1", "--scenario", "Actions.Driver_Killed", "TwoNodes.SoleVoter_Returns",
-        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes", "Controllers"));
+        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes", "Controllers", "Clones."));
 
     [Fact]
     public async Task Fields_OfManifests_HaveTheirEffects() =>

@@ -76,8 +76,7 @@ public class MonitoringGapsTests
         snapshot.Reports["b"].BootId = "the next boot";
 
         Assert.Empty(Find(snapshot, "db").Instances);
-        Assert.Equal(" ", CloneInstanceLists.Of(
-            snapshot, "db", Array.Empty<ResourceOnNode>().ToLookup(_ => ""))["notify_active_uname"]);
+        Assert.Null(CloneInstanceLists.RoleOf(snapshot, new ResourceOnNode("b", "db")));
     }
 
     private static ClusterSnapshot Cluster()

@@ -15,9 +15,9 @@ internal static partial class ErrorTable
     public static IReadOnlyDictionary<string, IReadOnlyList<(string Condition, string Code)>> Read()
     {
         var tables = new Dictionary<string, IReadOnlyList<(string, string)>>();
-        // Groups are served by the core: GroupTests has them. Sign-ins need PAM and a provider: SignInTests has those.
+        // The core serves groups and facts. Sign-ins need PAM and a provider: SignInTests has those.
         foreach (var file in Directory.EnumerateFiles(Folder(), "*.proto")
-            .Where(file => Path.GetFileName(file) is not ("group.proto" or "authentication.proto")))
+            .Where(file => Path.GetFileName(file) is not ("group.proto" or "facts.proto" or "authentication.proto")))
         {
             var comment = new List<string>();
             foreach (var line in File.ReadLines(file).Select(line => line.Trim()))

@@ -190,12 +190,8 @@ internal sealed class AgentChecker(
         var spec = resource.Resource;
         var request = new ValidateRequest { Agent = spec.Agent, RunAgent = runAgent };
         request.Parameters.Add(spec.Parameters);
-        var definition = new ResourceDefinition(
-            resource.Name(), spec.Agent, 0, spec.Parameters, request.SecretParameters)
-        {
-            Cloned = snapshot.CloneOf(resource.Name()),
-        };
-        foreach (var (name, value) in CloneMeta.Of(snapshot, definition, ResourceAction.Monitor, self.Node))
+        var clone = snapshot.CloneOf(resource.Name());
+        foreach (var (name, value) in CloneMeta.Of(snapshot, resource.Name(), clone, ResourceAction.Monitor, self.Node))
         {
             request.Meta[name] = value;
         }

@@ -72,6 +72,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.driver.v1.GroupService/FollowGroup", OwnKeys),
         new("/microkernel.driver.v1.GroupService/PassBarrier", OwnKeys),
         new("/microkernel.driver.v1.GroupService/SendToGroup", OwnKeys),
+        new("/microkernel.driver.v1.FactsService/GetFacts", Administer),
 
         // Who may call these shows it otherwise: by a token, or by comparing what is answered with one.
         new("/microkernel.v1.IdentityService/GetAuthorities", Named, Anyone: true),

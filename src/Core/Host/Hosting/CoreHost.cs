@@ -214,6 +214,7 @@ internal static class CoreHost
         app.MapUntyped<TrustServiceImpl>();
         app.MapUntyped<NodeDriverServiceImpl>();
         app.MapUntyped<GroupServiceImpl>();
+        app.MapUntyped<FactsServiceImpl>();
         app.MapUntyped<HealthServiceImpl>();
         app.MapGrpcReflectionService();
         app.MapMethods("/metrics", ["GET", "HEAD"], app.Services.GetRequiredService<MetricsPage>().AnswerAsync);

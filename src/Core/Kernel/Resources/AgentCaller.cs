@@ -97,10 +97,13 @@ internal sealed class AgentCaller(
 
         request.Parameters.Add(definition.Parameters.ToDictionary());
         request.SecretParameters.Add(definition.SecretParameters.ToDictionary());
-        foreach (var (name, value) in CloneMeta.Of(snapshot, definition, call.Action, self.Node))
+        var meta = CloneMeta.Of(snapshot, definition.Name, definition.Cloned, call.Action, self.Node);
+        foreach (var (name, value) in meta)
         {
             request.Meta.TryAdd(name, value);
         }
+
+        request.Meta["is-managed"] = snapshot.IsManagedOn(definition.Name, self.Node) ? "true" : "false";
         if (snapshot.History.Id.Length > 0)
         {
             request.Meta["history"] = snapshot.History.Id;

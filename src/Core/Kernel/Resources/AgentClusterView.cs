@@ -54,7 +54,7 @@ internal static class AgentClusterView
         where address.Node == node
         select address.Address;
 
-    private static ResourceState StateOf(ResourceRecord record) => record.State switch
+    public static ResourceState StateOf(ResourceRecord record) => record.State switch
     {
         RecordedState.Stopped => ResourceState.Stopped,
         // Not before the promotion has ended: other instances then expect the attributes that it sets, and pgsql waits

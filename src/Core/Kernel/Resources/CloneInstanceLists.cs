@@ -17,11 +17,11 @@ internal static class CloneInstanceLists
     private static readonly string[] Operations = ["start", "stop", "promote", "demote"];
 
     /// <summary>Returns the lists: the instances as they are before the actions, and the actions.</summary>
-    /// <param name="snapshot">The store before the actions.</param>
-    /// <param name="resource">The cloned resource.</param>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="roles">The instances before the actions.</param>
     /// <param name="planned">Instances that each operation is planned for, by the operation's name.</param>
     public static Dictionary<string, string> Of(
-        ClusterSnapshot snapshot, string resource, ILookup<string, ResourceOnNode> planned)
+        ClusterSnapshot snapshot, Dictionary<ResourceOnNode, CloneRole> roles, ILookup<string, ResourceOnNode> planned)
     {
         var lists = new Dictionary<string, string>();
         foreach (var operation in Operations)
@@ -29,13 +29,11 @@ internal static class CloneInstanceLists
             Add(snapshot, lists, operation, planned[operation]);
         }
 
-        var instances = Instances(snapshot, resource).ToList();
-        Add(snapshot, lists, "active", instances.Where(one => IsActive(one.Record)).Select(one => one.At));
-        Add(snapshot, lists, "inactive", instances.Where(one => !IsActive(one.Record)).Select(one => one.At));
-        Add(snapshot, lists, "promoted", instances.Where(one => IsActive(one.Record) && one.Record.Promoted)
-            .Select(one => one.At));
-        Add(snapshot, lists, "unpromoted", instances.Where(one => IsActive(one.Record) && !one.Record.Promoted)
-            .Select(one => one.At));
+        var instances = roles.ToLookup(pair => pair.Value, pair => pair.Key);
+        Add(snapshot, lists, "active", instances[CloneRole.Promoted].Concat(instances[CloneRole.Unpromoted]));
+        Add(snapshot, lists, "inactive", instances[CloneRole.Inactive]);
+        Add(snapshot, lists, "promoted", instances[CloneRole.Promoted]);
+        Add(snapshot, lists, "unpromoted", instances[CloneRole.Unpromoted]);
         var nodes = snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => node.Name()).ToList();
         lists["notify_all_uname"] = Join(nodes);
         lists["notify_available_uname"] = Join(nodes.Where(node =>
@@ -43,16 +41,32 @@ internal static class CloneInstanceLists
         return lists;
     }
 
-    /// <summary>Instances on nodes that may run something, with what their nodes recorded.</summary>
-    public static IEnumerable<(ResourceOnNode At, ResourceRecord Record)> Instances(
-        ClusterSnapshot snapshot, string resource) =>
-        snapshot.Resources.Where(pair => InstanceNames.ResourceOf(pair.Key.Resource) == resource &&
-                snapshot.Members.GetValueOrDefault(pair.Key.Node)?.State is MemberState.Online or MemberState.Unclean &&
-                !StaleRecordFilter.IsOfEarlierBoot(snapshot, pair.Key.Node, pair.Value))
-            .Select(pair => (pair.Key, pair.Value));
+    /// <summary>The role of each instance on the nodes that may run something.</summary>
+    public static Dictionary<ResourceOnNode, CloneRole> Roles(ClusterSnapshot snapshot, string resource) => (
+        from node in snapshot.Members.Keys
+        from instance in snapshot.InstancesOf(resource)
+        let at = new ResourceOnNode(node, instance)
+        let role = RoleOf(snapshot, at)
+        where role is not null
+        select (at, role.Value)).ToDictionary();
 
-    /// <summary>Whether an instance counts as active.</summary>
-    public static bool IsActive(ResourceRecord record) => record.State is RecordedState.Started;
+    /// <summary>A failed instance keeps its role until it is stopped. Null if no record of it is in force.</summary>
+    public static CloneRole? RoleOf(ClusterSnapshot snapshot, ResourceOnNode at)
+    {
+        if (snapshot.Members.GetValueOrDefault(at.Node)?.State is not (MemberState.Online or MemberState.Unclean)
+            || !snapshot.Resources.TryGetValue(at, out var record)
+            || StaleRecordFilter.IsOfEarlierBoot(snapshot, at.Node, record))
+        {
+            return null;
+        }
+
+        return record switch
+        {
+            { State: RecordedState.Stopped } or { State: RecordedState.Unspecified, Agent: "" } => CloneRole.Inactive,
+            { Promoted: true } when !ResourceOutcome.IsRoleUnknown(record) => CloneRole.Promoted,
+            _ => CloneRole.Unpromoted,
+        };
+    }
 
     private static void Add(
         ClusterSnapshot snapshot, Dictionary<string, string> lists, string list, IEnumerable<ResourceOnNode> instances)
@@ -65,4 +79,12 @@ internal static class CloneInstanceLists
 
     private static string Join(IEnumerable<string> names) =>
         string.Join(' ', names) is { Length: > 0 } text ? text : Empty;
+}
+
+/// <summary>What agents are told that an instance is.</summary>
+internal enum CloneRole
+{
+    Inactive,
+    Unpromoted,
+    Promoted,
 }

@@ -12,13 +12,14 @@ internal static class CloneMeta
 {
     /// <summary>Names and values; none for what is not cloned.</summary>
     /// <param name="snapshot">The store.</param>
-    /// <param name="definition">The resource.</param>
+    /// <param name="instance">The instance's name.</param>
+    /// <param name="clone">Its clone, or null.</param>
     /// <param name="action">What the agent does.</param>
     /// <param name="node">This node.</param>
     public static IEnumerable<(string Name, string Value)> Of(
-        ClusterSnapshot snapshot, ResourceDefinition definition, ResourceAction action, string node)
+        ClusterSnapshot snapshot, string instance, CloneSpec? clone, ResourceAction action, string node)
     {
-        if (definition.Cloned is not { } clone)
+        if (clone is null)
         {
             yield break;
         }
@@ -26,7 +27,7 @@ internal static class CloneMeta
         var nodes = snapshot.OfKind(Object.SpecOneofCase.Node)
             .Where(found => found.Node.EffectiveRole() != NodeRole.Witness).Select(found => found.Name()).ToList();
         // Instances that are all the same have no number: the node's place tells them apart for agents that ask.
-        yield return ("clone", InstanceNames.NumberOf(definition.Name) ?? Text(Math.Max(0, nodes.IndexOf(node))));
+        yield return ("clone", InstanceNames.NumberOf(instance) ?? Text(Math.Max(0, nodes.IndexOf(node))));
         yield return ("clone-max", Text(clone.HasMax ? clone.Max : nodes.Count));
         yield return ("clone-node-max", Text(clone.HasNodeMax ? clone.NodeMax : 1));
         yield return ("globally-unique", Text(clone.GloballyUnique));
@@ -40,7 +41,7 @@ internal static class CloneMeta
             && action is ResourceAction.Start or ResourceAction.Stop or ResourceAction.Promote or ResourceAction.Demote)
         {
             foreach (var (name, value) in CloneInstanceLists.Of(
-                snapshot, InstanceNames.ResourceOf(definition.Name), Own(action)))
+                snapshot, CloneInstanceLists.Roles(snapshot, InstanceNames.ResourceOf(instance)), Own(action)))
             {
                 yield return (name, value);
             }
@@ -55,7 +56,7 @@ internal static class CloneMeta
         yield return ("promoted-node-max", Text(promotable.HasNodeMax ? promotable.NodeMax : 1));
 
         ILookup<string, ResourceOnNode> Own(ResourceAction own) =>
-            new[] { new ResourceOnNode(node, definition.Name) }.ToLookup(_ => own.ToString().ToLowerInvariant());
+            new[] { new ResourceOnNode(node, instance) }.ToLookup(_ => own.ToString().ToLowerInvariant());
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

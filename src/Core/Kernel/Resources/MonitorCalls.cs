@@ -10,7 +10,7 @@ internal static class MonitorCalls
 {
     private const string Interval = "interval";
 
-    public static ExecuteRequest Of(RecurringMonitor monitor, TimeSpan timeout)
+    public static ExecuteRequest Of(RecurringMonitor monitor, TimeSpan timeout, string? role)
     {
         var call = new ExecuteRequest
         {
@@ -21,6 +21,11 @@ internal static class MonitorCalls
         if (monitor.Interval > TimeSpan.Zero)
         {
             call.Meta[Interval] = ((long)monitor.Interval.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
+        }
+
+        if (role is not null)
+        {
+            call.Meta["role"] = role;
         }
 
         if (monitor.Depth > 0)

@@ -14,6 +14,9 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Computes a resource's record for the beginning and for the end of an operation. Pure.</summary>
 internal static class ResourceOutcome
 {
+    /// <summary>OCF_FAILED_PROMOTED.</summary>
+    private const int FailedPromoted = 9;
+
     /// <summary>The record that must be known before an action begins.</summary>
     public static ResourceRecord Begin(
         ResourceRecord before, ExecuteRequest request, ResourceDefinition definition, TimeSpan timeout)
@@ -150,6 +153,11 @@ internal static class ResourceOutcome
     /// </summary>
     public static string? WhyUnfit(ResourceRecord record) =>
         record is { State: RecordedState.Stopped, LastFailure: { Unfit: true } failure } ? failure.Reason : null;
+
+    /// <summary>Whether it counts as promoted only because its probe failed without naming a role.</summary>
+    public static bool IsRoleUnknown(ResourceRecord record) =>
+        record is { Promoted: true, LastFailure: { ExitCode: not FailedPromoted } failure }
+        && record.State == RecordedState.Failed && failure.Operation == Name(Order.Probe);
 
     /// <summary>Whether a cleanup changes a record.</summary>
     public static bool NeedsCleanup(ResourceRecord record) =>

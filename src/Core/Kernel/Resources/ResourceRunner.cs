@@ -132,10 +132,11 @@ internal sealed partial class ResourceRunner(
         var started = ResourceDefinition.Started(tracker.Current, vault, resource, record)!;
         var timeout = ActionTimeouts.WithAdvice(
             tracker.Current, resource, Order.Probe, monitor.Timeout, metadata.AdviceOf(started.Agent, Order.Probe));
+        var role = !started.IsPromotable ? null : record.Promoted ? "Promoted" : "Unpromoted";
         return (started, await OrWithStandInsAsync(await RunAsync(started, ""), started, RunAsync));
 
         Task<ExecuteResponse> RunAsync(ResourceDefinition definition, string name) =>
-            agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout), TimeSpan.Zero, ct);
+            agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout, role), TimeSpan.Zero, ct);
     }
 
     /// <exception cref="RpcException">No driver answered, and the action has no result yet.</exception>

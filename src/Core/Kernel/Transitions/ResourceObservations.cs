@@ -62,6 +62,7 @@ internal static class ResourceObservations
                 : null,
             PromotionScore = NodeAttributes.PromotionScoreOf(attributes, snapshot.Renamed.InstanceNameOf(at.Resource)),
             MayBePromoted = isAwaited ? Claims.IncludesRole(record) : record.Promoted,
+            RoleUnknown = ResourceOutcome.IsRoleUnknown(record),
             MigratedTo = Migrations.Ended(record),
             MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,
             // A cleanup that its node has yet to hear of ends the waiting at once.

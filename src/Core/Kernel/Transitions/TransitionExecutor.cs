@@ -72,11 +72,18 @@ internal sealed partial class TransitionExecutor(
             publisher.Began(ActionKey.Of(action), action.Reason);
             context.Spawn(RunAsync(action, NoLists, snapshot, ct));
         }
-        foreach (var clone in accompanied[true].GroupBy(action => InstanceNames.ResourceOf(action.Resource)))
+
+        var ofClones = accompanied[true].ToLookup(action => InstanceNames.ResourceOf(action.Resource));
+        foreach (var change in notifier.Follow(plan, snapshot))
         {
-            if (!notifier.IsBusy(clone.Key))
+            if (change.Losses.Count > 0)
             {
-                Accompany(clone.Key, clone.ToList(), plan, snapshot, ct);
+                context.Spawn(
+                    WakeAfterAsync(notifier.AccompanyAsync(change, change.Losses, _ => Task.CompletedTask, ct)));
+            }
+            else if (ofClones.Contains(change.Resource))
+            {
+                Accompany(change, [.. ofClones[change.Resource]], snapshot, ct);
             }
         }
     }
@@ -100,7 +107,7 @@ internal sealed partial class TransitionExecutor(
 
     /// <summary>Runs the first kind of action on all instances of a clone at once, with notifications.</summary>
     private void Accompany(
-        string resource, List<PlannedAction> actions, Plan plan, ClusterSnapshot snapshot, CancellationToken ct)
+        CloneChange change, List<PlannedAction> actions, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var kind = actions[0].Kind;
         var now = actions.Where(action => action.Kind == kind).ToList();
@@ -109,7 +116,7 @@ internal sealed partial class TransitionExecutor(
             publisher.Began(ActionKey.Of(action), action.Reason);
         }
 
-        context.Spawn(WakeAfterAsync(notifier.AccompanyAsync(resource, kind, plan.Actions,
+        context.Spawn(WakeAfterAsync(notifier.AccompanyAsync(change, now.ConvertAll(ActionKey.Of),
             lists => Task.WhenAll(now.Select(action => RunAsync(action, lists, snapshot, ct))), ct)));
     }
 
@@ -152,8 +159,6 @@ internal sealed partial class TransitionExecutor(
         }
 
         await fencing.FenceAsync(new FencingRequest(action.Node, action.Reason, leader), ct);
-        // Begun before the next plan is made, and not waited for: what else ran there starts meanwhile.
-        context.Spawn(WakeAfterAsync(notifier.NotifyOfLossAsync(action.Node, snapshot, ct)));
     }
 
     /// <summary>A request to fence this node takes another leader. Returns whether there is one now.</summary>

@@ -19,9 +19,9 @@ public sealed class AuthorizationPolicyTests
         return assemblies.SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.Name.EndsWith("Reflection", StringComparison.Ordinal))
             .Select(type => type.GetProperty("Descriptor")?.GetValue(null)).OfType<FileDescriptor>()
-            // Drivers serve the services of these packages, but that of groups.
+            // Drivers serve the services of these packages, but those of groups and facts.
             .Where(file => file.Package is not ("microkernel.notify.v1" or "microkernel.driver.v1"))
-            .Append(Driver.V1.GroupReflection.Descriptor);
+            .Append(Driver.V1.GroupReflection.Descriptor).Append(Driver.V1.FactsReflection.Descriptor);
     }
 
     private static IEnumerable<string> Served() => Files().SelectMany(file => file.Services)

@@ -32,6 +32,9 @@ internal sealed class Bench(ClusterWorld world)
     /// <summary>Attributes that active resources report in addition, or in the place of their scores.</summary>
     public List<(string Node, string Name, string Value)> Attributes { get; } = [];
 
+    /// <summary>What an agent on a node answers instead of acting; null: it acts.</summary>
+    public Func<string, ExecuteRequest, ExecuteResponse?> Answer { get; set; } = (_, _) => null;
+
     /// <summary>What is active on hosts that have power.</summary>
     public IEnumerable<(string Resource, string Node, bool IsPromoted)> Active =>
         from pair in _promoted
@@ -55,7 +58,7 @@ internal sealed class Bench(ClusterWorld world)
         var response = takes > timeout ? new ExecuteResponse { Outcome = Outcome.TimedOut, Reason = "not done in time" }
             : Failures.Remove((host.Name, request.Resource, request.Action))
                 ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }
-            : Act(host, request);
+            : Answer(host.Name, request) ?? Act(host, request);
         response.Started = Google.Protobuf.WellKnownTypes.Timestamp.FromDateTimeOffset(time.GetUtcNow());
         return response;
     }

@@ -1,5 +1,7 @@
 using Grpc.Core;
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 
@@ -13,53 +15,72 @@ namespace Microkernel.Kernel.Transitions.Notifications;
 internal sealed partial class CloneNotifier(
     ActionDispatcher dispatcher, ClusterTracker tracker, ILogger<CloneNotifier> logger)
 {
-    private readonly HashSet<string> _busy = [];
+    /// <summary>For each clone, the first revision of the store that shows the effects of its last step.</summary>
+    private readonly Dictionary<string, long> _busyUntil = [];
+
+    private readonly Dictionary<string, CloneChange> _changes = [];
+    private ClusterSnapshot _previous = tracker.Current;
 
     /// <summary>Whether the instances of a resource want to be notified of an action.</summary>
     public static bool Concerns(ClusterSnapshot snapshot, PlannedAction action) =>
-        action.Kind is ActionKind.Start or ActionKind.Stop or ActionKind.Promote or ActionKind.Demote &&
-        snapshot.CloneOf(InstanceNames.ResourceOf(action.Resource)) is { Notify: true };
+        CloneChange.Phases.Contains(action.Kind)
+        && snapshot.CloneOf(InstanceNames.ResourceOf(action.Resource)) is { Notify: true };
 
-    /// <summary>Whether a clone's instances are being notified of something, or act on it.</summary>
-    public bool IsBusy(string resource) => _busy.Contains(resource);
+    /// <summary>Takes in a plan, and returns the changes of the clones that are ready for their next step.</summary>
+    public List<CloneChange> Follow(Plan plan, ClusterSnapshot snapshot)
+    {
+        var planned = plan.Actions.Where(action => Concerns(snapshot, action))
+            .ToLookup(action => InstanceNames.ResourceOf(action.Resource), ActionKey.Of);
+        var clones = snapshot.Planned.Where(found => found.Resource is not null).Select(found => found.Name())
+            .Where(name => snapshot.CloneOf(name) is { Notify: true }).ToList();
+        foreach (var gone in _changes.Keys.Except(clones).Where(IsReady).ToList())
+        {
+            _changes.Remove(gone);
+            _busyUntil.Remove(gone);
+        }
 
-    /// <summary>Notifies the others of the instances that went with a node, once it is surely off. A clone that is
-    /// being notified of something else learns of it by that.</summary>
-    /// <param name="node">The node.</param>
-    /// <param name="before">The store before it was fenced.</param>
-    /// <param name="ct">Ends with the leadership.</param>
-    public Task NotifyOfLossAsync(string node, ClusterSnapshot before, CancellationToken ct) =>
-        tracker.Current.Members.GetValueOrDefault(node)?.State == MemberState.Offline
-            ? Task.WhenAll(CloneNotification.Losses(before, node).Where(clone => !IsBusy(clone.Key)).Select(clone =>
-                AccompanyAsync(clone.Key, ActionKind.Stop, clone.ToList(), act: null, ct)))
-            : Task.CompletedTask;
+        var ready = clones.FindAll(IsReady);
+        foreach (var clone in ready)
+        {
+            var change = _changes.GetValueOrDefault(clone) ?? new CloneChange(clone, _previous, [], []);
+            _changes[clone] = change.Replanned(snapshot, [.. planned[clone]]);
+        }
 
-    /// <summary>Notifies, acts, and notifies again. The clone is busy from the call on.</summary>
-    /// <param name="resource">The cloned resource, not busy.</param>
-    /// <param name="kind">What is done.</param>
-    /// <param name="planned">All that is planned.</param>
-    /// <param name="act">Does it, on all instances concerned, to the end, and never fails; null when it has happened.
-    /// The actions carry the lists that it gets.</param>
+        _previous = snapshot;
+        return ready.ConvertAll(clone => _changes[clone]);
+
+        bool IsReady(string clone) => snapshot.Revision >= _busyUntil.GetValueOrDefault(clone);
+    }
+
+    /// <summary>For each kind of step: notifies, acts, and notifies again. The clone is busy meanwhile.</summary>
+    /// <param name="change">The change, as <see cref="Follow"/> has just returned it.</param>
+    /// <param name="steps">Those of its steps that are taken now.</param>
+    /// <param name="act">Takes the steps to their end, with the lists that it gets, and never fails.</param>
     /// <param name="ct">Ends with the leadership.</param>
     public async Task AccompanyAsync(
-        string resource, ActionKind kind, IReadOnlyList<PlannedAction> planned,
-        Func<IReadOnlyDictionary<string, string>, Task>? act, CancellationToken ct)
+        CloneChange change, IReadOnlyList<ActionKey> steps, Func<IReadOnlyDictionary<string, string>, Task> act,
+        CancellationToken ct)
     {
-        _busy.Add(resource);
-
+        var resource = change.Resource;
+        var lists = change.Lists();
+        _busyUntil[resource] = long.MaxValue;
         try
         {
-            var lists = CloneNotification.Of(tracker.Current, resource, planned);
-            if (act is not null)
+            foreach (var kind in CloneChange.Phases.Intersect(steps.Select(step => step.Kind)))
             {
                 await NotifyAsync(resource, "pre", kind, lists, ct);
                 await act(lists);
+                _changes[resource] = change.After(steps, tracker.Current);
+                // The others hear of a stop that has failed when its node is fenced.
+                if (kind != ActionKind.Stop || steps.Intersect(_changes[resource].Done).Any())
+                {
+                    await NotifyAsync(resource, "post", kind, lists, ct);
+                }
             }
-            await NotifyAsync(resource, "post", kind, lists, ct);
         }
         finally
         {
-            _busy.Remove(resource);
+            _busyUntil[resource] = tracker.Current.Revision;
         }
     }
 
@@ -70,7 +91,10 @@ internal sealed partial class CloneNotifier(
         var operation = ActionKey.NameOf(kind);
         var variables =
             new Dictionary<string, string>(lists) { ["notify_type"] = time, ["notify_operation"] = operation };
-        await Task.WhenAll(CloneNotification.Audience(snapshot, resource).Select(async at =>
+        var audience = CloneInstanceLists.Roles(snapshot, resource)
+            .Where(pair => pair.Value != CloneRole.Inactive).Select(pair => pair.Key)
+            .Where(at => snapshot.Members[at.Node].State == MemberState.Online);
+        await Task.WhenAll(audience.Select(async at =>
         {
             try
             {
