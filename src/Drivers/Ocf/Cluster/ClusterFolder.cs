@@ -6,7 +6,7 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
-/// The two folders by which agents and the cluster know each other, as ClusterTools/cluster.sh describes them, and the
+/// The folders by which agents and the cluster know each other, as ClusterTools/cluster.sh describes them, and the
 /// stand-ins for Pacemaker's tools that use them.
 /// </summary>
 internal sealed class ClusterFolder : IDisposable
@@ -15,6 +15,7 @@ internal sealed class ClusterFolder : IDisposable
         UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     private readonly string _facts;
+    private readonly Questions _questions;
 
     /// <summary>Makes the folders where they are missing.</summary>
     /// <param name="root">Folder that is emptied when the host boots.</param>
@@ -36,12 +37,14 @@ internal sealed class ClusterFolder : IDisposable
         Directory.CreateDirectory(told, OwnerOnly);
         Attributes = new ReportedAttributes(told, state, session);
         Copies = new AgentCopies(Path.Combine(root, "agents"));
+        Programs = new ToolFolder(Path.Combine(root, "sbin"));
+        _questions = new Questions(root, session, Attributes);
     }
 
     /// <summary>Folder of the stand-ins.</summary>
     public static string Tools { get; } = Path.Combine(AppContext.BaseDirectory, "ClusterTools");
 
-    /// <summary>Path of both folders' parent.</summary>
+    /// <summary>Path of the folders' parent.</summary>
     public string Root { get; }
 
     /// <summary>What agents tell of nodes.</summary>
@@ -49,6 +52,9 @@ internal sealed class ClusterFolder : IDisposable
 
     /// <summary>Agents that cannot be run from where they are.</summary>
     public AgentCopies Copies { get; }
+
+    /// <summary>The stand-ins together with the host's other programs.</summary>
+    public ToolFolder Programs { get; }
 
     /// <summary>Path of what the cluster knew when a resource's last operation began.</summary>
     public string FactsOf(string resource) => Path.Combine(_facts, Uri.EscapeDataString(resource));
@@ -110,7 +116,11 @@ internal sealed class ClusterFolder : IDisposable
         return needs;
     }
 
-    public void Dispose() => Attributes.Dispose();
+    public void Dispose()
+    {
+        _questions.Dispose();
+        Attributes.Dispose();
+    }
 
     private static string NameOf(ResourceState state) => state switch
     {

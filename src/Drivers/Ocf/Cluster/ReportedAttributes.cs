@@ -48,6 +48,9 @@ internal sealed class ReportedAttributes : IDisposable
         }
     }
 
+    /// <summary>The number of the last change that the cluster is known to have.</summary>
+    public ulong Taken => Volatile.Read(ref _taken);
+
     private string TakenPath => Path.Combine(_folder, ".taken");
 
     /// <summary>What agents set after a change, the newest value of each attribute.</summary>

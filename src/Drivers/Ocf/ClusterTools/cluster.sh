@@ -1,15 +1,21 @@
 # What the stand-ins for Pacemaker's tools share. Agents call them as they call the originals; they know the cluster by
-# two folders that the driver keeps:
+# files that the driver keeps:
 #   told/NODE:NAME    what agents on this node set, a line each: the number of the change, the seconds to dampen, 1 where it
 #                     lasts; the rest is the value, empty where it was deleted
 #   facts/RESOURCE    what the cluster knew when the resource's last operation began: first "taken NUMBER", the last change
 #                     of told/ that it has seen, then "node NAME ID online|offline STATE" and "attribute NODE NAME VALUE"
-: "${MICROKERNEL_OCF_STATE:?is not set: this tool answers agents that the OCF driver of Microkernel runs}"
-self=$OCF_RESKEY_CRM_meta_on_node
-facts=$MICROKERNEL_OCF_FACTS
-told=$MICROKERNEL_OCF_STATE/told
+#   questions/PID.KIND  asks the driver for the present state, with the KIND nodes or resources; gone when it is answered
+#   answer.KIND       like the facts, but nodes may be unclean, with "cluster NAME VALUE", and with "resource NAME AGENT",
+#                     "meta RESOURCE NAME VALUE", "parameter RESOURCE NAME VALUE" and "state RESOURCE NODE STATE". It is
+#                     empty if the core does not answer, and "unsupported" if the core is too old.
+state=${MICROKERNEL_OCF_STATE:-/run/microkernel/ocf}
+self=${OCF_RESKEY_CRM_meta_on_node-}
+facts=${MICROKERNEL_OCF_FACTS-}
+told=$state/told
+known=''
 
 # Exit codes as the originals have them.
+NOT_CONNECTED=102
 NO_SUCH=105
 USAGE=64
 UNIMPLEMENTED=3
@@ -32,6 +38,47 @@ options() {
     shift 2
     getopt -n '' -o "$short" -l "$long" -- "$@" 2>/dev/null && return
     unanswered "a command with$(getopt -Q -n '' -o "$short" -l "$long" -- "$@" 2>&1 | head -n 1 | cut -c 2-)"
+}
+
+# argument...: refuses words after the options. The originals ignore empty ones, and SAP HANA's agents pass such.
+no_more() {
+    shift
+    for word; do [ -z "$word" ] || unanswered "'$word'"; done
+}
+
+# nodes|resources: reads the present state into $known. If there is no answer, an agent gets the facts of its operation.
+ask() {
+    [ -z "$known" ] || return 0
+    question=$state/questions/$$.$1 tries=300
+    if true 2>/dev/null >"$question"; then
+        while [ -e "$question" ] && [ $((tries -= 1)) -gt 0 ]; do sleep 0.01; done
+        if [ -e "$question" ]; then rm -f "$question"; else known=$(cat "$state/answer.$1"); fi
+    fi
+    case $known in
+    taken*) self=${self:-$(fact cluster self)}; return ;;
+    unsupported) quorum=1 ;;
+    *) quorum=0 ;;
+    esac
+    [ -n "$facts" ] || fail $NOT_CONNECTED "the cluster does not answer: this takes root, a running core, and an OCF resource"
+    known=$(
+        cat "$facts" 2>/dev/null
+        echo "cluster quorum $quorum"
+        echo "resource $OCF_RESOURCE_INSTANCE ocf:$OCF_RESOURCE_PROVIDER:$OCF_RESOURCE_TYPE"
+        echo "meta $OCF_RESOURCE_INSTANCE promotable ${OCF_RESKEY_CRM_meta_promotable-}"
+        awk '$1 == "node" && $5 ~ /Started|Promoted|Failed/ { print "state", ENVIRON["OCF_RESOURCE_INSTANCE"], $2, $5 }' \
+            "$facts" 2>/dev/null
+    )
+}
+
+# word...: prints the rest of the first line of $known that begins with these words; fails where there is none
+fact() {
+    MK_WORDS="$* " search 'index($0, ENVIRON["MK_WORDS"]) == 1 && !found++ { print substr($0, length(ENVIRON["MK_WORDS"]) + 1) }
+        END { exit !found }'
+}
+
+# argument...: runs awk on $known
+search() {
+    printf '%s\n' "$known" | awk "$@"
 }
 
 # The cluster calls "promotion:RESOURCE" what Pacemaker calls "master-RESOURCE".
@@ -72,24 +119,23 @@ set_attribute() {
 # node name: prints the newest value; fails where there is none. What was set here counts until the cluster has seen it:
 # from then on other nodes may have set another.
 get_attribute() {
-    number=0 taken=0
-    [ ! -e "$facts" ] || read -r first taken <"$facts"
-    [ "${first-}" = taken ] || taken=0
+    number=0
+    taken=$(fact taken) || taken=0
     [ ! -e "$told/$1:$2" ] || read -r number <"$told/$1:$2"
     if [ "$number" -gt "$taken" ]; then
         value=$(tail -n +4 "$told/$1:$2")
     else
         # A name that begins so is of all nodes.
-        value=$(MK_NODE=$1 MK_NAME=$2 awk '
-            $1 == "attribute" && $3 == ENVIRON["MK_NAME"] && ($2 == ENVIRON["MK_NODE"] || $3 ~ /^cluster:/) {
-                sub(/^[^ ]+ [^ ]+ [^ ]+ /, ""); print; exit }' "$facts" 2>/dev/null)
+        value=$(MK_NODE=$1 MK_NAME=$2 search '
+            $1 == "attribute" && $3 == ENVIRON["MK_NAME"] && ($2 == ENVIRON["MK_NODE"] || $3 ~ /^cluster:/) && !found++ {
+                sub(/^[^ ]+ [^ ]+ [^ ]+ /, ""); print }')
     fi
     [ -n "$value" ] && printf '%s\n' "$value"
 }
 
 # Names of all nodes, or of those that are online.
 nodes() {
-    awk -v only="${1-}" '$1 == "node" && (only == "" || $4 == only) { print $2 }' "$facts"
+    search -v only="${1-}" '$1 == "node" && (only == "" || $4 == only) { print $2 }'
 }
 
 # "5s", "500ms", "2min" or "5": prints whole seconds, rounded up

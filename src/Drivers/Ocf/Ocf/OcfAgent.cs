@@ -21,7 +21,22 @@ internal sealed class OcfAgent(
         await metadata.GetAsync(path, AskMetadataAsync, cancellationToken);
 
     public Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken) =>
-        watch.RunAsync(operation, () => ActAsync(operation, cancellationToken));
+        watch.RunAsync(
+            operation, () => ActAsync(operation, cancellationToken),
+            start: () => ActAsync(StartOf(operation), cancellationToken));
+
+    private static ResourceOperation StartOf(ResourceOperation monitor) => new()
+    {
+        OperationId = monitor.OperationId,
+        Resource = monitor.Resource,
+        Agent = monitor.Agent,
+        Action = ResourceAction.Start,
+        Parameters = monitor.Parameters,
+        Meta = new Dictionary<string, string>(monitor.Meta) { ["interval"] = "0" },
+        Timeout = monitor.Timeout,
+        Node = monitor.Node,
+        Nodes = monitor.Nodes,
+    };
 
     private async Task<ResourceResult> ActAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {

@@ -41,7 +41,8 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         if (operation.Node.Length > 0)
         {
             environment[MetaName("on_node")] = operation.Node;
-            environment.TryAdd(MetaName("on_node_uuid"), operation.Node);
+            var id = operation.Nodes.FirstOrDefault(node => node.Name == operation.Node)?.Id;
+            environment.TryAdd(MetaName("on_node_uuid"), id?.ToString(CultureInfo.InvariantCulture) ?? operation.Node);
         }
         AddMigration(environment, operation);
         return environment;
@@ -71,6 +72,8 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         environment["OCF_RESOURCE_INSTANCE"] = instance;
         environment["OCF_RESOURCE_PROVIDER"] = provider;
         environment["OCF_RESOURCE_TYPE"] = type;
+        environment["OCF_OUTPUT_FORMAT"] = "text";
+        environment["OCF_EXIT_REASON_PREFIX"] = OcfOutcome.ReasonPrefix;
         environment["HA_RSCTMP"] = TemporaryFolder;
         // Messages come to us by standard error; by a facility or a file each would cost more processes.
         environment["HA_LOGFACILITY"] = "none";
@@ -78,7 +81,8 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         environment["PATH"] = $"{ClusterFolder.Tools}:{environment["PATH"]}";
         // ocf-shellfuncs has it run what only bash understands, to see where a resource is promoted.
         environment["SHELL"] = "/bin/bash";
-        environment["HA_SBIN_DIR"] = ClusterFolder.Tools;
+        environment["HA_SBIN_DIR"] = cluster.Programs.Prepare();
+        environment["HA_cluster_type"] = "corosync";
         environment["OCF_RESKEY_crm_feature_set"] = FeatureSet;
         environment["MICROKERNEL_OCF_STATE"] = cluster.Root;
         environment["MICROKERNEL_OCF_FACTS"] = cluster.FactsOf(instance);

@@ -9,7 +9,7 @@ internal static class OcfOutcome
     /// <summary>
     /// Agents put this before the one line that says what is wrong (ocf_exit_reason in ocf-shellfuncs).
     /// </summary>
-    private const string ReasonPrefix = "ocf-exit-reason:";
+    public const string ReasonPrefix = "ocf-exit-reason:";
 
     private const int ReasonLengthMax = 300;
 

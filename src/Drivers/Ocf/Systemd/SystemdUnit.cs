@@ -23,6 +23,9 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     /// </summary>
     public IReadOnlyList<string> Names { get; private set; } = [name];
 
+    /// <summary>Whether it was last found stopped in order, and not failed.</summary>
+    public bool IsInactive { get; private set; }
+
     private bool IsTarget => name.EndsWith(UnitFiles.Target, StringComparison.Ordinal);
 
     /// <summary>Returns its text for people, and how long the cluster should wait for it.</summary>
@@ -156,6 +159,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
         var all = await WaitAsync(withParts: IsTarget, one => one.Judge() is not null, ct);
         Names = [.. all.Select(one => one.Id)];
         var unit = all[0];
+        IsInactive = unit.Active == "inactive";
         var odd = all.Skip(1).FirstOrDefault(
             part => unit.Runs ? part.Active == "failed" && unit.Wanted.Contains(part.Name) : part.Runs);
         var found = odd is null ? unit.Judge()! : new ResourceResult(

@@ -6,8 +6,8 @@ namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
 /// Tells the core that the state of a resource is not known when something of it goes: a process, a unit, an address or
-/// a mount. The core then runs its monitor, if it has one that is due. Nothing is judged here, so a wrong guess costs
-/// one monitor.
+/// a mount. The core then runs its monitor, if it has one that is due. Only the agent judges, so a wrong guess costs
+/// one monitor. A monitor that meets a <see cref="Disturbance"/> waits for its end.
 /// </summary>
 /// <remarks>
 /// A resource is watched from its first monitor, which follows each start, until its stop begins. It is reported once
@@ -32,7 +32,7 @@ internal sealed partial class FailureWatch : IDisposable
     {
         (_setup, _notes) = (setup, new DaemonNotes(new ResourceNotes(folder)));
         _logger = setup.Loggers.CreateLogger<FailureWatch>();
-        _host = new HostEvents(bus, Report, problem => LogNotWatched(_logger, problem));
+        _host = new HostEvents(bus, Report, OnAddressLost, problem => LogNotWatched(_logger, problem));
         setup.Session.Activated += TakeOver;
         setup.Session.Deactivated += LetGo;
     }
@@ -41,8 +41,9 @@ internal sealed partial class FailureWatch : IDisposable
     /// <param name="operation">The action.</param>
     /// <param name="act">Calls the agent.</param>
     /// <param name="unit">The unit that the resource is; systemd then knows its processes.</param>
+    /// <param name="start">Calls the agent's start, to put back what the restart of an interface has removed.</param>
     public async Task<ResourceResult> RunAsync(
-        ResourceOperation operation, Func<Task<ResourceResult>> act, SystemdUnit? unit = null)
+        ResourceOperation operation, Func<Task<ResourceResult>> act, SystemdUnit? unit = null, Func<Task>? start = null)
     {
         if (!_setup.Session.IsActive || operation.Action == ResourceAction.Notify)
         {
@@ -55,7 +56,7 @@ internal sealed partial class FailureWatch : IDisposable
             return await act();
         }
         return operation.Action == ResourceAction.Monitor
-            ? await MonitorAsync(operation, act, unit)
+            ? await MonitorAsync(operation, () => LookAsync(operation, act, unit, start), unit)
             : await ChangeAsync(operation, act);
     }
 
@@ -71,11 +72,15 @@ internal sealed partial class FailureWatch : IDisposable
         lock (_lock)
         {
             resource.Change = new Period(HostProcess.Now, long.MaxValue);
+            resource.WasRunning = false;
         }
 
         try
         {
-            return await act();
+            var result = await act();
+            return result.Outcome == Outcome.Failed && Disturbance.IsOfNetwork(operation.Agent)
+                ? await Disturbance.OutlastAsync(operation, result, act, _setup.Time)
+                : result;
         }
         finally
         {
@@ -119,7 +124,9 @@ internal sealed partial class FailureWatch : IDisposable
             return result;
         }
 
-        await WatchAsync(resource ??= Add(operation.Resource), operation, unit);
+        resource ??= Add(operation.Resource);
+        resource.WasRunning = true;
+        await WatchAsync(resource, operation, unit);
         if (ended.Count == 0)
         {
             return result;
@@ -180,9 +187,10 @@ internal sealed partial class FailureWatch : IDisposable
 
     private async Task FollowAsync(WatchedResource resource, HostProcess process)
     {
+        int? status;
         try
         {
-            await ProcessEvents.WaitForEndAsync(process.Key, resource.Forgotten);
+            status = await ProcessEvents.WaitForStatusAsync(process.Key, resource.Forgotten);
         }
         catch (IOException e)
         {
@@ -193,6 +201,7 @@ internal sealed partial class FailureWatch : IDisposable
         {
             resource.Daemons.Remove(process.Key);
             resource.Ended.Add(process);
+            resource.Signs |= Disturbance.SignOf(status);
         }
         Report(resource, $"{process.Name} (process {process.Key.Id}) has ended");
     }

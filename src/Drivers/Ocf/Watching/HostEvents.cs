@@ -1,3 +1,4 @@
+using System.Net;
 using Microkernel.Driver;
 using Tmds.DBus.Protocol;
 
@@ -6,8 +7,10 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>Listens to the kernel and to systemd, to each from when a resource first needs it.</summary>
 /// <param name="bus">Where systemd is found.</param>
 /// <param name="report">Takes which subjects an event affects, and what happened.</param>
+/// <param name="lost">Takes each address that is deleted, before it is reported.</param>
 /// <param name="warn">Takes what cannot be watched, and why.</param>
-internal sealed class HostEvents(SystemdBus bus, Action<Func<Subject, bool>, string> report, Action<string> warn)
+internal sealed class HostEvents(
+    SystemdBus bus, Action<Func<Subject, bool>, string> report, Action<Subject> lost, Action<string> warn)
     : IDisposable
 {
     /// <summary>How long a monitor waits for the subscription to systemd's signals.</summary>
@@ -49,13 +52,7 @@ internal sealed class HostEvents(SystemdBus bus, Action<Func<Subject, bool>, str
         {
             if (kind == SubjectKind.Address)
             {
-                AddressEvents.Follow(
-                    address => report(
-                        subject => address is null ? subject.Kind == kind : subject == Subject.Address(address),
-                        address is null
-                            ? "the kernel dropped events of addresses"
-                            : $"the address {address} was deleted"),
-                    ended);
+                AddressEvents.Follow(OnAddressDeleted, ended);
             }
             else if (kind == SubjectKind.Path)
             {
@@ -75,6 +72,18 @@ internal sealed class HostEvents(SystemdBus bus, Action<Func<Subject, bool>, str
         {
             warn($"{(kind == SubjectKind.Address ? "addresses" : "mounts")}: {e.Message}");
         }
+    }
+
+    private void OnAddressDeleted(IPAddress? address)
+    {
+        if (address is null)
+        {
+            report(subject => subject.Kind == SubjectKind.Address, "the kernel dropped events of addresses");
+            return;
+        }
+
+        lost(Subject.Address(address));
+        report(subject => subject == Subject.Address(address), $"the address {address} was deleted");
     }
 
     private async Task SubscribeAsync(CancellationToken ended)

@@ -44,6 +44,12 @@ internal sealed class WatchedResource : IDisposable
     /// <summary>Those that have ended since the last monitor began.</summary>
     public List<HostProcess> Ended { get; set; } = [];
 
+    /// <summary>Whether its last monitor found it running.</summary>
+    public bool WasRunning { get; set; }
+
+    /// <summary>What has happened since its last monitor began.</summary>
+    public Signs Signs { get; set; }
+
     /// <summary>Whether the core was asked for a monitor that has not begun.</summary>
     public bool IsReported { get; set; }
 

@@ -60,6 +60,9 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     public bool HasInEnvironment(string entry) =>
         Read(Key.Id, "environ")?.Contains(entry, StringComparison.Ordinal) == true;
 
+    /// <summary>Reads its command line; empty once it has ended.</summary>
+    public string[] ReadArguments() => Read(Key.Id, "cmdline")?.Split('\0') ?? [];
+
     /// <summary>Sends it SIGKILL, unless it has ended.</summary>
     public void Kill()
     {
@@ -71,6 +74,12 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
 
     /// <inheritdoc/>
     public override string ToString() => $"{Name} (process {Key.Id}, state {State})";
+
+    /// <summary>Returns the wait status of a process that its parent has yet to collect; else null.</summary>
+    internal static int? StatusOfZombie(int id) =>
+        Read(id, "stat")?.Split(") ")[^1].Split(' ') is ["Z", ..] and { Length: > 49 } fields
+            ? int.Parse(fields[49], CultureInfo.InvariantCulture)
+            : null;
 
     private static string? Read(int id, string file)
     {

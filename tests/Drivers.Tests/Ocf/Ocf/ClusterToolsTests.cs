@@ -40,6 +40,9 @@ public sealed class ClusterToolsTests : IDisposable
     [InlineData("crm_attribute -p db -v -INFINITY; crm_attribute --promotion=db -Gq", "-INFINITY")]
     [InlineData("crm_master -v 5; crm_master -GQ", "5")]
     [InlineData("crm_resource -QWr r1", "resource r1 is running on: n2 Master")]
+    [InlineData("crm_attribute '' '' -v 150 --promotion; crm_attribute '' '' -Gq --promotion", "150")]
+    [InlineData("crm_attribute --type crm_config --name cluster-infrastructure -q", "corosync")]
+    [InlineData("OCF_RESKEY_CRM_meta_notify=true crm_resource --resource r1 --meta --get-parameter notify", "true")]
     [InlineData("crm_node -N2", "n2")]
     [InlineData("cibadmin -Ql", "<cib/>")]
     [InlineData("crm_mon -1r --output-as xml | tail -n 1", "</pacemaker-result>")]
@@ -61,6 +64,10 @@ public sealed class ClusterToolsTests : IDisposable
 
         Assert.Equal("1\n1\n0", ended.Output);
     }
+
+    [Fact]
+    public async Task FolderOfTheTools_AlsoHasTheHostsPrograms() =>
+        Assert.Equal("/usr/sbin/nologin", (await ActAsync("readlink $HA_SBIN_DIR/nologin")).Output);
 
     [Fact]
     public async Task ValidateAll_OfAClone_GetsItsMetaAttributes()

@@ -8,6 +8,8 @@ namespace Microkernel.Drivers.Ocf.Tests.Watching;
 /// <summary>The driver asks for a monitor when a daemon ends that nobody told it of.</summary>
 public sealed class FailureWatchTests : IDisposable
 {
+    private const string RestartOfInterface = "address flush dev svc0\naddress add 10.99.7.1/24 dev svc0";
+
     private readonly TestFolder _folder = new();
     private readonly string _script;
 
@@ -25,7 +27,9 @@ public sealed class FailureWatchTests : IDisposable
             start) env -i setsid {{program}} 600 >/dev/null 2>&1 & echo $! >$pid
                 until grep -qx {{name}} /proc/$!/comm; do sleep 0.01; done;;
             stop) [ ! -e $pid ] || kill -KILL $(cat $pid); rm -f $pid;;
-            status) [ -e $pid ] && grep -q 'State:.[^Z]' /proc/$(cat $pid)/status && exit 0; exit 3;;
+            status) [ -e $pid ] && grep -q 'State:.[^Z]' /proc/$(cat $pid)/status && exit 0; echo >>$pid.missed; exit 3;;
+            restart) kill $(cat $pid); until [ -e $pid.missed ]; do sleep 0.01; done; $0 start
+                until [ -e $pid.judged ] || [ ! -e $pid ]; do sleep 0.01; done;;
             esac
             """);
     }
@@ -139,6 +143,66 @@ public sealed class FailureWatchTests : IDisposable
             ["the address 10.99.7.150 was deleted", "the address fd00::7 was deleted"],
             await reports.UntilAsync(change => change is { Resource: "last", State: ResourceState.Unspecified }));
     }
+
+    /// <summary>The daemon comes back only after a monitor has missed it.</summary>
+    [Theory]
+    [InlineData("true", Outcome.Ok)]
+    [InlineData("false", Outcome.NotRunning)]
+    public async Task Daemon_RestartedByItsInitScript_IsWaitedForIfItIsManaged(string isManaged, Outcome expected)
+    {
+        await using var driver = await StartRunningAsync();
+        using var reports = await Reports.OpenAsync(driver.Driver);
+        var restart = Subprocess.RunAsync(_script, ["restart"]);
+        await reports.UntilAsync($"(process {Daemon}) has ended");
+
+        var found = await driver.Resources.ExecuteAsync(
+            Recurring("lsb:" + _script, isManaged), cancellationToken: TestContext.Current.CancellationToken);
+
+        await File.WriteAllTextAsync(_folder.File("pid.judged"), "", TestContext.Current.CancellationToken);
+        await restart;
+        Assert.Equal(expected, found.Outcome);
+    }
+
+    [Theory]
+    [InlineData(9, false)]
+    [InlineData(11 + 128, false)]
+    [InlineData(15, true)]
+    [InlineData(0, true)]
+    public void Daemon_ThatHasEnded_IsWaitedForUnlessItCrashed(int status, bool waits) =>
+        Assert.Equal(waits, Disturbance.MayPass("lsb:any", Outcome.NotRunning, Disturbance.SignOf(status)));
+
+    [Theory]
+    [InlineData("address delete 10.99.7.150/24 dev svc0", "true", Outcome.NotRunning)]
+    [InlineData(RestartOfInterface, "true", Outcome.Ok)]
+    [InlineData(RestartOfInterface, "false", Outcome.NotRunning)]
+    public async Task Address_Lost_IsPutBackOnlyAfterARestartOfItsInterface(
+        string commands, string isManaged, Outcome expected)
+    {
+        const string Agent = "ocf:heartbeat:IPaddr2";
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root for a network namespace");
+        using var network = new Processes.TestNetwork();
+        await using var driver = await DriverProcess.StartAsync(
+            "ocf", _folder.Path, network.Name, 1, "--state-dir", _folder.File("state"));
+        using var reports = await Reports.OpenAsync(driver.Driver);
+        (string, string)[] parameters = [("ip", "10.99.7.150"), ("cidr_netmask", "24"), ("arp_count", "1")];
+        Subprocess.Run("/usr/sbin/ip", "-n", network.Name, "address", "add", "10.99.7.150/24", "dev", "svc0")
+            .Succeeded();
+        await driver.ExecuteAsync(Recurring(Agent, isManaged, parameters));
+
+        await File.WriteAllTextAsync(_folder.File("batch"), commands, TestContext.Current.CancellationToken);
+        Subprocess.Run("/usr/sbin/ip", "-n", network.Name, "-batch", _folder.File("batch")).Succeeded();
+        await reports.UntilAsync("was deleted");
+
+        Assert.Equal(expected, (await driver.ExecuteAsync(Recurring(Agent, isManaged, parameters))).Outcome);
+        Assert.Equal(expected == Outcome.Ok, network.Addresses().Contains("10.99.7.150", StringComparison.Ordinal));
+    }
+
+    private static ExecuteRequest Recurring(string agent, string isManaged, params (string, string)[] parameters) =>
+        new(OcfDriver.Request(agent, ResourceAction.Monitor, parameters))
+        {
+            Timeout = new() { Seconds = 120 },
+            Meta = { ["interval"] = "10000", ["is-managed"] = isManaged },
+        };
 
     /// <summary>Kills the daemon, and monitors as the core would until that finds it dead.</summary>
     private async Task KillAsync(TestDriver driver, Reports reports)
