@@ -60,8 +60,11 @@ chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn 
 test: deps-runner ## The quick tier: checks, unit tests, scenarios, some seeds and a few stories on clusters; the last line counts.
 	@tests/run quick
 
-test-full: deps-runner ## All other tests, for hours; PARTS="fencing etcd" runs some of the parts that `make test-parts` lists.
-	@tests/run $(or $(PARTS),--all)
+test-full: deps-runner ## All other tests, for hours; continues an interrupted run. PARTS="fencing etcd" runs only these.
+	@tests/run $(or $(PARTS),--all) $(if $(BASE),--base $(BASE)) $(if $(WITHIN),--within $(WITHIN))
+
+test-report: deps-runner ## Show which parts this commit has passed; BASE=COMMIT includes results since that commit.
+	@tests/run --report $(if $(BASE),--base $(BASE))
 
 test-changed: deps-runner ## The parts that your changes touch, or those since BASE=COMMIT; WITHIN=MINUTES runs what fits.
 	@tests/run --changed $(if $(BASE),--base $(BASE)) $(if $(WITHIN),--within $(WITHIN))
@@ -93,8 +96,8 @@ lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME r
 	@MICROKERNEL_PROGRAMS="$$(ls -d $(CURDIR)/artifacts/dist/publish/*/* | paste -sd:)" $(MACHINE_TESTS) --explicit on \
 		$(if $(ONLY),--filter-method "*$(ONLY)*")
 
-released: deps-runner ## Upgrade running clusters of the released versions 9a3c6d8 and ac4a3868, which are built first; some minutes.
-	@tests/run released
+released: deps-runner ## Upgrade running clusters of the released versions, which are built first; some minutes.
+	@tests/run released released-programs
 
 released-names: ## Write down what users of VERSION=x.y.z rely on, before it is tagged (tests/Released).
 	@test -n "$(VERSION)" || { echo "usage: make released-names VERSION=x.y.z"; exit 2; }

@@ -31,10 +31,14 @@ def default_base():
     return EMPTY_TREE, "no release is in this clone"
 
 
+def require_commit(base):
+    if not git("rev-parse", "--verify", f"{base}^{{tree}}"):
+        sys.exit(f"--base: '{base}' is not a commit of this clone")
+
+
 def weights_since(base):
     """Each file that differs from the base, with a weight: 1 if it is not committed, 1/2 for the last commit, then 1/3, ..."""
-    if not git("rev-parse", "--verify", f"{base}^{{tree}}"):
-        sys.exit(f"--base: '{base}' is no commit of this clone")
+    require_commit(base)
     new = git("ls-files", "--others", "--exclude-standard")
     ages = dict.fromkeys(new + git("diff", "--name-only", "--no-renames", "HEAD"), 0)
     age = 0

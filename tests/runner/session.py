@@ -19,35 +19,37 @@ SLOWEST = 5
 
 
 class Session:
-    def __init__(self, table, within_minutes=None):
+    def __init__(self, table, within_minutes=None, results=None):
         self.table = table
+        self.results = results
         self.began = time.monotonic()
         self.deadline = self.began + 60 * within_minutes if within_minutes else math.inf
         self.total = Outcome()
         self.methods = {}
+        self.table_faults = []
         # For each preparation that was tried, whether it worked.
         self.prepared = {}
         self.summary = []
 
-    def run(self, named, touched):
-        """Runs all parts that are named, and of the touched ones those that fit. Returns the exit code."""
+    def run(self, named, further):
+        """Runs all parts that are named, and of the further ones those that fit. Returns the exit code."""
         os.environ.update(MSBUILDDISABLENODEREUSE="1", DOTNET_CLI_TELEMETRY_OPTOUT="1", DOTNET_NOLOGO="1")
         # Cores outside of the lab keep their data in /tmp, which may be a tmpfs.
         os.environ.update(MICROKERNEL_DATA_DIR_IN_MEMORY="false")
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, self.interrupt)
         left = []
-        if (named or touched) and self.build():
+        if (named or further) and self.build():
             for part in named:
                 self.run_part(part, math.inf)
-            for part in touched:
+            for part in further:
                 if not self.fits(part) or not self.run_part(part, self.deadline):
                     left.append(part.name)
         print(f"== all: {steps.duration(time.monotonic() - self.began)}", *self.summary, sep="\n")
         for reason, count in Counter(self.total.skips).items():
             print(f"{count} skipped as expected: {reason}")
         if left:
-            print(f'Touched, and left for lack of time: make test-full PARTS="{" ".join(left)}"')
+            print(f'Left for lack of time: make test-full PARTS="{" ".join(left)}"')
         for failure in self.total.failures:
             print(f"FAILED: {failure.splitlines()[0]}")
         print(self.total.counts())
@@ -82,6 +84,7 @@ class Session:
         """Each test that a program lists is in one part, by `part_of`. So all is run if every program lists its tests."""
         faults = [f"{project} lists no tests: is it in Microkernel.sln?" for project, methods in self.methods.items() if not methods]
         faults += self.table.faults([f"{project}.{method}" for project, methods in self.methods.items() for method in methods])
+        self.table_faults = faults
         self.total.add(Outcome(failures=[f"tests/parts.toml: {fault}" for fault in faults], passed=0 if faults else 1))
 
     def run_part(self, part, deadline):
@@ -101,6 +104,9 @@ class Session:
         result = "not finished" if is_left else outcome.counts()
         self.summary.append(f"  {part.name:24} {steps.duration(seconds)} of {part.minutes} min stated; {result}")
         self.total.add(outcome)
+        # With a faulty table, some of the part's tests may not have been found.
+        if self.results and not self.table_faults and (outcome.failures or not is_left):
+            self.results.record(part, outcome, seconds)
         return not is_left
 
     def prepare(self, part, deadline):

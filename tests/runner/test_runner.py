@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from . import changes, parts, programs, session
+from . import changes, parts, programs, results, session
 
 TABLE = """
 skips = [{ reason = "OLD_CASES", unless_variable = "OLD_CASES" }]
@@ -69,6 +69,67 @@ class ReportTests(unittest.TestCase):
         self.assertEqual(["A.B\nwas not run"], programs.judge(parts.parse(TABLE), "<a/>", ["A.B"]).failures)
 
 
+class ResultsTests(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        out = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.object(changes, "ROOT", self.root))
+        self.enterContext(mock.patch.object(results, "FOLDER", out))
+        self.enterContext(mock.patch.multiple(session, LOGS=out, ROOT=out))
+        self.enterContext(mock.patch.object(session.Session, "prepare", return_value=programs.Outcome()))
+        self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        self.table = parts.parse(TABLE)
+        changes.git("init")
+        self.first = self.commit("README.md")
+
+    def commit(self, file):
+        (self.root / file).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / file).touch()
+        changes.git("add", ".")
+        changes.git("-c", "user.name=test", "-c", "user.email=test@invalid", "commit", "--no-gpg-sign", "-m", file)
+        return results.clean_commit()
+
+    def play(self, name, command="true", deadline=math.inf):
+        self.table.parts[name].commands = [command]
+        session.Session(self.table, results=results.Results(self.table)).run_part(self.table.parts[name], deadline)
+
+    def missing(self, base=None):
+        return [part.name for part in results.Results(self.table, base).missing(self.table.parts.values())]
+
+    def test_a_run_continues_with_unfinished_parts_and_then_failed_ones(self):
+        self.play("quick")
+        self.play("machines", "false")
+        self.play("power", "sleep 600", time.monotonic())
+        self.assertEqual(["power", "stories", "machines"], self.missing())
+
+    def test_a_later_commit_keeps_results_only_on_request_and_only_of_untouched_parts(self):
+        for name in self.table.parts:
+            self.play(name)
+        self.commit("tests/Lab/Lab.cs")
+        self.assertEqual(list(self.table.parts), self.missing())
+        self.assertEqual(["quick", "stories"], self.missing(self.first))
+
+    def test_uncommitted_changes_neither_use_nor_leave_results(self):
+        self.play("quick")
+        self.play("power", f"touch {self.root}/edited")
+        self.play("stories")
+        self.assertIn("quick", self.missing())
+        (self.root / "edited").unlink()
+        self.assertEqual(["machines", "power", "stories"], self.missing())
+
+    def test_a_result_does_not_hold_for_other_programs(self):
+        self.play("power")
+        with mock.patch.dict(os.environ, MICROKERNEL_PROGRAMS="/elsewhere"):
+            self.assertIn("power", self.missing())
+
+    def test_the_report_names_a_failure_that_a_repetition_did_not_have(self):
+        self.play("power", "false")
+        self.play("power")
+        report = results.Results(self.table).report(self.table.parts.values())
+        self.assertIn(f"| `power` | passed | {self.first[:8]} | 1 | 2 |", report)
+        self.assertIn(f"- `power` failed on {self.first[:8]}: false ended with 1", report)
+
+
 class SessionTests(unittest.TestCase):
     def setUp(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -81,7 +142,7 @@ class SessionTests(unittest.TestCase):
         table.parts["power"].commands = ["true"]
         code = session.Session(table, within_minutes=10).run([], [table.parts["machines"], table.parts["power"]])
         self.assertEqual(0, code)
-        self.assertEqual(['Touched, and left for lack of time: make test-full PARTS="machines"', "1 passed, 0 failed"],
+        self.assertEqual(['Left for lack of time: make test-full PARTS="machines"', "1 passed, 0 failed"],
                          self.output.getvalue().splitlines()[-2:])
 
     def test_a_part_that_the_time_runs_out_on_is_left_and_fails_nothing(self):
