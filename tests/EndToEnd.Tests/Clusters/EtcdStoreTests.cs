@@ -3,6 +3,7 @@ using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Probing;
+using Microkernel.EndToEnd.Tests.Documents;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
@@ -82,6 +83,47 @@ public sealed class EtcdStoreTests : ClusterTest
         await using var client = await StartPatientClientAsync(running.Lab);
         Assert.True((await running.Cluster.StatusAsync(running.Active)).Quorate);
     }
+
+    [Fact]
+    public async Task Etcd_RestoredAsTheManualSays_ServiceStaysWhereItHasMovedSince()
+    {
+        await using var running = await StartClusterAsync(ClusterStore.Etcd);
+        var nodes = running.Cluster.Nodes.Values;
+        await EtcdctlAsync(running.Observer.Host, "etcdctl snapshot save /run/host/etcd.db");
+        File.Move($"{running.Observer.Host.Home}/etcd.db", $"{running.Lab.Directory}/shared/etcd.db");
+        (await running.Observer.MkctlAsync("move", "VirtualHTTP", running.Passive, "--wait")).EnsureSuccess();
+        string server = await running.WebServerAsync(running.Passive);
+        await using var watch = await ServiceWatch.StartAsync(running.Lab[running.Active], Scenario.Url);
+
+        await Task.WhenAll(nodes.Select(node => node.Core.StopAsync(Cancellation)));
+        await Task.WhenAll(nodes.Select(node => new HostService(node.Host, "etcd").StopAsync(Cancellation)));
+        foreach (var node in nodes)
+        {
+            await EtcdctlAsync(node.Host, $"""
+                rm -r /var/lib/microkernel/etcd
+                etcdctl snapshot restore /run/lab/etcd.db --data-dir /var/lib/microkernel/etcd --name {node.Name} \
+                    --initial-advertise-peer-urls {PeerOf(node)} \
+                    --initial-cluster {string.Join(',', nodes.Select(one => $"{one.Name}={PeerOf(one)}"))}
+                """);
+            await new HostService(node.Host, "etcd").StartAsync(Cancellation);
+        }
+
+        await EtcdctlAsync(running.Observer.Host, "until etcdctl endpoint health; do sleep 0.2; done");
+        await EtcdctlAsync(running.Observer.Host, string.Join('\n', new GuidePage("backup.md").Block("etcdctl")));
+        await Task.WhenAll(nodes.Select(node => node.Core.StartAsync(Cancellation)));
+
+        await running.WaitForAsync(
+            status => status.Transition is null && Scenario.ActiveNode(status) == running.Passive,
+            $"the service found on {running.Passive}");
+        Assert.Equal(server, await running.WebServerAsync(running.Passive));
+        Assert.DoesNotContain(watch.Seen(), sample => sample.RunsAnything);
+
+        string PeerOf(ClusterNode node) => $"http://{running.Lab.Topology.Networks[0].AddressOf(node.Host.Spec)}:2380";
+    }
+
+    private static async Task EtcdctlAsync(Host host, string script) =>
+        (await host.ExecuteAsync(["env", "ETCDCTL_API=3", "sh", "-ec", script], Patience, Cancellation))
+            .EnsureSuccess();
 
     private static async Task NftAsync(RunningCluster running, string host, string rules) =>
         (await running.Lab[host].ExecuteAsync(["nft", rules])).EnsureSuccess();

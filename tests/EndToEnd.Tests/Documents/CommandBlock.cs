@@ -13,6 +13,12 @@ namespace Microkernel.EndToEnd.Tests.Documents;
 internal sealed partial record CommandBlock(string Place, string Before, IReadOnlyList<string> Commands)
 {
     /// <summary>
+    /// Gets the class of tests that <c>&lt;!-- run by: CLASS --&gt;</c> names, for a block that needs other hosts than
+    /// those of the demonstration; otherwise null.
+    /// </summary>
+    public string? RunBy { get; init; }
+
+    /// <summary>
     /// Reads the blocks of a document, without those that are not run, as <c>&lt;!-- not run: REASON --&gt;</c> says.
     /// </summary>
     public static IEnumerable<CommandBlock> Read(string root, string file)
@@ -28,7 +34,10 @@ internal sealed partial record CommandBlock(string Place, string Before, IReadOn
             var line = text[..block.Groups["code"].Index].Count(c => c == '\n');
             var commands = block.Groups["code"].Value.Replace("\\\n", "\\\0", StringComparison.Ordinal).Split('\n')
                 .Select(command => command.Replace('\0', '\n').Trim()).Where(command => command.Length > 0);
-            yield return new CommandBlock($"{file}:{line}", block.Groups["said"].Value, [.. commands]);
+            var said = block.Groups["said"].Value;
+            yield return block.Groups["mark"].Value == "run by"
+                ? new CommandBlock($"{file}:{line}", string.Empty, [.. commands]) { RunBy = said }
+                : new CommandBlock($"{file}:{line}", said, [.. commands]);
         }
 
         foreach (Match table in Tables().Matches(text))
@@ -46,7 +55,7 @@ internal sealed partial record CommandBlock(string Place, string Before, IReadOn
     private static partial Regex LastCells();
 
     [GeneratedRegex(
-        @"(?:^ *<!-- (?<mark>before|not run): (?<said>.*) -->\n)?^ *```sh\n(?<code>(?s:.*?))^ *```$",
+        @"(?:^ *<!-- (?<mark>before|not run|run by): (?<said>.*) -->\n)?^ *```sh\n(?<code>(?s:.*?))^ *```$",
         RegexOptions.Multiline)]
     private static partial Regex Blocks();
 }

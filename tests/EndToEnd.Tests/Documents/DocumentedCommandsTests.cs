@@ -61,7 +61,8 @@ public sealed class DocumentedCommandsTests : ClusterTest
             s => s.Resources.Any(r => r is { Name: "web", State: RunState.Started }), "the documents' own resource");
 
         var failures = new List<string>();
-        foreach (var block in Documents().SelectMany(file => CommandBlock.Read(LabPaths.Repository, file)))
+        var blocks = Documents().SelectMany(file => CommandBlock.Read(LabPaths.Repository, file));
+        foreach (var block in blocks.Where(block => block.RunBy is null))
         {
             var judged = block.Commands.Select(command => $"{command}\njudge $? {Quote(command)}");
             var result = await host.ExecuteAsync(

@@ -17,7 +17,7 @@ namespace Microkernel.EndToEnd.Tests.Systemd;
 public sealed class SystemdCluster : IAsyncDisposable
 {
     // A user namespace gives no real-time priority, so a busy machine delays heartbeats.
-    private const string OfContainers = "heartbeatInterval=500ms heartbeatTimeout=10s";
+    internal const string OfContainers = "heartbeatInterval=500ms heartbeatTimeout=10s";
 
     private const string OfMachines =
         "heartbeatInterval=1s heartbeatTimeout=30s coreTimeout=3m operationTimeout=5m monitorInterval=1m";

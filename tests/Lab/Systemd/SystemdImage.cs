@@ -14,7 +14,7 @@ public static class SystemdImage
     internal const string FirstUser = "1878982656";
 
     /// <summary>Where hosts see <c>artifacts/publish</c>.</summary>
-    internal const string ProgramsOnHost = "/opt/microkernel";
+    public const string ProgramsOnHost = "/opt/microkernel";
 
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
     private static readonly string BuildRoot = LabPaths.Asset("systemd/build-root");

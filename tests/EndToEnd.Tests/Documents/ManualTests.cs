@@ -1,0 +1,242 @@
+using System.Text.RegularExpressions;
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Power;
+using Microkernel.EndToEnd.Processes;
+using Microkernel.EndToEnd.Systemd;
+using Microkernel.V1;
+
+namespace Microkernel.EndToEnd.Tests.Documents;
+
+/// <summary>
+/// Follows the manual's main procedures on hosts with systemd. Shell blocks are read from the pages, and the steps that
+/// a page gives in prose are written out here.
+/// </summary>
+public sealed class ManualTests : LabTest, IAsyncLifetime
+{
+    private TutorialSite _site = null!;
+
+    private SystemdHost First => _site.First;
+
+    private SystemdHost Second => _site.Second;
+
+    public async ValueTask InitializeAsync()
+    {
+        var missing = ClusterPrograms.Missing() ?? SystemdImage.Missing();
+        Assert.SkipWhen(missing is not null, missing ?? "");
+        await SystemdImage.PrepareAsync(TutorialSite.Topology, Cancellation);
+        _site = new TutorialSite(await StartLabAsync(TutorialSite.Topology));
+    }
+
+    public ValueTask DisposeAsync() => _site?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    [Fact]
+    public async Task GettingStarted_AsWritten_FailsOverBothWaysAndUninstalls()
+    {
+        await _site.SetUpAsync();
+        var page = _site.Tutorial;
+        await page.RunAsync(First, "mkctl drill");
+        await GuidePage.TypeAsync(First, "mkctl status");
+
+        await page.RunAsync(First, "mkctl fence");
+        await _site.AssertServesAsync(First);
+        Assert.Equal([SystemdHost.PowerCut], Second.BootEnds);
+        await GuidePage.TypeAsync(First, "mkctl status");
+        await GuidePage.TypeAsync(First, "mkctl events --limit 20");
+        await Second.TurnOnAsync(Cancellation);
+        await _site.WaitForNodesAsync(2);
+        await _site.AssertServesAsync(First);
+
+        await GuidePage.TypeAsync(Second, "mkctl fence vapp1");
+        await _site.AssertServesAsync(Second);
+        await First.TurnOnAsync(Cancellation);
+        await _site.WaitForNodesAsync(2);
+
+        await GuidePage.TypeAsync(First, "mkctl cluster stop --wait");
+        await OnBothAsync(host => page.RunAsync(host, "apt purge"));
+        await OnBothAsync("test ! -e /etc/microkernel/pki; test ! -e /var/lib/microkernel; ! pidof apache2");
+        page.AssertAllBlocksRan();
+    }
+
+    [Fact]
+    public async Task Backup_RestoredAsWritten_UndoesALaterChangeAndKeepsTheServiceRunning()
+    {
+        await _site.SetUpAsync();
+        var page = new GuidePage("backup.md");
+        var server = await _site.AssertServesAsync(First);
+        await page.RunAsync(First, "mkctl backup");
+        await First.ShellAsync("cp /var/backups/*.mkb /srv/shared; mkctl label site-web added=later", Cancellation);
+        await Second.ShellAsync("cp /srv/shared/*.mkb /var/backups", Cancellation);
+
+        await OnBothAsync("systemctl stop microkerneld");
+        await OnBothAsync(host => page.RunAsync(host, "mv"));
+        await page.RunAsync(Second, "mkctl restore");
+        await page.RunAsync(First, "mkctl restore");
+        await OnBothAsync("systemctl start microkerneld");
+
+        await _site.WaitForNodesAsync(2);
+        Assert.Equal(server, await _site.AssertServesAsync(First));
+        Assert.Empty(await First.ShellAsync("mkctl get resources --selector added=later -o name", Cancellation));
+        Assert.Empty(First.BootEnds.Concat(Second.BootEnds));
+        page.AssertAllBlocksRan();
+    }
+
+    [Fact]
+    public async Task Upgrade_AsWritten_KeepsTheServiceRunningAndFencesNobody()
+    {
+        await _site.SetUpAsync();
+        var page = new GuidePage("upgrade.md");
+        var server = await _site.AssertServesAsync(First);
+        var before = await _site.WaitForNodesAsync(2);
+        await OfferPackagesAsync("99.0.0");
+
+        await page.RunAsync(First, "mkctl backup");
+        await OnBothAsync(host => page.RunAsync(host, "apt update"));
+        await page.RunAsync(First, "mkctl node upgrade");
+
+        await OnBothAsync("dpkg-query --show microkernel-core | grep -F 99.0.0");
+        var after = await _site.WaitForNodesAsync(2);
+        Assert.All(before.Nodes.Zip(after.Nodes), node => Assert.True(node.Second.CoreEpoch > node.First.CoreEpoch));
+        Assert.Equal(server, await _site.AssertServesAsync(First));
+
+        await page.RunAsync(First, "mkctl standby");
+        await First.RebootAsync(Cancellation);
+        await _site.WaitForAsync(
+            status => status is { Quorate: true, Voters: 2, Nodes: [{ State: NodeState.Online, Standby: true }, _] },
+            "vapp1 back, and still in standby");
+        await page.RunAsync(First, "mkctl unstandby");
+        await page.RunAsync(First, "mkctl node down");
+        await page.RunAsync(First, "mkctl node up vapp1");
+
+        await _site.WaitForNodesAsync(2);
+        await _site.AssertServesAsync(Second);
+        Assert.Equal([SystemdHost.Reboot], First.BootEnds.Concat(Second.BootEnds));
+        page.AssertAllBlocksRan();
+    }
+
+    [Fact]
+    public async Task TwoNodes_AsWritten_RecoverFromABlackoutAndGainEachKindOfTieBreaker()
+    {
+        await _site.SetUpAsync();
+        var page = new GuidePage("two-nodes.md");
+
+        await Task.WhenAll(First.KillAsync(Cancellation), Second.KillAsync(Cancellation));
+        await First.TurnOnAsync(Cancellation);
+        await _site.WaitForAsync(status => Has(status, "MK-TWO-NODES"), "vapp1 waiting for vapp2");
+        await GuidePage.TypeAsync(First, "mkctl status");
+        await page.RunAsync(First, "mkctl recover");
+        await _site.AssertServesAsync(First);
+        await Second.TurnOnAsync(Cancellation);
+        await _site.WaitForNodesAsync(2);
+
+        await PrepareForArbiterAsync();
+        await page.RunAsync(First, "mkctl create fence-device");
+        await UseAndDeleteArbiterAsync();
+
+        await _site.InstallAsync(_site.Third);
+        var printed = await page.RunAsync(_site.Third, "microkernel-arbiter add");
+        var command = Regex.Match(printed, @"mkctl create.*\n.*").Value
+            .Replace("ADDRESS", "10.1.4.3", StringComparison.Ordinal)
+            .Replace("NODE --node NODE", "vapp1 --node vapp2", StringComparison.Ordinal);
+        await GuidePage.TypeAsync(First, command, Regex.Match(printed, "key: (.*)").Groups[1].Value);
+        await UseAndDeleteArbiterAsync();
+
+        await Task.WhenAll(page.RunAsync(First, "mkctl node add"), _site.JoinAsync(_site.Third));
+        await _site.WaitForNodesAsync(3);
+        await _site.AssertServesAsync(First);
+        page.AssertAllBlocksRan();
+    }
+
+    [Fact]
+    public async Task Disasters_HandledAsWritten_BringTheServiceBack()
+    {
+        await _site.SetUpAsync();
+        var page = new GuidePage("disasters.md");
+        await page.RunAsync(First, "mkctl report");
+
+        await page.RunAsync(First, "mkctl get all");
+        await GuidePage.TypeAsync(First, "mkctl disable site --wait");
+        await GuidePage.TypeAsync(First, "mkctl apply -f /root/declared.yaml --wait");
+        await _site.AssertServesAsync(First);
+
+        await GuidePage.TypeAsync(First, "mkctl move site --to vapp2 --wait");
+        var bmc = IpmiSimulator.AddressOf(Second.Spec, TutorialSite.Topology);
+        await First.ShellAsync($"ip route add unreachable {bmc}", Cancellation);
+        await Second.KillAsync(Cancellation);
+        await _site.WaitForAsync(status => Has(status, "MK-TWO-NODES"), "vapp1 waiting for a proof");
+        await GuidePage.TypeAsync(First, "mkctl status");
+        await page.RunAsync(First, "mkctl fence confirm", "vapp2");
+        await _site.AssertServesAsync(First);
+
+        Second.ReplaceDisks();
+        await First.ShellAsync($"ip route delete unreachable {bmc}", Cancellation);
+        await _site.InstallAsync(Second);
+        await _site.Tutorial.RunAsync(Second, "apt install apache2");
+        await Task.WhenAll(page.RunAsync(First, "mkctl node replace"), _site.JoinAsync(Second));
+        await _site.WaitForNodesAsync(2);
+
+        await _site.InstallAsync(_site.Third);
+        await GuidePage.TypeAsync(First, "mkctl node add witness --witness");
+        await _site.JoinAsync(_site.Third);
+        await _site.WaitForNodesAsync(3);
+        await GuidePage.TypeAsync(First, "mkctl move site --to vapp2 --wait");
+        await Task.WhenAll(Second.KillAsync(Cancellation), _site.Third.KillAsync(Cancellation));
+        await _site.WaitForAsync(status => !status.Quorate, "no quorum");
+        await page.RunAsync(First, "mkctl restore");
+        await _site.AssertServesAsync(First);
+        await GuidePage.TypeAsync(First, "mkctl status");
+        await GuidePage.TypeAsync(First, "mkctl node remove vapp2 --with-references");
+        page.AssertAllBlocksRan();
+    }
+
+    private static bool Has(GetStatusResponse status, string code) => status.Problems.Any(one => one.Code == code);
+
+    private Task OnBothAsync(string script) => OnBothAsync(host => host.ShellAsync(script, Cancellation));
+
+    private async Task OnBothAsync(Func<SystemdHost, Task> step)
+    {
+        await step(First);
+        await step(Second);
+    }
+
+    /// <summary>Packs the same programs under another version, so that apt runs the scripts of an upgrade.</summary>
+    private async Task OfferPackagesAsync(string version)
+    {
+        string[] pack =
+        [
+            "env", $"MICROKERNEL_VERSION={version}", Path.Combine(LabPaths.Repository, "packaging", "link-deb"),
+            Path.Combine(_site.Shared, "packages"), SystemdImage.ProgramsOnHost,
+        ];
+        (await Command.RunAsync(pack, null, First.Patience, Cancellation)).EnsureSuccess();
+        await OnBothAsync("cp /srv/shared/packages/* /srv/microkernel");
+    }
+
+    /// <summary>Files stand in for the watchdogs and the disk. <c>ArbiterTests</c> has the devices.</summary>
+    private async Task PrepareForArbiterAsync()
+    {
+        Subprocess.Run("cc", "-shared", "-fPIC", "-o", $"{_site.Shared}/watchdog.so", LabPaths.Asset("watchdog.c"))
+            .Succeeded();
+        await OnBothAsync("""
+            apt-get install --yes microkernel-driver-arbiter
+            unit=/run/systemd/system/microkerneld.service.d
+            mkdir -p /dev/mapper $unit
+            truncate --size 1M /srv/shared/arbiter
+            ln -s /srv/shared/arbiter /dev/mapper/arbiter
+            touch /run/watchdog
+            echo 'watchdog: /run/watchdog' >>/etc/microkernel/microkerneld.yaml
+            printf '[Service]\nEnvironment=LD_PRELOAD=/srv/shared/watchdog.so\n' >$unit/watchdog.conf
+            systemctl daemon-reload
+            systemctl restart microkerneld
+            """);
+        await _site.WaitForNodesAsync(2);
+    }
+
+    private async Task UseAndDeleteArbiterAsync()
+    {
+        await _site.WaitForAsync(
+            status => status.FenceDevices.Any(device => device.Name == "tiebreaker") && !Has(status, "MK-ARBITER"),
+            "both nodes relying on the arbiter");
+        await GuidePage.TypeAsync(First, "mkctl status");
+        await GuidePage.TypeAsync(First, "mkctl delete FencingLevel vapp1-2 vapp2-2");
+        await GuidePage.TypeAsync(First, "mkctl delete FenceDevice tiebreaker");
+    }
+}

@@ -1,0 +1,116 @@
+using Microkernel.EndToEnd.Power;
+using Microkernel.EndToEnd.Systemd;
+using Microkernel.EndToEnd.Tests.Systemd;
+using Microkernel.EndToEnd.Topology;
+using Microkernel.V1;
+
+namespace Microkernel.EndToEnd.Tests.Documents;
+
+/// <summary>Hosts with systemd that have the names and addresses of "Getting started".</summary>
+internal sealed class TutorialSite : IAsyncDisposable
+{
+    private const string Address = "10.1.4.152", Management = "bmc";
+
+    private readonly Workstation _admin;
+
+    public TutorialSite(Lab lab)
+    {
+        Lab = lab;
+        _admin = new Workstation(lab, [First, Second]);
+    }
+
+    public static LabTopology Topology { get; } = new(
+        [LabTopology.Demo.Network(LabTopology.Service), new(Management, "10.0.9")],
+        [Server("vapp1", 1), Server("vapp2", 2), Server("witness", 3), LabTopology.Demo.Host("client")]);
+
+    public Lab Lab { get; }
+
+    public GuidePage Tutorial { get; } = new("getting-started.md");
+
+    public SystemdHost First => (SystemdHost)Lab["vapp1"];
+
+    public SystemdHost Second => (SystemdHost)Lab["vapp2"];
+
+    /// <summary>Gets a spare machine, which is off until a test needs it.</summary>
+    public SystemdHost Third => (SystemdHost)Lab["witness"];
+
+    /// <summary>Gets the directory that the hosts see as <c>/srv/shared</c>.</summary>
+    public string Shared => Path.Combine(Lab.Directory, "shared-disk");
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>Follows the tutorial until the web server runs.</summary>
+    public async Task SetUpAsync()
+    {
+        await InstallAsync(First);
+        await InstallAsync(Second);
+        await Tutorial.RunAsync(First, "mkctl init");
+        await _admin.TakeCertificateAsync(First);
+        await First.ShellAsync($"mkctl set cluster {SystemdCluster.OfContainers}", Cancellation);
+        // The page abbreviates the token, and tells the reader to copy the command.
+        Assert.EndsWith("...", Assert.Single(Tutorial.Block("mkctl join mk1.")), StringComparison.Ordinal);
+        await JoinAsync(Second);
+        await WaitForNodesAsync(2);
+        Assert.Contains("MK-NO-FENCING", await Tutorial.RunAsync(First, "mkctl status"), StringComparison.Ordinal);
+        await Tutorial.RunAsync(First, "mkctl create fence-device", IpmiSimulator.Password);
+        await Tutorial.RunAsync(First, "apt install apache2");
+        await Tutorial.RunAsync(Second, "apt install apache2");
+        await Tutorial.RunAsync(First, "mkctl create resource");
+        await AssertServesAsync(First);
+    }
+
+    /// <summary>Boots an empty host, copies the packages to it, and installs them.</summary>
+    public async Task InstallAsync(SystemdHost host)
+    {
+        await host.TurnOnAsync(Cancellation);
+        await host.ShellAsync("cp -R /srv/packages /srv/microkernel", Cancellation);
+        await Tutorial.RunAsync(host, "apt update");
+    }
+
+    /// <summary>Runs the join command that the first host prints.</summary>
+    public async Task JoinAsync(SystemdHost host) =>
+        await GuidePage.TypeAsync(host, await GuidePage.JoinCommandAsync(First));
+
+    public Task<GetStatusResponse> WaitForAsync(Func<GetStatusResponse, bool> fits, string expected) =>
+        _admin.WaitForAsync(First, fits, expected);
+
+    public Task<GetStatusResponse> WaitForNodesAsync(int count) => WaitForAsync(
+        status => status is { Quorate: true, Transition: null } && status.Voters == count
+            && status.Nodes.Count(node => node.State == NodeState.Online) == count,
+        $"{count} voters online");
+
+    /// <summary>Waits until this host, and not the other, serves the page. Returns Apache's process ID.</summary>
+    public async Task<string> AssertServesAsync(SystemdHost host)
+    {
+        await _admin.WaitForAsync(
+            host,
+            status => status is { Quorate: true, Transition: null } && status.Resources.Any(resource =>
+                resource is { Name: "site-web", State: RunState.Started } && resource.Nodes.Contains(host.Name)),
+            $"the web server on {host.Name}");
+        var page = await host.ShellAsync($"curl --silent --show-error --fail http://{Address}/", Cancellation);
+        Assert.Contains("It works", page, StringComparison.Ordinal);
+        var other = host == First ? Second : First;
+        if (await other.IsOnAsync(Cancellation))
+        {
+            Assert.Empty(await other.ShellAsync($"ip address show to {Address}; pidof apache2 || true", Cancellation));
+        }
+
+        return await host.ShellAsync("pgrep --oldest apache2", Cancellation);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var host in new[] { First, Second, Third }.Where(host => File.Exists(host.Console)))
+        {
+            TestContext.Current.TestOutputHelper?.WriteLine(
+                $"{host.Name}:\n{string.Join('\n', File.ReadLines(host.Console).TakeLast(40))}");
+        }
+
+        _admin.Dispose();
+        await Lab.DisposeAsync();
+    }
+
+    // The hosts reach no mirror, so their image has Apache already, enabled as its installation leaves it.
+    private static HostSpec Server(string name, int number) =>
+        new(name, number, [LabTopology.Service, Management]) { HasSystemd = true, Packages = ["apache2", "curl"] };
+}
