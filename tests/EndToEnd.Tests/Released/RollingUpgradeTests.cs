@@ -1,4 +1,5 @@
 using Etcdserverpb;
+using Google.Protobuf;
 using Microkernel.Driver;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
@@ -8,16 +9,22 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Released;
 
 /// <summary>
-/// Upgrades a cluster that the latest release runs: a web service, a promotable clone and a renamed resource.
+/// Upgrades running clusters of the released versions. Each has a web service and a promotable clone, and that of
+/// ac4a3868 also has a renamed resource.
 /// </summary>
 public sealed class RollingUpgradeTests : ClusterTest
 {
-    private static readonly ReleasedHosts Release = new("ac4a3868");
+    private const string Latest = "ac4a3868";
 
-    [Fact]
-    public async Task Nodes_UpgradedOneAfterTheOther_NoResourceStopsOrStarts()
+    private ReleasedHosts _release = null!;
+
+    public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", Latest];
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public async Task Nodes_UpgradedOneAfterTheOther_NoResourceStopsOrStarts(string version)
     {
-        await using var running = await StartAsync();
+        await using var running = await StartAsync(version);
         await using var client = await StartPatientClientAsync(running.Lab);
         var webServer = await running.WebServerAsync(running.Active);
         var before = await running.Cluster.StatusAsync(Scenario.Observer);
@@ -48,7 +55,7 @@ public sealed class RollingUpgradeTests : ClusterTest
     [InlineData(true)]
     public async Task ActiveHost_LosesItsPowerInAMixedCluster_IsFencedAndReplaced(bool newCoreLeads)
     {
-        await using var running = await StartAsync();
+        await using var running = await StartAsync(Latest);
         await UpgradeAsync(running, newCoreLeads ? running.Passive : running.Active);
         await MakeLeaderAsync(running, running.Passive);
         await using var client = await StartClientAsync(running.Lab);
@@ -67,17 +74,68 @@ public sealed class RollingUpgradeTests : ClusterTest
         Assert.True(fencing.Time.ToDateTimeOffset() <= started, $"fenced {fencing.Time}, started {started:O}");
     }
 
-    private static async Task<RunningCluster> StartAsync()
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public async Task ClientAndDrivers_WithTodaysCores_ConfigureMoveAndFailOver(string version)
     {
-        var missing = ClusterPrograms.Missing() ?? Release.MissingPrograms();
+        await using var running = await StartAsync(version);
+        foreach (var node in running.Cluster.Nodes.Values)
+        {
+            await UpgradeCoreAsync(running, node);
+        }
+
+        await using var client = await StartClientAsync(running.Lab);
+        await File.WriteAllTextAsync(
+            Path.Combine(running.Observer.Host.Home, "added.yaml"),
+            "{ kind: Resource, metadata: { name: added }, spec: { agent: 'ocf:heartbeat:Dummy' } }", Cancellation);
+        await OldClientAsync(running.Observer, "apply -f /run/host/added.yaml");
+        await running.WaitForAsync(
+            status => IsAtRest(status) && status.Resources.Any(one => one.Name == "added"), "the new resource running");
+        Assert.Contains("added", await OldClientAsync(running.Observer, "get resources"), StringComparison.Ordinal);
+        await OldClientAsync(running.Observer, "delete resource added");
+        await OldClientAsync(running.Observer, "backup /run/host/today.mkb");
+        await OldClientAsync(running.Observer, $"standby {running.Active} --wait");
+        var moved = await client.WaitForAsync(answer => answer.Body == running.Passive, Patience);
+        await OldClientAsync(running.Observer, $"unstandby {running.Active} --wait");
+        await running.WaitForAsync(IsAtRest, "the cluster at rest");
+        var earlier = await running.EventsAsync();
+
+        await running.Lab[running.Passive].KillAsync(Cancellation);
+
+        await client.WaitForAsync(answer => answer.Sent > moved.Ended && answer.Body == running.Active, Patience);
+        await running.WaitForAsync(status => Scenario.ActiveNode(status) == running.Active, "the service recovered");
+        var events = (await running.EventsAsync()).Except(earlier).ToList();
+        var fenced = TimeOf(events, happened => happened.Code == "FencingSucceeded");
+        var started = TimeOf(events, happened => IsStartOn(happened, running.Active));
+        Assert.True(fenced <= started, $"fenced {fenced:O}, started {started:O}");
+        var shown = await OldClientAsync(running.Observer, "status -o json");
+        Assert.Equal(running.Active, Scenario.ActiveNode(JsonParser.Default.Parse<GetStatusResponse>(shown)));
+    }
+
+    private async Task<string> OldClientAsync(ClusterNode node, string arguments)
+    {
+        string[] line = [_release.ProgramOnHost(ClusterPrograms.Client), .. arguments.Split(' ')];
+        return (await node.Host.ExecuteAsync(line, Patience, Cancellation)).EnsureSuccess().Output;
+    }
+
+    private async Task<RunningCluster> StartAsync(string version)
+    {
+        _release = new ReleasedHosts(version);
+        var missing = ClusterPrograms.Missing() ?? _release.MissingPrograms();
         Assert.SkipWhen(missing is not null, missing ?? "");
         var lab = await StartLabAsync();
         try
         {
-            var cluster = await Release.InstallAsync(lab, ownPrograms: true, Cancellation);
+            var cluster = await _release.InstallAsync(lab, ownPrograms: true, Cancellation);
             await lab.TurnOnAsync(Cancellation);
             // Until the service answers, the status may be the stored one.
             await using var client = await StartClientAsync(lab);
+            if (version == "6694fc33")
+            {
+                // This resource can start nowhere, and its retries would keep the cluster from coming to rest.
+                await OldClientAsync(cluster[Scenario.Observer], "delete resource broken");
+            }
+
             var status = await cluster.WaitForAsync(Scenario.Observer, IsAtRest, "the cluster at rest", Patience);
             return new RunningCluster(cluster, Scenario.ActiveNode(status)!);
         }
@@ -90,12 +148,10 @@ public sealed class RollingUpgradeTests : ClusterTest
     }
 
     /// <summary>Follows the manual: the new packages restart the drivers, and then the core is replaced.</summary>
-    private static async Task UpgradeAsync(RunningCluster running, string name)
+    private async Task UpgradeAsync(RunningCluster running, string name)
     {
         var node = running.Cluster[name];
-        var core = ClusterPrograms.OnHost(ClusterPrograms.Core);
         var old = DriversOf(await running.Cluster.StatusAsync(Scenario.Observer));
-        Assert.Equal(Release.ProgramOnHost(ClusterPrograms.Core), await RunningCoreAsync(node));
         ReleasedHosts.InstallCurrentPrograms(node);
         foreach (var driver in node.Drivers.Values)
         {
@@ -106,11 +162,18 @@ public sealed class RollingUpgradeTests : ClusterTest
         await running.WaitForAsync(
             status => IsAtRest(status) && DriversOf(status).Except(old).Count() == node.Drivers.Count,
             $"new drivers on {name}");
-        (await running.Observer.MkctlAsync("node", "upgrade", name, "--program", core)).EnsureSuccess();
-        Assert.Equal(core, await RunningCoreAsync(node));
+        await UpgradeCoreAsync(running, node);
 
         IEnumerable<string> DriversOf(GetStatusResponse status) =>
             status.Nodes.Single(one => one.Name == name).Drivers.Select(driver => driver.InstanceId);
+    }
+
+    private async Task UpgradeCoreAsync(RunningCluster running, ClusterNode node)
+    {
+        var core = ClusterPrograms.OnHost(ClusterPrograms.Core);
+        Assert.Equal(_release.ProgramOnHost(ClusterPrograms.Core), await RunningCoreAsync(node));
+        (await running.Observer.MkctlAsync("node", "upgrade", node.Name, "--program", core)).EnsureSuccess();
+        Assert.Equal(core, await RunningCoreAsync(node));
     }
 
     private static async Task<string> RunningCoreAsync(ClusterNode node)
