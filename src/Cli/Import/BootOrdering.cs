@@ -24,7 +24,7 @@ internal static class BootOrdering
                 new OrderSpec { First = first.Name, Then = then, Kind = OrderKind.Optional }, first.Draft.Source);
             context.Say(
                 ImportSeverity.Mapped, first.Draft.Source, first.Title,
-                $"the boot brought it up before {then}: an Order says so");
+                $"it was brought up at boot before {then}, which an Order now ensures");
         }
     }
 }

@@ -43,8 +43,8 @@ internal static class NetworkStack
                 InfrastructureOrdering.Put(bridge, guest, bridge.Draft.Source, context);
                 context.Say(
                     ChangedMeaning, bridge.Draft.Source, $"{bridge.Title}",
-                    $"the boot brought it up before {guest.Object.Title()}: an Order and a Colocation say so now; take"
-                        + " both away where the guest does not use it",
+                    $"it was brought up at boot before {guest.Object.Title()}, which an Order and a Colocation now "
+                    + "ensure; delete both if the guest does not use it",
                     bridge.Draft);
             }
         }

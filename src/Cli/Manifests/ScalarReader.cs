@@ -98,7 +98,7 @@ internal sealed class ScalarReader(ProblemList problems)
                 $"A duration needs a unit: {node.Text}s for seconds, {node.Text}ms for milliseconds",
             FieldType.Message when field.MessageType.FullName == Duration.Descriptor.FullName => "Not a duration",
             FieldType.Enum => Nearest(node.Text, field.EnumType),
-            FieldType.Bool => "Not a truth value",
+            FieldType.Bool => "Not a boolean",
             FieldType.Int32 or FieldType.UInt32 or FieldType.Int64 or FieldType.UInt64 when isNumber =>
                 "The number is out of range or not whole",
             _ => "Wrong type of value",

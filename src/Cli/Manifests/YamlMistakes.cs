@@ -36,7 +36,7 @@ internal static partial class YamlMistakes
     }
 
     /// <summary>What is wrong with a key that is not followed by a blank.</summary>
-    public const string NoBlank = "There is no blank after the colon";
+    public const string NoBlank = "There is no space after the colon";
 
     /// <summary>Returns what a text is meant to be, as "name: VALUE" for "name:web"; null for another text.</summary>
     public static string? Entry(string text) => Key().Match(text) is { Success: true } key ? WithBlank(key) : null;

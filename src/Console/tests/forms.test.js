@@ -107,15 +107,15 @@ test("a backup that arrives damaged is not saved", () =>
     await page.getByText("The backup arrived damaged or incomplete").waitFor();
   }));
 
-test("what is no address is refused at its field, in the wizard and in the forms", () =>
+test("what is not an IP address is refused at its field, in the wizard and in the forms", () =>
   visit(office(), async (page) => {
     await go(page, "#/add/service");
     await fill(page, { Name: "mail", Service: "systemd:postfix" });
     for (const [address, words] of [
-      ["10.1.4.300", "'10.1.4.300' is no address"],
-      ["10.1.4/24", "'10.1.4' is no address"],
-      ["10.1.4.30/33", "'33' is no length"],
-      ["fd00::g", "'fd00::g' is no address"],
+      ["10.1.4.300", "'10.1.4.300' is not an IP address"],
+      ["10.1.4/24", "'10.1.4' is not an IP address"],
+      ["10.1.4.30/33", "'33' is not a prefix length"],
+      ["fd00::g", "'fd00::g' is not an IP address"],
     ]) {
       await fill(page, { Address: address });
       await helpAt(page, "address").getByText(words).waitFor();
@@ -125,7 +125,7 @@ test("what is no address is refused at its field, in the wizard and in the forms
     await page.getByText("Resource/mail-ip is new").waitFor();
     await go(page, "#/edit/FenceDevice/bmc");
     await fill(page, { ip: "10.0.9.256" });
-    await helpAt(page, "spec.parameters.ip").getByText("'10.0.9.256' is no address").waitFor();
+    await helpAt(page, "spec.parameters.ip").getByText("'10.0.9.256' is not an IP address").waitFor();
     await fill(page, { ip: "bmc1.example.org" });
     await page.getByRole("row", { name: "spec.parameters.ip" }).waitFor();
   }));

@@ -10,12 +10,13 @@ var file = new Option<string?>("--config")
 };
 var check = new Option<bool>("--" + CoreProgram.CheckOption)
 {
-    Description = "Only check whether these settings can be used: 'microkerneld VERSION: ...' and 0, or the problem "
-        + "and 2.",
+    Description =
+        "Only validate the settings. Exits with 0 if they are usable, and otherwise prints the problem and exits "
+        + "with 2.",
 };
 var root = new RootCommand(
-    "The core of a Microkernel cluster node. Each setting may stand in the file, as a flag, or in the environment; " +
-    "flags win over the environment, the environment over the file.") { file, check };
+    "The core of a Microkernel cluster node. Each setting can be given in the file, in the "
+    + "environment or as a flag. Flags override the environment, which overrides the file.") { file, check };
 var flags = new Dictionary<CoreSetting, Option<string?>>();
 foreach (var setting in CoreSettings.All)
 {

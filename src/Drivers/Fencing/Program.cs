@@ -4,21 +4,22 @@ using Microkernel.Drivers.Fencing;
 
 var agentDirectories = new Option<string[]>("--agent-dir")
 {
-    Description = "Folder of fence agents, programs named fence_*. May be given several times; the first one wins.",
+    Description =
+        "Directory of fence agents (programs named fence_*). May be given several times; the first match wins.",
     HelpName = "DIR",
     DefaultValueFactory = _ => ["/usr/sbin"],
 };
 
 var externalDirectories = new Option<string[]>("--external-dir")
 {
-    Description = "Folder of STONITH plugins of the external kind. May be given several times; the first one wins.",
+    Description = "Directory of external STONITH plugins. May be given several times; the first match wins.",
     HelpName = "DIR",
     DefaultValueFactory = _ => ["/usr/lib/stonith/plugins/external", "/usr/lib64/stonith/plugins/external"],
 };
 
 var passedVariables = new Option<string[]>("--pass-env")
 {
-    Description = "Variable of this program that fence agents get too, as https_proxy. May be given several times.",
+    Description = "Environment variable to pass on to fence agents, such as https_proxy. May be given several times.",
     HelpName = "NAME",
     DefaultValueFactory = _ => [],
 };

@@ -13,7 +13,7 @@ public static partial class ByteSize
         var match = Form().Match(text);
         if (!match.Success)
         {
-            throw new FormatException("expected a number of bytes, KiB, MiB or GiB, as 256MiB");
+            throw new FormatException("expected a number of bytes, KiB, MiB or GiB, such as 256MiB");
         }
 
         var number = long.Parse(match.Groups[1].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);

@@ -9,7 +9,7 @@ public sealed record DurationRange(TimeSpan Min, TimeSpan Max, TimeSpan Default)
         if (!DurationText.TryParse(text, out var given) || given < Min || given > Max)
         {
             var range = $"{DurationText.Format(Min)} to {DurationText.Format(Max)}";
-            addError($"{option}: '{text}': expected {range}, as {DurationText.Format(Default)}");
+            addError($"{option}: '{text}': expected {range}, such as {DurationText.Format(Default)}");
         }
 
         return given;

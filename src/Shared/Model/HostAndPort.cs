@@ -8,7 +8,7 @@ namespace Microkernel.Model;
 public sealed record HostAndPort(string Host, int? Port)
 {
     /// <summary>What a message says is expected.</summary>
-    public const string Expected = "HOST or HOST:PORT, as mail.example.org:587 or [fd00::1]:162";
+    public const string Expected = "HOST or HOST:PORT, such as mail.example.org:587 or [fd00::1]:162";
 
     /// <summary>Reads it; null where it is none.</summary>
     public static HostAndPort? Parse(string text)

@@ -18,7 +18,8 @@ internal sealed partial class AuthenticationGrpcService(
     // Counted apart: passwords are the way in while the provider fails.
     private readonly AttemptLimit _passwordAttempts = new(time), _providerAttempts = new(time);
 
-    private OpenIdClient Provider => provider ?? throw DriverErrors.Precondition("this node knows no OpenID provider");
+    private OpenIdClient Provider => provider ?? throw DriverErrors.Precondition(
+        "this node has no OpenID provider configured");
 
     public override Task<GetMethodsResponse> GetMethods(GetMethodsRequest request, ServerCallContext context) =>
         Task.FromResult(
@@ -29,7 +30,7 @@ internal sealed partial class AuthenticationGrpcService(
     {
         if (passwords is null)
         {
-            throw DriverErrors.Precondition("this node takes no passwords");
+            throw DriverErrors.Precondition("this node does not accept passwords");
         }
 
         // The value is not repeated: people type their password into the wrong field.

@@ -14,7 +14,7 @@ internal sealed class SignInArguments
 {
     private readonly Option<string[]> _groups = Groups("--group", "Members of this group of the host have this role.");
     private readonly Option<bool> _noPasswords =
-        new("--no-passwords") { Description = "Lets no account of the host sign in." };
+        new("--no-passwords") { Description = "Disables signing in with the host's accounts." };
 
     private static readonly DurationRange Lifetimes =
         new(TimeSpan.FromMinutes(1), TimeSpan.FromDays(30), Default: TimeSpan.FromHours(8));
@@ -29,7 +29,8 @@ internal sealed class SignInArguments
 
     private readonly Option<string> _issuer = Text(
         "--oidc-issuer", "URL", "Issuer of the OpenID provider; none by default.");
-    private readonly Option<string> _client = Text("--oidc-client-id", "ID", "What the provider calls the console.");
+    private readonly Option<string> _client = Text("--oidc-client-id", "ID",
+        "Client ID of the console at the provider.");
     private readonly Option<string> _secret = Text(
         "--oidc-secret-file", "FILE", "File with the client's secret; none for a public client.");
     private readonly Option<string> _label = Text(
@@ -108,7 +109,7 @@ internal sealed class SignInArguments
     {
         var option = new Option<string[]>(name)
         {
-            Description = $"{description} Repeat it for more; any replaces all defaults.",
+            Description = $"{description} May be given several times, and replaces all default groups.",
             HelpName = "ROLE=GROUP",
             DefaultValueFactory = _ => [.. RoleGroups.Defaults],
         };
@@ -117,7 +118,8 @@ internal sealed class SignInArguments
             foreach (var token in result.Tokens.Where(token => !RoleGroups.IsRule(token.Value)))
             {
                 result.AddError(
-                    $"{name}: '{token.Value}': expected admin, operator or viewer, '=' and a group, as admin=wheel");
+                    $"{name}: '{token.Value}': expected admin, operator or viewer, '=' and a group, such as "
+                    + "admin=wheel");
             }
         });
         return option;

@@ -135,7 +135,7 @@ public sealed class ApplyTests : IDisposable
             error: The cluster refused the manifests; nothing was changed.
               {file}:5:10: Resource/web: spec.agent: no driver has the agent, found 'lsb:nginx'
               Group/all: spec.members[0]: there is no Resource 'db'
-            next: Fix what is named above and apply again.
+            next: Fix the problems above and apply again.
 
             """,
             run.Error);

@@ -41,7 +41,7 @@ public sealed class ContextTests : IDisposable
 
         Assert.Equal(
             (ExitCodes.NotFound,
-                "error: There is no context 'nowhere'.\nnext: 'mkctl context list' shows those that there are.\n"),
+                "error: There is no context 'nowhere'.\nnext: 'mkctl context list' shows the saved connections.\n"),
             (run.ExitCode, run.Error));
         Assert.False(System.IO.File.Exists(File));
     }

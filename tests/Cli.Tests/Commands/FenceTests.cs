@@ -22,7 +22,7 @@ public class FenceTests
         Assert.Equal(done ? ExitCodes.Ok : ExitCodes.Failed, run.ExitCode);
         Assert.Equal(done ? 1 : 0, cluster.Requests.Count);
         Assert.StartsWith(
-            "vapp2 loses its power or storage at once. Fence it? [y/N] ", run.Error, StringComparison.Ordinal);
+            "vapp2 will lose its power or storage immediately. Fence it? [y/N] ", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public class FenceTests
         var run = await cluster.RunAsync("fence", "vapp2", "--yes");
 
         Assert.Equal(ExitCodes.Failed, run.ExitCode);
-        Assert.Contains("next: Look at the fence devices.", run.Error, StringComparison.Ordinal);
+        Assert.Contains("next: Check the fence devices.", run.Error, StringComparison.Ordinal);
         Assert.Contains("mkctl fence confirm vapp2", run.Error, StringComparison.Ordinal);
     }
 

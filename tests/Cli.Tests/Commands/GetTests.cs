@@ -115,7 +115,7 @@ public class GetTests
         var run = await cluster.RunAsync("get", "resource", "x");
 
         Assert.Equal(
-            "error: Resource 'x' is not declared\nnext: 'mkctl get all -o name' lists what there is.\n", run.Error);
+            "error: Resource 'x' is not declared\nnext: 'mkctl get all -o name' lists all objects.\n", run.Error);
         Assert.Equal(ExitCodes.NotFound, run.ExitCode);
     }
 

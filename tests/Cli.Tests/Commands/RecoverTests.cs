@@ -27,7 +27,7 @@ public sealed class RecoverTests
         var run = await cluster.RunAsync("recover", "--i-know-the-others-are-off");
 
         Assert.Equal(
-            (ExitCodes.Ok, "This node continues alone; vapp2 is recorded as off; it votes again once it is back.\n"),
+            (ExitCodes.Ok, "This node continues alone; vapp2 is recorded as off, and votes again once it is back.\n"),
             (run.ExitCode, run.Output));
     }
 

@@ -62,7 +62,7 @@ public class MomentTextTests
     [InlineData("-2h")]
     [InlineData("99999999d")]
     public void Read_SomethingElse_SaysWhatIsExpected(string text) => Assert.Contains(
-        "expected a time as 02:00",
+        "expected a time such as 02:00",
         Assert.Throws<CommandFailure>(() => new MomentText(NineOClock).Read("--since", text)).Message,
         StringComparison.Ordinal);
 }

@@ -22,7 +22,7 @@ public sealed class ObstaclesTests
     [Theory]
     [InlineData(
         "type=\"member\"/></nodes>", "type=\"member\"/><node name=\"north\" online=\"true\" type=\"member\"/></nodes>",
-        "north is no member here")]
+        "north is not a member")]
     [InlineData("192.0.2.10", "10.0.0.1", "east has joined with 10.0.0.1, which a resource moves")]
     [InlineData(
         "class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"", "class=\"stonith\" type=\"fence_scsi\"",

@@ -139,7 +139,7 @@ public sealed class DriverSupervisorTests : IDisposable
         Manifest("memory-max: lots");
         var path = Path.Combine(_folder, "drivers.d", "test.yaml");
         var error = Assert.Throws<DriverManifestException>(() => DriverManifestReader.Read(path));
-        Assert.Equal($"{path}:2: memory-max = 'lots': expected a number of bytes, KiB, MiB or GiB, as 256MiB",
+        Assert.Equal($"{path}:2: memory-max = 'lots': expected a number of bytes, KiB, MiB or GiB, such as 256MiB",
             error.Message);
     }
 

@@ -27,8 +27,8 @@ internal static class CibAgentState
 
         return pair.Element.Parent?.Find("id")?.Value is { } set
             && !set.StartsWith("cib-bootstrap-options", StringComparison.Ordinal)
-            ? $"it is no property of Pacemaker: an agent or a script keeps it in the set {set}. It is not imported, so that one finds"
-                + " no value until it has written one"
+            ? $"it is not a Pacemaker property: an agent or a script keeps it in the set {set}. It is not imported, so "
+            + "that program finds no value until it writes one again"
             : null;
     }
 }

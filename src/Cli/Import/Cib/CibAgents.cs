@@ -11,9 +11,9 @@ internal static class CibAgents
     // Debian 12 carries none of these (resource-agents 4.12, pacemaker-resource-agents 2.1.5).
     private static readonly Dictionary<string, string> Gone = new()
     {
-        ["ocf:pacemaker:pingd"] = "ocf:pacemaker:ping does its work today, with the same parameters",
+        ["ocf:pacemaker:pingd"] = "ocf:pacemaker:ping replaces it, with the same parameters",
         ["ocf:heartbeat:drbd"] =
-            "ocf:linbit:drbd, of drbd-utils, does its work today; drbd:resource is the project's own",
+            "ocf:linbit:drbd from drbd-utils replaces it, and drbd:resource is Microkernel's own agent",
         ["ocf:lsb:iscsitarget"] = "iscsi:target is the project's own",
         ["lsb:iscsitarget"] =
             "the iSCSI Enterprise Target is gone from Debian; iscsi:target exports the disk by LIO or tgt",
@@ -34,7 +34,8 @@ internal static class CibAgents
     private static readonly Dictionary<string, (string Agent, string Outcome)> WithCorosync = new()
     {
         ["ocf:pacemaker:controld"] = (NativeResource.LockManager,
-            "dlm:controld does its work without corosync; its parameter cluster-name is what file systems were made for (`tunegfs2 -l DISK`)"),
+            "dlm:controld replaces it without corosync; set its parameter cluster-name to the name in the file "
+            + "systems (`tunegfs2 -l DISK`)"),
         ["ocf:lvm2:clvmd"] = (SharedVolumes.Agent, SharedVolumes.Conversion),
         ["ocf:heartbeat:clvm"] = (SharedVolumes.Agent, SharedVolumes.Conversion),
         ["ocf:heartbeat:lvmlockd"] =
@@ -69,7 +70,7 @@ internal static class CibAgents
         {
             draft.Comment("spec.agent", $"was {agent}");
             cib.Context.Say(
-                ChangedMeaning, element, element.Title, $"{substitute} takes the place of {agent}, as was asked for",
+                ChangedMeaning, element, element.Title, $"{substitute} replaces {agent}, as requested",
                 draft);
             draft.Object.Resource.Agent = substitute;
             return;
@@ -131,7 +132,7 @@ internal static class CibAgents
                 return $"service:{agentType}";
             case "heartbeat" when Heartbeat.TryGetValue(agentType, out var names):
                 Rename(parameters, names);
-                Say(ChangedMeaning, $"the script of Heartbeat 1 is gone; ocf:heartbeat:{agentType} does its work");
+                Say(ChangedMeaning, $"the Heartbeat 1 script no longer exists; ocf:heartbeat:{agentType} replaces it");
                 return $"ocf:heartbeat:{agentType}";
             default:
                 Say(

@@ -32,7 +32,7 @@ internal static class CibCycles
             var isMust = colocations.TrueForAll(d => Math.Abs(d.Object.Colocation.Score) >= Scores.Infinity);
             cib.Context.Say(
                 isMust ? Mapped : ChangedMeaning, draft.Source, draft.Source.Title,
-                "left out: other colocations say the same the other way round, and of a circle none could be placed first");
+                "left out: other colocations say the same in the opposite direction, and a cycle cannot be placed");
         }
     }
 

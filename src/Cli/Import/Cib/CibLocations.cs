@@ -26,12 +26,13 @@ internal static class CibLocations
     {
         var id = element.Find("id")?.Value ?? string.Empty;
         var why = id.StartsWith("drbd-fence-by-handler-", StringComparison.Ordinal)
-            ? "DRBD's handler crm-fence-peer left it while the other side was behind; DRBD itself promotes no side that is"
+            ? "DRBD's handler crm-fence-peer created it while the peer was outdated; DRBD itself refuses to promote "
+            + "an outdated disk"
             : id.StartsWith("cli-ban-", StringComparison.Ordinal)
                 || id.StartsWith("cli-prefer-", StringComparison.Ordinal)
                 || id.StartsWith("cli-standby-", StringComparison.Ordinal)
-                ? "crm_resource left it (--move, --ban) until somebody takes it away; if it is meant for good, declare a"
-                    + " Location" : null;
+                ? "crm_resource (--move, --ban) created it as a temporary constraint; to make it permanent, "
+                + "declare a Location" : null;
         if (why is null || cib.IsReplayed)
         {
             return false;

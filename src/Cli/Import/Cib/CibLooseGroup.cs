@@ -45,7 +45,7 @@ internal static class CibLooseGroup
 
         cib.Context.Say(
             ChangedMeaning, element,
-            "its members are not bound to each other in every way, so each is a Resource by itself"
+            "its members are not both ordered and colocated, so each becomes a separate Resource"
                 + (left.Count > 0 ? $", with {string.Join(" and ", left)}" : string.Empty)
                 + "; constraints that name the group are written out for each");
 

@@ -75,7 +75,8 @@ internal static class CibMeta
             var silent = members.Where(m => !m.Said.Contains(name)).Select(m => m.Draft.Object.Resource).ToList();
             if (inner.Contains(name) || silent.Count == 0)
             {
-                cib.Context.Say(Mapped, pair.Element, "what is in it says its own, which wins");
+                cib.Context.Say(Mapped, pair.Element,
+                    "the resource inside it has its own value, which takes precedence");
             }
             else if (draft.Object.Group is { } group && silent.Count == members.Count
                 && !cib.Defaults.Says(name) && SetGroup(name, pair.Value, group) is { } field)

@@ -69,7 +69,7 @@ internal static class CibOperations
         if (role == Role.Stopped && cib.IsReplayed)
         {
             cib.Context.Say(
-                NoCounterpart, element, "a monitor of what is stopped decides nothing of what runs where", draft);
+                NoCounterpart, element, "a monitor of a stopped resource does not affect placement", draft);
             return;
         }
 

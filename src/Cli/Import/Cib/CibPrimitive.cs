@@ -49,7 +49,7 @@ internal static class CibPrimitive
         {
             cib.Context.Say(
                 ChangedMeaning, element, element.Title,
-                $"the name {id} is taken or may not be used here, it is {name} now",
+                $"the name {id} is taken or invalid here, so it is now {name}",
                 draft);
         }
 

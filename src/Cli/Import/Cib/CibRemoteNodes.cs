@@ -9,7 +9,7 @@ namespace Microkernel.Import.Cib;
 internal static class CibRemoteNodes
 {
     private const string Instead =
-        "give it a core of its own (mkctl node add), or run what ran there on the other nodes";
+        "make it a full member (mkctl node add), or run its resources on the other nodes";
 
     /// <summary>Finds them all before anything is placed, as constraints and devices name them.</summary>
     public static void Read(CibScope cib)
@@ -48,7 +48,7 @@ internal static class CibRemoteNodes
         node.TakeWhole();
         cib.Context.Say(
             NoCounterpart, node, node.Find("type")?.Value == "ping"
-                ? "an address that Heartbeat pinged is no node: a resource of ocf:pacemaker:ping watches it"
+                ? "an address that Heartbeat pinged is not a node: monitor it with an ocf:pacemaker:ping resource"
                 : $"it is a node without a cluster manager: {Instead}");
         return true;
     }

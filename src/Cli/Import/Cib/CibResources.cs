@@ -18,7 +18,7 @@ internal static class CibResources
         {
             template.TakeWhole();
             cib.Templates[template.Find("id")!.Value] = template;
-            cib.Context.Say(Mapped, template, "written out in each resource that is made of it");
+            cib.Context.Say(Mapped, template, "copied into each resource that uses this template");
         }
 
         foreach (var element in elements.Where(e => Kinds.Contains(e.Name)))
@@ -83,7 +83,8 @@ internal static class CibResources
 
         if (drafts.Count == 0)
         {
-            cib.Context.Say(NoCounterpart, element, "nothing is in the group that can be; a Group needs members");
+            cib.Context.Say(NoCounterpart, element,
+                "none of the group's members can be imported, and a Group needs members");
             disks.ForEach(d => cib.Refer(id, d.Disk.Object.Name(), isPromoted: true));
             return (disks.Count > 0 ? disks[0].Disk : null, Nothing);
         }

@@ -93,7 +93,7 @@ internal sealed class CibScope(SourceElement configuration, ImportContext contex
         context.Say(
             NoCounterpart,
             constraint,
-            isDevice ? "a fence device is not placed: every node reaches it by itself, and none fences itself"
+            isDevice ? "a fence device is not placed: every node contacts it directly, and no node fences itself"
                 : WhyMissing(id, constraint));
         return null;
     }

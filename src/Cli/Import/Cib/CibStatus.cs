@@ -81,7 +81,8 @@ internal static class CibStatus
         {
             CibNodes.ImportAttribute(pair, node, context);
             context.Say(
-                ChangedMeaning, pair.Element, "it held until the node restarted; as a field of the Node it stays",
+                ChangedMeaning, pair.Element,
+                    "it applied until the node restarted, but as a field of the Node it is permanent",
                 node);
         }
     }

@@ -69,7 +69,7 @@ internal sealed class CibStonith
                 pair.Name is "priority" or "target-role" ? Mapped : NoCounterpart, pair.Element,
                 pair.Name == "priority" ? "the order of the FencingLevels"
                     : pair.Name == "target-role" ? "a fence device is always ready"
-                    : "it does not count at a fence device");
+                    : "it has no effect on a fence device");
         }
 
         device.ImportOperations(element);
@@ -103,7 +103,7 @@ internal sealed class CibStonith
             Spec.Agent = substitute;
             _draft.Comment("spec.agent", $"was {type}");
             context.Say(
-                ChangedMeaning, element, element.Title, $"{substitute} takes the place of {type}, as was asked for",
+                ChangedMeaning, element, element.Title, $"{substitute} replaces {type}, as requested",
                 _draft);
             return plugin;
         }
@@ -121,7 +121,7 @@ internal sealed class CibStonith
             _draft.Comment("spec.agent", $"was stonith:{type}");
             context.Say(
                 ChangedMeaning, element, element.Title,
-                $"the plugin {type} is of Heartbeat's stonith; {agent} does its work, with its own names of parameters"
+                $"{type} is a STONITH plugin of Heartbeat; {agent} replaces it, with different parameter names"
                     + (advice is null ? string.Empty : $", but {advice}"),
                 _draft);
         }
@@ -129,8 +129,8 @@ internal sealed class CibStonith
         {
             context.Say(
                 ChangedMeaning, element, element.Title,
-                $"{type} is a plugin of Heartbeat's stonith (cluster-glue), which fence_legacy runs where it is installed;"
-                    + $" better put another in its place (--fence-agent {type}=NAME)",
+                $"{type} is a STONITH plugin of Heartbeat (cluster-glue), which fence_legacy runs if it is "
+                + $"installed; consider replacing it (--fence-agent {type}=NAME)",
                 _draft);
         }
         else if (FenceAgents.AdviceOn(agent) is { } why)
@@ -198,8 +198,8 @@ internal sealed class CibStonith
         {
             _cib.Context.Say(
                 ChangedMeaning, pair.Element,
-                "the device was asked which nodes it knows, by the names of its outlets; here it is a step of the levels of"
-                    + " all nodes: say in hostMap what the device calls each, and take the levels away that are not its",
+                "Pacemaker asked the device which nodes it knows, but here it is in the levels of all nodes: set "
+                + "each node's outlet name in hostMap, and delete the levels of nodes that it cannot fence",
                 _draft);
             return;
         }
@@ -268,7 +268,7 @@ internal sealed class CibStonith
                 context.Say(
                     ChangedMeaning, pair.Element,
                     pair.Name.EndsWith("_action", StringComparison.Ordinal) || pair.Name is "action" or "option"
-                        ? "fencing switches off and asks whether it is off; only then does the node come back"
+                        ? "fencing always powers the node off and verifies that, before any power is restored"
                         : "how the agent is called has no settings here", _draft);
                 break;
         }
@@ -351,7 +351,7 @@ internal sealed class CibStonith
                 {
                     _cib.Context.Say(
                         isMonitor ? Mapped : NoCounterpart, op,
-                        isMonitor ? "a fence device is asked now and then whether it answers, always"
+                        isMonitor ? "every fence device is checked periodically"
                             : "a fence device is not started or stopped");
                 }
             }

@@ -58,7 +58,7 @@ internal static class NvPairs
         set.Element.TakeWhole();
         context.Say(
             NoCounterpart, set.Element,
-            "values that count only while a rule holds have no counterpart; set them where they should apply");
+            "values that depend on a rule have no counterpart; set them where they should apply");
     }
 
     /// <summary>Notes attributes as dealt with that only name the element.</summary>

@@ -25,7 +25,8 @@ internal static class UnsupportedCibSettings
             ["fence-reaction"] = (NoCounterpart, "a node that is fenced and still runs stops at once"),
             ["dc-deadtime"] = (NoCounterpart, Timing),
             ["election-timeout"] = (NoCounterpart, Timing),
-            ["cluster-delay"] = (NoCounterpart, "operations have timeouts of their own, and networks are not guessed"),
+            ["cluster-delay"] = (NoCounterpart,
+                "each operation has its own timeout, with no allowance for network delays"),
             ["cluster-recheck-interval"] =
                 (NoCounterpart, "the cluster plans again when a time that a rule or a timeout names is reached"),
             ["join-integration-timeout"] = (NoCounterpart, Timing),
@@ -36,12 +37,12 @@ internal static class UnsupportedCibSettings
             ["transition-delay"] = (NoCounterpart, "plans begin at once"),
             ["enable-acl"] = (NoCounterpart, Access),
             ["load-threshold"] = (NoCounterpart, "load does not slow the cluster down"),
-            ["remove-after-stop"] = (NoCounterpart, "what stopped is forgotten when it is no longer declared"),
+            ["remove-after-stop"] = (NoCounterpart, "a stopped resource is forgotten once it is no longer declared"),
             ["stop-orphan-actions"] = (NoCounterpart, "monitors end with what they watch"),
             ["pe-error-series-max"] = (NoCounterpart, "the journal keeps the plans, within its own bound"),
             ["pe-warn-series-max"] = (NoCounterpart, "the journal keeps the plans, within its own bound"),
             ["pe-input-series-max"] = (NoCounterpart, "the journal keeps the plans, within its own bound"),
-            ["enable-startup-probes"] = (NoCounterpart, "what runs is always probed before anything is started"),
+            ["enable-startup-probes"] = (NoCounterpart, "resources are always probed before anything is started"),
             ["cluster-ipc-limit"] =
                 (NoCounterpart, "a client that reads too slowly loses its stream, and opens another"),
             ["node-pending-timeout"] =

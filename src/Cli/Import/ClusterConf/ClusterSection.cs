@@ -94,9 +94,9 @@ internal static class ClusterSection
                     clean.Value.Trim() == "0" ? Mapped : NoCounterpart,
                     clean,
                     clean.Value.Trim() == "0"
-                        ? "nodes not met at start are fenced, as here"
-                        : "fenced took nodes not met at start to be off without fencing them; that risks data, and"
-                        + " here they are fenced, or an operator confirms that they are off",
+                        ? "nodes that are missing at startup are fenced, as they are here"
+                        : "fenced assumed that nodes missing at startup were off, which risks data; here they are "
+                        + "fenced, or an operator confirms that they are off",
                     draft);
             }
         }

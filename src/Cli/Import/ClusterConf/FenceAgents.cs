@@ -7,21 +7,25 @@ internal static class FenceAgents
 {
     private static readonly FrozenDictionary<string, string> Advice = new Dictionary<string, string>
     {
-        ["fence_manual"] = "it only asked an operator to switch the node off and never proved it; no package carries it"
-            + " today. Put a real agent in its place (--fence-agent fence_manual=NAME); until then an operator"
-            + " confirms each lost node by hand, and nothing that it ran is recovered before",
-        ["fence_disable"] = "it answered well without doing anything, so data was at risk whenever the networks failed."
-            + " Nothing is recovered here without proof: put a real agent in its place (--fence-agent"
-            + " fence_disable=NAME)",
-        ["fence_null"] = "it answers well without doing anything, which is no proof that a node is off and never frees"
-            + " what it ran",
-        ["fence_na"] = "no package carries the Node Assassin agent today; bring it along, or put another in its place"
-            + " (--fence-agent fence_na=NAME)",
-        ["fence_esxi"] = "no package carries it today; fence_vmware_soap and fence_vmware_rest do its work with other"
-            + " parameters: server is ip, vmname is plug, operation goes",
-        ["fence_vmware_helper"] = "it was a part of fence_vmware; fence_vmware_soap does its work today",
+        ["fence_manual"] =
+            "it only asked an operator to switch the node off and never proved it; no current package contains it. "
+            + "Replace it with a real agent (--fence-agent fence_manual=NAME); until then, a lost node's resources "
+            + "are recovered only after an operator's confirmation",
+        ["fence_disable"] =
+            "it reported success without doing anything, so data was at risk whenever the networks failed. Nothing "
+            + "is recovered here without proof: replace it with a real agent (--fence-agent fence_disable=NAME)",
+        ["fence_null"] =
+            "it reports success without doing anything, which is no proof that a node is off, so the node's "
+            + "resources are not recovered",
+        ["fence_na"] =
+            "no current package contains the Node Assassin agent; install your own copy, or replace it "
+            + "(--fence-agent fence_na=NAME)",
+        ["fence_esxi"] =
+            "no current package contains it; fence_vmware_soap and fence_vmware_rest replace it with other "
+            + "parameters: server becomes ip, vmname becomes plug, and operation is dropped",
+        ["fence_vmware_helper"] = "it was a part of fence_vmware; fence_vmware_soap replaces it",
         ["fence_gnbd"] = "GNBD is gone from the kernel; fence_scsi cuts a node from shared storage today",
-        ["fence_xen"] = "no package carries it today; fence_xenapi, or fence_virsh with libvirt, does its work",
+        ["fence_xen"] = "no current package contains it; use fence_xenapi, or fence_virsh with libvirt",
     }.ToFrozenDictionary();
 
     // They take a node's storage or network, which it gets back when it has rebooted; or they take nothing.
@@ -43,7 +47,6 @@ internal static class FenceAgents
 
         return PackagedFenceAgents.Names.Contains(agent)
             ? null
-            : $"Debian carries no {agent} today; bring it along, or put another in its place (--fence-agent"
-            + $" {agent}=NAME)";
+            : $"Debian no longer ships {agent}; install your own copy, or replace it (--fence-agent {agent}=NAME)";
     }
 }

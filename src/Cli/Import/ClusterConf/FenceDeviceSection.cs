@@ -86,7 +86,7 @@ internal static class FenceDeviceSection
         {
             spec.Agent = substitute;
             draft.Comment("spec.agent", $"was {agent}");
-            context.Say(ChangedMeaning, attribute, $"{substitute} takes its place, as was asked for", draft);
+            context.Say(ChangedMeaning, attribute, $"{substitute} replaces it, as requested", draft);
             return;
         }
 

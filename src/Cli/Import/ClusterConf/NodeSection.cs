@@ -37,7 +37,7 @@ internal static class NodeSection
             context.Say(Mapped, element, $"Node/{name}");
             if (name != source)
             {
-                context.Say(ChangedMeaning, element.Find("name")!, $"the name may not be used here, it is {name} now",
+                context.Say(ChangedMeaning, element.Find("name")!, $"the name is invalid here, so it is now {name}",
                     draft);
             }
 
@@ -52,8 +52,8 @@ internal static class NodeSection
                 NoCounterpart,
                 element,
                 "<clusternodes>",
-                "heartbeats went over the network that the nodes' names resolve to; declare Ring objects with the"
-                    + " nodes' addresses, best two");
+                "heartbeats used the network that the nodes' names resolve to; declare Ring objects with the "
+                + "nodes' addresses, preferably two");
         }
 
         return nodes;
@@ -104,8 +104,8 @@ internal static class NodeSection
                 NoCounterpart,
                 element,
                 element.ToString(),
-                "no fence method: when the node is lost, what it ran is not recovered until an operator confirms that"
-                    + " it is off; declare a FenceDevice and a FencingLevel");
+                "no fence method: if the node is lost, its resources are not recovered until an operator confirms "
+                + "that it is off; declare a FenceDevice and a FencingLevel");
         }
     }
 

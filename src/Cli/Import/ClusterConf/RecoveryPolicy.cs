@@ -107,7 +107,7 @@ internal static class RecoveryPolicy
             return TimeSpan.FromSeconds((long)number * factor);
         }
 
-        context.Say(LeftOut, attribute, "expected a time up to a week, as 300, 5m or 1h");
+        context.Say(LeftOut, attribute, "expected a time up to a week, such as 300, 5m or 1h");
         return TimeSpan.Zero;
     }
 

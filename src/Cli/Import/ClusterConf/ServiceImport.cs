@@ -44,7 +44,7 @@ internal static class ServiceImport
 
         if (element.Find("name") is { } source && source.Value != name)
         {
-            context.Say(ChangedMeaning, source, $"the name may not be used here, it is {name} now", draft);
+            context.Say(ChangedMeaning, source, $"the name is invalid here, so it is now {name}", draft);
         }
 
         ImportState(element, draft, context);
@@ -154,8 +154,8 @@ internal static class ServiceImport
             context.Say(
                 NoCounterpart,
                 priority,
-                "rgmanager heeded it under central processing alone, and 1 was first; priority of the Group is the"
-                    + " other way round: the higher the sooner",
+                "rgmanager used it only with central processing, where 1 came first; for a Group, a higher "
+                + "priority comes first",
                 draft);
         }
 

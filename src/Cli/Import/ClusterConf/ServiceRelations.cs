@@ -56,8 +56,8 @@ internal static class ServiceRelations
         context.Say(
             ChangedMeaning,
             attribute,
-            "a Colocation of -INFINITY with each other service; rgmanager heeded it at failover alone, an operator"
-                + " could place by hand against it",
+            "a Colocation of -INFINITY with each other service; rgmanager enforced it only at failover, and an "
+            + "operator could override it",
             draft);
     }
 
@@ -94,7 +94,7 @@ internal static class ServiceRelations
         context.Say(
             soft ? ChangedMeaning : Mapped,
             attribute,
-            soft ? $"Order/{name}, optional: heeded when both start at the same time" : $"Order/{name}",
+            soft ? $"Order/{name}, optional: it applies when both start at the same time" : $"Order/{name}",
             draft);
         if (mode is not null)
         {

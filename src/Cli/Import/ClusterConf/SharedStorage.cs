@@ -64,7 +64,7 @@ internal sealed class SharedStorage(SourceElement root, ImportContext context)
 
         context.Say(
             ChangedMeaning, root, manager.Title,
-            "cman started the lock manager at boot; this Resource, a clone, does, before what is mounted from shared disks",
+            "cman started the lock manager at boot; this cloned Resource now starts it before shared disks are mounted",
             manager.Draft);
         return manager;
     }

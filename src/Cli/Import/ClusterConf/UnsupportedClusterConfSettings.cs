@@ -74,7 +74,7 @@ internal static class UnsupportedClusterConfSettings
 
         if (attribute.StartsWith("__", StringComparison.Ordinal))
         {
-            return "rgmanager heeds it at resources in a service alone";
+            return "rgmanager uses it only for resources within a service";
         }
 
         return element == "totem" ? "the protocol has no such setting" : null;

@@ -32,7 +32,7 @@ internal static class MemberList
                 if (known is null && first.Count == addresses.Count && first[index].Node is { } listed)
                 {
                     context.Say(ChangedMeaning, address,
-                        $"it is taken to be {listed}'s, by its place in the list; see that it is");
+                        $"it is assumed to belong to {listed} because of its position in the list; check that");
                     known = listed;
                 }
                 else if (known is null && first.Count == 0 && !areNamed)

@@ -63,7 +63,7 @@ internal static class RingSection
             context.Say(
                 ChangedMeaning,
                 element,
-                $"it has no name that may be used; {name} must be the name in its daemon",
+                $"it has no valid name; its core must use the name {name}",
                 draft);
         }
 

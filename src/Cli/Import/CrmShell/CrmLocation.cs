@@ -111,7 +111,7 @@ internal static partial class CrmLocation
             var text = joined.Text.ToLowerInvariant();
             if (rule.Find("boolean-op") is { } before && before.Value != text)
             {
-                throw new DamagedSourceException("A rule has and, or or, not both", joined.Line, joined.Column);
+                throw new DamagedSourceException("A rule cannot mix 'and' with 'or'", joined.Line, joined.Column);
             }
 
             if (rule.Find("boolean-op") is null)

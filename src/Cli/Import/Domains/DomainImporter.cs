@@ -53,8 +53,9 @@ internal static class DomainImporter
 
             context.Say(
                 ChangedMeaning, root, name,
-                $"{resource.Title}, {agent}: the cluster starts it, on one node; take it out of the hosts' own start (autostart),"
-                    + $" and see that {same.Key} and its disks are on each node", resource.Draft);
+                $"{resource.Title}, {agent}: the cluster starts it on one node; disable its autostart on the hosts, "
+                + $"and make sure that {same.Key} and its disks are on each node",
+                resource.Draft);
         }
     }
 

@@ -61,7 +61,7 @@ internal static partial class OldCommands
             {
                 context.Say(
                     ImportSeverity.NoCounterpart, file, number, 1, command,
-                    $"it asks a cluster manager that is gone; in its place: {Instead[command]}");
+                    $"it calls the old cluster manager; in its place: {Instead[command]}");
             }
         }
     }

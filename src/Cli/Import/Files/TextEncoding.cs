@@ -36,7 +36,7 @@ internal static partial class TextEncoding
         }
 
         return (Plain(Encoding.UTF8.GetBytes(Encoding.Latin1.GetString(content.Span))),
-            "it is not UTF-8; read as ISO 8859-1: see that names with letters beyond ASCII are right");
+            "it is not UTF-8 and was read as ISO 8859-1: check any names with non-ASCII letters");
     }
 
     /// <summary>

@@ -26,7 +26,7 @@ internal static class HaCfImporter
         ["watchdog"] = "a watchdog is a setting of the daemon",
         ["ping"] = "ocf:pacemaker:ping watches an address, and a Location with a rule on pingd says what follows",
         ["ping_group"] = "ocf:pacemaker:ping watches addresses, and a Location with a rule on pingd says what follows",
-        ["respawn"] = "what it ran beside itself is a systemd unit, or a Resource",
+        ["respawn"] = "run the programs that Heartbeat started as systemd units or Resources",
         ["apiauth"] = "who may ask the cluster is decided by certificates and their roles",
         ["hopfudge"] = "it has no such networks",
     };

@@ -53,7 +53,7 @@ internal static class HeartbeatNetworks
             {
                 ring.Object.Ring.Addresses.Add(new RingAddress { Node = node, Address = address });
                 context.Say(ChangedMeaning, attribute,
-                    $"{ring.Object.Title()}: {address} is taken to be {node}'s; see that it is", ring);
+                    $"{ring.Object.Title()}: {address} is assumed to belong to {node}; check that", ring);
             }
             else
             {

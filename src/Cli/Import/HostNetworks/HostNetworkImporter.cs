@@ -147,7 +147,7 @@ internal sealed class HostNetworkImporter(ImportContext context)
             if (node is null)
             {
                 context.Say(NoCounterpart, attribute,
-                    $"it is one host's, and no folder says whose: set on.NODE.{parameter} for each");
+                    $"it belongs to one host, but no directory name says which: set on.NODE.{parameter} for each");
                 return;
             }
 

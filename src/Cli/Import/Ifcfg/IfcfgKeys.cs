@@ -14,7 +14,9 @@ internal static class IfcfgKeys
     {
         ["USERCONTROL"] = "who may switch it is not the cluster's business: a setting of the host's network scripts",
         ["USERCTL"] = "who may switch it is not the cluster's business: a setting of the host's network scripts",
-        ["NM_CONTROLLED"] = "a setting of the host's network scripts; keep NetworkManager off what the cluster keeps",
+        ["NM_CONTROLLED"] =
+            "a setting of the host's network scripts; keep NetworkManager away from interfaces that the cluster "
+            + "manages",
         ["ETHTOOL_OPTS"] = "settings of the card are the host's own",
         ["ETHTOOL_OPTIONS"] = "settings of the card are the host's own",
         ["NAME"] = "a name for people",

@@ -41,8 +41,8 @@ internal sealed record InterfaceFile(SourceElement Root, string Name, InterfaceK
                 same ? Mapped : ChangedMeaning,
                 device,
                 same ? $"parameter device {name}"
-                    : $"the interface is {name}, as the file is called: ifcfg(5) of SUSE, which the file is of by its"
-                        + $" STARTMODE, reads no DEVICE; with Red Hat's scripts it would be {device.Value}");
+                    : $"the interface is {name}, after the file's name: STARTMODE marks this as a SUSE file, where "
+                    + $"ifcfg(5) ignores DEVICE; with Red Hat's scripts it would be {device.Value}");
         }
 
         var node = root.File.Host is { } host ? context.Nodes.Mention(host, root).Object.Name() : null;

@@ -83,7 +83,8 @@ internal sealed class InterfaceImport(
                 ChangedMeaning,
                 file.Root,
                 file.Root.File.Name,
-                $"it does not say {parameter}, and {_first.Root.File.ShortName} does: it counts on {file.Node} too");
+                $"it does not set {parameter}, but {_first.Root.File.ShortName} does: that value applies on "
+                + $"{file.Node} too");
         }
     }
 

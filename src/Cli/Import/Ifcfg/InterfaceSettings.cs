@@ -155,8 +155,8 @@ internal sealed class InterfaceSettings(InterfaceFile file, NativeResource resou
             context.Say(
                 NoCounterpart,
                 attribute,
-                $"the address is one host's, and no folder says which host the file is of: add {address} as parameter"
-                    + " on.NODE.addresses for that node, and each other node's",
+                $"the address belongs to one host, but no directory name says which: add {address} as parameter "
+                + "on.NODE.addresses for that node, and do the same for the other nodes",
                 resource.Draft);
             return;
         }

@@ -24,7 +24,7 @@ internal static class InitiatorNameImporter
             {
                 context.Say(
                     NoCounterpart, attribute,
-                    "it is one host's, and no folder says which; it stays in the file on that host");
+                    "it belongs to one host, but no directory name says which; it stays in the file on that host");
                 continue;
             }
 

@@ -46,7 +46,7 @@ internal static class IscsidKeys
     public static string? LossOf(string key) => key switch
     {
         "node.startup" or "node.conn[0].startup" or "node.leading_login" =>
-            "the cluster logs in and out; set it to manual on each host, so that the boot does not",
+            "the cluster logs in and out; set it to manual on each host, so that the host does not log in at boot",
         "iscsid.startup" or "iscsid.safe_logout" => "a setting of the daemon on each host",
         "node.session.auth.authmethod" => "CHAP is used where there is a user",
         _ => null,

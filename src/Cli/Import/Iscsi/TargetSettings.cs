@@ -130,8 +130,8 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
         {
             context.Say(
                 ChangedMeaning, attribute,
-                "off: what a cache has acknowledged is lost with the host, and its initiators continue at the next one; for a"
-                    + " target that never moves, parameter lun.N.write-cache true brings it back",
+                "off: cached writes would be lost with the host while the initiators continue on another; for a "
+                + "target that never moves, set parameter lun.N.write-cache to true",
                 resource.Draft);
             return;
         }
@@ -144,7 +144,7 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
 
         context.Say(
             luns.Count == 0 ? NoCounterpart : Mapped, attribute,
-            luns.Count == 0 ? "there is no disk that it is of"
+            luns.Count == 0 ? "it does not belong to any disk"
                 : $"{resource.Title} parameter {parameter} of each LUN that it is for");
     }
 

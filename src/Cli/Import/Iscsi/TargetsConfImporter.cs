@@ -88,15 +88,16 @@ internal static class TargetsConfImporter
             nodes.Add(named);
             context.Say(
                 ChangedMeaning, copies[0], copies[0].Title,
-                $"its name has {named} in it, so it is that node's; no folder says which host the file is of",
+                $"its name contains {named}, so it is assigned to that node; no directory name says which host the "
+                + "file is from",
                 resource.Draft);
         }
         else if (nodes.Count == 0)
         {
             context.Say(
                 ChangedMeaning, copies[0], copies[0].Title,
-                "no folder says which host the file is of: it runs on one node, whichever; add a Location, or what its"
-                    + " disk needs",
+                "no directory name says which host the file is from, so it can run on any node; add a Location, or "
+                + "the constraints that its disk needs",
                 resource.Draft);
         }
 

@@ -44,7 +44,7 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
         "notification_email" or "smtp_server" or "smtp_alert" => "an Alert sends mail",
         "virtual_routes" => "add a Resource of ocf:heartbeat:Route to the Group",
         "use_vmac" => "the address has the hardware address of its host, and announces it when it moves",
-        "rise" or "fall" => "each result of the script counts at once; let the script itself try again",
+        "rise" or "fall" => "each result of the script takes effect immediately; let the script itself retry",
         "preempt_delay" => "the addresses move back at once",
         "track_process" or "track_file" or "track_bfd" => "it is not tracked; write a vrrp_script and import again",
         _ => null,

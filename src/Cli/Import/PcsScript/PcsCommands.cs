@@ -66,7 +66,7 @@ internal static partial class PcsCommands
         return call.Has("--help") || call.Has("-h") || call.Has("--simulate") || Showing().IsMatch(words)
             ? "it shows something, and changes nothing"
             : Moving().IsMatch(words)
-                ? "temporary: a move or ban holds until somebody takes it away; if it is meant for good, declare a Location"
+                ? "temporary: a move or ban lasts until somebody clears it; to make it permanent, declare a Location"
             : Operating().IsMatch(words) ? "it operates the cluster, and is no part of its configuration"
             : null;
     }

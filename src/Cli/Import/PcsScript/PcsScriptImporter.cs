@@ -120,7 +120,7 @@ internal static class PcsScriptImporter
 
         if (context.Drafts.Any(draft => draft.Source.Name == "totem"))
         {
-            context.Say(NoCounterpart, setup, "corosync.conf has what became of it, and is taken");
+            context.Say(NoCounterpart, setup, "corosync.conf contains its result, and is used instead");
             return;
         }
 

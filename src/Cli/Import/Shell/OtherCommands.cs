@@ -8,7 +8,7 @@ internal static partial class OtherCommands
 {
     /// <summary>What is to say of a command that depends on a condition.</summary>
     public const string Conditional =
-        "it stands in a condition, and nothing of the file is run: it is imported as if the condition held";
+        "it depends on a condition, and the file is not executed: it is imported as if the condition held";
 
     /// <summary>What is to say of a command whose changes are lost.</summary>
     public const string NotFollowed =

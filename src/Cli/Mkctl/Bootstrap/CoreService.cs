@@ -17,7 +17,7 @@ internal static class CoreService
     {
         if (Path.GetFileName(configurationFile) == "member.yaml")
         {
-            return "The core that waits on this host starts now: see with 'mkctl status'.";
+            return "The core on this host is starting. Check it with 'mkctl status'.";
         }
 
         var byHand = $"Start the core: microkerneld --config {configurationFile}";

@@ -10,7 +10,7 @@ namespace Microkernel.Cli.Bootstrap;
 /// <summary>Where this host is reached.</summary>
 internal static class HostAddresses
 {
-    private const string Expected = "HOST:PORT with commas between, as 10.0.0.1:7400,10.0.1.1:7400";
+    private const string Expected = "a comma-separated list of HOST:PORT, such as 10.0.0.1:7400,10.0.1.1:7400";
 
     /// <summary>Returns what was asked for, or this host's IPv4 addresses with the default port.</summary>
     /// <exception cref="CommandFailure">An address is malformed, or there is none.</exception>

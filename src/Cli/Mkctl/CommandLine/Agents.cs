@@ -72,7 +72,7 @@ internal static class Agents
         return all.Count == 0 ? name : throw new CommandFailure(
             on is null ? ExitCodes.Refused : ExitCodes.NotFound,
             $"There is no agent named '{name}'.{(near is null ? string.Empty : $" Did you mean '{near}'?")}",
-            "'mkctl agent list' shows what there is.");
+            "'mkctl agent list' shows the available agents.");
     }
 
     /// <summary>Returns what an agent says of itself on the first node that has it; null where none can tell.</summary>

@@ -18,7 +18,7 @@ internal static class Confirmation
         {
             throw new CommandFailure(
                 ExitCodes.Usage, $"{option}: missing: there is no terminal to ask on; nothing was done.",
-                $"Say {option} if you are sure.");
+                $"Add {option} if you are sure.");
         }
 
         terminal.Error.Write(question);

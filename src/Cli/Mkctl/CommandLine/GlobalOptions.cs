@@ -10,8 +10,9 @@ internal sealed class GlobalOptions
     /// <summary>Gets the servers to call.</summary>
     public Option<string[]> Server { get; } = new("--server")
     {
-        Description = "Cores to call, tried in turn: unix:///PATH, HOST or HOST:PORT, with commas between. "
-            + "Default: unix:///run/microkernel/core.sock.",
+        Description =
+            "Comma-separated list of cores to try in turn: unix:///PATH, HOST or HOST:PORT. Default: "
+            + "unix:///run/microkernel/core.sock.",
         HelpName = "ADDRESS",
         Recursive = true,
     };
@@ -19,27 +20,30 @@ internal sealed class GlobalOptions
     /// <summary>Gets the context to take the servers from.</summary>
     public Option<string?> Context { get; } = new("--context")
     {
-        Description = "Context of ~/.config/mkctl/config.yaml to take the servers from. Default: MKCTL_CONTEXT, "
-            + "which may also list servers.",
+        Description =
+            "Saved connection from ~/.config/mkctl/config.yaml. Default: MKCTL_CONTEXT, which may also list "
+            + "servers.",
         HelpName = "NAME",
         Recursive = true,
     };
 
     /// <summary>Gets the file of trusted authorities.</summary>
     public Option<string?> Ca { get; } = FileOption("--ca", "MKCTL_CA",
-        "Authorities that signed the certificates of the servers, in PEM");
+        "CA certificates for verifying the servers, in PEM");
 
     /// <summary>Gets the file of the user's certificate.</summary>
-    public Option<string?> Cert { get; } = FileOption("--cert", "MKCTL_CERT", "Certificate to show, in PEM");
+    public Option<string?> Cert { get; } = FileOption("--cert", "MKCTL_CERT", "Client certificate, in PEM");
 
     /// <summary>Gets the file of its key.</summary>
-    public Option<string?> Key { get; } = FileOption("--key", "MKCTL_KEY", "Key of that certificate, in PEM");
+    public Option<string?> Key { get; } = FileOption("--key", "MKCTL_KEY",
+        "Private key of the client certificate, in PEM");
 
     /// <summary>Gets whether there is no TLS.</summary>
     public Option<bool> Insecure { get; } = new("--insecure")
     {
-        Description = "Call without TLS, for a cluster that has 'insecure: true'; also MKCTL_INSECURE=1. A token in "
-            + "MKCTL_TOKEN, which stands for a certificate, is then not sent.",
+        Description =
+            "Connect without TLS, to a cluster that has 'insecure: true'. MKCTL_INSECURE=1 does the same. A token "
+            + "in MKCTL_TOKEN is then not sent.",
         Recursive = true,
     };
 
@@ -81,7 +85,8 @@ internal sealed class GlobalOptions
 
     private static Option<string?> FileOption(string name, string variable, string description) => new(name)
     {
-        Description = $"{description}. Default: {variable}, the context, or what 'mkctl init' left on this host.",
+        Description =
+            $"{description}. Default: {variable}, the context, or the file that 'mkctl init' created on this host.",
         HelpName = "FILE",
         Recursive = true,
     };
@@ -90,7 +95,8 @@ internal sealed class GlobalOptions
     {
         var option = OptionValues.Duration(
             "--timeout",
-            "How long to wait for an answer, as 500ms or 2m. Default: 30s; for 'fence' 5m, for 'node remove' 10m.");
+            "How long to wait for an answer, such as 500ms or 2m. Default: 30s, but 5m for 'fence' and 10m for "
+            + "'node remove'.");
         option.Recursive = true;
         return option;
     }

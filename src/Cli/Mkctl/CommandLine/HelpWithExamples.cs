@@ -45,7 +45,7 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
         common.ForEach(option => option.Hidden = true);
         var result = _help.Invoke(parseResult);
         common.ForEach(option => option.Hidden = false);
-        output.WriteLine("Options of every command, as --server, --output and --timeout: mkctl --help");
+        output.WriteLine("For global options such as --server, --output and --timeout, see: mkctl --help");
         output.WriteLine();
 
         if (parseResult.CommandResult.Command is ClusterCommand { Examples: { Count: > 0 } examples })

@@ -10,7 +10,7 @@ internal sealed class NodeArgument
 {
     private readonly Argument<string?> _node = new("NODE")
     {
-        Description = "The node; by default the one on whose host this runs.",
+        Description = "Name of the node. Default: the node on this host.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -39,7 +39,7 @@ internal sealed class NodeArgument
         if (session.Cluster.Servers is not [var server]
             || !(mayBeRemote || server.EndPoint is UnixDomainSocketEndPoint))
         {
-            throw CommandFailure.Usage("NODE", null, "name the node: only on a node itself it can be left out");
+            throw CommandFailure.Usage("NODE", null, "name the node: it can be omitted only on the node itself");
         }
 
         var status = await session.ReadStatusAsync("Asking which node this is", cancellation);

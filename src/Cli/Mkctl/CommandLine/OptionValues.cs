@@ -16,7 +16,7 @@ internal static class OptionValues
         HelpName = "TIME",
         CustomParser = result => DurationText.TryParse(Token(result), out var duration) && duration > TimeSpan.Zero
             ? duration
-            : Refuse<TimeSpan?>(result, name, "a duration above 0 as 500ms, 30s or 2m"),
+            : Refuse<TimeSpan?>(result, name, "a duration above 0, such as 500ms, 30s or 2m"),
     };
 
     /// <summary>Creates an option that takes a whole number that is not negative.</summary>
@@ -44,7 +44,7 @@ internal static class OptionValues
     /// <summary>Creates the option that says in which form results are printed.</summary>
     public static Option<OutputFormat> Format(string name, string alias) => new(name, alias)
     {
-        Description = "Form of the result: table, wide, json, yaml or name; for 'status' also nagios. Default: table.",
+        Description = "Output format: table, wide, json, yaml or name. 'status' also accepts nagios. Default: table.",
         HelpName = "FORMAT",
         Recursive = true,
         CustomParser = result =>

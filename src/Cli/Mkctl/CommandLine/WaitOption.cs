@@ -13,7 +13,8 @@ internal sealed class WaitOption
 
     private readonly Option<bool> _wait = new("--wait")
     {
-        Description = "Wait until it is done or known to fail; at most --timeout, then 10m by default.",
+        Description =
+            "Wait until the request is complete or certain to fail. --timeout limits the wait, and defaults to 10m.",
     };
 
     /// <summary>Adds it to a command.</summary>
@@ -83,5 +84,5 @@ internal sealed class WaitOption
     public static CommandFailure TooLong(
         string doing, TimeSpan patience, string missing, IReadOnlyList<string> obstacles) => new(
         ExitCodes.Timeout, $"{doing}: not done within {DurationText.Format(patience)}: {missing}.",
-        "It continues by itself: follow it with 'mkctl status --watch'.", obstacles);
+        "The cluster continues: follow it with 'mkctl status --watch'.", obstacles);
 }

@@ -8,7 +8,9 @@ internal abstract class WatchableCommand : ClusterCommand
 {
     private readonly Option<bool> _watch = new("--watch", "-w")
     {
-        Description = "Refresh it every second until q or Ctrl-C; to a program, print it each time it changes.",
+        Description =
+            "Refresh every second until you press q or Ctrl-C. Without a terminal, print the output whenever it "
+            + "changes.",
     };
 
     /// <summary>Creates the command.</summary>

@@ -37,11 +37,11 @@ internal abstract class AgentCommand : ClusterCommand
 
 /// <summary><c>mkctl agent list</c>: what can be run and fenced with.</summary>
 internal sealed class AgentListCommand(CommandEnvironment environment)
-    : AgentCommand("list", "Show the agents that a node has: what a Resource or FenceDevice may name.", environment)
+    : AgentCommand("list", "List the resource agents and fence agents that are installed on a node.", environment)
 {
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl agent list | grep -i apache", "Names are whole: class, provider, type.")];
+        [("mkctl agent list | grep -i apache", "Shows full names, with class, provider and type.")];
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
@@ -59,7 +59,7 @@ internal sealed class AgentListCommand(CommandEnvironment environment)
 internal sealed class AgentShowCommand : AgentCommand
 {
     private readonly Argument<string> _agent =
-        new("AGENT") { Description = "Its name, from 'mkctl agent list'; the last part is enough." };
+        new("AGENT") { Description = "Name of the agent, from 'mkctl agent list'. Its last part is enough." };
 
     /// <summary>Creates the command.</summary>
     public AgentShowCommand(CommandEnvironment environment)
@@ -69,7 +69,7 @@ internal sealed class AgentShowCommand : AgentCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl agent show ocf:heartbeat:IPaddr2", "Required parameters first."),
-        ("mkctl agent show fence:fence_ipmilan --node vapp1", "As vapp1 has it installed."),
+        ("mkctl agent show fence:fence_ipmilan --node vapp1", "Shows the version that is installed on vapp1."),
     ];
 
     /// <inheritdoc/>

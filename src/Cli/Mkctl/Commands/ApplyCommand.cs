@@ -15,18 +15,19 @@ internal sealed class ApplyCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Check it and show what the cluster would do; nothing is changed.",
+        Description = "Validate the change and show what the cluster would do, without changing anything.",
     };
 
     private readonly Option<bool?> _overwrite = new("--overwrite")
     {
         Description =
-            "Apply also objects that were changed or deleted since 'get' printed them. Default: only for what 'get all' printed.",
+            "Apply objects even if they were changed or deleted after 'get' printed them. Default: only for the "
+            + "output of 'get all'.",
     };
 
     /// <summary>Creates the command.</summary>
     public ApplyCommand(CommandEnvironment environment)
-        : base("apply", "Declare or replace the objects of manifests, all or none.", environment)
+        : base("apply", "Create or replace the objects in manifests, in one transaction.", environment)
     {
         _manifests.AddTo(this);
         Add(_overwrite);
@@ -38,9 +39,10 @@ internal sealed class ApplyCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl apply -f web.yaml", "Makes or changes what the file declares."),
-        ("mkctl apply -f site/ --dry-run", "Checks every manifest of a folder against the cluster."),
-        ("mkctl apply -f site/ --prune -l source=git --wait", "Also deletes what has left the folder, and ends when all runs."),
+        ("mkctl apply -f web.yaml", "Creates or updates the objects in the file."),
+        ("mkctl apply -f site/ --dry-run", "Checks every manifest in a directory against the cluster."),
+        ("mkctl apply -f site/ --prune -l source=git --wait",
+            "Also deletes objects that were removed from the directory, and waits."),
         ("mkctl get group web -o yaml | sed s/Started/Stopped/ | mkctl apply -f -", "Reads, changes, applies."),
     ];
 
@@ -55,7 +57,7 @@ internal sealed class ApplyCommand : ClusterCommand
         if (pruned.Count > 0 && !answer.Results.Any(result => result.Change == V1.ApplyResult.Types.Change.Deleted))
         {
             throw new CommandFailure(
-                ExitCodes.Failed, "The core is of an earlier version: it took the manifests, and prunes nothing.",
+                ExitCodes.Failed, "The core has an earlier version: it applied the manifests, but prunes nothing.",
                 "Delete these with 'mkctl delete'.", [.. pruned.Select(o => o.Title())]);
         }
 

@@ -12,15 +12,15 @@ namespace Microkernel.Cli.Commands;
 /// <summary><c>mkctl backup</c>: writes all that the cluster knows, as of one moment, to a file.</summary>
 internal sealed class BackupCommand : ClusterCommand
 {
-    private readonly Argument<string> _file = new("FILE") { Description = "Where to; must not exist." };
+    private readonly Argument<string> _file = new("FILE") { Description = "File to write, which must not exist yet." };
     private readonly Option<bool> _stale = new("--stale")
     {
-        Description = "Take what the asked node has, which may be old: when there is no quorum to ask.",
+        Description = "Save this node's copy, which may be out of date. Use this if there is no quorum.",
     };
 
     /// <summary>Creates the command.</summary>
     public BackupCommand(CommandEnvironment environment)
-        : base("backup", "Write the whole state of the running cluster to a file, as of one moment.", environment)
+        : base("backup", "Save a consistent snapshot of the running cluster's state to a file.", environment)
     {
         Add(_file);
         Add(_stale);
@@ -29,7 +29,7 @@ internal sealed class BackupCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl backup /var/backups/vmcluster.mkb", "Readable by its owner only: it holds the cluster's secrets, too."),
+        ("mkctl backup /var/backups/vmcluster.mkb", "Only its owner can read the file, because it contains secrets."),
     ];
 
     /// <inheritdoc/>
@@ -39,7 +39,7 @@ internal sealed class BackupCommand : ClusterCommand
         if (File.Exists(path))
         {
             throw new CommandFailure(ExitCodes.Failed, $"{path}: the file exists already; nothing was written.",
-                "Take another name, or move that one away.");
+                "Choose another name, or move the existing file.");
         }
 
         if (!session.Value(_stale))

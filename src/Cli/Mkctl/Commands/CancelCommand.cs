@@ -15,13 +15,13 @@ internal sealed class CancelCommand : ClusterCommand
     /// <summary>Creates the command.</summary>
     public CancelCommand(CommandEnvironment environment)
         : base(
-            "cancel", "Take back a pending move, restart or removal; an action under way runs to its end.",
+            "cancel", "Cancel a pending move, restart or removal. Actions in progress are completed.",
             environment) => Add(_name);
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl cancel web", "web is no longer to move or restart."),
+        ("mkctl cancel web", "Cancels a pending move or restart of web."),
         ("mkctl cancel vapp3", "After 'mkctl node remove vapp3': it stays in the cluster."),
     ];
 
@@ -56,10 +56,10 @@ internal sealed class CancelCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Refused, $"{other.Message}; nothing was cancelled.",
-                other.Undo.Length > 0 ? $"To take that back: {other.Undo}"
+                other.Undo.Length > 0 ? $"To undo it: {other.Undo}"
                 : other.Kind == PendingKind.Deletion
                     ? "To keep it, declare it again with 'mkctl apply'; 'mkctl diff' shows what was deleted."
-                : "That cannot be taken back: a fence device may be acting already.");
+                : "Fencing cannot be cancelled, because a fence device may already be acting.");
         }
     }
 }

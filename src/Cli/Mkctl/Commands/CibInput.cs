@@ -15,8 +15,8 @@ internal sealed class CibInput
     private readonly Option<string> _cib = new("--cib", "-f")
     {
         Description =
-            "A saved state: a CIB of Pacemaker, its pe-input-N.bz2, an archive of crm_report, what 'mkctl export "
-                + "cib --with-status' wrote, or - for standard input; default: the running cluster.",
+            "A saved state: a Pacemaker CIB, a pe-input-N.bz2, a crm_report archive, the output of 'mkctl export "
+            + "cib --with-status', or - for standard input. Default: the running cluster.",
         HelpName = "FILE",
     };
 
@@ -34,8 +34,9 @@ internal sealed class CibInput
 
     private readonly Option<string> _time = new("--time")
     {
-        Description = "The time that rules and failures are judged at, as 2026-01-31T12:00:00Z; default: now, or what"
-            + " the CIB says.",
+        Description =
+            "Time at which to evaluate rules and failures, such as 2026-01-31T12:00:00Z. Default: the time in the "
+            + "CIB, or else now.",
         HelpName = "TIME",
     };
 
@@ -121,6 +122,6 @@ internal sealed class CibInput
         }
 
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? time : throw CommandFailure.Usage("--time", text, "a time as 2026-01-31T12:00:00Z");
+            ? time : throw CommandFailure.Usage("--time", text, "a time such as 2026-01-31T12:00:00Z");
     }
 }

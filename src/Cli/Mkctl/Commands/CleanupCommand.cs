@@ -15,7 +15,7 @@ internal sealed class CleanupCommand : ClusterCommand
 
     private readonly Option<string?> _node = new("--node")
     {
-        Description = "Only on this node. Default: on all.",
+        Description = "Only on this node. Default: all nodes.",
         HelpName = "NODE",
     };
 
@@ -30,7 +30,7 @@ internal sealed class CleanupCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl cleanup web", "When the cause is fixed: the cluster may start it again."),
+        ("mkctl cleanup web", "Lets the cluster start it again after you have fixed the cause."),
         ("mkctl cleanup", "All failures of all resources."),
         ("mkctl cleanup web --node vapp2", "Failures on vapp2 alone."),
     ];

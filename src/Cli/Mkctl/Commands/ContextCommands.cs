@@ -13,7 +13,7 @@ internal sealed class ContextListCommand(CommandEnvironment environment)
 {
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl context list", "What --context and 'mkctl context use' take.")];
+        [("mkctl context list", "Lists the names for --context and 'mkctl context use'.")];
 
     /// <inheritdoc/>
     protected override Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
@@ -57,7 +57,7 @@ internal abstract class ContextChangeCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.NotFound, $"There is no context '{name}'.",
-                "'mkctl context list' shows those that there are.");
+                "'mkctl context list' shows the saved connections.");
         }
     }
 
@@ -96,7 +96,9 @@ internal sealed class ContextUseCommand(CommandEnvironment environment)
 /// <summary><c>mkctl context add</c>: gives a cluster a name.</summary>
 internal sealed class ContextAddCommand(CommandEnvironment environment)
     : ContextChangeCommand(
-        "add", "Give a cluster a name: --server says where it is, --ca, --cert and --key by which files it is called.",
+        "add",
+            "Save a connection under a name. Give its addresses with --server, and its certificate files with "
+            + "--ca, --cert and --key.",
         environment)
 {
     /// <inheritdoc/>
@@ -112,14 +114,14 @@ internal sealed class ContextAddCommand(CommandEnvironment environment)
         if (session.GivenServers is not { Count: > 0 } servers)
         {
             throw CommandFailure.Usage(
-                "--server", null, "missing: where the cluster is reached, as vapp1:7400,vapp2:7400");
+                "--server", null, "missing: where the cluster is reached, such as vapp1:7400,vapp2:7400");
         }
 
         if (file?.Contexts.ContainsKey(name) == true)
         {
             throw new CommandFailure(
                 ExitCodes.Conflict, $"There is a context '{name}'.",
-                $"Take another name, or 'mkctl context delete {name}'.");
+                $"Choose another name, or run 'mkctl context delete {name}'.");
         }
 
         editor.Add(name, servers.Select(server => server.Text), Absolute(session.GivenCredentials));

@@ -26,20 +26,22 @@ internal sealed class DeleteCommand : ClusterCommand
 
     private readonly Option<string[]> _files = new("--file", "-f")
     {
-        Description = "Delete what these manifests declare, in place of KIND and NAME.",
+        Description = "Delete the objects in these manifests, instead of KIND and NAME.",
         HelpName = "FILE|DIR|-",
     };
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Check it, and show what the cluster would stop; nothing is changed.",
+        Description = "Show which resources would stop, without changing anything.",
     };
 
     private readonly GoalOptions _goal = new();
 
     /// <summary>Creates the command.</summary>
     public DeleteCommand(CommandEnvironment environment)
-        : base("delete", "Delete objects, all or none; resources are stopped first.", environment)
+        : base("delete",
+            "Delete objects in one transaction. The cluster then stops any deleted resources.",
+            environment)
     {
         Add(_kind);
         Add(_names);
@@ -80,7 +82,8 @@ internal sealed class DeleteCommand : ClusterCommand
         {
             var resources = request.Objects.Where(o => o.Kind == "Resource").Select(o => o.Name).ToHashSet();
             var goal = new EndGoal(
-                "Stopping what was deleted", (resource, _) => resource.Deleted && resources.Contains(resource.Name))
+                "Stopping the deleted resources",
+                (resource, _) => resource.Deleted && resources.Contains(resource.Name))
             {
                 Undo = string.Empty,
             };

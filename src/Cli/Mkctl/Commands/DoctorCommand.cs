@@ -13,7 +13,7 @@ internal sealed class DoctorCommand(CommandEnvironment environment) : ClusterCom
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl doctor", "Before 'mkctl init' or 'join', and whenever a node is odd."),
+        ("mkctl doctor", "Run it before 'mkctl init' or 'join', and when a node misbehaves."),
         ("mkctl doctor -o json", "For programs."),
     ];
 

@@ -11,7 +11,7 @@ namespace Microkernel.Cli.Commands;
 internal sealed class DriverShowCommand : WatchableCommand
 {
     private readonly Argument<string> _node = new("NODE") { Description = "The node." };
-    private readonly Argument<string> _driver = new("DRIVER") { Description = "The driver, as heartbeat or ocf." };
+    private readonly Argument<string> _driver = new("DRIVER") { Description = "The driver, such as heartbeat or ocf." };
 
     /// <summary>Creates the command.</summary>
     public DriverShowCommand(CommandEnvironment environment)
@@ -24,7 +24,7 @@ internal sealed class DriverShowCommand : WatchableCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl driver show vapp1 heartbeat", "Why a driver is degraded, and which of its instances acts."),
+        ("mkctl driver show vapp1 heartbeat", "Shows why a driver is degraded, and which instance is active."),
     ];
 
     /// <inheritdoc/>
@@ -71,7 +71,7 @@ internal sealed class DriverShowCommand : WatchableCommand
             return;
         }
 
-        session.Out.WriteLine(SafeText.Line($"Watched over by: the core, from {supervision.Program}"));
+        session.Out.WriteLine(SafeText.Line($"Supervised by: the core, from {supervision.Program}"));
         List(session, "Versions there", supervision.Versions);
         if (supervision.Problem.Length > 0)
         {

@@ -12,18 +12,19 @@ namespace Microkernel.Cli.Commands;
 internal sealed class DriverSwapCommand : ClusterCommand
 {
     private readonly Argument<string> _node = new("NODE") { Description = "The node." };
-    private readonly Argument<string> _driver = new("DRIVER") { Description = "The driver, as heartbeat or ocf." };
+    private readonly Argument<string> _driver = new("DRIVER") { Description = "The driver, such as heartbeat or ocf." };
 
     private readonly Option<string?> _to = new("--to")
     {
         Description =
-            "What to activate: path of a program on that node, a version, or the name of an attached instance. "
-                + "Default: the newest that is there.",
+            "The driver to activate: a program's path on that node, a version, or the name of an attached "
+            + "instance. Default: the newest available.",
         HelpName = "PATH|VERSION|INSTANCE",
     };
 
     private readonly Option<TimeSpan?> _drain = OptionValues.Duration(
-        "--drain-timeout", "How long the old one may take to finish what it does; new operations wait. Default: 60s.");
+        "--drain-timeout",
+            "How long the old instance may take to finish its operations, while new ones wait. Default: 60s.");
 
     /// <summary>Creates the command.</summary>
     public DriverSwapCommand(CommandEnvironment environment)

@@ -17,7 +17,8 @@ internal sealed class DriverVerifyCommand : ClusterCommand
 
     private readonly Option<string?> _agent = new("--agent")
     {
-        Description = "Agent that may be used: a resource is started and stopped, a fence device is asked and used.",
+        Description =
+            "Agent to test with. This really starts and stops a resource, or queries and operates a fence device.",
         HelpName = "NAME",
     };
 
@@ -36,9 +37,9 @@ internal sealed class DriverVerifyCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl driver verify /tmp/d/mine/a.sock", "What can be tested without touching anything."),
+        ("mkctl driver verify /tmp/d/mine/a.sock", "Runs only the checks that have no side effects."),
         ("mkctl driver verify /tmp/d/ocf/a.sock --agent ocf:heartbeat:Dummy",
-            "Also starts, watches and stops a resource of that agent."),
+            "Also starts, monitors and stops a resource with that agent."),
     ];
 
     /// <inheritdoc/>

@@ -12,23 +12,23 @@ internal sealed class EventsCommand : ClusterCommand
 {
     private readonly Option<bool> _follow = new("--follow", "--watch", "-w")
     {
-        Description = "Continue with what happens, until Ctrl-C.",
+        Description = "Keep printing new events until you press Ctrl-C.",
     };
 
-    private readonly Option<long?> _after = OptionValues.Sequence("--after", "Only events after this one.");
+    private readonly Option<long?> _after = OptionValues.Sequence("--after", "Only events after this sequence number.");
     private readonly Option<uint?> _limit = OptionValues.Count(
-        "--limit", "At most so many of the kept ones, the newest.");
+        "--limit", "Show only this many of the newest events.");
 
     private readonly Option<ObjectReference?> _about = new("--about")
     {
-        Description = "Only events about this object, as Node/vapp1.",
+        Description = "Only events about this object, such as Node/vapp1.",
         HelpName = "KIND/NAME",
         CustomParser = result => ParseAbout(result),
     };
 
     /// <summary>Creates the command.</summary>
     public EventsCommand(CommandEnvironment environment)
-        : base("events", "Show what happened, the oldest first.", environment)
+        : base("events", "Show the cluster's recent events, oldest first.", environment)
     {
         Add(_follow);
         Add(_after);
@@ -40,8 +40,9 @@ internal sealed class EventsCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl events --limit 20", "The last 20 events."),
-        ("mkctl events --follow --limit 0", "Everything kept, then what happens."),
-        ("mkctl events --about node/vapp2 -o json", "One JSON object a line; 'sequence' is for --after."),
+        ("mkctl events --follow --limit 0", "Shows all stored events, and then follows new ones."),
+        ("mkctl events --about node/vapp2 -o json",
+            "One JSON object per line. Pass its 'sequence' to --after to resume."),
     ];
 
     /// <inheritdoc/>
@@ -85,7 +86,7 @@ internal sealed class EventsCommand : ClusterCommand
         }
 
         result.AddError(
-            $"--about: '{text}': expected KIND/NAME, as Node/vapp1, where KIND is one of {Kinds.Names}");
+            $"--about: '{text}': expected KIND/NAME, such as Node/vapp1, where KIND is one of {Kinds.Names}");
         return null;
     }
 }

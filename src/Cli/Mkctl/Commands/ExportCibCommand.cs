@@ -12,27 +12,27 @@ internal sealed class ExportCibCommand : ClusterCommand
 {
     private readonly Option<string[]> _files = new("--filename", "-f")
     {
-        Description = "Manifests to write (files, folders, or - for standard input) in place of the cluster's objects.",
+        Description =
+            "Export these manifests (files, directories, or - for standard input) instead of the cluster's objects.",
     };
 
     private readonly Option<string[]> _offline = new("--offline")
     {
-        Description = "A node that the state shows as off; may be given several times. All others are there.",
+        Description = "Mark this node as offline; may be given several times. All other nodes are online.",
         HelpName = "NODE",
     };
 
     private readonly Option<bool> _withStatus = new("--with-status")
     {
-        Description = "Write what the cluster sees, too: what runs where, failures, attributes of nodes.",
+        Description = "Include the current state: active resources, failures and node attributes.",
     };
 
     /// <summary>Creates the command.</summary>
     public ExportCibCommand(CommandEnvironment environment)
         : base(
             "cib",
-            "Write the configuration as a CIB for Pacemaker's crm_verify and crm_simulate, and for mkctl simulate, on "
-            + "standard output. In its state every node is there and nothing runs, unless it is asked for. Values of secrets are "
-            + "left out.",
+            "Print the configuration as a CIB for Pacemaker's crm_verify and crm_simulate, or for mkctl simulate. "
+            + "By default, all nodes in it are online and no resource is running. The values of secrets are omitted.",
             environment)
     {
         Add(_files);
@@ -46,8 +46,8 @@ internal sealed class ExportCibCommand : ClusterCommand
         ("mkctl export cib > cib.xml && crm_simulate -x cib.xml -S", "What Pacemaker would make of this cluster."),
         (
             "mkctl export cib --with-status > now.xml && mkctl simulate -f now.xml",
-            "What the cluster would do now, away from it."),
-        ("mkctl export cib -f site.yaml --offline node1", "The same of manifests, with a node off."),
+            "Saves the current state for a simulation elsewhere."),
+        ("mkctl export cib -f site.yaml --offline node1", "Exports manifests instead, with one node offline."),
     ];
 
     /// <inheritdoc/>

@@ -14,19 +14,20 @@ internal sealed class FenceCommand : ClusterCommand
 
     private readonly Option<bool> _yes = new("--yes", "-y")
     {
-        Description = "Do not ask; needed where there is no terminal.",
+        Description = "Do not ask for confirmation. Required without a terminal.",
     };
 
     private readonly Option<string?> _reason = new("--reason")
     {
-        Description = "Why, for the record.",
+        Description = "Reason to record in the fencing history.",
         HelpName = "TEXT",
     };
 
     private readonly Option<string?> _unlessStopped = new("--unless-stopped")
     {
         Description =
-            "Leave the node alone if the cluster has stopped this resource there; for DRBD's handler fence-peer.",
+            "Do not fence the node if the cluster has stopped this resource there. Meant for DRBD's fence-peer "
+            + "handler.",
         HelpName = "RESOURCE",
     };
 
@@ -50,9 +51,9 @@ internal sealed class FenceCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl fence vapp2", "Asks, fences, and waits until a device has verified that vapp2 is off."),
-        ("mkctl fence vapp2 --yes --reason 'hangs on I/O'", "Without a question, for scripts."),
-        ("mkctl fence history", "What was fenced before, when, why, by which device."),
-        ("mkctl fence confirm vapp2", "When no device can tell and you have seen that vapp2 is off."),
+        ("mkctl fence vapp2 --yes --reason 'hangs on I/O'", "Skips the confirmation, for use in scripts."),
+        ("mkctl fence history", "Lists earlier fence actions with their times, reasons and devices."),
+        ("mkctl fence confirm vapp2", "If no device can verify it, but you have checked that vapp2 is off."),
     ];
 
     /// <inheritdoc/>
@@ -75,7 +76,7 @@ internal sealed class FenceCommand : ClusterCommand
         }
 
         if (!session.Value(_yes) && !Confirmation.Confirms(
-            session, $"{request.Node} loses its power or storage at once. Fence it? [y/N] ", "y", "--yes"))
+            session, $"{request.Node} will lose its power or storage immediately. Fence it? [y/N] ", "y", "--yes"))
         {
             session.Remark("Nothing was done.");
             return ExitCodes.Failed;
@@ -105,7 +106,7 @@ internal sealed class FenceCommand : ClusterCommand
         }
         catch (OperationCanceledException)
         {
-            session.Remark($"You no longer wait, but {StillAsked(request.Node)}");
+            session.Remark($"Stopped waiting, but {StillAsked(request.Node)}");
             throw;
         }
         catch (CommandFailure e) when (e.ExitCode == ExitCodes.Timeout)
@@ -116,7 +117,7 @@ internal sealed class FenceCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Failed, e.Message,
-                $"Look at the fence devices. If you have seen that it is off: mkctl fence confirm {request.Node}",
+                $"Check the fence devices. If you are sure that the node is off: mkctl fence confirm {request.Node}",
                 e.Details);
         }
     }

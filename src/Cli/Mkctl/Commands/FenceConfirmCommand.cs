@@ -11,14 +11,15 @@ internal sealed class FenceConfirmCommand : ClusterCommand
 
     private readonly Option<bool> _isOff = new("--i-know-it-is-off")
     {
-        Description = "Do not ask for the node's name; needed where there is no terminal.",
+        Description = "Do not ask for the node's name. Required without a terminal.",
     };
 
     /// <summary>Creates the command.</summary>
     public FenceConfirmCommand(CommandEnvironment environment)
         : base(
             "confirm",
-            "Confirm that a node is off. What it ran is then started elsewhere: if it still runs there, data is lost.",
+            "Confirm that a node is off, so that its resources start elsewhere. If the node is still running, data "
+            + "is lost.",
             environment)
     {
         Add(_node);
@@ -29,7 +30,7 @@ internal sealed class FenceConfirmCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl fence confirm vapp2", "Asks you to type the node's name."),
-        ("mkctl fence confirm vapp2 --i-know-it-is-off", "Without a question, for scripts."),
+        ("mkctl fence confirm vapp2 --i-know-it-is-off", "Skips the confirmation, for use in scripts."),
     ];
 
     /// <inheritdoc/>
@@ -38,8 +39,8 @@ internal sealed class FenceConfirmCommand : ClusterCommand
         var request = new ConfirmFencedRequest { Node = session.Value(_node) };
         if (!session.Value(_isOff) && !Confirmation.Confirms(
             session,
-            $"What {request.Node} ran is started elsewhere. If it still runs there, data is lost.\n"
-            + "See for yourself that it is off, then type its name: ",
+            $"The resources of {request.Node} will start elsewhere. If it is still running, data is lost.\nMake "
+            + "sure that it is off, then type its name: ",
             request.Node, "--i-know-it-is-off"))
         {
             session.Remark("Nothing was done.");
@@ -53,7 +54,7 @@ internal sealed class FenceConfirmCommand : ClusterCommand
             cancellation);
         session.Print(
             answer, [$"Node/{request.Node}"],
-            () => session.Out.WriteLine($"{request.Node} is recorded as off; what it ran is started elsewhere."));
+            () => session.Out.WriteLine($"{request.Node} is recorded as off; its resources can now start elsewhere."));
         return ExitCodes.Ok;
     }
 }

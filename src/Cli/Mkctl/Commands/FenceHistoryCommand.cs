@@ -12,15 +12,16 @@ internal sealed class FenceHistoryCommand : WatchableCommand
 {
     private readonly Argument<string?> _node = new("NODE")
     {
-        Description = "Only of this node. Default: all.",
+        Description = "Only for this node. Default: all nodes.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<uint?> _limit = OptionValues.Count("--limit", "At most so many, the newest. Default: 100.");
+    private readonly Option<uint?> _limit = OptionValues.Count("--limit",
+        "Show only this many of the newest entries. Default: 100.");
 
     /// <summary>Creates the command.</summary>
     public FenceHistoryCommand(CommandEnvironment environment)
-        : base("history", "Show the last fencings, the newest first.", environment)
+        : base("history", "Show recent fence actions, newest first.", environment)
     {
         Add(_node);
         Add(_limit);
@@ -30,7 +31,7 @@ internal sealed class FenceHistoryCommand : WatchableCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl fence history --limit 5", "The last five, with what each device said."),
-        ("mkctl fence history vapp2 -o json", "All that are kept of one node, for programs."),
+        ("mkctl fence history vapp2 -o json", "All entries for one node, in a format for programs."),
     ];
 
     /// <inheritdoc/>

@@ -15,12 +15,12 @@ internal sealed class GetCommand : WatchableCommand
 {
     private readonly Argument<string> _kind = new("KIND")
     {
-        Description = $"Kind of object, in any case, also as plural: {KindArgument.Names}; or all.",
+        Description = $"Kind of object, singular or plural, in upper or lower case: {KindArgument.Names}; or all.",
     };
 
     private readonly Argument<string[]> _names = new("NAME")
     {
-        Description = "Names of objects; without any, all of the kind.",
+        Description = "Names of the objects. Default: all objects of that kind.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -29,7 +29,7 @@ internal sealed class GetCommand : WatchableCommand
 
     /// <summary>Creates the command.</summary>
     public GetCommand(CommandEnvironment environment)
-        : base("get", "Show declared objects; as YAML or JSON they are manifests that 'apply' takes.", environment)
+        : base("get", "Show declared objects. The YAML and JSON output can be passed to 'apply'.", environment)
     {
         Add(_kind);
         Add(_names);
@@ -40,12 +40,12 @@ internal sealed class GetCommand : WatchableCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl get resources", "All resources, one a line."),
-        ("mkctl get resource web -o yaml > web.yaml", "A manifest to change and to apply again."),
-        ("mkctl get resources -l tier=web --failed", "Those with this label that have failures."),
-        ("mkctl get resources --on vapp1 --sort agent", "What runs on vapp1, by agent."),
+        ("mkctl get resources", "Lists all resources, one per line."),
+        ("mkctl get resource web -o yaml > web.yaml", "Prints a manifest that you can edit and apply."),
+        ("mkctl get resources -l tier=web --failed", "Lists the failed resources that have this label."),
+        ("mkctl get resources --on vapp1 --sort agent", "Lists the resources on vapp1, sorted by agent."),
         ("mkctl get all -o yaml > backup.yaml", "Everything declared, without the values of secrets."),
-        ("mkctl get nodes -o name", "Names alone, as Node/vapp1."),
+        ("mkctl get nodes -o name", "Names alone, such as Node/vapp1."),
     ];
 
     /// <inheritdoc/>

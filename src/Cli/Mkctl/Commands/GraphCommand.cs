@@ -17,11 +17,11 @@ internal sealed class GraphCommand : ClusterCommand
     private static readonly TimeSpan DrawingTimeout = TimeSpan.FromSeconds(60);
 
     private readonly CibInput _input = new();
-    private readonly Option<bool> _svg = new("--svg") { Description = "Draw it as SVG, by Graphviz' dot." };
+    private readonly Option<bool> _svg = new("--svg") { Description = "Render the graph as SVG with Graphviz." };
 
     /// <summary>Creates the command.</summary>
     public GraphCommand(CommandEnvironment environment)
-        : base("graph", "Draw the transition: steps and what they wait for, in Graphviz' language.", environment)
+        : base("graph", "Print the planned steps and their dependencies as a Graphviz graph.", environment)
     {
         Add(_svg);
         _input.AddTo(this);
@@ -31,7 +31,7 @@ internal sealed class GraphCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl graph --svg > plan.svg", "A picture of what the running cluster would do."),
-        ("mkctl graph --cib cib.xml --node-fail vapp1", "In DOT, what a failure would lead to."),
+        ("mkctl graph --cib cib.xml --node-fail vapp1", "Prints the plan for a failure in the DOT language."),
     ];
 
     /// <inheritdoc/>

@@ -16,12 +16,16 @@ internal sealed class ImportCommand : ClusterCommand
     private readonly Argument<string[]> _paths = new("PATH")
     {
         Description =
-            "Files of one cluster, folders with its files (a folder within, named as a host, has that host's),"
-                + " or - for standard input. The format of each is seen from what is in it.",
+            "Files or directories of one cluster, or - for standard input. A subdirectory named after a host holds "
+            + "that host's files. Formats are detected automatically: cluster.conf, corosync.conf, openais.conf, CIB "
+            + "XML, crm shell, pcs config, ha.cf, haresources, drbd.conf, multipath.conf, targets.conf, "
+            + "keepalived.conf, variables of Ansible's role ha_cluster, saveconfig.json, iscsid.conf, ifcfg-*, "
+            + "netplan, interfaces, Xen and libvirt guests, pe-input-N.bz2 and crm_report archives.",
         Arity = ArgumentArity.OneOrMore,
     };
 
-    private readonly Option<bool> _apply = new("--apply") { Description = "Apply what was imported, all or none." };
+    private readonly Option<bool> _apply = new("--apply") { Description =
+        "Apply the imported objects in one transaction." };
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
@@ -32,32 +36,29 @@ internal sealed class ImportCommand : ClusterCommand
         "--fence-agent", "OLD=NEW", "Use the fence agent NEW where the file says OLD; may be given several times.");
 
     private readonly Option<KeyValuePair<string, string>[]> _resourceAgents = OptionValues.Pairs(
-        "--resource-agent", "OLD=NEW", "Use the resource agent NEW (as ocf:pacemaker:ping) where the files say OLD.");
+        "--resource-agent", "OLD=NEW", "Replace the resource agent OLD with NEW, such as ocf:pacemaker:ping.");
 
     private readonly Option<bool> _verbose = new("--verbose")
     {
-        Description = "Report every line of the files, also those that mean the same as before.",
+        Description = "Report every line of the files, including those whose meaning is unchanged.",
     };
 
     private readonly Option<bool> _withSecrets = new("--with-secrets")
     {
-        Description = "Print the values of secrets too; without it they are left out. --apply always applies them.",
+        Description = "Print the values of secrets, which are otherwise omitted. --apply always applies them.",
     };
 
     private readonly Option<bool> _withStatus = new("--with-status")
     {
-        Description = "Of a CIB read the state too: attributes of nodes, and what ran where, for the report.",
+        Description = "Also read a CIB's status: node attributes and, for the report, where resources ran.",
     };
 
     /// <summary>Creates the command.</summary>
     public ImportCommand(CommandEnvironment environment)
         : base(
             "import",
-            "Turn the configuration of another cluster into manifests, on standard output: cluster.conf, corosync.conf, "
-            + "openais.conf, CIB XML, crm shell, pcs config, ha.cf, haresources, drbd.conf, multipath.conf, targets.conf, "
-            + "keepalived.conf, variables of Ansible's role ha_cluster, "
-            + "saveconfig.json, iscsid.conf, ifcfg-*, netplan, interfaces, virtual machines of Xen and libvirt, pe-input-N.bz2 "
-            + "and archives of crm_report. What changed and what was lost is reported on standard error.",
+            "Convert another cluster's configuration to manifests on standard output, and report any differences "
+            + "on standard error.",
             environment)
     {
         Add(_paths);
@@ -74,9 +75,9 @@ internal sealed class ImportCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl import /etc/cluster/cluster.conf > site.yaml", "Manifests to read and to change."),
+        ("mkctl import /etc/cluster/cluster.conf > site.yaml", "Writes manifests that you can review and edit."),
         ("mkctl import site/", "A whole cluster: site/node1/etc/..., site/node2/etc/..."),
-        ("mkctl import cib.xml drbd.conf --apply --dry-run", "Whether this cluster would take them."),
+        ("mkctl import cib.xml drbd.conf --apply --dry-run", "Checks whether this cluster would accept them."),
         ("mkctl import c.conf --fence-agent fence_manual=fence_ipmilan", "Replaces a fence agent."),
     ];
 
@@ -103,7 +104,7 @@ internal sealed class ImportCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Refused, "It cannot be imported as it is; nothing was sent.",
-                "Fix what the report calls an error, and import again.");
+                "Fix the errors in the report, and import again.");
         }
 
         if (apply)

@@ -26,7 +26,7 @@ internal sealed class LogInspectCommand : ClusterCommand
 
     /// <summary>Creates the command.</summary>
     public LogInspectCommand(CommandEnvironment environment)
-        : base("inspect", "Show what the consensus log of a stopped node holds; nothing is changed.", environment)
+        : base("inspect", "Show the contents of a stopped node's consensus log, without changing it.", environment)
     {
         Add(_directory);
         Add(_entries);

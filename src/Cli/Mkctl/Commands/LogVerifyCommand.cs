@@ -20,7 +20,7 @@ internal sealed class LogVerifyCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl log verify /var/lib/microkernel", "Ends with 0 when all is sound, with 12 when something is damaged."),
+        ("mkctl log verify /var/lib/microkernel", "Exits with 0 if the log is intact, and with 12 if it is damaged."),
     ];
 
     /// <inheritdoc/>

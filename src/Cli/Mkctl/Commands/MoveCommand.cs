@@ -12,11 +12,11 @@ namespace Microkernel.Cli.Commands;
 internal sealed class MoveCommand : ClusterCommand
 {
     private readonly Argument<string> _resource =
-        new("RESOURCE") { Description = "Resource or group; of a clone the promoted role moves." };
+        new("RESOURCE") { Description = "Resource or group. For a clone, the promoted role is moved." };
 
     private readonly Argument<string?> _node = new("NODE")
     {
-        Description = "Node to move to. Default: away from where it runs, to the best other node.",
+        Description = "Node to move to. Default: the best node other than the current one.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -35,7 +35,7 @@ internal sealed class MoveCommand : ClusterCommand
 
     /// <summary>Creates the command.</summary>
     public MoveCommand(CommandEnvironment environment)
-        : base("move", "Move a resource or group once; no constraint stays behind.", environment)
+        : base("move", "Move a resource or group once, without leaving a constraint behind.", environment)
     {
         Add(_resource);
         Add(_node);
@@ -49,9 +49,9 @@ internal sealed class MoveCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl move web vapp2", "Moves the group or resource web to vapp2."),
-        ("mkctl move db vapp2 --wait", "Switches a database over: ends when it is promoted on vapp2."),
-        ("mkctl move web --wait", "Moves it away from where it runs, and ends when it is there."),
-        ("mkctl move web vapp2 --dry-run", "What else would move, stop or start for it."),
+        ("mkctl move db vapp2 --wait", "Switches a database over, and waits until it is promoted on vapp2."),
+        ("mkctl move web --wait", "Moves it to another node, and waits until it runs there."),
+        ("mkctl move web vapp2 --dry-run", "Shows which other resources would move, stop or start."),
     ];
 
     /// <inheritdoc/>

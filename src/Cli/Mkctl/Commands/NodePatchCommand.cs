@@ -25,27 +25,28 @@ internal sealed class NodePatchCommand : ClusterCommand
 
     private readonly Option<string?> _reboot = new("--reboot-command")
     {
-        Description = "Line for the shell that reboots a host. Default: systemctl reboot.",
+        Description = "Shell command that reboots a host. Default: systemctl reboot.",
         HelpName = "LINE",
     };
 
     private readonly Option<bool> _allowWarnings = new("--allow-warnings")
     {
-        Description = "Continue where the drill has only warnings, or cannot check something.",
+        Description = "Continue if the drill has only warnings, or cannot check something.",
     };
 
     private readonly Option<TimeSpan?> _patience = OptionValues.Duration(
-        "--wait", "How long the command, the reboot and the resync may take, each. Default: 1h.");
+        "--wait", "Time limit for each of the command, the reboot and the resync. Default: 1h.");
 
     private readonly Option<bool> _yes = new("--yes",
         "-y")
-    { Description = "Do not ask; needed where there is no terminal." };
+    { Description = "Do not ask for confirmation. Required without a terminal." };
 
     /// <summary>Creates the command.</summary>
     public NodePatchCommand(CommandEnvironment environment)
         : base(
             "patch",
-            "Host by host: drill, leave, run a command, reboot, wait for the resync. Stops at the first problem.",
+            "Patch one host at a time: run a drill, drain the host, run a command, reboot, and wait for the "
+            + "resync. Stops at the first problem.",
             environment)
     {
         Add(_command);

@@ -28,10 +28,10 @@ internal sealed record NodeSwitch(
 
     /// <summary>Gets <c>mkctl standby</c>.</summary>
     public static NodeSwitch Standby { get; } = new(
-        "standby", "Move everything off a node and start nothing there; it keeps voting.",
-        ("mkctl standby vapp1 --wait", "Before work on vapp1: ends when nothing runs there."),
+        "standby", "Move all resources off a node and keep them off. The node keeps voting.",
+        ("mkctl standby vapp1 --wait", "Waits until no resource runs on vapp1, so that you can work on it."),
         (session, node, cancellation) => SetStandbyAsync(session, node, standby: true, cancellation),
-        "goes into standby; what runs there moves away: follow it with 'mkctl status'.",
+        "goes into standby, and its resources move away: follow it with 'mkctl status'.",
         "is in standby, and nothing runs there.",
         (status, node) => Running(status, node.Name) ?? PendingObstacle(status, node.Name)
             ?? (node.Standby ? null : "it is not in standby"),
@@ -42,23 +42,23 @@ internal sealed record NodeSwitch(
         "unstandby", "Let a node run resources again.",
         ("mkctl unstandby vapp1", "When the work is done."),
         (session, node, cancellation) => SetStandbyAsync(session, node, standby: false, cancellation),
-        "is out of standby and may run resources again.", "is out of standby, and nothing is on the move.",
+        "is out of standby and may run resources again.", "is out of standby, and no resource is moving.",
         (_, node) => node.Standby ? "it is still in standby" : null,
         "mkctl standby", (_, node, _) => Task.FromResult(new GetPlanRequest { ActiveNodes = { node } }));
 
     /// <summary>Gets <c>mkctl node down</c>.</summary>
     public static NodeSwitch Down { get; } = new(
         "down",
-        "Take a node out of service: what runs there moves away, and it can be switched off without being fenced.",
-        ("mkctl node down vapp1 --wait", "Before vapp1 is switched off: when it ends, nobody fences it."),
+        "Take a node out of service. Its resources move away, and it can be switched off without being fenced.",
+        ("mkctl node down vapp1 --wait", "Waits until vapp1 can be switched off without being fenced."),
         (session, node, cancellation) => SetLeaveAsync(session, node, leave: true, cancellation),
-        "leaves: it is offline when 'mkctl status' says so, and may be switched off then.",
+        "is leaving. You can switch it off once 'mkctl status' shows it as offline.",
         "is offline and may be switched off.",
         MissingToPowerOff, "mkctl node up", SupposeLeaveAsync);
 
     /// <summary>Gets <c>mkctl node up</c>.</summary>
     public static NodeSwitch Up { get; } = new(
-        "up", "Take a node that is down back into service.",
+        "up", "Put a node back into service after 'mkctl node down'.",
         ("mkctl node up vapp1", "When it is up again."),
         (session, node, cancellation) => SetLeaveAsync(session, node, leave: false, cancellation),
         "joins as soon as its heartbeats arrive.", "is online.",

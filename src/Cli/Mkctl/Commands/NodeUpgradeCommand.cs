@@ -17,13 +17,14 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
 
     private readonly Option<string?> _program = new("--program")
     {
-        Description = "Path of the new core on the nodes. Default: where the running one is, which a package has "
+        Description =
+            "Path of the new core on the nodes. Default: the path of the running core, which a package upgrade has "
             + "replaced.",
         HelpName = "PATH",
     };
 
     private readonly Option<TimeSpan?> _patience = OptionValues.Duration(
-        "--wait", "How long a node may take to be well again. Default: 2m.");
+        "--wait", "How long a node may take to become healthy again. Default: 2m.");
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
@@ -55,7 +56,8 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
         {
             var (status, moves) = await PreviewAsync(session, cancellation);
             session.Print(
-                status, [], () => session.Out.WriteLine(moves ?? "The new scheduler would stop and move nothing."));
+                status, [], () => session.Out.WriteLine(moves ??
+                    "The new scheduler would not stop or move any resource."));
             return ExitCodes.Ok;
         }
 

@@ -10,21 +10,22 @@ internal sealed class RecoverCommand : ClusterCommand
 {
     private readonly Option<bool> _othersAreOff = new("--i-know-the-others-are-off")
     {
-        Description = "Confirm that every other node has no power, and stays off until it may join again.",
+        Description = "Confirm that every other node is powered off, and will stay off until it can rejoin.",
     };
 
     /// <summary>Creates the command.</summary>
     public RecoverCommand(CommandEnvironment environment)
         : base(
             "recover",
-            "Let this node continue alone after a loss of power that the other of two nodes did not survive. A wrong "
-            + "confirmation splits the cluster and corrupts data. It is recorded as an event.",
+            "Let this node continue alone if the other of two nodes does not return from a power failure. If that "
+            + "node is running, this splits the cluster and corrupts data.",
             environment) => Add(_othersAreOff);
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl recover --i-know-the-others-are-off", "On the node that is to continue, once you have looked."),
+        ("mkctl recover --i-know-the-others-are-off",
+            "Run it on the surviving node, after checking that the other is off."),
     ];
 
     /// <inheritdoc/>
@@ -34,7 +35,7 @@ internal sealed class RecoverCommand : ClusterCommand
         {
             throw CommandFailure.Usage(
                 "--i-know-the-others-are-off", null,
-                "must be given: anyone who still runs elsewhere would continue too, and data would be lost");
+                "must be given: if another node is still running, both would continue and data would be lost");
         }
 
         var answer = await session.CallAsync(
@@ -45,11 +46,11 @@ internal sealed class RecoverCommand : ClusterCommand
         session.Print(
             answer, [$"Node/{answer.OffNode}"],
             () => session.Out.WriteLine(
-                $"This node continues alone; {answer.OffNode} is recorded as off; it votes again once it is back."
+                $"This node continues alone; {answer.OffNode} is recorded as off, and votes again once it is back."
                 + (answer.MayDropChanges
-                    ? $"\nThe cluster's state continues from revision {answer.Revision}. If {answer.OffNode} ran alone after that, "
-                        + "what it changed then (objects, secrets, keys in the store) is dropped when it returns, and what its "
-                        + "resources wrote to its own disks is not here."
+                    ? $"\nThe cluster's state continues from revision {answer.Revision}. If {answer.OffNode} ran alone "
+                    + "after that, its changes to objects, secrets and keys are dropped when it returns. This node "
+                    + "also lacks any data that was written only to that host's disks."
                     : "")));
         return ExitCodes.Ok;
     }

@@ -15,13 +15,13 @@ internal sealed class RefreshCommand : ClusterCommand
 
     private readonly Option<string?> _node = new("--node")
     {
-        Description = "Only on this node. Default: on all.",
+        Description = "Only on this node. Default: all nodes.",
         HelpName = "NODE",
     };
 
     /// <summary>Creates the command.</summary>
     public RefreshCommand(CommandEnvironment environment)
-        : base("refresh", "Probe resources again, and take them as they are found.", environment)
+        : base("refresh", "Probe resources again, and accept the state that is found.", environment)
     {
         Add(_resource);
         Add(_node);

@@ -15,7 +15,9 @@ internal sealed class ReportCommand : ClusterCommand
 {
     private readonly Argument<string?> _file = new("FILE")
     {
-        Description = "Where to, as a .tar.gz; must not exist. Default: mkctl-report-TIME.tar.gz here.",
+        Description =
+            "The .tar.gz file to write, which must not exist yet. Default: mkctl-report-TIME.tar.gz in the current "
+            + "directory.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -23,14 +25,15 @@ internal sealed class ReportCommand : ClusterCommand
 
     private readonly Option<string> _since = new("--since")
     {
-        Description = "With what happened from then on: 02:00, yesterday, '2026-12-19 03:12', or 3d ago. Default: 24h.",
+        Description =
+            "Include the history since this time: 02:00, yesterday, '2026-12-19 03:12', or 3d ago. Default: 24h.",
         HelpName = "TIME",
         DefaultValueFactory = _ => "24h",
     };
 
     /// <summary>Creates the command.</summary>
     public ReportCommand(CommandEnvironment environment)
-        : base("report", "Collect what support needs from the cluster and this host, without secrets.", environment)
+        : base("report", "Collect diagnostic data from the cluster and this host, without secrets.", environment)
     {
         Add(_file);
         Add(_since);
@@ -40,9 +43,9 @@ internal sealed class ReportCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl report", "On each node that is concerned: logs are those of this host."),
-        ("mkctl report --since 02:00", "With what happened since two o'clock."),
-        ("mkctl report /root/vapp1.tar.gz", "Look into it before you send it: tar tzf /root/vapp1.tar.gz"),
+        ("mkctl report", "Run it on each affected node, because it collects only local logs."),
+        ("mkctl report --since 02:00", "Includes the history since two o'clock."),
+        ("mkctl report /root/vapp1.tar.gz", "Check it before you send it: tar tzf /root/vapp1.tar.gz"),
     ];
 
     /// <inheritdoc/>
@@ -96,7 +99,7 @@ internal sealed class ReportCommand : ClusterCommand
         session.Print(
             StructuredResult.Of(("file", path), ("bytes", bytes), ("parts", parts.Count)), [path],
             () => session.Out.WriteLine(string.Create(
-                CultureInfo.InvariantCulture, $"{path}: {parts.Count} parts, {bytes:n0} bytes, secrets taken out.")));
+                CultureInfo.InvariantCulture, $"{path}: {parts.Count} parts, {bytes:n0} bytes, secrets removed.")));
         return ExitCodes.Ok;
     }
 }

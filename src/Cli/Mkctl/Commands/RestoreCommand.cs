@@ -27,21 +27,21 @@ internal sealed class RestoreCommand : ClusterCommand
     private readonly Option<string?> _token = new("--token")
     {
         Description =
-            "Distinguishes the new cluster from the old one, the same on each node; needed when the same backup is "
-                + "restored again.",
+            "Distinguishes the new cluster from the old one, and must be the same on each node. Required if you "
+            + "restore the same backup again.",
     };
 
     private readonly Option<string[]> _members = new("--member")
     {
         Description =
-            "A member of the new cluster; once for each, the same on each node. Default: those of the backup where "
-                + "nodes have joined or were removed, else initial-cluster of the settings.",
+            "A member of the new cluster. Repeat it for each member, identically on each node. Default: the "
+            + "members in the backup if nodes have joined or left, and otherwise the initial-cluster setting.",
         HelpName = "NAME=ID@HOST:PORT",
     };
 
     private readonly Option<string?> _program = new("--microkerneld")
     {
-        Description = "The daemon's program. Default: the one beside mkctl, or else on the PATH.",
+        Description = "Path of microkerneld. Default: next to mkctl, or else on the PATH.",
         HelpName = "PATH",
     };
 
@@ -61,7 +61,8 @@ internal sealed class RestoreCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl restore /var/backups/vmcluster.mkb", "On each node; then start microkerneld on each."),
-        ("mkctl restore last.mkb --member vapp1=1@10.20.1.1:7400", "A cluster of the one machine that is left."),
+        ("mkctl restore last.mkb --member vapp1=1@10.20.1.1:7400",
+            "Restores the cluster with the only surviving machine as its member."),
     ];
 
     /// <inheritdoc/>

@@ -25,7 +25,7 @@ internal sealed class WhyCommand : ClusterCommand
     private readonly Option<string> _at = new("--at")
     {
         Description =
-            "Show why it was where it was at that moment, and what led to it: 03:12, '2026-12-19 03:12', or 2h ago.",
+            "Explain the placement at an earlier time: 03:12, '2026-12-19 03:12', or 2h ago.",
         HelpName = "TIME",
     };
 
@@ -44,9 +44,9 @@ internal sealed class WhyCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl why web", "The score of each node for web, and the constraints behind it."),
-        ("mkctl why web --cib cib.xml", "The same of a saved Pacemaker cluster."),
+        ("mkctl why web --cib cib.xml", "The same for a saved Pacemaker cluster."),
         ("mkctl why web --not-on vapp2", "Why it is not on vapp2."),
-        ("mkctl why web --at 03:12", "Why it was where it was at 03:12, and what led to it."),
+        ("mkctl why web --at 03:12", "Explains its placement at 03:12, and the events that led to it."),
     ];
 
     /// <inheritdoc/>

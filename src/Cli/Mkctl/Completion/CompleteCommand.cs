@@ -29,7 +29,7 @@ internal sealed class CompleteCommand : ClusterCommand
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl complete -- get no", "Prints what may stand for 'no'.")];
+        [("mkctl complete -- get no", "Prints the completions of 'no'.")];
 
     /// <inheritdoc/>
     protected override Task<int> RunAsync(CommandSession session, CancellationToken cancellation)

@@ -11,7 +11,7 @@ internal sealed class CompletionCommand : ClusterCommand
 
     /// <summary>Creates the command.</summary>
     public CompletionCommand(CommandEnvironment environment)
-        : base("completion", "Print the completion of commands, options and names for a shell.", environment)
+        : base("completion", "Print a shell completion script for commands, options and names.", environment)
     {
         Add(_shell);
         _shell.AcceptOnlyFromAmong("bash", "zsh", "fish");

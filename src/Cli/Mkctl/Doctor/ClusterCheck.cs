@@ -24,13 +24,13 @@ internal static class ClusterCheck
         {
             yield return Finding.Warning(
                 "clock", $"This host and {status.Node} are {difference.TotalSeconds:0.0} s apart.",
-                "Have both clocks kept by the same servers: chrony.");
+                "Synchronise both clocks with the same time servers, for example with chrony.");
         }
 
         if (status.FenceDevices.Count == 0)
         {
             yield return Finding.Critical(
-                "fencing", "No fence device is declared: what a lost node ran is not recovered.",
+                "fencing", "No fence device is declared, so a lost node's resources cannot be recovered.",
                 "Declare FenceDevices and FencingLevels: docs/operator-guide/fencing.md.");
         }
 

@@ -33,7 +33,7 @@ internal static class DiskCheck
         {
             yield return Finding.Critical(
                 "disk", $"{folder} has {free >> 20} MiB left: the log needs at least 1 GiB.",
-                "Make room, or set data-dir.");
+                "Free some space, or change data-dir.");
         }
 
         if (Measure(folder) is not { } median)
@@ -44,9 +44,11 @@ internal static class DiskCheck
 
         var took = median.TotalMilliseconds.ToString("0.0", CultureInfo.InvariantCulture);
         yield return median < SlowWrite
-            ? Finding.Good("disk", $"{folder} has {free >> 30} GiB left; a write is safe after {took} ms.")
+            ? Finding.Good("disk", $"{folder} has {free >> 30} GiB left; syncing a write takes {took} ms.")
             : Finding.Warning(
-                "disk", $"A write to {folder} is safe only after {took} ms: each change waits for that on a majority.",
+                "disk",
+                    $"Syncing a write to {folder} takes {took} ms, and each change waits for a majority of the "
+                    + "voters to sync.",
                 "Put data-dir on a disk of its own, or on one with a cache that survives a loss of power.");
     }
 

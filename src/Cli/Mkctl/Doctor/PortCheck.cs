@@ -24,11 +24,12 @@ internal static class PortCheck
         var taken = runs ? [] : wanted.Where(port => !IsFree(port.Port, port.Type)).ToList();
         findings.AddRange(taken.Select(port => Finding.Critical(
             "ports", $"{Name(port.Port, port.Type)}, for {port.For}, is taken by another program.",
-            $"See which with 'ss -lnp sport = :{port.Port}', and end it or choose another port.")));
+            $"Find it with 'ss -lnp sport = :{port.Port}', and stop it or choose another port.")));
         if (taken.Count == 0)
         {
             var ports = string.Join(", ", wanted.Select(port => Name(port.Port, port.Type)));
-            findings.Add(Finding.Good("ports", runs ? $"The core holds its own: {ports}." : $"{ports} are free."));
+            findings.Add(Finding.Good("ports", runs ?
+                $"The core listens on its ports: {ports}." : $"{ports} are free."));
         }
 
         var members = await Task.WhenAll(settings.Members.Select(async member =>

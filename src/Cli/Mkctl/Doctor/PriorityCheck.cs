@@ -26,7 +26,7 @@ internal static class PriorityCheck
         if (settings.RealTimePriority == "0")
         {
             return [Finding.Good(
-                "priority", "The core's settings put it before no other program ('realtime-priority: 0').")];
+                "priority", "The core's real-time priority is turned off ('realtime-priority: 0').")];
         }
 
         var cores = Directory.EnumerateDirectories(proc)
@@ -62,8 +62,8 @@ internal static class PriorityCheck
         if (Status(core, "VmLck") is "0 kB" && !Has(core, LockMemory))
         {
             yield return Finding.Warning(
-                "priority", "The core's memory may be swapped out: it may not lock it.",
-                "Give it the capability IPC_LOCK: in a container by its security context.");
+                "priority", "The core is not allowed to lock its memory, which may be swapped out.",
+                "Give it the capability IPC_LOCK. In a container, use the security context.");
         }
     }
 
@@ -80,11 +80,12 @@ internal static class PriorityCheck
                 "On a kernel with CONFIG_RT_GROUP_SCHED give the group of microkerneld a cpu.rt_runtime_us; look at "
                 + "'journalctl -u microkerneld' for PriorityRefused and RealTimeThreadBusy.")
             : NoRealTime(
-                "It lacks the capability SYS_NICE.", "Give it that: in a container by its security context.");
+                "It lacks the capability SYS_NICE.",
+                    "Give it that capability. In a container, use the security context.");
     }
 
     private static Finding NoRealTime(string why, string remedy) => Finding.Warning(
-        "priority", $"The core's threads run like any other program's: a busy host may cost the quorum. {why}", remedy);
+        "priority", $"The core runs at normal priority, so a busy host may lose the quorum. {why}", remedy);
 
     private static bool Has(string process, int capability) =>
         ulong.TryParse(Status(process, "CapEff"), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var set)

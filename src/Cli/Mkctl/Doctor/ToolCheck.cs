@@ -29,7 +29,7 @@ internal static class ToolCheck
         var missing = Needed.Where(tool => !IsThere(tool.Tool)).ToList();
         if (missing.Count == 0)
         {
-            yield return Finding.Good("tools", "All that every node needs is there.");
+            yield return Finding.Good("tools", "All required tools are installed.");
         }
 
         foreach (var (tool, package, use) in missing)

@@ -24,7 +24,7 @@ internal static class WatchdogCheck
             .Select(device => Describe(Path.GetFileName(device), Read($"{device}/identity")))
             .Concat(HasIpmi(root) ? [Describe("watchdog", "IPMI")] : []).ToList();
         return [Finding.Good(Check, found.Count == 0
-            ? "There is none. A node without a power device to fence it needs one."
+            ? "This host has no watchdog. It needs one unless a power device can fence it."
             : $"There are {string.Join(", ", found)}; the core uses none ('watchdog:' in its settings).")];
     }
 

@@ -19,13 +19,13 @@ internal sealed class ExplainCommand : ClusterCommand
 
     private readonly Option<bool> _recursive = new("--recursive")
     {
-        Description = "Show the fields of fields too.",
+        Description = "Also show nested fields.",
     };
 
     /// <summary>Creates the command.</summary>
     public ExplainCommand(CommandEnvironment environment)
         : base(
-            "explain", "Explain the fields of manifests: what they take, what they mean, their defaults.", environment)
+            "explain", "Explain the fields of manifests, with their types and defaults.", environment)
     {
         Add(_path);
         Add(_recursive);

@@ -7,10 +7,10 @@ internal static class NextStep
     public static string Of(int exitCode) => exitCode switch
     {
         ExitCodes.Unreachable => "Run 'mkctl doctor' on a node to see what is wrong there.",
-        ExitCodes.Refused => "Fix what is named above and repeat; nothing was changed.",
+        ExitCodes.Refused => "Fix the problem above and try again; nothing was changed.",
         ExitCodes.Conflict => "Read it again with 'mkctl get', then repeat.",
-        ExitCodes.Timeout => "See with 'mkctl status' whether it was done; the same command again does no harm.",
-        ExitCodes.NotFound => "'mkctl get all -o name' lists what there is.",
+        ExitCodes.Timeout => "Check with 'mkctl status' whether it was done. It is safe to repeat the command.",
+        ExitCodes.NotFound => "'mkctl get all -o name' lists all objects.",
         ExitCodes.Damaged => "Let the node leave and join again: 'mkctl node replace --help'.",
         _ => "'mkctl status' shows the state of the cluster, 'mkctl doctor' that of this host.",
     };

@@ -48,7 +48,7 @@ internal static class RpcFailures
         $"The connection to {server.Text} broke" + (isRead ? "." : ": whether it was done is not known."),
         isRead
             ? "Try again; the server may have been restarted."
-            : "See with 'mkctl status' and 'mkctl events --limit 20', then repeat the command if needed.");
+            : "Check 'mkctl status' and 'mkctl events --limit 20', then repeat the command if needed.");
 
     /// <summary>Returns the failure for servers that are there and did not answer in time.</summary>
     public static CommandFailure Silence(IReadOnlyList<ServerAddress> servers, TimeSpan timeout, bool mayBeDone)
@@ -58,7 +58,7 @@ internal static class RpcFailures
         return mayBeDone
             ? new CommandFailure(
                 ExitCodes.Timeout, message + ": whether it was done is not known.",
-                "See with 'mkctl status'; repeat the command if needed, with a longer --timeout.")
+                "Check 'mkctl status'; repeat the command if needed, with a longer --timeout.")
             : new CommandFailure(
                 ExitCodes.Timeout, message + ".",
                 "It may be busy: wait longer with --timeout, or ask another node with --server HOST:PORT. The log of "
@@ -100,12 +100,12 @@ internal static class RpcFailures
 
     private static string? Next(StatusCode code) => code switch
     {
-        StatusCode.InvalidArgument => "Fix what is named above and try again; nothing was changed.",
+        StatusCode.InvalidArgument => "Fix the problem above and try again; nothing was changed.",
         StatusCode.FailedPrecondition => "Nothing was changed; 'mkctl status' shows the current state.",
-        StatusCode.NotFound => "'mkctl get all -o name' lists what there is.",
+        StatusCode.NotFound => "'mkctl get all -o name' lists all objects.",
         StatusCode.Aborted or StatusCode.AlreadyExists => "Read it again ('mkctl get'), merge your change and repeat.",
         StatusCode.PermissionDenied or StatusCode.Unauthenticated =>
-            "Run as root on a node of the cluster, or ask who has the role.",
+            "Run as root on a node of the cluster, or ask somebody who has the required role.",
         StatusCode.Unimplemented => "The server is older than this mkctl: compare with 'mkctl version'.",
         StatusCode.ResourceExhausted => "Ask for less at a time, or try again later.",
         _ => "The log of microkerneld on that node says more: journalctl -u microkerneld.",

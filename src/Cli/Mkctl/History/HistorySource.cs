@@ -16,7 +16,9 @@ internal sealed class HistorySource
 {
     private readonly Option<string> _directory = new("--directory")
     {
-        Description = "Read the files of a journal, as " + JournalOptions.DirectoryDefault + ", and ask no cluster.",
+        Description =
+            "Read the journal's files in this "
+            + "directory, such as " + JournalOptions.DirectoryDefault + ", instead of asking the cluster.",
         HelpName = "DIR",
     };
 

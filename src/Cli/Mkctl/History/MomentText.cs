@@ -13,7 +13,7 @@ internal sealed partial class MomentText(TimeProvider time)
 {
     /// <summary>What a message says that is expected.</summary>
     public const string Expected =
-        "a time as 02:00, 2026-12-19 03:12, yesterday 22:00, or how long ago, as 90m, 2h ago or 3 days ago";
+        "a time such as 02:00, 2026-12-19 03:12 or yesterday 22:00, or an age such as 90m, 2h ago or 3 days ago";
 
     private static readonly string[] Clock = ["H:mm", "H:mm:ss"];
 

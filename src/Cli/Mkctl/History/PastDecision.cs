@@ -31,7 +31,7 @@ internal static class PastDecision
         var record = await source.FindLastAsync(session, HistoryKind.Plan, resource, at, cancellation)
             ?? await source.FindLastAsync(session, HistoryKind.Plan, string.Empty, at, cancellation)
             ?? throw new CommandFailure(
-                ExitCodes.NotFound, "No plan up to then is kept.", "mkctl history --kind plans --since 90d");
+                ExitCodes.NotFound, "No plan from before that time is kept.", "mkctl history --kind plans --since 90d");
         var explained = new PastPlan(record).Explain(resource);
         var causes = new List<HistoryRecord>();
         var time = record.Time.ToDateTimeOffset();

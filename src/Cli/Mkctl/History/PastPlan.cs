@@ -24,7 +24,7 @@ internal sealed class PastPlan
         {
             throw new CommandFailure(
                 ExitCodes.Refused, $"The plan cannot be made again: {e.Message}.",
-                "Take the mkctl of the version that recorded it.");
+                "Use the mkctl of the version that recorded it.");
         }
     }
 

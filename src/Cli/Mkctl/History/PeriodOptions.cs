@@ -11,13 +11,14 @@ internal sealed class PeriodOptions(string defaultSince)
 {
     private readonly Option<string> _since = new("--since")
     {
-        Description = $"From then on: 02:00, yesterday 22:00, 2026-12-19 03:12, 2h ago, 3d. Default: {defaultSince}.",
+        Description =
+            $"Start of the period: 02:00, yesterday 22:00, 2026-12-19 03:12, 2h ago, 3d. Default: {defaultSince}.",
         HelpName = "TIME",
     };
 
     private readonly Option<string> _until = new("--until")
     {
-        Description = "Up to then; a time of day is the first after --since. Default: now.",
+        Description = "End of the period. A time of day means its first occurrence after --since. Default: now.",
         HelpName = "TIME",
     };
 

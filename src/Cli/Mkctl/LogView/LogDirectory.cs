@@ -18,7 +18,7 @@ internal static class LogDirectory
         catch (DirectoryNotFoundException e)
         {
             throw new CommandFailure(
-                ExitCodes.NotFound, e.Message, "Name the data directory of a node, as /var/lib/microkernel.");
+                ExitCodes.NotFound, e.Message, "Name the data directory of a node, such as /var/lib/microkernel.");
         }
         catch (IOException e) when (e.Message.Contains("in use", StringComparison.Ordinal))
         {

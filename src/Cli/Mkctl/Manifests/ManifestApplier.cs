@@ -63,7 +63,7 @@ internal static class ManifestApplier
         {
             throw new CommandFailure(
                 e.ExitCode, "The cluster refused the manifests; nothing was changed.",
-                "Fix what is named above and apply again."
+                "Fix the problems above and apply again."
                     + (strict ? " Where the agent's own check is mistaken, add --force." : ""),
                 [.. e.Details.Select(d => ManifestPosition.Of(manifests, d) is { } at ? $"{at}: {d}" : d)]);
         }

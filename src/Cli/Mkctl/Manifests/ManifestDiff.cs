@@ -32,7 +32,7 @@ internal static class ManifestDiff
             () => changes.ForEach(change => Show(session, change, resealed)));
         if (changes.Count == 0 && session.IsForPeople)
         {
-            session.Remark("The cluster has what the manifests declare.");
+            session.Remark("The cluster's configuration matches the manifests.");
         }
 
         return changes.Count > 0;

@@ -51,7 +51,7 @@ internal static class ManifestFiles
     /// <summary>Refuses what one request has no room for: several files may be too much where each is not.</summary>
     private static void CheckTogether(List<Manifest> manifests)
     {
-        const string Next = "Apply them in parts: first what others refer to, then those others.";
+        const string Next = "Apply them in parts, beginning with the objects that others refer to.";
         if (manifests.Count > ManifestLimits.ObjectsMax)
         {
             throw new CommandFailure(

@@ -18,7 +18,7 @@ internal sealed class ManifestOptions(bool isRequired)
 
     private readonly Option<string[]> _files = new("--file", "-f")
     {
-        Description = "A manifest, a folder of manifests (*.yaml, *.yml, *.json), or - for standard input.",
+        Description = "A manifest, a directory of manifests (*.yaml, *.yml, *.json), or - for standard input.",
         HelpName = "FILE|DIR|-",
         Required = isRequired,
     };
@@ -26,12 +26,12 @@ internal sealed class ManifestOptions(bool isRequired)
     private readonly Option<bool> _prune = new("--prune")
     {
         Description =
-            "Objects that have the labels of --selector and are not in the manifests are deleted; Nodes never.",
+            "Delete objects that match --selector but are not in the manifests. Nodes are never deleted.",
     };
 
     private readonly Option<string[]> _selector = new("--selector", "-l")
     {
-        Description = "For --prune: the labels of all that these manifests manage, as source=git.",
+        Description = "For --prune: the labels of all objects that these manifests manage, such as source=git.",
         HelpName = "LABELS",
     };
 
@@ -83,7 +83,8 @@ internal sealed class ManifestOptions(bool isRequired)
             // With the wrong folder or the wrong label, everything of another team would go.
             throw new CommandFailure(
                 ExitCodes.Refused,
-                $"No object of the manifests has {selector}, so all that has it would be deleted; nothing was changed.",
+                $"No object of the manifests has {selector}, so every object with that label would be deleted; "
+                + "nothing was changed.",
                 "Give the manifests that label, or correct --selector. To delete them all, use 'mkctl delete'.");
         }
 
@@ -104,10 +105,10 @@ internal sealed class ManifestOptions(bool isRequired)
         {
             (false, []) => null,
             (false, _) => throw new CommandFailure(ExitCodes.Usage,
-                "--selector counts only with --prune: all of the manifests are applied."),
+                "--selector applies only with --prune: all of the manifests are applied."),
             (true, []) => throw new CommandFailure(
                 ExitCodes.Usage, "--prune needs --selector.",
-                "Name the label that all objects of these manifests have, as -l source=git."),
+                "Name the label that all objects of these manifests have, such as -l source=git."),
             (true, var labels) => LabelSelector.Parse(string.Join(',', labels)) is { NeedsLabel: true } selector
                 ? selector
                 : throw CommandFailure.Usage("--selector", string.Join(',', labels), "at least one KEY=VALUE or KEY"),

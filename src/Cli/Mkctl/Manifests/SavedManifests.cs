@@ -47,7 +47,8 @@ internal static class SavedManifests
             var referring = ObjectValidator.ValidateChange(all, without, [])
                 .Select(problem => $"{problem.Kind}/{problem.Name}").ToHashSet();
             LeaveOut([.. nodes, .. saved.Values.Where(
-                o => referring.Contains(o.Title()))], "the node is no member: 'mkctl node add' it and apply again");
+                o => referring.Contains(o.Title()))],
+                    "the node is not a member: add it with 'mkctl node add' and apply again");
         }
 
         return (fitted, warnings);

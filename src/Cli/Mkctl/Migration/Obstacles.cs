@@ -73,7 +73,8 @@ internal static class Obstacles
             .. imported.Result.Report.Where(entry => entry.Severity == ImportSeverity.Error)
                 .Select(entry => Obstacle(entry.ToString(), "")),
             .. members.Except(ours.Select(node => node.Name)).Select(name => Obstacle(
-                $"Pacemaker's node {name} is no member here", $"Let it join under that name: mkctl node add {name}")),
+                $"Pacemaker's node {name} is not a member of this cluster",
+                $"Let it join under that name: mkctl node add {name}")),
             .. ours.Select(node => node.Name).Except(members).Select(name => Obstacle(
                 $"Pacemaker has no node {name}", $"Give it Pacemaker's name: mkctl node rename {name} NAME")),
             .. from node in ours
@@ -84,7 +85,7 @@ internal static class Obstacles
             .. declared.Where(one => isFirst && one.Resource is not null
                 && !one.Metadata.Annotations.ContainsKey(MigrationMarks.Imported)).Take(1)
                 .Select(one => Obstacle(
-                    $"this cluster manages resources of its own, as {one.Name()}",
+                    $"this cluster manages resources of its own, such as {one.Name()}",
                     "Begin with a cluster that has none.")),
             .. imported.Objects.Where(one => one.FenceDevice is { Unfence: true }
                 or { Agent: "fence_scsi" or "fence_mpath" }).Select(one => Obstacle(
@@ -97,7 +98,7 @@ internal static class Obstacles
     public static IEnumerable<MigrationFinding> ToStop(IReadOnlyList<PacemakerHost> hosts) =>
     [
         .. On(
-            hosts, "kills", "the stop of pacemaker.service would end what its agents have started",
+            hosts, "kills", "stopping pacemaker.service would kill the services that its agents have started",
             "Give the unit KillMode=process again."),
         .. On(
             hosts, "drbd", "DRBD's handler fence-peer works only with Pacemaker",

@@ -11,7 +11,7 @@ internal sealed class SortOption
 {
     private readonly Option<string?> _column = new("--sort")
     {
-        Description = "Sort by a column of the table, as agent or age, the youngest first. Default: name.",
+        Description = "Sort by a column of the table, such as agent or age, the youngest first. Default: name.",
         HelpName = "COLUMN",
     };
 

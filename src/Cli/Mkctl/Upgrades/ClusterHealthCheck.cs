@@ -70,7 +70,7 @@ internal static class ClusterHealthCheck
             if (driver.Driver.State == DriverState.Active &&
                 now?.Any(d => d.Name == driver.Driver.Name && d.State == DriverState.Active) != true)
             {
-                return $"driver {driver.Driver.Name} of {driver.Name} does not act yet";
+                return $"driver {driver.Driver.Name} of {driver.Name} is not active yet";
             }
         }
 

@@ -51,7 +51,9 @@ internal sealed class RollingUpgrade(
     private async Task UpgradeAsync(string name, CancellationToken cancellation)
     {
         var before = await WaitAsync(
-            name, now => ClusterHealthCheck.Problem(now), "is not begun: the cluster is not well", cancellation);
+            name, now => ClusterHealthCheck.Problem(now),
+                "was not started because the cluster is not healthy",
+                cancellation);
         var epoch = before.Nodes.Single(node => node.Name == name).CoreEpoch;
         var begun = await upgrade(name, cancellation);
         tell($"{name}: replaced by {begun.Program}, version {begun.Version} …");
@@ -60,8 +62,8 @@ internal sealed class RollingUpgrade(
             name,
             now => ClusterHealthCheck.NotBack(now, name, epoch) ?? ClusterHealthCheck.Problem(now)
                 ?? ClusterHealthCheck.Disturbed(before, now),
-            "did not come back well", cancellation);
-        tell($"{name}: back with all that it ran, after {time.GetElapsedTime(began).TotalSeconds:0.0} s.");
+            "did not leave the node healthy", cancellation);
+        tell($"{name}: back with all its resources after {time.GetElapsedTime(began).TotalSeconds:0.0} s.");
     }
 
     private async Task<GetStatusResponse> WaitAsync(
@@ -85,6 +87,6 @@ internal sealed class RollingUpgrade(
 
         throw new CommandFailure(
             ExitCodes.Failed, $"The upgrade of {node} {failure}: {last}.",
-            "No further node was touched. Look with 'mkctl status' and at the log of microkerneld there.");
+            "No further node was touched. Check 'mkctl status' and the log of microkerneld on that node.");
     }
 }

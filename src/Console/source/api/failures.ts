@@ -26,9 +26,9 @@ export function wordsFor(error: unknown): string {
     case Code.Unavailable:
       return `The cluster cannot do it now: ${failure.rawMessage}. Try again in a moment.`;
     case Code.DeadlineExceeded:
-      return "There was no answer in time, so it is not known whether it was done. Look at the status before you try again.";
+      return "The request timed out, so its outcome is unknown. Check the status before you try again.";
     case Code.Aborted:
-      return `${failure.rawMessage}. Somebody else has changed it: look at it again.`;
+      return `${failure.rawMessage}. Somebody else has changed it, so review it again.`;
     default:
       return failure.rawMessage;
   }

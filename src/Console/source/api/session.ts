@@ -91,5 +91,5 @@ function stayAwake(): void {
   const now = session.value;
   // A screen on the wall that only looks may stay.
   if (now.state !== "in" || !now.byToken || now.caller.role === "viewer") return;
-  idle = setTimeout(() => signOut("You were signed out after 30 minutes without a key or a click."), idleMsMax);
+  idle = setTimeout(() => signOut("You were signed out after 30 minutes of inactivity."), idleMsMax);
 }

@@ -44,7 +44,7 @@ function Ways({ password, openIdProvider }: Methods) {
       {password && (
         <details>
           <summary>Who can sign in?</summary>
-          <p>Accounts of this host whose group has a role. Unless other groups were chosen, root makes you an administrator with:</p>
+          <p>Use an account of this host whose group has a role. With the default groups, root can make you an administrator with:</p>
           <pre tabIndex={0}>{"groupadd -f microkernel-admin\nusermod -aG microkernel-admin YOU"}</pre>
         </details>
       )}
@@ -74,9 +74,9 @@ const ByToken = () => (
       </label>
     </Form>
     <div id="how">
-      <p>An administrator prints a token on a node:</p>
+      <p>An administrator can create a token on any node:</p>
       <pre tabIndex={0}>mkctl token create --role operator --name YOU --lifetime 8h</pre>
-      <p>With a certificate of the cluster in your browser you need none.</p>
+      <p>You do not need a token if your browser has a client certificate for this cluster.</p>
     </div>
   </>
 );

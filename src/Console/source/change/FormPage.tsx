@@ -103,7 +103,7 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
                     label="Name"
                     value={`${metadata.name ?? ""}`}
                     placeholder={suggested}
-                    help={suggest && "Left empty, it is named after what it is about."}
+                    help={suggest && "If you leave this empty, a name is generated."}
                     onChange={(next) => setMetadata({ ...metadata, name: next })}
                   />
                 )}
@@ -164,8 +164,8 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
 
 const agentHelp = {
   resources:
-    "What starts and stops it: an address is ocf:heartbeat:IPaddr2, a service of systemd is systemd:NAME. Type a part of a name to search.",
-  fencing: "Most management boards speak IPMI: fence_ipmilan. The agents come with the package fence-agents.",
+    "The program that starts and stops the resource, such as ocf:heartbeat:IPaddr2 for an address or systemd:NAME for a unit. Type part of a name to search.",
+  fencing: "Most BMCs support IPMI, for which the agent is fence_ipmilan. The agents are in the package fence-agents.",
 };
 
 const AgentField = ({

@@ -76,7 +76,7 @@ export function MapField({
             >
               <CloseIcon />
             </button>
-            <Help path={`${path}.${row.name}`}>{isTwice && "This name is there already: only the last value counts."}</Help>
+            <Help path={`${path}.${row.name}`}>{isTwice && "This name appears twice. Only the last value is used."}</Help>
           </div>
         );
       })}

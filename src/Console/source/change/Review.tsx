@@ -55,7 +55,7 @@ export function Review({
             {one}
           </p>
         ))}
-        {problems.some(isShown) && <p class="faint">Correct what is marked to continue.</p>}
+        {problems.some(isShown) && <p class="faint">Correct the marked fields to continue.</p>}
         {objects.length > 0 && changes.length === 0 && <p>Nothing changes.</p>}
         {changes.length > 0 && <Consequences plan={plan} />}
         {rest(warnings).map((one) => (

@@ -31,7 +31,7 @@ export function ScoreField({ value, onChange, ...labelled }: Labelled & { value:
           path={labelled.path}
           label={labelled.label}
           value={value}
-          help="Above 0 it prefers, below 0 it avoids. It counts against stickiness, which is 100 by default."
+          help="A positive score prefers, and a negative score avoids. It competes with stickiness, which is 100 by default."
           onChange={(next) => {
             setTyping(true);
             onChange(next);

@@ -13,19 +13,21 @@ const takesHosts = /[._-](ip|ipaddr|addr|address|host|hostname|host_list|server|
 function hostProblem(value: string): string {
   const [, address, length = "0", port = "1"] = /^(\d+\.[\d.]+)(?:\/(\d+))?(?::(\d+))?$/.exec(value) ?? [];
   if (!address) return "";
-  if (!isIPv4(address)) return `'${address}' is no address: expected four numbers from 0 to 255, as 10.1.4.150.`;
-  if (Number(length) > 32) return `'${length}' is no length of a network: expected 0 to 32.`;
-  return Number(port) > 65_535 ? `'${port}' is no port: expected 1 to 65535.` : "";
+  if (!isIPv4(address)) return `'${address}' is not an IP address: expected four numbers from 0 to 255, such as 10.1.4.150.`;
+  if (Number(length) > 32) return `'${length}' is not a prefix length: expected 0 to 32.`;
+  return Number(port) > 65_535 ? `'${port}' is not a port: expected 1 to 65535.` : "";
 }
 
 /** The agent of a service's address takes nothing but an address. */
 function serviceProblem(path: string, value: string, ip: string): string {
   if (path === "spec.parameters.ip")
-    return isIPv4(value) || isIPv6(value) ? "" : hostProblem(value) || `'${value}' is no address: expected one as 10.1.4.150 or fd00::150.`;
+    return isIPv4(value) || isIPv6(value)
+      ? ""
+      : hostProblem(value) || `'${value}' is not an IP address: expected one such as 10.1.4.150 or fd00::150.`;
   const bits = isIPv6(ip) ? 128 : 32;
   return path !== "spec.parameters.cidr_netmask" || isIPv4(value) || (/^\d+$/.test(value) && Number(value) <= bits)
     ? ""
-    : `'${value}' is no length of a network: expected 0 to ${bits}.`;
+    : `'${value}' is not a prefix length: expected 0 to ${bits}.`;
 }
 
 /** Finds what cannot be an address among the values that objects change. */

@@ -13,7 +13,7 @@ export function FilesPage() {
   return (
     <>
       <PageHeading title="Files" offers={create("New file", to("new", "File"))}>
-        Equal on all hosts, and in place before the resources that need them start.
+        Files are kept identical on all hosts, and are written before the resources that need them start.
       </PageHeading>
       <Panel title="All files" look="bare">
         <ObjectTable

@@ -50,7 +50,7 @@ export const NotificationsPage = () => (
       title="Notifications"
       offers={Object.entries(ways).flatMap(([way, words]) => create(`New ${words}`, to("new", "Alert", way)))}
     >
-      Who is told of incidents.
+      The recipients that are notified of incidents.
     </PageHeading>
     {head.value?.problems
       .filter(({ code }) => code === "MK-ALERT")

@@ -12,7 +12,7 @@ const defaultPort = 5405;
 export const RingsPage = () => (
   <>
     <PageHeading title="Rings" offers={create("New ring", to("new", "Ring"))}>
-      The networks that heartbeats travel on. A node is lost when none of them hears it.
+      The networks that carry heartbeats. A node is lost when it is silent on all of them.
     </PageHeading>
     <Panel title="All rings" look="bare">
       <ObjectTable

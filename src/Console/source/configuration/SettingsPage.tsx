@@ -29,12 +29,12 @@ export function SettingsPage() {
         <p>
           {maintenance
             ? "The cluster is in maintenance: nothing is started, stopped or recovered."
-            : "For work on the network or the storage: the cluster then leaves everything as it is."}
+            : "Use maintenance for work on the network or storage. The cluster then leaves all resources as they are."}
         </p>
       </Panel>
       <Panel title="Backup" offers={[downloadBackup()]}>
         <p>
-          All that the cluster knows, as of one moment. Each node's <code>/etc/microkernel</code> is not in it, and belongs beside it.
+          A snapshot of the cluster's configuration and state. Save each node's <code>/etc/microkernel</code> separately.
         </p>
       </Panel>
       <Panel title="The whole configuration" offers={create("Apply YAML", to("yaml"))}>

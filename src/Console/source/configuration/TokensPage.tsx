@@ -12,7 +12,7 @@ import { naturally, some } from "../components/words";
 
 const roles = {
   viewer: "viewer: only looks",
-  "resource-operator": "resource-operator: restarts what has some labels",
+  "resource-operator": "resource-operator: restarts resources with certain labels",
   operator: "operator: moves and fences",
   admin: "admin: changes everything",
 };
@@ -49,7 +49,7 @@ function deleteTokens(tokens: readonly TokenInfo[]): Action {
 const revoke = ({ name, serial }: CertificateInfo): Action => ({
   label: "Revoke",
   needs: IdentityService.method.revokeCertificate,
-  question: { title: `Revoke this certificate of ${name}?`, text: ["Connections that use it end, on every node."], typed: name },
+  question: { title: `Revoke this certificate of ${name}?`, text: ["All nodes close the connections that use it."], typed: name },
   run: async () => {
     await identity.revokeCertificate({ certificate: serial, reason: "asked for in the console" });
     return `The certificate of ${name} is revoked.`;
@@ -62,7 +62,7 @@ export function TokensPage() {
   const certificates = useAnswer("certificates", (call) => identity.listCertificates({}, call), told.value);
   return (
     <>
-      <PageHeading title="Tokens">Who may call the cluster: people who are signed in, programs, and hosts that are to join.</PageHeading>
+      <PageHeading title="Tokens">The users, programs and joining hosts that have access to the cluster.</PageHeading>
       {isChangeable() && <NewToken />}
       <Panel title="Valid tokens">
         <Answered answer={tokens}>
@@ -114,7 +114,7 @@ function NewToken() {
     try {
       const lifetime = { seconds: 3_600n * BigInt(text("hours")) };
       setMade((await identity.createToken({ role, name: text("name"), selector: text("selector"), lifetime })).token);
-      told.value = { text: `The token for ${text("name")} is made.`, failed: false };
+      told.value = { text: `The token for ${text("name")} was created.`, failed: false };
     } catch (error) {
       told.value = { text: wordsFor(error), failed: true };
     }

@@ -40,12 +40,12 @@ export function label(titles: readonly string[]): Action {
     needs,
     question: {
       title: `Label ${named}`,
-      text: ["A label without a value is taken away."],
+      text: ["A label without a value is removed."],
       entry: { label: "Label", placeholder: "team=shop" },
     },
     run: async (text) => {
       const [, key, value] = /^([^=\s]+)\s*=\s*(.*)$/.exec(text) ?? [];
-      if (!key) throw new Error(`'${text}' is no label: expected NAME=VALUE, as team=shop.`);
+      if (!key) throw new Error(`'${text}' is not a label: expected NAME=VALUE, such as team=shop.`);
       await changeObjects(titles, ({ metadata }) => void (value ? (metadata!.labels[key] = value) : delete metadata!.labels[key]));
       return `${value ? `Labelled ${key}=${value}` : `Without the label ${key}`}: ${named}.`;
     },

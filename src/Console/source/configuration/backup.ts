@@ -16,8 +16,10 @@ export function downloadBackup(): Action {
     needs: Maintenance.method.snapshot,
     question: {
       title: "Download a backup?",
-      text: ["It has the whole configuration and state, and the cluster's secrets too: keep it where only administrators read it."],
-      dangers: quorate ? [] : [`Without a quorum it is what ${node} has, which may be old.`],
+      text: [
+        "It contains the whole configuration and state, including the cluster's secrets. Keep it where only administrators can read it.",
+      ],
+      dangers: quorate ? [] : [`Without a quorum, this is the copy on ${node}, which may be out of date.`],
     },
     run: async () => {
       // Answered only when a majority agrees that nothing newer was acknowledged anywhere.

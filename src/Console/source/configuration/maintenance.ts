@@ -6,6 +6,10 @@ export const clusterMaintenance = (on: boolean) =>
   changing(["Cluster/cluster"], setting({ maintenance: on }), {
     label: on ? "Start maintenance" : "End maintenance",
     title: on ? "Put the whole cluster into maintenance?" : "Let the cluster act again?",
-    text: [on ? "It keeps monitoring, and starts, stops and recovers nothing." : "It starts, stops and recovers resources from now on."],
+    text: [
+      on
+        ? "The cluster keeps monitoring resources, but does not start, stop or recover them."
+        : "It starts, stops and recovers resources from now on.",
+    ],
     done: `The cluster is ${on ? "in" : "out of"} maintenance.`,
   });

@@ -11,8 +11,8 @@ import { constraintsOf } from "../resource/constraints";
 
 const meanings: Record<string, string> = {
   Resource: "A resource is stopped first. Its data is not touched.",
-  Group: "The resources of a group stay, each by itself.",
-  Secret: "The values of a secret cannot be had back.",
+  Group: "The group's members remain as separate resources.",
+  Secret: "The values of a secret cannot be recovered.",
   Ring: "Heartbeats no longer travel on that network.",
   Alert: "Nothing is sent there any more.",
 };
@@ -43,7 +43,7 @@ function fencingDangers(gone: readonly Declared[]): string[] {
   const levels = Map.groupBy(allOf("fencingLevel"), ({ spec }) => spec.node);
   const open = [...levels].filter(([, own]) => own.every(({ object }) => gone.includes(object))).map(([node]) => node);
   return open.length > 0
-    ? [`Afterwards no device can fence ${open.join(", ")}: what runs there is not started elsewhere when the host is lost.`]
+    ? [`Afterwards no device can fence ${open.join(", ")}: if such a host is lost, its resources are not started elsewhere.`]
     : [];
 }
 

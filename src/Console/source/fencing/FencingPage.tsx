@@ -31,7 +31,7 @@ export function FencingPage() {
   return (
     <>
       <PageHeading title="Fencing">
-        What a lost node ran is started elsewhere only after a device has verified that the node is off.
+        A lost node's resources are started elsewhere only after a device has verified that the node is off.
       </PageHeading>
       {open.length > 0 && (
         <div class="banner uneasy notice">

@@ -49,7 +49,7 @@ export function AddNodePage() {
             </span>
           ))}
         </li>
-        <li>Make a command for each host. It lets one host join.</li>
+        <li>Create a join command for each host. Each command can be used once.</li>
         <li>Run it there as root.</li>
       </ol>
       <div class="actions">

@@ -23,7 +23,7 @@ function quorumDangers(gone: readonly string[]): string[] {
   ).length;
   return voters > 2 && left < quorum
     ? [
-        `Without ${some(gone, "node")} only ${left} of ${voters} nodes ${left === 1 ? "is" : "are"} online, and a quorum needs ${quorum}. Without a quorum nothing is started, and what runs is stopped.`,
+        `Without ${some(gone, "node")} only ${left} of ${voters} nodes ${left === 1 ? "is" : "are"} online, and a quorum needs ${quorum}. Without a quorum nothing is started, and running resources are stopped.`,
       ]
     : [];
 }
@@ -35,7 +35,7 @@ export const fence = (node: string): Action => ({
   question: {
     title: `Fence ${node}?`,
     text: [
-      `${node} loses its power or its storage at once. What it runs is started elsewhere as soon as a device has verified that it is off.`,
+      `${node} will lose its power or storage immediately. Its resources start elsewhere as soon as a device has verified that it is off.`,
     ],
     dangers: quorumDangers([node]),
     stops: runsOn(node),
@@ -55,14 +55,14 @@ export const confirmOff = (node: string): Action => ({
   question: {
     title: `Is ${node} off?`,
     text: [
-      `What ${node} ran is started elsewhere. If it still runs there, data is lost.`,
+      `The resources of ${node} will start elsewhere. If it is still running, data is lost.`,
       "Look at the machine itself, or at its power supply, before you confirm.",
     ],
     typed: node,
   },
   run: async () => {
     await operations.confirmFenced({ node });
-    return `${node} is recorded as off; what it ran is started elsewhere.`;
+    return `${node} is recorded as off; its resources can now start elsewhere.`;
   },
 });
 
@@ -72,7 +72,7 @@ export const standby = (names: readonly string[]): Action => ({
   needs: calls.setStandby,
   question: {
     title: `Put ${some(names, "node")} into standby?`,
-    text: ["A node in standby runs nothing, and keeps voting."],
+    text: ["A node in standby runs no resources, but keeps voting."],
     suppose: () => ({ standbyNodes: [...names] }),
   },
   run: async () => {
@@ -98,7 +98,7 @@ const leave = (node: string): Action => ({
   question: {
     title: `Take ${node} out of service?`,
     text: [
-      `What runs on ${node} moves away. Then it is offline, and can be switched off without being fenced.`,
+      `The resources on ${node} move away. It then goes offline, and can be switched off without being fenced.`,
       "Wait until it is shown as out of service before you switch it off.",
     ],
     dangers: quorumDangers([node]),
@@ -125,8 +125,8 @@ const titlesOf = (names: readonly string[]) => names.map((name) => `Node/${name}
 const maintenance = (names: readonly string[], on: boolean) =>
   changing(titlesOf(names), setting({ maintenance: on }), {
     label: on ? "Start maintenance" : "End maintenance",
-    title: on ? `Leave what runs on ${some(names, "node")} alone?` : `Let the cluster manage ${some(names, "node")} again?`,
-    text: on ? ["It is watched, and nothing there is started, stopped or recovered."] : [],
+    title: on ? `Leave the resources on ${some(names, "node")} alone?` : `Let the cluster manage ${some(names, "node")} again?`,
+    text: on ? ["Its resources are still monitored, but are not started, stopped or recovered."] : [],
     done: `${on ? "In" : "Out of"} maintenance: ${some(names, "node")}.`,
   });
 
@@ -146,7 +146,7 @@ export function removeNode(node: string): Action {
     question: {
       title: `Remove ${node} from the cluster?`,
       text: [
-        `What runs on ${node} moves away. Then it no longer votes, and its certificates are revoked: it can only join again as a new node.`,
+        `The resources on ${node} move away. It then loses its vote and its certificates, and can only join again as a new node.`,
         ...(others.length > 0 ? [`Deleted with it: ${others.join(", ")}.`] : []),
       ],
       suppose: () => ({ standbyNodes: [node] }),

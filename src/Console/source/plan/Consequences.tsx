@@ -9,7 +9,7 @@ const unfoldedMax = 8;
 
 /** What the cluster would do: every loss first, then all the rest. */
 export function Consequences({ plan: { value, failure } }: { plan: Answer<GetPlanResponse> }) {
-  if (failure) return <p class="banner bad">It is not known what would follow. {failure}</p>;
+  if (failure) return <p class="banner bad">The consequences are not known. {failure}</p>;
   if (!value) return <p class="faint">Asking the cluster what would happen …</p>;
   const { losses, steps, remarks } = summaryOf(value, resources.value);
   return (

@@ -33,7 +33,7 @@ export function WhatIfPage() {
   );
   return (
     <>
-      <PageHeading title="What if">Nothing happens before you say so.</PageHeading>
+      <PageHeading title="What if">Nothing changes until you confirm.</PageHeading>
       <form class="filter" onSubmit={(event) => event.preventDefault()}>
         <Choice label="What happens" value={what} options={whats} onChange={(value) => go("what-if", value)} />
         <Choice

@@ -35,7 +35,7 @@ const stop = (wholes: readonly Whole[]) =>
   changing(wholes.map(titleOfWhole), setting({ targetRole: TargetRole.STOPPED }), {
     label: "Stop",
     title: `Stop ${named(wholes)}?`,
-    text: ["Nothing starts it again until somebody says so."],
+    text: ["It stays stopped until somebody starts it again."],
     done: `Stopping ${named(wholes)}.`,
   });
 
@@ -61,7 +61,7 @@ const restart = (wholes: readonly Whole[]): Action => ({
   needs: calls.restart,
   question: {
     title: `Restart ${named(wholes)}?`,
-    text: ["What depends on it is stopped first, and started again afterwards."],
+    text: ["Resources that depend on it are stopped first, and started again afterwards."],
     stops: membersOf(wholes).map(({ name }) => name),
   },
   run: async () => {
@@ -129,7 +129,7 @@ const rename = ({ kind, name }: Whole): Action => ({
   needs: ObjectService.method.rename,
   question: {
     title: `Rename ${name}?`,
-    text: ["It keeps running. Groups and constraints follow."],
+    text: ["It keeps running, and its groups and constraints are updated."],
     entry: { label: "New name", placeholder: "" },
   },
   run: async (newName) => {

@@ -28,7 +28,7 @@ export function ban(wholes: readonly Whole[]): Action {
     needs: ObjectService.method.apply,
     question: {
       title: `Keep ${some(names, "resource")} off a node?`,
-      text: ["The ban lasts until somebody lifts it, also when no other node is left."],
+      text: ["The ban lasts until somebody lifts it, even if no other node is left."],
       choice: { label: "Node", options: hosts.map((name) => ({ value: name, label: name })) },
       suppose: (node) => ({ objects: bans(node) }),
     },

@@ -10,7 +10,11 @@ const setup = createClient(SetupService, createGrpcWebTransport({ baseUrl: locat
 const fields = [
   ["cluster", "Name of the cluster", "Letters, digits, dots and dashes. It cannot be changed later."],
   ["node", "Name of this node", "Usually the host's name."],
-  ["addresses", "Addresses of this node", "Where the other hosts reach it, with commas between. With two networks one may fail."],
+  [
+    "addresses",
+    "Addresses of this node",
+    "The addresses at which other hosts reach this one, separated by commas. With two networks, one can fail.",
+  ],
 ] as const;
 
 /** Founds a cluster on the host where `mkctl init --browser` serves this page, and leads over to the cluster's own console. */

@@ -23,7 +23,7 @@ export function WizardPage({ name }: { name: string }) {
         {Object.entries(recipes).map(([key, { title, summary }]) => (
           <Choice key={key} address={to("add", key)} title={title} summary={summary} />
         ))}
-        <Choice address={to("new")} title="Any other resource" summary="A form made from what its agent takes." />
+        <Choice address={to("new")} title="Any other resource" summary="A form with the parameters of the agent that you choose." />
         <Choice address={to("yaml")} title="YAML" summary="Objects of any kind, as mkctl apply takes them." />
       </ul>
     </>
@@ -96,7 +96,7 @@ function Steps({ recipe }: { recipe: Recipe }) {
             done={() => setDone(true)}
           >
             {!isFilled && <p class="faint">Fill in all fields to see what the cluster will do.</p>}
-            {isFilled && afterwards(values).length > 0 && <p>One step by hand follows: the next page shows it.</p>}
+            {isFilled && afterwards(values).length > 0 && <p>One manual step remains, which the next page shows.</p>}
           </Review>
         </div>
       </div>

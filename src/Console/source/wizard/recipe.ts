@@ -58,12 +58,12 @@ export const nameField = (help: string): Field => ({ name: "name", label: "Name"
 
 /** Says of the field with a name that its value is no absolute path. */
 export const absolute = (name: string) => (values: Values) =>
-  !values[name] || values[name].startsWith("/") ? "" : `'${values[name]}' is no absolute path: expected one that begins with /.`;
+  !values[name] || values[name].startsWith("/") ? "" : `'${values[name]}' is not an absolute path: expected one that begins with /.`;
 
 export const addressField: Field = {
   name: "address",
   label: "Address",
-  help: "Clients use it; it moves with the service. With the length of its network.",
+  help: "The address that clients use, with its prefix length. It moves with the service.",
   placeholder: "10.1.4.150/24",
   fills: ({ name }) => `Resource/${name}-ip spec.parameters.`,
 };

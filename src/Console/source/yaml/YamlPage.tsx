@@ -36,7 +36,7 @@ function Page({ kind, name }: { kind: string; name: string }) {
     <div class="form wide">
       <div class="heading">
         <PageHeading title={title}>
-          Several objects have <code>---</code> between them. What is left out has its default.
+          Separate objects with <code>---</code>. Omitted fields have their default values.
         </PageHeading>
         <select
           aria-label="Open"

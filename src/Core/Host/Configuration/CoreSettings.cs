@@ -27,10 +27,12 @@ public static class CoreSettings
     public static IReadOnlyList<CoreSetting> All { get; } =
     [
         new("node", "Name of this node, one of initial-cluster.", null, (o, v) => o.Node = NotEmpty(v)),
-        new("cluster", "Name of the cluster; nodes of another one are refused.", null, (o, v) => o.Cluster =
+        new("cluster", "Name of the cluster. Nodes of other clusters are refused.", null, (o, v) => o.Cluster =
             NotEmpty(v)),
         new("initial-cluster",
-            "Initial members, separated by blanks, the same on each: name=ID@host:port[,host:port][!witness].", null,
+            "Initial members, separated by spaces and identical on each node: "
+            + "name=ID@host:port[,host:port][!witness].",
+            null,
             (o, v) => o.InitialCluster = [.. Words(v).Select(ClusterMember.Parse)]),
         new("data-dir", "Directory of the log and snapshots; belongs to this node alone.", "/var/lib/microkernel",
             (o, v) => o.DataDirectory = AbsolutePath(v)),
@@ -43,14 +45,15 @@ public static class CoreSettings
                 _ => throw new FormatException("expected auto, true or false"),
             }),
         new("boot-token-file",
-            "File with a token of 'mkctl token create --role boot': the cluster then gives node, initial-cluster and keys.",
+            "File with a token from 'mkctl token create --role boot'. The cluster then supplies node, "
+            + "initial-cluster and the keys.",
             "", (o, v) => o.BootTokenFile = AbsolutePathOrNone(v)),
         new("driver-dir", "Directory that drivers put their sockets into.", "/run/microkernel/drivers",
             (o, v) => o.DriverDirectory = AbsolutePath(v)),
         new("driver-manifests",
-            "Directory with a file NAME.yaml for each driver that the core itself starts and watches over.",
+            "Directory with a file NAME.yaml for each driver that the core starts and supervises.",
             "/etc/microkernel/drivers.d", (o, v) => o.DriverManifests = AbsolutePath(v)),
-        new("driver-swap", "Whether a driver of a higher version takes over by itself: automatic or manual.",
+        new("driver-swap", "Whether a newer driver takes over without a command: automatic or manual.",
             "automatic",
             (o, v) => o.SwapsDriversByItself = v switch
             {
@@ -59,7 +62,7 @@ public static class CoreSettings
                 _ => throw new FormatException("expected automatic or manual"),
             }),
         new("driver-idle",
-            "Time after which a driver that nothing needs ends, until it is needed; 15s to 60m, or never.", "30s",
+            "Time after which an unused driver goes idle: 15s to 60m, or never.", "30s",
             (o, v) => o.DriverIdle =
                 v == "never" ? null : Duration(v, TimeSpan.FromSeconds(15), TimeSpan.FromHours(1))),
         new("mkctl", "The program that reads manifests for the console and other clients.", "/usr/bin/mkctl",
@@ -69,11 +72,11 @@ public static class CoreSettings
             (o, v) => o.Socket = AbsolutePath(v)),
         new("metrics-listen", "Address and port that Prometheus scrapes.", "127.0.0.1:7480",
             (o, v) => o.MetricsListen = EndPoint(v)),
-        new("console-dir", "Directory of the console for browsers; its package puts it there.",
+        new("console-dir", "Directory with the web console's files.",
             Microkernel.WebConsole.ConsoleFolder.Default,
             (o, v) => o.ConsoleDirectory = AbsolutePath(v)),
         new("trusted-proxies",
-            "Addresses or networks of reverse proxies whose X-Forwarded-For is believed, separated by blanks.", "",
+            "Addresses or networks of reverse proxies whose X-Forwarded-For is trusted, separated by spaces.", "",
             (o, v) => o.TrustedProxies = [.. Words(v).Select(Network)]),
         new("store", "embedded, or an external etcd for this cluster alone: etcd://host[:port],host[:port]...",
             "embedded",
@@ -82,15 +85,16 @@ public static class CoreSettings
             (o, v) => o.ExternalStoreAccess.User = v),
         new("store-password-file", "File with the password of store-user; read again at each login.", "",
             (o, v) => o.ExternalStoreAccess.PasswordFile = AbsolutePathOrNone(v)),
-        new("store-ca", "Authorities of the external etcd, in PEM; empty for those of the system.", "",
+        new("store-ca", "CA certificates of the external etcd, in PEM. If empty, the system's CAs are used.", "",
             (o, v) => o.ExternalStoreAccess.Authorities = AbsolutePathOrNone(v)),
-        new("store-cert", "Certificate that this node shows the external etcd, in PEM.", "",
+        new("store-cert", "Client certificate for the external etcd, in PEM.", "",
             (o, v) => o.ExternalStoreAccess.Certificate = AbsolutePathOrNone(v)),
         new("store-key", "Key of store-cert, in PEM.", "", (o, v) => o.ExternalStoreAccess.Key = AbsolutePathOrNone(v)),
         new("store-quota", "Memory that keys and their history may take, the same on each node; 16MiB to 64GiB.",
             "2GiB",
             (o, v) => o.StoreQuota = Size(v, 16L << 20, 64L << 30)),
-        new("socket-group", "Group that administers through the socket, besides root.", "",
+        new("socket-group",
+            "Group whose members may administer the cluster through the socket, in addition to root.", "",
             (o, v) => o.SocketGroup = v),
         new("join-existing", "true on a node that joined a running cluster: its log starts empty.", "false",
             (o, v) => o.JoinsExisting = Flag(v)),
@@ -105,18 +109,20 @@ public static class CoreSettings
             (o, v) => o.TlsCertificate = AbsolutePathOrNone(v)),
         new("tls-key", "Key of tls-cert, in PEM; empty for node.pem of pki-dir.", "",
             (o, v) => o.TlsKey = AbsolutePathOrNone(v)),
-        new("tls-ca", "Authorities of your own PKI, in PEM; empty for ca.crt of pki-dir.", "",
+        new("tls-ca", "CA certificates of your own PKI, in PEM. If empty, ca.crt in pki-dir is used.", "",
             (o, v) => o.TlsAuthorities = AbsolutePathOrNone(v)),
-        new("insecure", "true: no TLS, and anyone who can reach 'listen' has full access. For laboratories.", "false",
+        new("insecure",
+            "If true, TLS is off and anyone who can reach 'listen' has full access. Use it only for tests.",
+            "false",
             (o, v) => o.Insecure = Flag(v)),
         new("ring-port", "UDP port of the rings that are declared when the second node joins, 1 to 65535.", "5405",
             (o, v) => o.RingPort = (uint)Number(v, 1, ushort.MaxValue)),
         new("raft-heartbeat", "Time between two messages of an idle leader, 10ms to 10s.", "50ms",
             (o, v) => o.RaftHeartbeat = Duration(v, TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10))),
-        new("raft-election", "Silence of the leader after which a follower stands for election.", "400ms",
+        new("raft-election", "How long the leader may be silent before a follower starts an election.", "400ms",
             (o, v) => o.RaftElection = Duration(v, TimeSpan.FromMilliseconds(50), TimeSpan.FromMinutes(1))),
         new("raft-election-max",
-            "How far raft-election may grow while nodes hear each other unevenly; empty: to four times as long.", "",
+            "Upper limit to which the election timeout grows on busy hosts. If empty, four times raft-election.", "",
             (o, v) => o.RaftElectionMax = v.Length == 0
                 ? TimeSpan.Zero
                 : Duration(v, TimeSpan.FromMilliseconds(50), TimeSpan.FromMinutes(5))),
@@ -128,12 +134,12 @@ public static class CoreSettings
         new("lock-memory", "Whether the core's memory is kept from being swapped out.", "true",
             (o, v) => o.Priority = o.Priority with { LockMemory = Flag(v) }),
         new("watchdog",
-            "Watchdog that resets this node when it must not run resources any longer, as /dev/watchdog; none by default.",
+            "Watchdog device with which this node fences itself, such as /dev/watchdog; none by default.",
             "",
             (o, v) => o.Watchdog = v.Length == 0 ? v : AbsolutePath(v)),
         new("watchdog-timeout", "Timeout of the watchdog, 5s to 5m; a reset can take four times as long.", "10s",
             (o, v) => o.WatchdogTimeout = Duration(v, TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(5))),
-        new("log-level", "Least severity that is logged: trace, debug, information, warning, error.", "information",
+        new("log-level", "Lowest severity that is logged: trace, debug, information, warning or error.", "information",
             (o, v) => o.LogLevel = Enum.TryParse<LogLevel>(v, ignoreCase: true, out var level)
                 ? level
                 : throw new FormatException("expected trace, debug, information, warning or error")),
@@ -172,12 +178,12 @@ public static class CoreSettings
     private static IPEndPoint EndPoint(string value) =>
         IPEndPoint.TryParse(value, out var endPoint) && endPoint.Port > 0
             ? endPoint
-            : throw new FormatException("expected address:port, as 0.0.0.0:7400 or [::]:7400");
+            : throw new FormatException("expected address:port, such as 0.0.0.0:7400 or [::]:7400");
 
     private static IPNetwork Network(string value) =>
         IPNetwork.TryParse(value, out var network) ? network
         : IPAddress.TryParse(value, out var address) ? new IPNetwork(address, 8 * address.GetAddressBytes().Length)
-        : throw new FormatException("expected addresses or networks, as 10.1.4.7 or 10.1.5.0/24");
+        : throw new FormatException("expected addresses or networks, such as 10.1.4.7 or 10.1.5.0/24");
 
     private static long Size(string value, long min, long max) =>
         ByteSize.Parse(value) is var size && size >= min && size <= max
@@ -191,7 +197,7 @@ public static class CoreSettings
         if (factor == 0 ||
             !double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number))
         {
-            throw new FormatException("expected a number and a unit, as 50ms or 2s");
+            throw new FormatException("expected a number and a unit, such as 50ms or 2s");
         }
 
         var duration = TimeSpan.FromMilliseconds(number * factor);

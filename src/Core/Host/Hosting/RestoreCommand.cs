@@ -16,19 +16,22 @@ internal static class RestoreCommand
     /// <param name="load">Reads the daemon's settings from the command line, as for running it.</param>
     public static Command Create(Func<ParseResult, CoreOptions> load)
     {
-        var file = new Argument<string>("FILE") { Description = "The backup: what mkctl backup wrote." };
+        var file = new Argument<string>("FILE") { Description = "The file that mkctl backup wrote." };
         var token = new Option<string?>("--token")
         {
-            Description = "What distinguishes the new cluster from the old one, the same on each node. "
-                + "Default: from the backup's checksum; needed when the same backup is restored again.",
+            Description =
+                "Distinguishes the new cluster from the old one, and must be the same on each node. Required if "
+                + "you restore the same backup again. Default: derived from the backup's checksum.",
         };
         var members = new Option<string[]>("--member")
         {
-            Description = "A member of the new cluster, as in initial-cluster; once for each, the same on each node. "
-                + "Default: those of the backup where nodes have joined or were removed, else initial-cluster.",
+            Description =
+                "A member of the new cluster, as in initial-cluster. Repeat it for each member, identically on "
+                + "each node. Default: the members in the backup if nodes have joined or left, and otherwise "
+                + "initial-cluster.",
         };
         var command = new Command(
-            "restore", "Begin a new cluster with what a backup holds: on each node, then start the daemons.")
+            "restore", "Create a new cluster from a backup. Run this on each node, and then start the cores.")
         {
             file, token, members,
         };

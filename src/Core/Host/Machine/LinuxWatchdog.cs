@@ -73,7 +73,7 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
             var action = File.Exists(IpmiActionFile) ? File.ReadAllText(IpmiActionFile).Trim() : "";
             if (FlawOf(watchdog.Identity, support.Options, action) is { } flaw)
             {
-                throw new IOException($"{path} ({watchdog.Identity}) {flaw}: it is no fence");
+                throw new IOException($"{path} ({watchdog.Identity}) {flaw}, so it cannot fence this node");
             }
 
             // Linux remembers a V that an earlier holder wrote to the stopped device, and would stop the timer when

@@ -78,7 +78,7 @@ internal sealed class FenceProgram(
             if (value.AsSpan().ContainsAny('\n', '\r'))
             {
                 throw new AgentArgumentException(
-                    $"parameters[\"{name}\"]", "expected one line: fence agents read a line a parameter");
+                    $"parameters[\"{name}\"]", "expected one line: fence agents read one parameter per line");
             }
 
             if (!ActionNames.Contains(name)

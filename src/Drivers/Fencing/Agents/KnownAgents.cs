@@ -9,9 +9,10 @@ internal static class KnownAgents
     public static string? FalseStatusOf(string program) => program switch
     {
         "fence_sbd" => "reads back the message that it wrote to the disk, whether or not the node obeys it",
-        "fence_crosslink" => "takes a node that does not answer a ping for off",
+        "fence_crosslink" => "assumes that a node is off if it does not answer a ping",
         "fence_dummy" => "reads back a file that it wrote",
-        "fence_aws_vpc_net" => "says off of an instance whose network is cut, which can still write to its volumes",
+        "fence_aws_vpc_net" =>
+            "reports an instance as off once its network is cut, although it can still write to its volumes",
         _ => null,
     };
 

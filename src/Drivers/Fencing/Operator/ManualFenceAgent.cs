@@ -25,6 +25,6 @@ internal sealed class ManualFenceAgent : IFenceAgent
             ? new FenceResult(true, FenceVerdict.NotVerified)
             : new FenceResult(
                 false, FenceVerdict.NotVerified,
-                $"switch {operation.Node} off by hand, see that it is off, then say: "
-                + $"mkctl fence confirm {operation.Node}"));
+                $"switch {operation.Node} off by hand, make sure that it is off, then run: mkctl fence confirm "
+                + $"{operation.Node}"));
 }

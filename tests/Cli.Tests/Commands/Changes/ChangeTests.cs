@@ -113,7 +113,7 @@ public class ChangeTests
     [InlineData("priority: is it a field of the Resource, or a parameter of its agent?", "set", "web", "priority=3")]
     [InlineData("spec.stickines: Unknown field (did you mean stickiness?)", "set", "web", "spec.stickines=3")]
     [InlineData("found \"high\"; expected a whole number from -1000000", "set", "web", "spec.priority=high")]
-    [InlineData("KEY=VALUE: 'port': expected as target=10.0.0.5", "set", "web", "port")]
+    [InlineData("KEY=VALUE: 'port': expected a value such as target=10.0.0.5", "set", "web", "port")]
     [InlineData("KEY=VALUE: missing", "set", "web")]
     [InlineData("--limit: 'strat': expected one of start, stop", "set", "web", "--limit", "strat=1m")]
     [InlineData("--limit: 'start=1': expected a duration above 0", "set", "web", "--limit", "start=1")]
@@ -253,7 +253,7 @@ public class ChangeTests
 
     [Theory]
     [InlineData("true", ExitCodes.Ok, "Nothing was changed.")]
-    [InlineData("false", ExitCodes.Failed, "The editor 'false' ended with 1; nothing was changed.")]
+    [InlineData("false", ExitCodes.Failed, "The editor 'false' exited with 1; nothing was changed.")]
     [InlineData(
         "sed -i s/priority/prioriti/", ExitCodes.Refused, "Your text is kept. Fix it there, then: mkctl apply -f ")]
     public async Task Edit_NothingToApply_SaysSo(string editor, int exitCode, string message)

@@ -98,7 +98,7 @@ public class RefusalTests
         var run = await cluster.RunAsync(command);
 
         Assert.Equal(ExitCodes.Refused, run.ExitCode);
-        Assert.Contains("mail is no promotable clone", run.Error, StringComparison.Ordinal);
+        Assert.Contains("mail is not a promotable clone", run.Error, StringComparison.Ordinal);
         Assert.Empty(cluster.Changes);
     }
 

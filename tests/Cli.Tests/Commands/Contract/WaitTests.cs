@@ -17,7 +17,7 @@ public class WaitTests
     [InlineData("", "disable db db-ip --wait", "Resource/db-ip disabled", "db-ip", "")]
     [InlineData("standby b; disable db db-ip", "enable db db-ip --wait", "Resource/db-ip enabled", "db-ip", "a")]
     [InlineData("", "standby a --wait", "a is in standby, and nothing runs there.", "web", "b")]
-    [InlineData("", "cluster stop --wait", "Nothing runs any more", "db", "")]
+    [InlineData("", "cluster stop --wait", "All resources have stopped", "db", "")]
     public async Task Wait_NothingInTheWay_EndsWhenItIsSo(
         string before, string command, string said, string resource, string places)
     {
@@ -100,7 +100,7 @@ public class WaitTests
 
     [Theory]
     [InlineData(
-        PendingKind.Disable, "mkctl enable mail", ExitCodes.Refused, "next: To take that back: mkctl enable mail")]
+        PendingKind.Disable, "mkctl enable mail", ExitCodes.Refused, "next: To undo it: mkctl enable mail")]
     [InlineData(PendingKind.Cleanup, "", ExitCodes.Ok, "Nothing is pending for mail.")]
     public async Task Cancel_OfWhatADeclarationAsksFor_NamesTheCommandThatTakesItBack(
         PendingKind kind, string undo, int exitCode, string said)

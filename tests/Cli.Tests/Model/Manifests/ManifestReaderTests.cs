@@ -75,10 +75,10 @@ public class ManifestReaderTests
     [InlineData("kind: Node\nmetadata:\n  name: a\n\tlabels: {}\n", 4, 1, "A tab indents this line; expected spaces")]
     [InlineData("kind: Node\nspec:\n\tid: 3\n", 3, 1, "A tab indents this line; expected spaces")]
     [InlineData("kind: Node\nmetadata:\n  name:a\n", 3, 3,
-        "no blank after the colon, found \"name:a\"; expected name: VALUE")]
-    [InlineData("kind: Node\nspec:\n  role:Witness\n  id: 3\n", 3, 7, "no blank after the colon; expected role: VALUE")]
+        "no space after the colon, found \"name:a\"; expected name: VALUE")]
+    [InlineData("kind: Node\nspec:\n  role:Witness\n  id: 3\n", 3, 7, "no space after the colon; expected role: VALUE")]
     [InlineData("kind: Node\nspec:\n  attributes:\n    rack:b1\n", 4, 5,
-        "no blank after the colon, found \"rack:b1\"; expected rack: VALUE")]
+        "no space after the colon, found \"rack:b1\"; expected rack: VALUE")]
     public void Read_MistakeOfSpacing_SaysWhereAndWhatToType(string text, int line, int column, string part)
     {
         var problem = Assert.Single(Problems(text));

@@ -144,7 +144,7 @@ public class ObjectValidatorTests
 
         Assert.Empty(ObjectValidator.ValidateSet(all));
         all[^1].Order.Then = "r0";
-        Assert.Contains("waits for itself", Assert.Single(ObjectValidator.ValidateSet(all)).Message,
+        Assert.Contains("has a cycle", Assert.Single(ObjectValidator.ValidateSet(all)).Message,
             StringComparison.Ordinal);
     }
 

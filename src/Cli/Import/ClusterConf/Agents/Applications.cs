@@ -58,7 +58,7 @@ internal static class Applications
         resource.Agent("ocf:heartbeat:pgsql").Copy("config_file", "config").Copy("postmaster_user", "pgdba")
             .Copy("postmaster_options", "start_opt")
             .Note(ChangedMeaning,
-            "pgdata is taken to be the folder of config_file: see that it is; pgctl and psql may need paths");
+            "pgdata is assumed to be the directory of config_file: check that; pgctl and psql may need paths");
         Waits(resource);
     }
 

@@ -36,14 +36,15 @@ internal static class CommonAttributes
                 context.Say(
                     ChangedMeaning,
                     attribute,
-                    "rgmanager let the rest run on when it failed; in a Group what comes after it is restarted with it",
+                    "rgmanager kept the other resources running when it failed; in a Group, the members after it "
+                    + "are restarted with it",
                     draft);
                 break;
             case "__independent_subtree":
                 context.Say(
                     ChangedMeaning,
                     attribute,
-                    "rgmanager restarted it and what is in it alone; in a Group all that comes after it is restarted",
+                    "rgmanager restarted only it and its children; in a Group, all members after it are restarted",
                     draft);
                 break;
             case "__enforce_timeouts":

@@ -89,8 +89,8 @@ internal static class FileSystems
         {
             resource.Note(
                 ChangedMeaning,
-                "without force_unmount rgmanager failed to stop while processes used it; Filesystem ends these"
-                    + " processes, as the node would be fenced otherwise (parameter force_unmount)");
+                "without force_unmount, rgmanager failed to stop it while processes used it; Filesystem kills "
+                + "these processes, because the node would otherwise be fenced (parameter force_unmount)");
         }
         else if (Flags.IsYes(attribute.Value))
         {

@@ -68,7 +68,7 @@ internal static class Nfs
         .Without("nfslock", LockAdvice)
         .Without("statdport", "the port of rpc.statd is set in nfs.conf(5)")
         .Note(ChangedMeaning,
-        "nfs_shared_infodir is where the server's state is kept: see that it is on the shared volume");
+        "nfs_shared_infodir holds the server's state: make sure that it is on the shared volume");
 
     // rgmanager took an fsid among the options as well as by itself or from what is around it.
     private static void SetOptions(ResourceBuilder resource, ServiceElement element)

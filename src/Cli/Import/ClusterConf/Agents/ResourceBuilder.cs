@@ -127,7 +127,7 @@ internal sealed class ResourceBuilder
             _context.Say(
                 ChangedMeaning,
                 Element.Place,
-                $"the name {wantedName} is taken or may not be used here, it is {Draft.Object.Name()} now",
+                $"the name {wantedName} is taken or invalid here, so it is now {Draft.Object.Name()}",
                 Draft);
         }
     }

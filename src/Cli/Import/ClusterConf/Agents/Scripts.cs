@@ -26,8 +26,8 @@ internal static class Scripts
         resource.Agent(agent).Timeouts(Timeout, Timeout)
             .Changed(
                 "file",
-                $"{agent}: start and stop end after 90s (rgmanager waited without end), and status must be as the LSB"
-                    + " says: 0 runs, 3 does not, anything else failed")
+                $"{agent}: start and stop time out after 90s (rgmanager had no limit), and status must follow the "
+                + "LSB: 0 means running, 3 stopped, and anything else failed")
             .Without("service_name", "scripts get no name of the service")
             .LoseRest("scripts take no parameters");
     }

@@ -40,6 +40,6 @@ internal sealed class Assignments
 
         return cut > 0
             ? (text[..cut], cut == text.Length - 1 ? null : text[(cut + 1)..])
-            : throw CommandFailure.Usage("KEY=VALUE", text, "as target=10.0.0.5, or target= to remove it");
+            : throw CommandFailure.Usage("KEY=VALUE", text, "a value such as target=10.0.0.5, or target= to remove it");
     }
 }

@@ -18,7 +18,7 @@ internal abstract class ChangeCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Check it and show what the cluster would do; nothing is changed.",
+        Description = "Validate the change and show what the cluster would do, without changing anything.",
     };
 
     private readonly Option<bool> _force = new("--force")

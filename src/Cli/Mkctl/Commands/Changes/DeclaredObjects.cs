@@ -14,7 +14,7 @@ internal static class DeclaredObjects
 
     /// <summary>What stands in a help text for such a name.</summary>
     public const string Description =
-        "Name of a resource or group; of anything else its name or KIND/NAME, as node/vapp1.";
+        "Name of the object. If it is ambiguous, write KIND/NAME, such as node/vapp1.";
 
     /// <summary>Returns all objects of a kind; of every kind for null.</summary>
     public static async Task<IReadOnlyList<V1.Object>> ListAsync(

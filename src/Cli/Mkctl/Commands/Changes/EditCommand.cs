@@ -11,17 +11,17 @@ namespace Microkernel.Cli.Commands.Changes;
 /// <summary><c>mkctl edit</c>: opens manifests in the user's editor, and applies what was changed.</summary>
 internal sealed class EditCommand : ClusterCommand
 {
-    private readonly Argument<string> _kind = new("KIND") { Description = "Kind of the objects; or all." };
+    private readonly Argument<string> _kind = new("KIND") { Description = "Kind of the objects, or 'all'." };
 
     private readonly Argument<string[]> _names = new("NAME")
     {
-        Description = "Names of the objects; without any, all of the kind.",
+        Description = "Names of the objects. Default: all objects of that kind.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Check what was changed and show what the cluster would do; nothing is changed.",
+        Description = "Validate your edits and show what the cluster would do, without changing anything.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -37,8 +37,8 @@ internal sealed class EditCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl edit resource web", "Applied when you have saved it and left the editor."),
-        ("mkctl edit all", "Everything. What you take out stays: see 'mkctl delete'."),
+        ("mkctl edit resource web", "Applies your changes when you save the file and quit the editor."),
+        ("mkctl edit all", "Edits all objects. To delete one, use 'mkctl delete' instead."),
     ];
 
     /// <inheritdoc/>
@@ -99,8 +99,8 @@ internal sealed class EditCommand : ClusterCommand
         if (process.ExitCode != 0)
         {
             throw new CommandFailure(
-                ExitCodes.Failed, $"The editor '{editor}' ended with {process.ExitCode}; nothing was changed.",
-                $"Name another in EDITOR. Your text is in {file}.");
+                ExitCodes.Failed, $"The editor '{editor}' exited with {process.ExitCode}; nothing was changed.",
+                $"Set EDITOR to another program. Your text is in {file}.");
         }
     }
 }

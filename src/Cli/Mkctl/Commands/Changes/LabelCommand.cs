@@ -12,7 +12,7 @@ internal sealed class LabelCommand : ChangeCommand
 
     /// <summary>Creates the command.</summary>
     public LabelCommand(CommandEnvironment environment)
-        : base("label", "Set or remove labels, which 'mkctl get --selector' selects by.", environment)
+        : base("label", "Set or remove labels, for use with 'mkctl get --selector'.", environment)
     {
         Add(_name);
         _labels.AddTo(this);

@@ -22,8 +22,8 @@ internal sealed class MaintenanceCommand : ChangeCommand
     private MaintenanceCommand(bool on, CommandEnvironment environment)
         : base(
             on ? "on" : "off",
-            on ? "Leave everything as it is: the cluster starts, stops, moves and fences nothing."
-                : "Let the cluster act again.",
+            on ? "Begin maintenance, during which the cluster starts, stops, moves and fences nothing."
+                : "End maintenance, so that the cluster manages the resources again.",
             environment)
     {
         _on = on;
@@ -35,13 +35,13 @@ internal sealed class MaintenanceCommand : ChangeCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples => _on
         ?
         [
-            ("mkctl maintenance on", "For the whole cluster, as before work on the network."),
-            ("mkctl maintenance on vapp1", "For what runs on the node vapp1."),
+            ("mkctl maintenance on", "For the whole cluster, for example before work on the network."),
+            ("mkctl maintenance on vapp1", "For the resources on vapp1."),
             ("mkctl maintenance on web", "For one resource or group."),
         ]
         :
         [
-            ("mkctl maintenance off --dry-run", "Shows what the cluster would do at once."),
+            ("mkctl maintenance off --dry-run", "Shows what the cluster would do when the maintenance ends."),
             ("mkctl maintenance off", "When the work is done."),
         ];
 
@@ -50,7 +50,7 @@ internal sealed class MaintenanceCommand : ChangeCommand
 
     /// <summary>Creates <c>mkctl maintenance</c> with its two commands.</summary>
     public static Command Create(CommandEnvironment environment) =>
-        new("maintenance", "Maintenance: the cluster leaves everything as it is.")
+        new("maintenance", "Turn maintenance mode on or off.")
         {
             new MaintenanceCommand(on: true, environment),
             new MaintenanceCommand(on: false, environment),

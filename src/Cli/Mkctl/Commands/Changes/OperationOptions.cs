@@ -11,10 +11,10 @@ namespace Microkernel.Cli.Commands.Changes;
 internal sealed class OperationOptions
 {
     private readonly Option<TimeSpan?> _monitor = OptionValues.Duration(
-        "--monitor", "Time between two checks of the resource, as 10s.");
+        "--monitor", "Interval between monitors of the resource, such as 10s.");
 
     private readonly Option<KeyValuePair<string, string>[]> _limits = OptionValues.Pairs(
-        "--limit", "OPERATION=TIME", "How long an operation may take, as start=2m; once for each operation.");
+        "--limit", "OPERATION=TIME", "Timeout of an operation, such as start=2m. Repeat it for other operations.");
 
     /// <summary>Adds them to a command.</summary>
     public void AddTo(Command command)
@@ -56,7 +56,7 @@ internal sealed class OperationOptions
             Find(resource, (Operation)number).Timeout = DurationText.TryParse(text, out var limit)
                 && limit > TimeSpan.Zero
                 ? Duration.FromTimeSpan(limit)
-                : throw CommandFailure.Usage("--limit", $"{name}={text}", "a duration above 0 as 30s or 2m");
+                : throw CommandFailure.Usage("--limit", $"{name}={text}", "a duration above 0, such as 30s or 2m");
         }
     }
 

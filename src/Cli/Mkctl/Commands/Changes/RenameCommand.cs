@@ -12,12 +12,12 @@ internal sealed class RenameCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Check it and show what would be changed; nothing is changed.",
+        Description = "Show which objects would change, without changing them.",
     };
 
     /// <summary>Creates the command.</summary>
     public RenameCommand(CommandEnvironment environment)
-        : base("rename", "Rename a resource or group, in its constraints too; it keeps running.", environment)
+        : base("rename", "Rename a resource or group and update its constraints, without stopping it.", environment)
     {
         Add(_name);
         Add(_newName);

@@ -19,7 +19,7 @@ internal sealed record ResourceSwitch(
         "enable", "Let the cluster run a resource or group again.", "enabled",
         [
             ("mkctl enable web", "The cluster starts web where it fits best."),
-            ("mkctl enable web db --wait", "Ends when both run."),
+            ("mkctl enable web db --wait", "Waits until both are running."),
         ],
         changed =>
         {
@@ -37,7 +37,7 @@ internal sealed record ResourceSwitch(
     public static ResourceSwitch Disable { get; } = new(
         "disable", "Stop a resource or group, and keep it stopped until it is enabled.", "disabled",
         [
-            ("mkctl disable web", "Stops web, and what depends on it."),
+            ("mkctl disable web", "Stops web and the resources that depend on it."),
             ("mkctl disable web --dry-run", "Shows what else would stop or move."),
         ],
         changed => changed.SetTargetRole(TargetRole.Stopped),
@@ -50,12 +50,12 @@ internal sealed record ResourceSwitch(
     /// <summary>Gets <c>mkctl manage</c>.</summary>
     public static ResourceSwitch Manage { get; } = new(
         "manage", "Let the cluster start, stop and move a resource or group again.", "managed",
-        [("mkctl manage web", "After the work that 'mkctl unmanage web' was for.")],
+        [("mkctl manage web", "Undoes 'mkctl unmanage web'.")],
         changed => changed.SetManaged(null));
 
     /// <summary>Gets <c>mkctl unmanage</c>.</summary>
     public static ResourceSwitch Unmanage { get; } = new(
-        "unmanage", "Leave a resource or group as it is: it is watched, but not started, stopped or moved.",
+        "unmanage", "Keep monitoring a resource or group, but do not start, stop or move it.",
         "unmanaged",
         [("mkctl unmanage web", "Before you start or stop web by hand.")],
         changed => changed.SetManaged(false));

@@ -19,7 +19,7 @@ internal sealed class RestartCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Show what would be stopped with it; nothing is changed.",
+        Description = "Show which other resources would stop, without changing anything.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -34,8 +34,8 @@ internal sealed class RestartCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl restart web", "What depends on web is stopped and started too."),
-        ("mkctl restart web --timeout 2m", "Waits 2 minutes at most; the cluster continues."),
+        ("mkctl restart web", "Also restarts the resources that depend on web."),
+        ("mkctl restart web --timeout 2m", "Waits for at most 2 minutes, after which the restart continues."),
     ];
 
     /// <inheritdoc/>

@@ -10,7 +10,9 @@ internal sealed class RoleOption
 {
     private readonly Option<string?> _role = new("--role")
     {
-        Description = "promoted: only about where a clone is promoted. Default: started, about where it runs at all.",
+        Description =
+            "With 'promoted', apply this only to a clone's promoted role. Default: started, which applies to every "
+            + "role.",
         HelpName = "ROLE",
     };
 
@@ -48,7 +50,8 @@ internal sealed class RoleOption
         return (found.Resource?.Clone_ ?? group?.Clone_)?.Promotable is not null
             ? Role.Promoted
             : throw new CommandFailure(
-                ExitCodes.Refused, $"{name} is no promotable clone, so it has no promoted role; nothing was changed.",
+                ExitCodes.Refused,
+                    $"{name} is not a promotable clone, so it has no promoted role; nothing was changed.",
                 "Leave --role out.");
     }
 }

@@ -9,7 +9,7 @@ internal sealed class SetCommand : ChangeCommand
     private readonly Argument<string> _name = new("OBJECT") { Description = DeclaredObjects.Description };
 
     private readonly Assignments _assignments = new(
-        "Parameters of the agent. Any other field by its path, as spec.stickiness=200. KEY= removes the value.",
+        "Agent parameters, or other fields by their path, such as spec.stickiness=200. KEY= removes a value.",
         isRequired: false);
 
     private readonly OperationOptions _operations = new();
@@ -32,7 +32,7 @@ internal sealed class SetCommand : ChangeCommand
         ("mkctl set web spec.stickiness=200 --monitor 10s", "A field of its manifest, and how often it is checked."),
         ("mkctl set shop spec.members=ip,disk,web", "The members of a group, in order."),
         ("mkctl set vapp1 attributes.rack=b12", "An attribute of a node, for location rules."),
-        ("mkctl set cluster stickiness=100", "What holds for the whole cluster: 'mkctl explain cluster'."),
+        ("mkctl set cluster stickiness=100", "A cluster-wide setting; see 'mkctl explain cluster'."),
     ];
 
     /// <inheritdoc/>
@@ -42,7 +42,7 @@ internal sealed class SetCommand : ChangeCommand
         var assignments = _assignments.Read(session);
         if (assignments.Count == 0 && !_operations.IsGiven(session))
         {
-            throw Failures.CommandFailure.Usage("KEY=VALUE", null, "missing: what to set, as target=10.0.0.5");
+            throw Failures.CommandFailure.Usage("KEY=VALUE", null, "missing: what to set, such as target=10.0.0.5");
         }
 
         var objects = await DeclaredObjects.FindAsync(session, [session.Value(_name)], cancellation);

@@ -20,7 +20,7 @@ internal sealed class UnbanCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Show which bans would go; nothing is changed.",
+        Description = "Show which bans would be removed, without changing anything.",
     };
 
     private readonly RoleOption _role = new();

@@ -19,7 +19,7 @@ internal sealed class DiffCommand : ClusterCommand
 
     private readonly Option<bool> _exitCode = new("--exit-code")
     {
-        Description = "End with 13 where there are differences.",
+        Description = "Exit with 13 if there are differences.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -37,7 +37,7 @@ internal sealed class DiffCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl diff --since yesterday", "What is not as it was at the beginning of yesterday."),
+        ("mkctl diff --since yesterday", "Shows what has changed since the beginning of yesterday."),
         ("mkctl diff --since 02:00 --until 04:00", "What was changed in these two hours."),
         ("mkctl diff -f site/ --prune -l source=git", "What 'mkctl apply' with these options would create, change and delete."),
     ];
@@ -92,7 +92,7 @@ internal sealed class DiffCommand : ClusterCommand
 
         if (changed.Count == 0 && session.IsForPeople)
         {
-            session.Remark("The configuration is as it was.");
+            session.Remark("The configuration has not changed.");
         }
 
         return changed.Count > 0;

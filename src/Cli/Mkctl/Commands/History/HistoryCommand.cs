@@ -14,13 +14,13 @@ internal sealed class HistoryCommand : ClusterCommand
 
     private readonly Option<string> _node = new("--node")
     {
-        Description = "Only what this node recorded or what is about it.",
+        Description = "Only records from or about this node.",
         HelpName = "NODE",
     };
 
     private readonly Option<string> _resource = new("--resource")
     {
-        Description = "Only what is about this resource.",
+        Description = "Only records about this resource.",
         HelpName = "RESOURCE",
     };
 
@@ -45,7 +45,7 @@ internal sealed class HistoryCommand : ClusterCommand
     /// <summary>Creates the command.</summary>
     public HistoryCommand(CommandEnvironment environment)
         : base(
-            "history", "Show what happened, from the journals of the nodes: a line each, the oldest first.",
+            "history", "Show the cluster's history from the nodes' journals, oldest first.",
             environment)
     {
         _period.AddTo(this);
@@ -61,7 +61,8 @@ internal sealed class HistoryCommand : ClusterCommand
         ("mkctl history --since 02:00 --until 04:00", "Last night between two and four."),
         ("mkctl history --since yesterday --resource web", "Events, operations, changes and plans about web."),
         ("mkctl history --since 3d --kind changes | grep stickiness", "Each line has its full date."),
-        ("mkctl history --directory /var/lib/microkernel-journal", "While the cluster is down, from the files."),
+        ("mkctl history --directory /var/lib/microkernel-journal",
+            "Reads the files directly while the cluster is down."),
     ];
 
     /// <inheritdoc/>

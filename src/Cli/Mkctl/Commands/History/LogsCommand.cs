@@ -20,7 +20,7 @@ internal sealed class LogsCommand : ClusterCommand
     private readonly Argument<string> _resource = new("RESOURCE") { Description = "The resource." };
     private readonly Option<bool> _follow = new("--follow",
         "-f")
-    { Description = "Continue with what comes, until Ctrl-C." };
+    { Description = "Keep printing new operations until you press Ctrl-C." };
 
     /// <summary>Creates the command.</summary>
     public LogsCommand(CommandEnvironment environment)
@@ -36,8 +36,8 @@ internal sealed class LogsCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl logs web", "Each operation of the last 24 hours with its whole output."),
-        ("mkctl logs web --follow", "Continue with what comes."),
-        ("mkctl logs web --since 02:00 -o json", "One JSON object a line."),
+        ("mkctl logs web --follow", "Follows new operations."),
+        ("mkctl logs web --since 02:00 -o json", "One JSON object per line."),
     ];
 
     /// <inheritdoc/>

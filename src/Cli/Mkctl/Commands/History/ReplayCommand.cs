@@ -34,7 +34,7 @@ internal sealed class ReplayCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl replay --at 03:12", "Each step of that plan with its reason."),
-        ("mkctl replay --at '2026-12-19 03:12'", "Did an upgrade change a decision? It says so."),
+        ("mkctl replay --at '2026-12-19 03:12'", "Shows whether an upgrade has changed the decision."),
     ];
 
     /// <inheritdoc/>
@@ -43,7 +43,7 @@ internal sealed class ReplayCommand : ClusterCommand
         var at = new MomentText(session.Terminal.Time).Read("--at", session.Value(_at)!);
         var record = await _source.FindLastAsync(session, HistoryKind.Plan, string.Empty, at, cancellation)
             ?? throw new CommandFailure(
-                ExitCodes.NotFound, "No plan up to then is kept.", "mkctl history --kind plans --since 90d");
+                ExitCodes.NotFound, "No plan from before that time is kept.", "mkctl history --kind plans --since 90d");
         var today = new PastPlan(record).Replay();
         var (then, same) = (record.Plan.Plan, PastPlan.DoTheSame(record.Plan.Plan, today));
         session.Print(
@@ -55,7 +55,7 @@ internal sealed class ReplayCommand : ClusterCommand
                 session.Out.WriteLine();
                 session.Out.WriteLine(same
                     ? "The scheduler of this version plans the same."
-                    : session.Style.Paint("The scheduler of this version plans otherwise:", Tone.Warning));
+                    : session.Style.Paint("The scheduler of this version plans differently:", Tone.Warning));
                 if (!same)
                 {
                     PlanView.Show(session, today);

@@ -18,7 +18,7 @@ internal sealed class ClusterSwitchCommand : ClusterCommand
             stops ? "stop" : "start",
             stops
                 ? "Stop all resources in order and take every node out of service; the hosts can then be switched off in any order."
-                : "Take every node back into service; resources start again.",
+                : "Put every node back into service, so that resources start again.",
             environment)
     {
         _stops = stops;
@@ -30,8 +30,8 @@ internal sealed class ClusterSwitchCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         _stops
-            ? ("mkctl cluster stop --wait", "Before the power of the room is switched off.")
-            : ("mkctl cluster start --wait", "Not needed after a boot: each host takes its node back into service."),
+            ? ("mkctl cluster stop --wait", "Run this before a planned power outage.")
+            : ("mkctl cluster start --wait", "Not needed after a boot, when each node returns automatically."),
     ];
 
     /// <inheritdoc/>
@@ -55,7 +55,7 @@ internal sealed class ClusterSwitchCommand : ClusterCommand
             cancellation);
         var done = await tracker.FinishAsync(cancellation) is null
             ? $"The cluster {Name}s: follow it with 'mkctl status'."
-            : _stops ? "Nothing runs any more; all hosts may be switched off."
+            : _stops ? "All resources have stopped; all hosts may be switched off."
             : "All nodes are online.";
         session.Print(answer, ["Cluster/cluster"], () => session.Out.WriteLine(done));
         return ExitCodes.Ok;

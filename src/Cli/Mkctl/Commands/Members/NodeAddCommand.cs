@@ -10,9 +10,10 @@ namespace Microkernel.Cli.Commands.Members;
 internal sealed class NodeAddCommand : ClusterCommand
 {
     private readonly Argument<string> _node = new("NAME") { Description = "Name of the new node." };
-    private readonly Option<bool> _witness = new("--witness") { Description = "It votes and runs no resources." };
+    private readonly Option<bool> _witness = new("--witness") { Description =
+        "Add a witness, which votes but runs no resources." };
     private readonly Option<TimeSpan?> _lifetime = OptionValues.Duration(
-        "--lifetime", "How long the line that is printed is good, at most 30 days. Default: 1h.");
+        "--lifetime", "How long the join command is valid, at most 30 days. Default: 1h.");
 
     private readonly WaitOption _wait = new();
 
@@ -29,8 +30,9 @@ internal sealed class NodeAddCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl node add vapp3 --wait", "Ends when vapp3 has joined and is online."),
-        ("ssh root@vapp3 \"$(mkctl node add vapp3)\"", "All in one line, where ssh reaches the new host."),
+        ("mkctl node add vapp3 --wait", "Waits until vapp3 has joined and is online."),
+        ("ssh root@vapp3 \"$(mkctl node add vapp3)\"",
+            "Does both steps at once, if you can reach the new host with ssh."),
     ];
 
     /// <inheritdoc/>

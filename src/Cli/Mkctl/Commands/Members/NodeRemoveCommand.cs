@@ -19,16 +19,16 @@ internal sealed class NodeRemoveCommand : ClusterCommand
 
     private readonly Option<bool> _withReferences = new("--with-references")
     {
-        Description = "Delete also what refers to the node, as its fencing levels and constraints.",
+        Description = "Also delete the objects that refer to the node, such as its fencing levels and constraints.",
     };
 
-    private readonly Option<bool> _yes = new("--yes", "-y") { Description = "Do not ask on a terminal." };
+    private readonly Option<bool> _yes = new("--yes", "-y") { Description = "Do not ask for confirmation." };
 
     private readonly DryRunOption _dryRun = new();
 
     /// <summary>Creates the command.</summary>
     public NodeRemoveCommand(CommandEnvironment environment)
-        : base("remove", "Move everything off a node, then take it out of the cluster for good.", environment)
+        : base("remove", "Move all resources off a node, and then remove it from the cluster permanently.", environment)
     {
         Add(_node);
         Add(_withReferences);
@@ -41,7 +41,7 @@ internal sealed class NodeRemoveCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl node remove vapp3", "Lists what refers to vapp3, and asks. Then stop microkerneld there."),
-        ("mkctl node remove vapp3 --with-references --yes", "Without questions, for scripts."),
+        ("mkctl node remove vapp3 --with-references --yes", "Skips the confirmation, for use in scripts."),
     ];
 
     /// <inheritdoc/>
@@ -77,18 +77,18 @@ internal sealed class NodeRemoveCommand : ClusterCommand
         }
 
         var continues =
-            $"the cluster continues: follow it with 'mkctl status', or take it back with 'mkctl cancel {node}'.";
+            $"the cluster continues: follow it with 'mkctl status', or cancel it with 'mkctl cancel {node}'.";
         try
         {
             await session.CallAsync(
-                $"Emptying and removing {node}",
+                $"Draining and removing {node}",
                 (invoker, options) => new IdentityService.IdentityServiceClient(invoker)
                     .RemoveNodeAsync(request, options),
                 cancellation);
         }
         catch (OperationCanceledException)
         {
-            session.Remark($"You no longer wait; {continues}");
+            session.Remark($"Stopped waiting; {continues}");
             throw;
         }
         catch (CommandFailure e) when (e.ExitCode is ExitCodes.Conflict or ExitCodes.Timeout)
@@ -101,8 +101,8 @@ internal sealed class NodeRemoveCommand : ClusterCommand
             && status.Node == node)
         {
             throw new CommandFailure(
-                e.ExitCode, $"{node} has lost touch with the cluster, as it does when it is out.",
-                "See with 'mkctl status' on another node.", e.Details);
+                e.ExitCode, $"{node} has lost contact with the cluster, which is expected once it is removed.",
+                "Check with 'mkctl status' on another node.", e.Details);
         }
         catch (CommandFailure e) when (e.ExitCode == ExitCodes.NotFound)
         {
@@ -166,6 +166,8 @@ internal sealed class NodeRemoveCommand : ClusterCommand
         }
 
         return !canAsk
-            || Confirmation.Confirms(session, $"{node} leaves the cluster for good. Remove it? [y/N] ", "y", "--yes");
+            || Confirmation.Confirms(session,
+                $"{node} will leave the cluster permanently. Remove it? [y/N] ",
+                "y", "--yes");
     }
 }

@@ -15,7 +15,7 @@ internal sealed class NodeRenameCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Show what would be changed and restarted, also while the node is online; nothing is changed.",
+        Description = "Show what would be changed and restarted. This works even while the node is online.",
     };
 
     private readonly WaitOption _wait = new();
@@ -23,7 +23,8 @@ internal sealed class NodeRenameCommand : ClusterCommand
     /// <summary>Creates the command.</summary>
     public NodeRenameCommand(CommandEnvironment environment)
         : base(
-            "rename", "Rename a node in all that refers to it: prints the command by which its host joins again.",
+            "rename",
+                "Rename a node and update all references to it. Prints the command with which its host joins again.",
             environment)
     {
         Add(_node);
@@ -36,7 +37,8 @@ internal sealed class NodeRenameCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl node rename vapp2 east --dry-run", "Lists what refers to vapp2, and what would be restarted."),
-        ("mkctl node rename vapp2 east --wait", "After 'mkctl node down vapp2 --wait'; ends when east is online."),
+        ("mkctl node rename vapp2 east --wait",
+            "Run it after 'mkctl node down vapp2 --wait'. Waits until east is online."),
     ];
 
     /// <inheritdoc/>

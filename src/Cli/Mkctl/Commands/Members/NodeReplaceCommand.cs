@@ -16,7 +16,8 @@ internal sealed class NodeReplaceCommand : ClusterCommand
     private readonly Option<string?> _keep = new("--keep")
     {
         Description =
-            "File for a copy of what names the node, until the new machine has joined. Default: NODE.replaced.yaml.",
+            "File that holds a copy of the node's objects until the new machine has joined. Default: "
+            + "NODE.replaced.yaml.",
         HelpName = "FILE",
     };
 
@@ -24,7 +25,7 @@ internal sealed class NodeReplaceCommand : ClusterCommand
     public NodeReplaceCommand(CommandEnvironment environment)
         : base(
             "replace",
-            "Give the name and place of a machine that is gone to a new one: prints the command to run there, and waits.",
+            "Replace a node's lost machine with a new one. Prints the command to run there, and waits.",
             environment)
     {
         Add(_node);
@@ -48,10 +49,10 @@ internal sealed class NodeReplaceCommand : ClusterCommand
         session.Print(StructuredResult.Of(
             ("node", node), ("run", line), ("kept", file)), [line], () => session.Out.WriteLine(line));
         session.Out.Flush();
-        session.Remark("Run this on the new machine. The cluster keeps its place, also if you end this command.");
+        session.Remark("Run this on the new machine. The node stays configured even if you interrupt this command.");
         await NodeAddCommand.UntilOnlineAsync(session, node, cancellation);
         File.Delete(file);
-        session.Remark($"{node} is online and has what the old machine had.");
+        session.Remark($"{node} is online with the old machine's configuration.");
         return ExitCodes.Ok;
     }
 

@@ -18,7 +18,8 @@ internal sealed class MigrateCompareCommand : ClusterCommand
     private readonly Option<bool> _reimport = new("--reimport")
     {
         Description =
-            "Import again though Pacemaker's configuration is the same. That replaces your changes to imported objects.",
+            "Import again even if Pacemaker's configuration is unchanged. This overwrites your changes to imported "
+            + "objects.",
     };
 
     private readonly bool _declares;
@@ -45,7 +46,7 @@ internal sealed class MigrateCompareCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples => _declares
         ?
         [
-            ("mkctl migrate shadow", "As often as you like; exits with 13 for differences, 4 for obstacles."),
+            ("mkctl migrate shadow", "Can be repeated. Exits with 13 for differences and 4 for obstacles."),
             ("mkctl migrate shadow --reimport", "After a password was changed in Pacemaker."),
         ]
         : [("mkctl migrate check", "Once all of Pacemaker's nodes have joined this cluster.")];

@@ -6,7 +6,9 @@ namespace Microkernel.Cli.Commands.Migrate;
 
 /// <summary><c>mkctl migrate status</c>: who manages the resources.</summary>
 internal sealed class MigrateStatusCommand(CommandEnvironment environment)
-    : ClusterCommand("status", "Show how far the cut-over is, and who manages the resources now.", environment)
+    : ClusterCommand("status",
+        "Show the progress of the cut-over, and which cluster manager is in charge.",
+        environment)
 {
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>

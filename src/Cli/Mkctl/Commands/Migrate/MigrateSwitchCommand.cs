@@ -12,7 +12,8 @@ internal sealed class MigrateSwitchCommand : ClusterCommand
     private readonly Option<bool> _accept = new("--accept-differences")
     {
         Description =
-            "Continue where the new manager would move something, would not know it, or would not survive a loss.",
+            "Continue even if the new manager would move a resource, does not know one, or would not survive the "
+            + "loss of a host.",
     };
 
     private readonly Option<bool> _dryRun =
@@ -20,7 +21,7 @@ internal sealed class MigrateSwitchCommand : ClusterCommand
 
     private readonly Option<bool> _yes = new("--yes",
         "-y")
-    { Description = "Do not ask; needed where there is no terminal." };
+    { Description = "Do not ask for confirmation. Required without a terminal." };
 
     private readonly bool _takesOver;
 
@@ -29,8 +30,9 @@ internal sealed class MigrateSwitchCommand : ClusterCommand
         : base(
             takesOver ? "take-over" : "roll-back",
             takesOver
-                ? "Put Pacemaker into maintenance, adopt what runs, stop and disable Pacemaker, and manage. Continues one that was interrupted."
-                : "Stop managing, start Pacemaker, and give the resources back as they run. Also undoes a take-over that was interrupted.",
+                ? "Put Pacemaker into maintenance, adopt its running resources, and then stop and disable it. Also "
+                + "resumes an interrupted take-over."
+                : "Start Pacemaker and hand the running resources back to it. Also undoes an interrupted take-over.",
             environment)
     {
         _takesOver = takesOver;
@@ -43,7 +45,7 @@ internal sealed class MigrateSwitchCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ($"mkctl migrate {Name} --dry-run", "Shows what it would do."),
-        ($"mkctl migrate {Name}", "No resource is stopped; meanwhile none is recovered."),
+        ($"mkctl migrate {Name}", "Resources keep running, but are not recovered during the switch."),
     ];
 
     /// <inheritdoc/>

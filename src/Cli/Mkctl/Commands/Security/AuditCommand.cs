@@ -9,12 +9,13 @@ namespace Microkernel.Cli.Commands.Security;
 /// <summary><c>mkctl audit</c>: who did what.</summary>
 internal sealed class AuditCommand : ClusterCommand
 {
-    private readonly Option<long?> _after = OptionValues.Sequence("--after", "Only records after this one.");
-    private readonly Option<uint?> _limit = OptionValues.Count("--limit", "At most so many, the newest.");
+    private readonly Option<long?> _after = OptionValues.Sequence("--after",
+        "Only records after this sequence number.");
+    private readonly Option<uint?> _limit = OptionValues.Count("--limit", "Show only this many of the newest records.");
 
     /// <summary>Creates the command.</summary>
     public AuditCommand(CommandEnvironment environment)
-        : base("audit", "Show who changed what, when and from where, the oldest first.", environment)
+        : base("audit", "Show who changed what, when and from where, oldest first.", environment)
     {
         Add(_after);
         Add(_limit);
@@ -24,7 +25,8 @@ internal sealed class AuditCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl audit --limit 20", "The last 20 records."),
-        ("mkctl audit -o json --after 638000000000000000", "One JSON object a line, old and new; to be collected elsewhere."),
+        ("mkctl audit -o json --after 638000000000000000",
+            "One JSON object per line, with old and new values, for a log collector."),
     ];
 
     /// <inheritdoc/>

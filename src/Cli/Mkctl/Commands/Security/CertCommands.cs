@@ -7,13 +7,13 @@ namespace Microkernel.Cli.Commands.Security;
 
 /// <summary><c>mkctl cert list</c>: certificates and authorities.</summary>
 internal sealed class CertListCommand(CommandEnvironment environment)
-    : WatchableCommand("list", "Show the authorities and the certificates that they issued.", environment)
+    : WatchableCommand("list", "List the CAs and the certificates that they have issued.", environment)
 {
     private const int ShownDigits = 16;
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl cert list -o wide", "With whole serial numbers.")];
+        [("mkctl cert list -o wide", "Shows the full serial numbers.")];
 
     /// <inheritdoc/>
     protected override async Task<int> ShowAsync(CommandSession session, CancellationToken cancellation)
@@ -58,10 +58,10 @@ internal sealed class CertRevokeCommand : ClusterCommand
 {
     private readonly Argument<string> _certificate = new("CERTIFICATE")
     {
-        Description = "Serial number, or the holder's name for all that the holder has.",
+        Description = "Serial number of a certificate, or a holder's name to revoke all their certificates.",
     };
 
-    private readonly Option<string?> _reason = new("--reason") { Description = "Why, for the audit trail." };
+    private readonly Option<string?> _reason = new("--reason") { Description = "Reason to record in the audit trail." };
 
     /// <summary>Creates the command.</summary>
     public CertRevokeCommand(CommandEnvironment environment)
@@ -101,12 +101,14 @@ internal sealed class CertRotateCommand : ClusterCommand
 {
     private readonly Option<bool> _finish = new("--finish")
     {
-        Description = "End trust in the old authority, once all nodes and people have new certificates.",
+        Description = "Stop trusting the old CA, once all nodes and users have new certificates.",
     };
 
     /// <summary>Creates the command.</summary>
     public CertRotateCommand(CommandEnvironment environment)
-        : base("rotate-ca", "Change the cluster's authority, in two steps; nodes renew by themselves.", environment)
+        : base("rotate-ca",
+            "Replace the cluster's CA in two steps. Nodes renew their certificates automatically.",
+            environment)
     {
         Add(_finish);
     }
@@ -114,8 +116,8 @@ internal sealed class CertRotateCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl cert rotate-ca", "Both are trusted; then 'mkctl cert renew' on each workstation."),
-        ("mkctl cert rotate-ca --finish", "Certificates of the old one are refused from then on."),
+        ("mkctl cert rotate-ca", "Trusts both CAs. Next, run 'mkctl cert renew' on each workstation."),
+        ("mkctl cert rotate-ca --finish", "Certificates from the old CA are refused from then on."),
     ];
 
     /// <inheritdoc/>
@@ -129,7 +131,7 @@ internal sealed class CertRotateCommand : ClusterCommand
             cancellation);
         session.Print(answer, [answer.Fingerprint], () => session.Out.WriteLine(request.Finish
             ? $"Only {answer.Fingerprint} is trusted now."
-            : $"{answer.Fingerprint} issues as soon as every node trusts it: see 'mkctl cert list'."));
+            : $"{answer.Fingerprint} issues certificates as soon as every node trusts it: see 'mkctl cert list'."));
         return ExitCodes.Ok;
     }
 }

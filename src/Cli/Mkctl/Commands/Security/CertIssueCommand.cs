@@ -17,7 +17,8 @@ internal sealed class CertIssueCommand : ClusterCommand
     private readonly Option<string> _role = new("--role")
     {
         Description =
-            "viewer (sees), resource-operator (restarts what --selector names), operator (moves, fences), admin (everything) or driver.",
+            "viewer (read-only), resource-operator (restarts resources that match --selector), operator (moves and "
+            + "fences), admin (full access) or driver.",
         HelpName = "ROLE",
         Required = true,
     };
@@ -32,11 +33,11 @@ internal sealed class CertIssueCommand : ClusterCommand
     };
 
     private readonly Option<TimeSpan?> _lifetime = OptionValues.Duration(
-        "--lifetime", "How long it is valid. Default: 365 days, at most that.");
+        "--lifetime", "How long the certificate is valid. Default and maximum: 365 days.");
 
     /// <summary>Creates the command.</summary>
     public CertIssueCommand(CommandEnvironment environment)
-        : base("issue", "Make a certificate for a person or a driver.", environment)
+        : base("issue", "Issue a certificate for a person or a driver.", environment)
     {
         Add(_name);
         Add(_role);
@@ -47,7 +48,7 @@ internal sealed class CertIssueCommand : ClusterCommand
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl cert issue anna --role operator --output-dir /root/anna", "Hand her the three files.")];
+        [("mkctl cert issue anna --role operator --output-dir /root/anna", "Writes three files to give to the user.")];
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)

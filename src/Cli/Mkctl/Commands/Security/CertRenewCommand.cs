@@ -8,7 +8,7 @@ namespace Microkernel.Cli.Commands.Security;
 
 /// <summary><c>mkctl cert renew</c>: gets this user a new certificate.</summary>
 internal sealed class CertRenewCommand(CommandEnvironment environment)
-    : ClusterCommand("renew", "Get a new certificate for the one that you use, and replace its files.", environment)
+    : ClusterCommand("renew", "Renew your own certificate, and replace its files.", environment)
 {
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>

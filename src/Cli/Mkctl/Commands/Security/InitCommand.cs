@@ -42,7 +42,7 @@ internal sealed class InitCommand : ClusterCommand
     };
 
     private readonly Option<uint?> _invite = OptionValues.Count(
-        "--invite", "For how many further nodes to print the command that they join with. Default: 2.");
+        "--invite", "Number of join commands to print for further nodes. Default: 2.");
 
     /// <summary>Creates the command.</summary>
     public InitCommand(CommandEnvironment environment)
@@ -62,7 +62,7 @@ internal sealed class InitCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl init office", "On the first node; prints what to run on the others."),
-        ("mkctl init --browser", "The same in the console."),
+        ("mkctl init --browser", "Creates the cluster from the web console instead."),
         ("mkctl init office --address 10.20.1.1,10.20.2.1", "With two networks, tried in turn."),
         ("mkctl init office --member a=1@10.0.0.1:7400 --output-dir /root/office",
             "Files of the initial nodes, each to be copied to its /etc/microkernel."),
@@ -107,7 +107,8 @@ internal sealed class InitCommand : ClusterCommand
         });
         session.Remark(toDo is not null
             ? $"{toDo}\nThen 'mkctl node add NAME' prints what to run on each further node."
-            : "The core runs. Each line above takes one further host in, within an hour; 'mkctl node add NAME' makes more.");
+            : "The core is running. Each command above lets one host join within the next hour; 'mkctl node add "
+            + "NAME' prints more.");
         await HostChecks.RemarkOnNewNodeAsync(
             session, setup.ConfigurationFile, _node.IsWitness(session) ? null : name, cancellation);
         return ExitCodes.Ok;
@@ -180,7 +181,7 @@ internal sealed class InitCommand : ClusterCommand
         {
             session.Remark("Without a heartbeat ring a lost node is noticed late. " + (rings.Count > 0
                 ? $"When the cores run: mkctl apply -f {ringFile} (the Helm chart declares the rings by itself)."
-                : "A ring takes an IP address of each node: declare one, as 'mkctl explain ring' describes."));
+                : "A ring needs an IP address for each node. To declare one, see 'mkctl explain ring'."));
         }
     }
 

@@ -19,14 +19,15 @@ internal sealed class JoinCommand : ClusterCommand
 {
     private readonly Argument<string> _token = new("TOKEN")
     {
-        Description = "What 'mkctl token create' printed; '-' reads it from standard input.",
+        Description =
+            "The join token from 'mkctl init', 'node add' or 'token create'. '-' reads it from standard input.",
     };
 
     private readonly NodeOptions _node = new();
 
     /// <summary>Creates the command.</summary>
     public JoinCommand(CommandEnvironment environment)
-        : base("join", "Take this host into a cluster.", environment)
+        : base("join", "Join this host to a cluster.", environment)
     {
         Add(_token);
         _node.AddTo(this);
@@ -37,7 +38,7 @@ internal sealed class JoinCommand : ClusterCommand
     [
         ("mkctl join mk1.b2ZmaWNl...", "With the token of 'mkctl token create'."),
         ("mkctl join - --node vapp3 --address 10.20.1.3",
-            "Name and address given; the token, from standard input, stays out of 'ps'."),
+            "Reads the token from standard input, so that 'ps' does not show it."),
     ];
 
     /// <inheritdoc/>
@@ -74,7 +75,7 @@ internal sealed class JoinCommand : ClusterCommand
             [$"Node/{request.Node}"],
             () => session.Out.WriteLine(
                 $"{request.Node} belongs to cluster {answer.Cluster}."));
-        session.Remark(toDo ?? "The core runs: see with 'mkctl status'.");
+        session.Remark(toDo ?? "The core is running. Check it with 'mkctl status'.");
         await HostChecks.RemarkOnNewNodeAsync(
             session, setup.ConfigurationFile, request.Witness ? null : request.Node, cancellation);
         return ExitCodes.Ok;

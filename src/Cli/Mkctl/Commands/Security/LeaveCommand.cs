@@ -20,7 +20,7 @@ internal sealed class LeaveCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl leave vapp3", "After 'mkctl standby vapp3': nothing may run there."),
+        ("mkctl leave vapp3", "Run 'mkctl standby vapp3' first, so that no resource runs there."),
         ("mkctl leave", "This host itself; then stop microkerneld and its drivers."),
     ];
 

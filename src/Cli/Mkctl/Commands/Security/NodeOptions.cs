@@ -18,26 +18,27 @@ internal sealed class NodeOptions
 
     private readonly Option<string?> _address = new("--address")
     {
-        Description = "Where the other nodes reach this one, HOST[:PORT] with commas between, tried in turn. "
-            + "Default: all IPv4 addresses of this host, port 7400.",
+        Description =
+            "Comma-separated list of HOST[:PORT] at which other nodes reach this one, tried in turn. Default: all "
+            + "IPv4 addresses of this host, port 7400.",
         HelpName = "ADDRESS",
     };
 
     private readonly Option<bool> _witness = new("--witness")
     {
-        Description = "Votes and keeps the log, runs no resources.",
+        Description = "Make this node a witness, which votes and keeps the log but runs no resources.",
     };
 
     private readonly Option<string> _configuration = new("--config")
     {
-        Description = $"File for the core's settings. Default: {NodeSetup.DefaultFile}.",
+        Description = "File for the core's settings.",
         HelpName = "FILE",
         DefaultValueFactory = _ => NodeSetup.DefaultFile,
     };
 
     private readonly Option<string> _pki = new("--pki-dir")
     {
-        Description = $"Directory for keys and certificates. Default: {PkiDirectory.Default}.",
+        Description = "Directory for keys and certificates.",
         HelpName = "DIRECTORY",
         DefaultValueFactory = _ => PkiDirectory.Default,
     };
@@ -55,7 +56,7 @@ internal sealed class NodeOptions
 
     private readonly Option<bool> _noStart = new("--no-start")
     {
-        Description = "Leave it to you to start the core.",
+        Description = "Do not start the core.",
     };
 
     /// <summary>Adds all to a command.</summary>

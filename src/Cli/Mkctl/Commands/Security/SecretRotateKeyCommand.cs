@@ -9,7 +9,7 @@ internal sealed class SecretRotateKeyCommand(CommandEnvironment environment)
 {
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl secret rotate-key", "When a disk of a node, or a person who had root there, has gone.")];
+        [("mkctl secret rotate-key", "Run it after a node's disk is lost, or somebody with root access leaves.")];
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)

@@ -12,21 +12,22 @@ internal sealed class TokenCreateCommand : ClusterCommand
     private readonly Option<string> _role = new("--role")
     {
         Description =
-            "What it is for: node (one host joins with it), boot (declared hosts join with it at each boot), viewer, resource-operator, operator or admin. Default: node.",
+            "Role of the token: node (lets one host join), boot (lets declared hosts join at each boot), viewer, "
+            + "resource-operator, operator or admin. Default: node.",
         HelpName = "ROLE",
         DefaultValueFactory = _ => "node",
     };
 
     private readonly Option<string?> _name = new("--name")
     {
-        Description = "Whom it is for; shown in the audit trail.",
+        Description = "Name of the holder, which appears in the audit trail.",
         HelpName = "NAME",
     };
 
     private readonly Option<string?> _selector = SelectorOption.Create();
 
     private readonly Option<TimeSpan?> _lifetime = OptionValues.Duration(
-        "--lifetime", "How long it is good, at most 30 days. Default: 1h; for boot, 10 years.");
+        "--lifetime", "How long the token is valid, at most 30 days. Default: 1h. Boot tokens default to 10 years.");
 
     /// <summary>Creates the command.</summary>
     public TokenCreateCommand(CommandEnvironment environment)
@@ -43,8 +44,9 @@ internal sealed class TokenCreateCommand : ClusterCommand
     [
         ("mkctl token create", "For 'mkctl join TOKEN' on a new node, once, within an hour."),
         ("mkctl token create --role boot >boot-token", "For the image of diskless hosts: see boot-token-file."),
-        ("mkctl token create --role viewer --name grafana --lifetime 8h", "For calls, as MKCTL_TOKEN."),
-        ("mkctl token create --role resource-operator -l team=shop", "May restart, disable and enable what has that label."),
+        ("mkctl token create --role viewer --name grafana --lifetime 8h", "For API calls; put it into MKCTL_TOKEN."),
+        ("mkctl token create --role resource-operator -l team=shop",
+            "May restart, disable and enable resources with that label."),
     ];
 
     /// <inheritdoc/>
@@ -68,8 +70,10 @@ internal sealed class TokenCreateCommand : ClusterCommand
             session.Remark(request.Role switch
             {
                 "node" => $"On the new node, until {end:yyyy-MM-dd HH:mm}: mkctl join TOKEN",
-                "boot" => $"Good until {end:yyyy-MM-dd}, in the file that the setting boot-token-file names. Keep it secret: with a declared address it makes a node.",
-                _ => $"Good until {end:yyyy-MM-dd HH:mm}, as MKCTL_TOKEN.",
+                "boot" =>
+                    $"Valid until {end:yyyy-MM-dd}. Save it in the file that the setting boot-token-file names. "
+                    + "Keep it secret, because it lets any host with a declared address join.",
+                _ => $"Valid until {end:yyyy-MM-dd HH:mm}. Use it as MKCTL_TOKEN.",
             });
         }
 
@@ -83,7 +87,7 @@ internal sealed class TokenListCommand(CommandEnvironment environment)
 {
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl token list", "Who may still join or call by a token.")];
+        [("mkctl token list", "Shows who can still join or call the API with a token.")];
 
     /// <inheritdoc/>
     protected override async Task<int> ShowAsync(CommandSession session, CancellationToken cancellation)
@@ -112,7 +116,7 @@ internal sealed class TokenListCommand(CommandEnvironment environment)
 /// <summary><c>mkctl token delete</c>: makes a token useless.</summary>
 internal sealed class TokenDeleteCommand : ClusterCommand
 {
-    private readonly Argument<string> _id = new("TOKEN") { Description = "Its number, from 'mkctl token list'." };
+    private readonly Argument<string> _id = new("TOKEN") { Description = "ID of the token, from 'mkctl token list'." };
 
     /// <summary>Creates the command.</summary>
     public TokenDeleteCommand(CommandEnvironment environment)
@@ -123,7 +127,7 @@ internal sealed class TokenDeleteCommand : ClusterCommand
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
-        [("mkctl token delete 0f1e2d3c4b5a6978", "A token that fell into the wrong hands.")];
+        [("mkctl token delete 0f1e2d3c4b5a6978", "Revokes a token that has leaked.")];
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)

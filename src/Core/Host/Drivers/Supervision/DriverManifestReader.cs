@@ -108,7 +108,7 @@ internal static partial class DriverManifestReader
         DurationText.TryParse(Text(node), out var time) && time >= TimeSpan.FromMilliseconds(10)
             && time <= TimeSpan.FromHours(1)
             ? time
-            : throw new FormatException("expected 10ms to 1h, as 500ms or 30s");
+            : throw new FormatException("expected 10ms to 1h, such as 500ms or 30s");
 
     private static bool Swap(YamlNode node) => Text(node) switch
     {

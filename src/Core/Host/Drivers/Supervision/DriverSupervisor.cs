@@ -96,7 +96,7 @@ internal sealed partial class DriverSupervisor(
     private static partial void LogBadManifest(ILogger logger, string problem);
 
     [LoggerMessage(1033, LogLevel.Warning,
-        "The manifest of driver {Name} is gone: it runs on, and is not started again when it ends",
+        "The manifest of driver {Name} was removed: the driver keeps running, but is not restarted if it exits",
         EventName = "DriverLetGo")]
     private static partial void LogLetGo(ILogger logger, string name);
 }

@@ -75,7 +75,7 @@ internal sealed partial class SupervisedDriver(
             ?? living.FirstOrDefault(process => process.Instance == _process?.Instance) ?? living.FirstOrDefault();
         if (found is null && _process is { } ended)
         {
-            var code = _exited is { IsCompletedSuccessfully: true } ? $"ended with code {_exited.Result}" : "ended";
+            var code = _exited is { IsCompletedSuccessfully: true } ? $"exited with code {_exited.Result}" : "ended";
             var wait = _backOff.Ended(Manifest);
             LogEnded(logger, Manifest.Name, ended.ProcessId, code, wait.TotalSeconds);
             events.Ended(Manifest.Name, $"(pid {ended.ProcessId}) {code}", wait);
@@ -171,7 +171,7 @@ internal sealed partial class SupervisedDriver(
     private static partial void LogProblem(ILogger logger, string name, string problem);
 
     [LoggerMessage(1037, LogLevel.Error,
-        "Driver {Name} (pid {Pid}) lives and has not answered for {Seconds} s: it is killed and started again",
+        "Driver {Name} (pid {Pid}) has not answered for {Seconds} s: it is killed and started again",
         EventName = "DriverUnresponsive")]
     private static partial void LogUnresponsive(ILogger logger, string name, int pid, double seconds);
 

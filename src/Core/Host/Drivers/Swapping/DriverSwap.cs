@@ -199,7 +199,7 @@ internal sealed partial class DriverSwap(
     private static string Reason(Exception e) => e switch
     {
         RpcException rpc => rpc.Status.Detail,
-        OperationCanceledException => "it was called off",
+        OperationCanceledException => "it was cancelled",
         _ => e.Message,
     };
 

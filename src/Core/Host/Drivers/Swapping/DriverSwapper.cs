@@ -45,7 +45,7 @@ internal sealed partial class DriverSwapper(
         {
             var old = registry.Active(name)
                 ?? throw Refuse(StatusCode.FailedPrecondition,
-                    $"no instance of driver {name} acts: there is nothing to swap");
+                    $"driver {name} has no active instance: there is nothing to swap");
             var options = Options with { DrainTimeout = drainTimeout ?? Options.DrainTimeout };
             var began = time.GetTimestamp();
             var (result, to) = target.Program is { } program
@@ -104,7 +104,7 @@ internal sealed partial class DriverSwapper(
         {
             return (new SwapResult(false, e.Message, []), "");
         }
-        var result = new SwapResult(false, "it was called off", []);
+        var result = new SwapResult(false, "it was cancelled", []);
         var version = "";
         try
         {
@@ -171,7 +171,7 @@ internal sealed partial class DriverSwapper(
             if (exited.IsCompleted)
             {
                 throw new SwapFailedException(
-                    $"{process.Program.Path} ended with code {await exited}; its output is in the core's log");
+                    $"{process.Program.Path} exited with code {await exited}; its output is in the core's log");
             }
 
             await Task.Delay(StartPollInterval, time, ct);

@@ -7,7 +7,7 @@ namespace Microkernel.Model.Validation.Rules;
 /// <summary>Reads IP addresses as operators mean them.</summary>
 internal static class Addresses
 {
-    public const string Expected = "an IPv4 or IPv6 address without a port, as 10.20.1.1 or fd00::1";
+    public const string Expected = "an IPv4 or IPv6 address without a port, such as 10.20.1.1 or fd00::1";
 
     /// <summary>
     /// Reads an address; the short and octal forms that <see cref="IPAddress"/> takes, as "10.1", are refused.

@@ -54,7 +54,8 @@ internal static partial class AlertRules
         {
             if (!MailAddress().IsMatch(text))
             {
-                problems.Add(o, path, text, "Not a mail address", "one address without a name, as ops@example.org");
+                problems.Add(o, path, text, "Not a mail address",
+                    "one address without a name, such as ops@example.org");
             }
         }
 
@@ -67,7 +68,7 @@ internal static partial class AlertRules
 
         if (mail.Helo.Length > 0 && Uri.CheckHostName(mail.Helo) == UriHostNameType.Unknown)
         {
-            problems.Add(o, "spec.mail.helo", mail.Helo, "Not a host name", "a full name, as ha.example.org");
+            problems.Add(o, "spec.mail.helo", mail.Helo, "Not a host name", "a full name, such as ha.example.org");
         }
 
         if (mail is { Tls: MailTls.None, Password: not null })
@@ -150,7 +151,7 @@ internal static partial class AlertRules
         if (script.Path is not ("" or ['/', ..]))
         {
             problems.Add(
-                o, "spec.script.path", script.Path, "Not an absolute path", "a path, as /usr/local/bin/alert.sh");
+                o, "spec.script.path", script.Path, "Not an absolute path", "a path, such as /usr/local/bin/alert.sh");
         }
 
         foreach (var name in script.Parameters.Keys.Concat(script.SecretParameters.Keys)
@@ -163,7 +164,7 @@ internal static partial class AlertRules
             o, script.Parameters.Keys, script.SecretParameters.Keys, "spec.script.secretParameters", problems);
         if (script.User.Length > 0 && !UserName().IsMatch(script.User))
         {
-            problems.Add(o, "spec.script.user", script.User, "Not the name of a user", "a name, as hacluster");
+            problems.Add(o, "spec.script.user", script.User, "Not the name of a user", "a name, such as hacluster");
         }
 
         if (script.Timeout.ToTimeSpanOrNull() == TimeSpan.Zero)

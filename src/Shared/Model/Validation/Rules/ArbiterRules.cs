@@ -81,11 +81,11 @@ internal static partial class ArbiterRules
                 && items.Distinct().Count() == items.Length
                 ? null
                 : ("Not one disk or three",
-                    "absolute paths with commas between them, as /dev/disk/by-id/wwn-0x5000c500a1b2c3d4"),
+                    "absolute paths with commas between them, such as /dev/disk/by-id/wwn-0x5000c500a1b2c3d4"),
             Server => Uri.TryCreate($"tls://{value}", UriKind.Absolute, out var uri)
                 && uri is { PathAndQuery: "/", UserInfo: "", Host.Length: > 0 }
                 ? null
-                : ("Not a server", "HOST or HOST:PORT, as nas.example.org:7410 or [fd00::9]"),
+                : ("Not a server", "HOST or HOST:PORT, such as nas.example.org:7410 or [fd00::9]"),
             Fingerprint =>
                 Sha256().IsMatch(value) ? null : ("Not a fingerprint", "the 64 hexadecimal digits of a SHA-256"),
             Gateway => items.All(address => IPAddress.TryParse(address, out _))

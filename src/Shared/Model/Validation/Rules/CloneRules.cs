@@ -24,7 +24,7 @@ internal static class CloneRules
         if (clone is { HasNodeMax: true, NodeMax: > 1, GloballyUnique: false })
         {
             problems.Add(o, "spec.clone.nodeMax", $"{clone.NodeMax}",
-                "Instances that are all the same cannot be on a node twice", "1, or globallyUnique: true");
+                "A node cannot run two identical instances", "1, or globallyUnique: true");
         }
 
         if (clone.HasMax && clone.Min > clone.Max)

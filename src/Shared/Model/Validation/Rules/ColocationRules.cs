@@ -15,14 +15,14 @@ internal static class ColocationRules
         if (colocation.Score == 0)
         {
             problems.Add(
-                o, "spec.score", null, "Missing, or 0, which says nothing", "a score, INFINITY or -INFINITY");
+                o, "spec.score", null, "Missing or 0, which has no effect", "a score, INFINITY or -INFINITY");
         }
 
         SetRules.CheckEither(
             o, colocation.Resource, "resource", colocation.With, "with", colocation.Sets.Count, problems);
         if (colocation.Resource.Length > 0 && colocation.Resource == colocation.With)
         {
-            problems.Add(o, "spec.with", colocation.With, "A resource cannot follow itself",
+            problems.Add(o, "spec.with", colocation.With, "A resource cannot be colocated with itself",
                 "another resource or group");
         }
 
@@ -35,7 +35,7 @@ internal static class ColocationRules
             if (colocation.Sets[i].Action != OrderAction.Unspecified)
             {
                 problems.Add(o, $"spec.sets[{i}].action", $"{colocation.Sets[i].Action}",
-                    "A colocation looks at roles, not at actions", "role");
+                    "A colocation applies to roles, not to actions", "role");
             }
         }
     }

@@ -47,7 +47,7 @@ internal static class CycleRules
             var about = cycle.Edges.FirstOrDefault(e => e.SpecCase == SpecOneofCase.Order) ?? cycle.Edges[0];
             var path = about.SpecCase == SpecOneofCase.Order ? "spec.then" : "spec.members";
             var way = string.Join(" -> ", cycle.Vertices.Select(Plain).Aggregate(new List<string>(), Append));
-            problems.Add(about, path, null, $"What must happen first waits for itself: {way}");
+            problems.Add(about, path, null, $"The start order has a cycle: {way}");
         }
     }
 
@@ -74,7 +74,7 @@ internal static class CycleRules
         {
             var way = string.Join(" -> ", cycle.Vertices);
             problems.Add(
-                cycle.Edges[0], "spec.with", null, $"Each is placed after the next, none can be placed first: {way}");
+                cycle.Edges[0], "spec.with", null, $"The colocations form a cycle: {way}");
         }
     }
 

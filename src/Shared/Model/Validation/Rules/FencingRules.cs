@@ -18,7 +18,7 @@ internal static class FencingRules
             if (device.Agent.Length > 0 && !AgentNames.IsFenceAgent(device.Agent))
             {
                 problems.Add(o, "spec.agent", device.Agent, "Not the name of a fence agent",
-                    "a name, as fence_ipmilan or external/rackpdu");
+                    "a name, such as fence_ipmilan or external/rackpdu");
             }
 
             if (device.Attempts > AttemptsMax)

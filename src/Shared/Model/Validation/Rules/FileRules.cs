@@ -38,7 +38,7 @@ internal static partial class FileRules
 
         if (file.Mode.Length > 0 && !Mode().IsMatch(file.Mode))
         {
-            problems.Add(o, "spec.mode", file.Mode, "Not a mode", "0000 to 0777 in octal, as 0644");
+            problems.Add(o, "spec.mode", file.Mode, "Not a mode", "0000 to 0777 in octal, such as 0644");
         }
 
         foreach (var (path, account) in new[] { ("spec.owner", file.Owner), ("spec.group", file.Group) })
@@ -46,7 +46,7 @@ internal static partial class FileRules
             if (account.Length > 0 && !Account().IsMatch(account))
             {
                 problems.Add(
-                    o, path, account, "Not the name of a user or group", "a name or a number, as www-data or 33");
+                    o, path, account, "Not the name of a user or group", "a name or a number, such as www-data or 33");
             }
         }
     }

@@ -21,7 +21,8 @@ internal static class GroupRules
                 else if (set.GroupOf[member] is { } first && first.Name() != o.Name())
                 {
                     problems.Add(
-                        o, $"spec.members[{i}]", member, $"{first.Title()} has this resource", "one group a resource");
+                        o, $"spec.members[{i}]", member, $"{first.Title()} has this resource",
+                            "each resource in only one group");
                 }
             }
         }

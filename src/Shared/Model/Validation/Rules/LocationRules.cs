@@ -47,7 +47,7 @@ internal static class LocationRules
         if (location.Score == 0 && location.Discovery == ResourceDiscovery.Unspecified)
         {
             problems.Add(
-                o, "spec.score", null, "Missing, or 0, which says nothing", "a score, INFINITY or -INFINITY");
+                o, "spec.score", null, "Missing or 0, which has no effect", "a score, INFINITY or -INFINITY");
         }
     }
 
@@ -73,7 +73,9 @@ internal static class LocationRules
     {
         if (role == Role.Stopped)
         {
-            problems.Add(o, path, "Stopped", "What is stopped is nowhere", "Started, Unpromoted or Promoted");
+            problems.Add(o, path, "Stopped",
+                "A location cannot apply to the role Stopped",
+                "Started, Unpromoted or Promoted");
         }
     }
 }

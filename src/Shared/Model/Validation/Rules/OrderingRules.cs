@@ -20,7 +20,9 @@ internal static class OrderingRules
 
         if (order is { Kind: OrderKind.Serialize, HasSymmetrical: true, Symmetrical: true })
         {
-            problems.Add(o, "spec.symmetrical", "true", "What is serialized has no direction to turn round", "false");
+            problems.Add(o, "spec.symmetrical", "true",
+                "A serializing order has no direction, so it cannot be symmetrical",
+                "false");
         }
 
         SetRules.Check(o, order.Sets, problems);
@@ -29,7 +31,7 @@ internal static class OrderingRules
             if (order.Sets[i].Role != Role.Unspecified)
             {
                 problems.Add(o, $"spec.sets[{i}].role", $"{order.Sets[i].Role}",
-                    "An order looks at actions, not at roles", "action");
+                    "An order applies to actions, not to roles", "action");
             }
         }
     }

@@ -71,7 +71,7 @@ internal static class ResourceRules
         if (operation.OnFail == OnFail.Demote && !CanDemote(operation))
         {
             problems.Add(
-                o, $"{path}.onFail", "Demote", "Only what is promoted can be demoted",
+                o, $"{path}.onFail", "Demote", "Only a promoted instance can be demoted",
                 "it with Promote, or with Monitor and role Promoted");
         }
 

@@ -78,7 +78,8 @@ internal static class RingRules
         }
 
         var isIPv6 = IsIPv6(ring);
-        var expected = isIPv6 ? "an IPv6 multicast address, as ff15::7:1" : "an IPv4 multicast address, as 239.192.7.1";
+        var expected = isIPv6 ?
+            "an IPv6 multicast address, such as ff15::7:1" : "an IPv4 multicast address, such as 239.192.7.1";
         if (!IPAddress.TryParse(multicast.Address, out var address) || !IsMulticast(address)
             || (address.AddressFamily == AddressFamily.InterNetworkV6) != isIPv6)
         {

@@ -47,7 +47,7 @@ internal static class RuleRules
         }
         else if (isDefined && test.Value.Length > 0)
         {
-            problems.Add(o, $"{path}.value", test.Value, $"{test.Comparison} looks at no value", "no value");
+            problems.Add(o, $"{path}.value", test.Value, $"{test.Comparison} takes no value", "no value");
         }
         else if (test.ValueSource is not (AttributeValueSource.Parameter or AttributeValueSource.Meta)
             && IsNumber(test.Type) && !isDefined
@@ -63,7 +63,7 @@ internal static class RuleRules
     {
         if (test.Start is null && test.End is null && test.Parts is null)
         {
-            problems.Add(o, path, null, "It says nothing of the time", "start, end or parts");
+            problems.Add(o, path, null, "No date or time is given", "start, end or parts");
         }
 
         if (test.Start is { } start && test.End is { } end && start >= end)
@@ -93,7 +93,8 @@ internal static class RuleRules
     {
         if (text.Length > 0 && !NumberRange.TryParse(text, min, max, out _))
         {
-            problems.Add(o, path, text, "Not a number or range", $"{min} to {max}, as \"{min}\" or \"{min}-{max}\"");
+            problems.Add(o, path, text, "Not a number or range",
+                $"{min} to {max}, such as \"{min}\" or \"{min}-{max}\"");
         }
     }
 }

@@ -13,7 +13,7 @@ internal static class FencingWarnings
         var cluster = set.Of(SpecOneofCase.Cluster).FirstOrDefault();
         if (!EffectiveCluster.Of(cluster?.Cluster).FencingEnabled)
         {
-            yield return "Cluster/cluster: fencing is off: nothing of a lost node is recovered by itself";
+            yield return "Cluster/cluster: fencing is off: a lost node's resources are not recovered automatically";
             yield break;
         }
 
@@ -22,8 +22,9 @@ internal static class FencingWarnings
         {
             if (!fenced.Contains(node.Name()))
             {
-                yield return $"{node.Title()}: no FencingLevel names it: when it is lost, nothing that it ran is"
-                    + " recovered until an operator confirms that it is off";
+                yield return
+                    $"{node.Title()}: no FencingLevel names it: if it is lost, its resources are not recovered "
+                    + "until an operator confirms that it is off";
             }
         }
 
@@ -31,15 +32,17 @@ internal static class FencingWarnings
         {
             if (set.Agents.OfFenceAgent(device.FenceDevice.Agent).ProvesNothing && !device.FenceDevice.TrustAgent)
             {
-                yield return $"{device.Title()}: {device.FenceDevice.Agent} never proves that a node is off, so it"
-                    + " never frees what a lost node ran";
+                yield return
+                    $"{device.Title()}: {device.FenceDevice.Agent} never proves that a node is off, so it never "
+                    + "lets a lost node's resources be recovered";
             }
             else if (device.FenceDevice.Agent.StartsWith(ExternalPrefix, StringComparison.Ordinal)
                 && !device.FenceDevice.TrustAgent)
             {
-                yield return $"{device.Title()}: {device.FenceDevice.Agent} cannot be asked whether a node is off, so it"
-                    + " never frees what a lost node ran; trustAgent: true takes its word for it, and a device that"
-                    + " lies then corrupts data";
+                yield return
+                    $"{device.Title()}: {device.FenceDevice.Agent} cannot be asked whether a node is off, so it "
+                    + "never lets a lost node's resources be recovered; trustAgent: true accepts its success as "
+                    + "proof, but a false success then corrupts data";
             }
             else if (device.FenceDevice.Parameters.ContainsKey("missing_as_off"))
             {

@@ -43,7 +43,7 @@ internal static class IneffectiveFieldWarnings
         [
             (colocation.ResourceRole != Role.Unspecified
                 || colocation.WithRole != Role.Unspecified, "resourceRole or withRole", "each set has its own role"),
-            (colocation.Sets.Any(one => !one.EffectiveRequireAll()), "sets.requireAll", "it counts only in an order"),
+            (colocation.Sets.Any(one => !one.EffectiveRequireAll()), "sets.requireAll", "it applies only in an order"),
         ],
         { Order: { Sets.Count: > 0 } order } =>
             [(order.FirstAction != OrderAction.Unspecified || order.ThenAction != OrderAction.Unspecified,

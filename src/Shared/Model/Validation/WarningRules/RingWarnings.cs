@@ -10,7 +10,7 @@ internal static class RingWarnings
         var rings = set.Of(SpecOneofCase.Ring).ToList();
         if (rings.Count == 1)
         {
-            yield return $"{rings[0].Title()}: it is the only ring: one failed switch and every node looks lost";
+            yield return $"{rings[0].Title()}: it is the only ring: a single failed switch makes every node look lost";
         }
 
         foreach (var ring in rings)

@@ -18,9 +18,9 @@ internal static class TwoNodeWarnings
             && levels.TrueForAll(agents => FailsWithItsHost(set, agents))).ToList();
         if (stranded.Count > 0)
         {
-            yield return $"{string.Join(" and ", stranded.Select(node => node.Title()))}: two nodes do not survive a loss of power: a"
-                + " management board goes off with its host, and a watchdog alone needs a quorum. Add an arbiter, a witness, or a power"
-                + " strip as a further level";
+            yield return $"{string.Join(" and ", stranded.Select(node => node.Title()))}: "
+                + "two nodes do not survive a loss of power: a BMC loses power with its host, and a watchdog alone "
+                + "needs a quorum. Add an arbiter, a witness with watchdogs, or a PDU as a further level";
         }
 
         if (HasArbiter(set, nodes[0]) != HasArbiter(set, nodes[1]))

@@ -14,7 +14,7 @@ spec:
   startFailureIsFatal: true # Pacemaker's default
 ---
 # From cib.xml:13: <node id="1" uname="left">
-# cib.xml:64: <nvpair>: it held until the node restarted; as a field of the Node it stays
+# cib.xml:64: <nvpair>: it applied until the node restarted, but as a field of the Node it is permanent
 apiVersion: microkernel/v1
 kind: Node
 metadata:
@@ -122,7 +122,7 @@ spec:
     promotable: {}
 ---
 # From cib.xml:44: <primitive id="old" class="heartbeat" type="IPaddr">
-# cib.xml:44: <primitive>: the script of Heartbeat 1 is gone; ocf:heartbeat:IPaddr does its work
+# cib.xml:44: <primitive>: the Heartbeat 1 script no longer exists; ocf:heartbeat:IPaddr replaces it
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

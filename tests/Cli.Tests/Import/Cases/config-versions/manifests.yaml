@@ -128,8 +128,9 @@ spec:
   failureTimeout: 1m
 ---
 # From cluster.conf.current:20: <script name="logins" file="/etc/init.d/gauge-disks">
-# cluster.conf.current:20: file="/etc/init.d/gauge-disks": lsb:gauge-disks: start and stop end after 90s
-#   (rgmanager waited without end), and status must be as the LSB says: 0 runs, 3 does not, anything else failed
+# cluster.conf.current:20: file="/etc/init.d/gauge-disks": lsb:gauge-disks: start and stop time out after 90s
+#   (rgmanager had no limit), and status must follow the LSB: 0 means running, 3 stopped, and anything else
+#   failed
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -148,8 +149,8 @@ spec:
 ---
 # From cluster.conf.current:21: <fs name="levels" mountpoint="/var/lib/gauge" device="/dev/md/levels"
 #   fstype="ext4">
-# cluster.conf.current:21: <fs>: without force_unmount rgmanager failed to stop while processes used it;
-#   Filesystem ends these processes, as the node would be fenced otherwise (parameter force_unmount)
+# cluster.conf.current:21: <fs>: without force_unmount, rgmanager failed to stop it while processes used it;
+#   Filesystem kills these processes, because the node would otherwise be fenced (parameter force_unmount)
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -171,8 +172,8 @@ spec:
   failureTimeout: 1m
 ---
 # From targets.conf:2: <target iqn.2019-06.org.example.tidegauge:ebb.spare>
-# targets.conf:2: <target iqn.2019-06.org.example.tidegauge:ebb.spare>: its name has ebb in it, so it is that
-#   node's; no folder says which host the file is of
+# targets.conf:2: <target iqn.2019-06.org.example.tidegauge:ebb.spare>: its name contains ebb, so it is assigned
+#   to that node; no directory name says which host the file is from
 # targets.conf:1 says: No folder says which host exports this.
 apiVersion: microkernel/v1
 kind: Resource

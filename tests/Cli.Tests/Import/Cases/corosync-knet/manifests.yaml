@@ -35,7 +35,7 @@ metadata:
     imported-from: corosync.conf:27
 ---
 # From corosync.conf:32: node {}
-# corosync.conf:32: node {}: it has no name that may be used; node-3000 must be the name in its daemon
+# corosync.conf:32: node {}: it has no valid name; its core must use the name node-3000
 apiVersion: microkernel/v1
 kind: Node
 metadata:

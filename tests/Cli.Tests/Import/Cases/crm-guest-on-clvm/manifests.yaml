@@ -68,8 +68,8 @@ spec:
     community: apc-pw
 ---
 # From cluster.crm:25: primitive card-folio
-# cluster.crm:25: primitive card-folio: the plugin external/drac5 is of Heartbeat's stonith; fence_drac5 does
-#   its work, with its own names of parameters
+# cluster.crm:25: primitive card-folio: external/drac5 is a STONITH plugin of Heartbeat; fence_drac5 replaces
+#   it, with different parameter names
 # cluster.crm:24 says: Each host's own card, and a strip that is asked for the names of its outlets.
 apiVersion: microkernel/v1
 kind: FenceDevice
@@ -88,8 +88,8 @@ spec:
       key: password
 ---
 # From cluster.crm:27: primitive card-quarto
-# cluster.crm:27: primitive card-quarto: the plugin external/drac5 is of Heartbeat's stonith; fence_drac5 does
-#   its work, with its own names of parameters
+# cluster.crm:27: primitive card-quarto: external/drac5 is a STONITH plugin of Heartbeat; fence_drac5 replaces
+#   it, with different parameter names
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -107,11 +107,11 @@ spec:
       key: password
 ---
 # From cluster.crm:29: primitive strip
-# cluster.crm:29: primitive strip: the plugin external/rackpdu is of Heartbeat's stonith; fence_apc_snmp does
-#   its work, with its own names of parameters
-# cluster.crm:29: params hostlist="AUTO": the device was asked which nodes it knows, by the names of its
-#   outlets; here it is a step of the levels of all nodes: say in hostMap what the device calls each, and take
-#   the levels away that are not its
+# cluster.crm:29: primitive strip: external/rackpdu is a STONITH plugin of Heartbeat; fence_apc_snmp replaces
+#   it, with different parameter names
+# cluster.crm:29: params hostlist="AUTO": Pacemaker asked the device which nodes it knows, but here it is in the
+#   levels of all nodes: set each node's outlet name in hostMap, and delete the levels of nodes that it cannot
+#   fence
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -220,8 +220,8 @@ spec:
     interval: 45s
 ---
 # From cluster.crm:16: primitive lock-manager
-# cluster.crm:16: primitive lock-manager: dlm:controld does its work without corosync; its parameter
-#   cluster-name is what file systems were made for (`tunegfs2 -l DISK`)
+# cluster.crm:16: primitive lock-manager: dlm:controld replaces it without corosync; set its parameter
+#   cluster-name to the name in the file systems (`tunegfs2 -l DISK`)
 # cluster.crm:17: it was known as all-lock-managers.
 apiVersion: microkernel/v1
 kind: Resource
@@ -255,7 +255,7 @@ spec:
 ---
 # From cluster.crm:31: primitive router-seen
 # cluster.crm:31: primitive router-seen: ocf:pacemaker:pingd is kept, but Debian no longer ships it:
-#   ocf:pacemaker:ping does its work today, with the same parameters (--resource-agent ocf:pacemaker:pingd=NEW)
+#   ocf:pacemaker:ping replaces it, with the same parameters (--resource-agent ocf:pacemaker:pingd=NEW)
 # cluster.crm:32: it was known as all-router-seen.
 apiVersion: microkernel/v1
 kind: Resource
@@ -297,11 +297,11 @@ spec:
 # From ifcfg-br2:1: ifcfg-br2
 # ifcfg-br2:2: STARTMODE=auto: the host's own network configuration brings it up at boot and may continue to;
 #   the cluster adopts it
-# ifcfg-br2:14: IPADDR=172.27.4.21/22: the address is one host's, and no folder says which host the file is of:
-#   add 172.27.4.21/22 as parameter on.NODE.addresses for that node, and each other node's
+# ifcfg-br2:14: IPADDR=172.27.4.21/22: the address belongs to one host, but no directory name says which: add
+#   172.27.4.21/22 as parameter on.NODE.addresses for that node, and do the same for the other nodes
 # The hosts' own network configuration brings it up at boot and may continue to: what is there is adopted.
-# ifcfg-br2:1: Resource/br2: the boot brought it up before Resource/opac: an Order and a Colocation say so now;
-#   take both away where the guest does not use it
+# ifcfg-br2:1: Resource/br2: it was brought up at boot before Resource/opac, which an Order and a Colocation now
+#   ensure; delete both if the guest does not use it
 # ifcfg-br2:1 says: SUSE's keys, and two of Red Hat's that came along from another host.
 apiVersion: microkernel/v1
 kind: Resource

@@ -28,9 +28,9 @@ metadata:
     imported-from: cluster.crm:19
 ---
 # From cluster.crm:17: primitive sham-inbox
-# cluster.crm:17: primitive sham-inbox: the plugin null is of Heartbeat's stonith; fence_null does its work,
-#   with its own names of parameters, but it answers well without doing anything, which is no proof that a node
-#   is off and never frees what it ran
+# cluster.crm:17: primitive sham-inbox: null is a STONITH plugin of Heartbeat; fence_null replaces it, with
+#   different parameter names, but it reports success without doing anything, which is no proof that a node is
+#   off, so the node's resources are not recovered
 # cluster.crm:16 says: Left from the trial: they switch nothing.
 apiVersion: microkernel/v1
 kind: FenceDevice
@@ -42,9 +42,9 @@ spec:
   agent: fence_null # was stonith:null
 ---
 # From cluster.crm:19: primitive sham-outbox
-# cluster.crm:19: primitive sham-outbox: the plugin null is of Heartbeat's stonith; fence_null does its work,
-#   with its own names of parameters, but it answers well without doing anything, which is no proof that a node
-#   is off and never frees what it ran
+# cluster.crm:19: primitive sham-outbox: null is a STONITH plugin of Heartbeat; fence_null replaces it, with
+#   different parameter names, but it reports success without doing anything, which is no proof that a node is
+#   off, so the node's resources are not recovered
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -137,8 +137,8 @@ spec:
   clone: {}
 ---
 # From cluster.crm:9: primitive locks
-# cluster.crm:9: primitive locks: dlm:controld does its work without corosync; its parameter cluster-name is
-#   what file systems were made for (`tunegfs2 -l DISK`)
+# cluster.crm:9: primitive locks: dlm:controld replaces it without corosync; set its parameter cluster-name to
+#   the name in the file systems (`tunegfs2 -l DISK`)
 # cluster.crm:10: it was known as locks-everywhere.
 apiVersion: microkernel/v1
 kind: Resource

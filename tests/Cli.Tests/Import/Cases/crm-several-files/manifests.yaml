@@ -64,9 +64,9 @@ spec:
     password: hush
 ---
 # From 10-trial.crm:6: primitive dry-run-nimbus
-# 10-trial.crm:6: primitive dry-run-nimbus: the plugin null is of Heartbeat's stonith; fence_null does its work,
-#   with its own names of parameters, but it answers well without doing anything, which is no proof that a node
-#   is off and never frees what it ran
+# 10-trial.crm:6: primitive dry-run-nimbus: null is a STONITH plugin of Heartbeat; fence_null replaces it, with
+#   different parameter names, but it reports success without doing anything, which is no proof that a node is
+#   off, so the node's resources are not recovered
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -77,9 +77,9 @@ spec:
   agent: fence_null # was stonith:null
 ---
 # From 20-charts.crm:2: primitive dry-run-cirrus
-# 20-charts.crm:2: primitive dry-run-cirrus: the plugin null is of Heartbeat's stonith; fence_null does its
-#   work, with its own names of parameters, but it answers well without doing anything, which is no proof that a
-#   node is off and never frees what it ran
+# 20-charts.crm:2: primitive dry-run-cirrus: null is a STONITH plugin of Heartbeat; fence_null replaces it, with
+#   different parameter names, but it reports success without doing anything, which is no proof that a node is
+#   off, so the node's resources are not recovered
 # 20-charts.crm:1 says: The same device again, word for word.
 apiVersion: microkernel/v1
 kind: FenceDevice
@@ -91,11 +91,11 @@ spec:
   agent: fence_null # was stonith:null
 ---
 # From 30-production.crm:15: primitive cabinet
-# 30-production.crm:15: primitive cabinet: the plugin external/rackpdu is of Heartbeat's stonith; fence_apc_snmp
-#   does its work, with its own names of parameters
-# 30-production.crm:15: params hostlist="AUTO": the device was asked which nodes it knows, by the names of its
-#   outlets; here it is a step of the levels of all nodes: say in hostMap what the device calls each, and take
-#   the levels away that are not its
+# 30-production.crm:15: primitive cabinet: external/rackpdu is a STONITH plugin of Heartbeat; fence_apc_snmp
+#   replaces it, with different parameter names
+# 30-production.crm:15: params hostlist="AUTO": Pacemaker asked the device which nodes it knows, but here it is
+#   in the levels of all nodes: set each node's outlet name in hostMap, and delete the levels of nodes that it
+#   cannot fence
 # 30-production.crm:14 says: Three kinds of device for each node: its card is tried first, what proves nothing
 #   last.
 apiVersion: microkernel/v1
@@ -114,8 +114,8 @@ spec:
       key: community
 ---
 # From 30-production.crm:16: primitive card-nimbus
-# 30-production.crm:16: primitive card-nimbus: the plugin external/drac5 is of Heartbeat's stonith; fence_drac5
-#   does its work, with its own names of parameters
+# 30-production.crm:16: primitive card-nimbus: external/drac5 is a STONITH plugin of Heartbeat; fence_drac5
+#   replaces it, with different parameter names
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -133,8 +133,8 @@ spec:
       key: password
 ---
 # From 30-production.crm:17: primitive card-cirrus
-# 30-production.crm:17: primitive card-cirrus: the plugin external/drac5 is of Heartbeat's stonith; fence_drac5
-#   does its work, with its own names of parameters
+# 30-production.crm:17: primitive card-cirrus: external/drac5 is a STONITH plugin of Heartbeat; fence_drac5
+#   replaces it, with different parameter names
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -268,8 +268,8 @@ spec:
   clone: {}
 ---
 # From 30-production.crm:2: primitive locking
-# 30-production.crm:2: primitive locking: dlm:controld does its work without corosync; its parameter
-#   cluster-name is what file systems were made for (`tunegfs2 -l DISK`)
+# 30-production.crm:2: primitive locking: dlm:controld replaces it without corosync; set its parameter
+#   cluster-name to the name in the file systems (`tunegfs2 -l DISK`)
 # 30-production.crm:3: it was known as locking-set.
 # 30-production.crm:1 says: The lock manager again, now with a monitor: this replaces the earlier one.
 apiVersion: microkernel/v1

@@ -4,8 +4,8 @@
 # cluster.conf:7: token="54000": heartbeatTimeout 54s: silence on every ring, not loss of a token; move it into
 #   gracePeriod, and a host that is off fails over sooner
 # cluster.conf:11: post_join_delay="-1": fenced waited for ever; postJoinDelay is 1h at most
-# cluster.conf:11: clean_start="1": fenced took nodes not met at start to be off without fencing them; that
-#   risks data, and here they are fenced, or an operator confirms that they are off
+# cluster.conf:11: clean_start="1": fenced assumed that nodes missing at startup were off, which risks data;
+#   here they are fenced, or an operator confirms that they are off
 # cluster.conf:2 says: Made up: one of each thing that the importer knows, and some that it cannot know.
 apiVersion: microkernel/v1
 kind: Cluster
@@ -39,7 +39,7 @@ metadata:
     imported-from: cluster.conf:29
 ---
 # From cluster.conf:32: <clusternode name="gamma node" nodeid="300">
-# cluster.conf:32: name="gamma node": the name may not be used here, it is gamma-node now
+# cluster.conf:32: name="gamma node": the name is invalid here, so it is now gamma-node
 apiVersion: microkernel/v1
 kind: Node
 metadata:
@@ -154,8 +154,8 @@ spec:
   delay: 3s # was post_fail_delay=3
 ---
 # From cluster.conf:39: <fencedevice name="odd" agent="fence_bullpap">
-# cluster.conf:39: agent="fence_bullpap": kept, but Debian carries no fence_bullpap today; bring it along, or
-#   put another in its place (--fence-agent fence_bullpap=NAME)
+# cluster.conf:39: agent="fence_bullpap": kept, but Debian no longer ships fence_bullpap; install your own copy,
+#   or replace it (--fence-agent fence_bullpap=NAME)
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -289,12 +289,12 @@ spec:
   failureTimeout: 10m
 ---
 # From cluster.conf:62: <script ref="web" name="ignored" __independent_subtree="2">
-# cluster.conf:55: file="/opt/web/ctl": lsb:/opt/web/ctl: start and stop end after 90s (rgmanager waited without
-#   end), and status must be as the LSB says: 0 runs, 3 does not, anything else failed
+# cluster.conf:55: file="/opt/web/ctl": lsb:/opt/web/ctl: start and stop time out after 90s (rgmanager had no
+#   limit), and status must follow the LSB: 0 means running, 3 stopped, and anything else failed
 # cluster.conf:55: service_name="web": scripts get no name of the service
-# cluster.conf:62: __independent_subtree="2": rgmanager let the rest run on when it failed; in a Group what
-#   comes after it is restarted with it
-# cluster.conf:62: <script>: the name web is taken or may not be used here, it is web-web now
+# cluster.conf:62: __independent_subtree="2": rgmanager kept the other resources running when it failed; in a
+#   Group, the members after it are restarted with it
+# cluster.conf:62: <script>: the name web is taken or invalid here, so it is now web-web
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -431,8 +431,8 @@ spec:
     onFail: Stop
 ---
 # From cluster.conf:80: <clusterfs name="two" device="/dev/vg0/two" mountpoint="/mnt/two" fstype="gfs2">
-# cluster.conf:80: <clusterfs>: without force_unmount rgmanager failed to stop while processes used it;
-#   Filesystem ends these processes, as the node would be fenced otherwise (parameter force_unmount)
+# cluster.conf:80: <clusterfs>: without force_unmount, rgmanager failed to stop it while processes used it;
+#   Filesystem kills these processes, because the node would otherwise be fenced (parameter force_unmount)
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -456,8 +456,8 @@ spec:
 ---
 # From cluster.conf:81: <netfs name="home" host="filer" export="/vol/home" mountpoint="/home" fstype="nfs"
 #   no_unmount="1">
-# cluster.conf:81: <netfs>: without force_unmount rgmanager failed to stop while processes used it; Filesystem
-#   ends these processes, as the node would be fenced otherwise (parameter force_unmount)
+# cluster.conf:81: <netfs>: without force_unmount, rgmanager failed to stop it while processes used it;
+#   Filesystem kills these processes, because the node would otherwise be fenced (parameter force_unmount)
 # cluster.conf:81: no_unmount="1": it is always unmounted when the resource stops
 apiVersion: microkernel/v1
 kind: Resource
@@ -539,10 +539,10 @@ spec:
     onFail: Stop
 ---
 # From cluster.conf:88: <script name="web" file="/etc/rc.d/init.d/alone" argument="x">
-# cluster.conf:88: file="/etc/rc.d/init.d/alone": lsb:alone: start and stop end after 90s (rgmanager waited
-#   without end), and status must be as the LSB says: 0 runs, 3 does not, anything else failed
+# cluster.conf:88: file="/etc/rc.d/init.d/alone": lsb:alone: start and stop time out after 90s (rgmanager had no
+#   limit), and status must follow the LSB: 0 means running, 3 stopped, and anything else failed
 # cluster.conf:88: argument="x": scripts take no parameters
-# cluster.conf:88: <script>: the name web is taken or may not be used here, it is alone-web now
+# cluster.conf:88: <script>: the name web is taken or invalid here, so it is now alone-web
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -560,8 +560,8 @@ spec:
 ---
 # From cluster.conf:89: <postgres-8 name="pg" config_file="/var/lib/pgsql/data/postgresql.conf"
 #   postmaster_user="postgres">
-# cluster.conf:89: <postgres-8>: pgdata is taken to be the folder of config_file: see that it is; pgctl and psql
-#   may need paths
+# cluster.conf:89: <postgres-8>: pgdata is assumed to be the directory of config_file: check that; pgctl and
+#   psql may need paths
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -620,8 +620,8 @@ spec:
     timeout: 2m
 ---
 # From cluster.conf:92: <bind-mount name="jail" source="/srv/a" mountpoint="/jail/a">
-# cluster.conf:92: <bind-mount>: without force_unmount rgmanager failed to stop while processes used it;
-#   Filesystem ends these processes, as the node would be fenced otherwise (parameter force_unmount)
+# cluster.conf:92: <bind-mount>: without force_unmount, rgmanager failed to stop it while processes used it;
+#   Filesystem kills these processes, because the node would otherwise be fenced (parameter force_unmount)
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -661,8 +661,8 @@ spec:
     timeout: 2m
 ---
 # From cluster.conf:94: <nfsserver name="server" nfspath="/srv/nfs">
-# cluster.conf:94: <nfsserver>: nfs_shared_infodir is where the server's state is kept: see that it is on the
-#   shared volume
+# cluster.conf:94: <nfsserver>: nfs_shared_infodir holds the server's state: make sure that it is on the shared
+#   volume
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -728,8 +728,8 @@ spec:
   allowMigrate: true
 ---
 # From cluster.conf:3: <cluster name="everything" alias="all" config_version="42">
-# cluster.conf:3: Resource/dlm: cman started the lock manager at boot; this Resource, a clone, does, before what
-#   is mounted from shared disks
+# cluster.conf:3: Resource/dlm: cman started the lock manager at boot; this cloned Resource now starts it before
+#   shared disks are mounted
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -767,7 +767,8 @@ spec:
 #   depend="service:web" depend_mode="soft">
 # cluster.conf:73: nfslock="1": locks of NFS version 3 are not carried over; ocf:heartbeat:nfsnotify makes
 #   clients take them again
-# cluster.conf:73: depend="service:web": Order/web-then-nfs, optional: heeded when both start at the same time
+# cluster.conf:73: depend="service:web": Order/web-then-nfs, optional: it applies when both start at the same
+#   time
 apiVersion: microkernel/v1
 kind: Group
 metadata:
@@ -789,10 +790,10 @@ spec:
 ---
 # From cluster.conf:87: <service name="alone" exclusive="1" recovery="restart-disable" priority="1"
 #   depend="web">
-# cluster.conf:87: priority="1": rgmanager heeded it under central processing alone, and 1 was first; priority
-#   of the Group is the other way round: the higher the sooner
-# cluster.conf:87: exclusive="1": a Colocation of -INFINITY with each other service; rgmanager heeded it at
-#   failover alone, an operator could place by hand against it
+# cluster.conf:87: priority="1": rgmanager used it only with central processing, where 1 came first; for a
+#   Group, a higher priority comes first
+# cluster.conf:87: exclusive="1": a Colocation of -INFINITY with each other service; rgmanager enforced it only
+#   at failover, and an operator could override it
 apiVersion: microkernel/v1
 kind: Group
 metadata:

@@ -65,8 +65,9 @@ spec:
 ---
 # From cluster.conf:5: <fencedevice name="hall-a" agent="fence_esxi" username="fencer" password="***"
 #   server="192.0.2.201">
-# cluster.conf:5: agent="fence_esxi": kept, but no package carries it today; fence_vmware_soap and
-#   fence_vmware_rest do its work with other parameters: server is ip, vmname is plug, operation goes
+# cluster.conf:5: agent="fence_esxi": kept, but no current package contains it; fence_vmware_soap and
+#   fence_vmware_rest replace it with other parameters: server becomes ip, vmname becomes plug, and operation is
+#   dropped
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -85,8 +86,9 @@ spec:
 ---
 # From cluster.conf:6: <fencedevice name="hall-b" agent="fence_esxi" username="fencer" password="***"
 #   server="192.0.2.202">
-# cluster.conf:6: agent="fence_esxi": kept, but no package carries it today; fence_vmware_soap and
-#   fence_vmware_rest do its work with other parameters: server is ip, vmname is plug, operation goes
+# cluster.conf:6: agent="fence_esxi": kept, but no current package contains it; fence_vmware_soap and
+#   fence_vmware_rest replace it with other parameters: server becomes ip, vmname becomes plug, and operation is
+#   dropped
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -164,8 +166,8 @@ spec:
     ip: 192.0.2.90
 ---
 # From cluster.conf:21: <script file="/etc/init.d/seatmap" name="seatmap">
-# cluster.conf:21: file="/etc/init.d/seatmap": lsb:seatmap: start and stop end after 90s (rgmanager waited
-#   without end), and status must be as the LSB says: 0 runs, 3 does not, anything else failed
+# cluster.conf:21: file="/etc/init.d/seatmap": lsb:seatmap: start and stop time out after 90s (rgmanager had no
+#   limit), and status must follow the LSB: 0 means running, 3 stopped, and anything else failed
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

@@ -35,8 +35,8 @@ metadata:
 ---
 # From cluster.conf:13: <fencedevice agent="fence_manual" name="porter">
 # cluster.conf:13: agent="fence_manual": kept, but it only asked an operator to switch the node off and never
-#   proved it; no package carries it today. Put a real agent in its place (--fence-agent fence_manual=NAME);
-#   until then an operator confirms each lost node by hand, and nothing that it ran is recovered before
+#   proved it; no current package contains it. Replace it with a real agent (--fence-agent fence_manual=NAME);
+#   until then, a lost node's resources are recovered only after an operator's confirmation
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:
@@ -87,8 +87,8 @@ spec:
     ip: 198.51.100.31
 ---
 # From cluster.conf:7: <script file="/etc/init.d/cups" name="spooler">
-# cluster.conf:7: file="/etc/init.d/cups": lsb:cups: start and stop end after 90s (rgmanager waited without
-#   end), and status must be as the LSB says: 0 runs, 3 does not, anything else failed
+# cluster.conf:7: file="/etc/init.d/cups": lsb:cups: start and stop time out after 90s (rgmanager had no limit),
+#   and status must follow the LSB: 0 means running, 3 stopped, and anything else failed
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

@@ -81,7 +81,7 @@ spec:
     ip: 10.0.0.1
 ---
 # From cluster.conf:32: <service name="s" domain="nodom">
-# cluster.conf:32: name="s": the name may not be used here, it is service-s now
+# cluster.conf:32: name="s": the name is invalid here, so it is now service-s
 # cluster.conf:32: domain="nodom": there is no such failover domain; it may run anywhere, as in rgmanager
 apiVersion: microkernel/v1
 kind: Group

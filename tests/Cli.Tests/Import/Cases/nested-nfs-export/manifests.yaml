@@ -34,8 +34,8 @@ metadata:
     imported-from: cluster.conf:12
 ---
 # From cluster.conf:6: <fencedevice name="pretend" agent="fence_disable">
-# cluster.conf:6: agent="fence_disable": kept, but it answered well without doing anything, so data was at risk
-#   whenever the networks failed. Nothing is recovered here without proof: put a real agent in its place
+# cluster.conf:6: agent="fence_disable": kept, but it reported success without doing anything, so data was at
+#   risk whenever the networks failed. Nothing is recovered here without proof: replace it with a real agent
 #   (--fence-agent fence_disable=NAME)
 # cluster.conf:5 says: It says yes and does nothing.
 apiVersion: microkernel/v1
@@ -90,8 +90,9 @@ spec:
   failureTimeout: 1m
 ---
 # From cluster.conf:19: <script name="unlock" file="/etc/init.d/unlock-archive">
-# cluster.conf:19: file="/etc/init.d/unlock-archive": lsb:unlock-archive: start and stop end after 90s
-#   (rgmanager waited without end), and status must be as the LSB says: 0 runs, 3 does not, anything else failed
+# cluster.conf:19: file="/etc/init.d/unlock-archive": lsb:unlock-archive: start and stop time out after 90s
+#   (rgmanager had no limit), and status must follow the LSB: 0 means running, 3 stopped, and anything else
+#   failed
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -109,8 +110,8 @@ spec:
   failureTimeout: 1m
 ---
 # From cluster.conf:20: <fs name="pages" mountpoint="/srv/pages" device="/dev/mapper/archive" fstype="xfs">
-# cluster.conf:20: <fs>: without force_unmount rgmanager failed to stop while processes used it; Filesystem ends
-#   these processes, as the node would be fenced otherwise (parameter force_unmount)
+# cluster.conf:20: <fs>: without force_unmount, rgmanager failed to stop it while processes used it; Filesystem
+#   kills these processes, because the node would otherwise be fenced (parameter force_unmount)
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

@@ -49,8 +49,8 @@ spec:
 ---
 # From cluster.conf:6: <fencedevice agent="fence_na" name="relay-box" quiet="1" login="dome"
 #   ipaddr="relays.dome.example.net" passwd="***">
-# cluster.conf:6: agent="fence_na": kept, but no package carries the Node Assassin agent today; bring it along,
-#   or put another in its place (--fence-agent fence_na=NAME)
+# cluster.conf:6: agent="fence_na": kept, but no current package contains the Node Assassin agent; install your
+#   own copy, or replace it (--fence-agent fence_na=NAME)
 apiVersion: microkernel/v1
 kind: FenceDevice
 metadata:

@@ -180,9 +180,8 @@ spec:
   clone: {}
 ---
 # From n1/etc/targets.conf:1: <target iqn.2012-03.org.example:Export_1>
-# n1/etc/targets.conf:3: write-cache on: off: what a cache has acknowledged is lost with the host, and its
-#   initiators continue at the next one; for a target that never moves, parameter lun.N.write-cache true brings
-#   it back
+# n1/etc/targets.conf:3: write-cache on: off: cached writes would be lost with the host while the initiators
+#   continue on another; for a target that never moves, set parameter lun.N.write-cache to true
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
