@@ -34,8 +34,15 @@ internal sealed partial class StateFolder(string path)
             using var made = new CertificateRequest("CN=microkernel-arbiter", key, HashAlgorithmName.SHA256)
                 .CreateSelfSigned(
                     DateTimeOffset.UnixEpoch, new DateTimeOffset(9999, 12, 31, 23, 59, 59, TimeSpan.Zero));
-            Write(file, Encoding.ASCII.GetBytes(
-                $"{made.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n"), overwrite: false);
+            var pem = $"{made.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n";
+            try
+            {
+                Write(file, Encoding.ASCII.GetBytes(pem), overwrite: false);
+            }
+            catch (IOException) when (File.Exists(file))
+            {
+                // Right after the installation, the service and `add` both get here. The first certificate wins.
+            }
         }
         return X509Certificate2.CreateFromPemFile(file);
     }
@@ -96,7 +103,7 @@ internal sealed partial class StateFolder(string path)
     private void Write(string file, byte[] content, bool overwrite)
     {
         Directory.CreateDirectory(path, OwnerOnly | UnixFileMode.UserExecute);
-        var draft = $"{file}.{Environment.ProcessId}.new";
+        var draft = $"{file}.{Environment.ProcessId}.{Environment.CurrentManagedThreadId}.new";
         using (var stream = new FileStream(
             draft,
             new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, UnixCreateMode = OwnerOnly }))
@@ -104,7 +111,18 @@ internal sealed partial class StateFolder(string path)
             stream.Write(content);
             stream.Flush(flushToDisk: true);
         }
-        File.Move(draft, file, overwrite);
+        try
+        {
+            // File.Move checks and then renames, so only link(2) is sure to keep a file that has just appeared.
+            if (overwrite || Link(draft, file) != 0)
+            {
+                File.Move(draft, file, overwrite);
+            }
+        }
+        finally
+        {
+            File.Delete(draft);
+        }
         using var folder = Open(path, 0) is >= 0 and var descriptor
             ? new SafeFileHandle(descriptor, ownsHandle: true)
             : throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
@@ -113,4 +131,7 @@ internal sealed partial class StateFolder(string path)
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Open(string path, int flags);
+
+    [LibraryImport("libc", EntryPoint = "link", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Link(string existing, string name);
 }

@@ -37,6 +37,26 @@ public sealed class ArbiterServerTests : IDisposable
     }
 
     [Fact]
+    public async Task Certificate_FirstNeededBySeveralAtOnce_IsTheSameForAll()
+    {
+        using var empty = new TestFolder();
+        using var start = new Barrier(8);
+
+        var fingerprints = await Task.WhenAll(Enumerable.Range(0, start.ParticipantCount).Select(_ =>
+            Task.Factory.StartNew(Fingerprint, Cancel, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+
+        Assert.Single(fingerprints.Distinct());
+        Assert.Single(Directory.GetFiles(empty.Path));
+
+        string Fingerprint()
+        {
+            start.SignalAndWait(Cancel);
+            using var certificate = new StateFolder(empty.Path).Certificate();
+            return certificate.Thumbprint;
+        }
+    }
+
+    [Fact]
     public async Task Clusters_OnOneServer_HaveARecordEach()
     {
         await using var office = await DriverAsync(_folder.Add("office"));
