@@ -65,6 +65,9 @@ public sealed class VerdictTests
             "n1 is offline, and db is down"),
         new("has died while unmanaged", Plain, stage => stage.Then("Resource db = managed: false").Kill("db", "n1"),
             Down, Critical, "db is down"),
+        new("is disabled on a lost host", Plain, stage => stage.Then("FenceDevice power = agent: fence_dead")
+                .Break("n1").Wait(15).Apply("Resource db = targetRole: Stopped").Wait(1),
+            Unknown, Critical, "n1 is lost and not yet fenced"),
         new("is starting", "Resource db = targetRole: Stopped",
             stage => stage.Do(() => stage.Bench.Milliseconds = _ => 15_000).Apply(Plain).Wait(3), Down, Critical,
             "db is down"),

@@ -41,17 +41,18 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
             return (Availability.Stopped, unwanted);
         }
 
-        if (resource.Disabled || (demand.Instances == 0 && resource.State != RunState.Started))
-        {
-            return (Availability.Degraded, $"it should be stopped, but {Describe(resource.Instances[0])}");
-        }
-
         if (snapshot.DeclarationOf(resource.Name) is { } declared && snapshot.IsInMaintenance(declared))
         {
             return (Availability.Unknown, "it is in maintenance, and is not monitored");
         }
 
         var running = resource.Instances.Where(instance => Runs(instance) && Doubt(instance) is null).ToList();
+        if (resource.Disabled || (demand.Instances == 0 && resource.State != RunState.Started))
+        {
+            return (running.Count > 0 ? Availability.Degraded : Availability.Unknown,
+                $"it should be stopped, but {Describe(resource.Instances[0])}");
+        }
+
         var promoted = running.Count(instance => instance is { Promoted: true, State: RunState.Started });
         if (running.Count == 0 || (demand.Promoted > 0 && promoted == 0))
         {
