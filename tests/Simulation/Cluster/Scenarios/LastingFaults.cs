@@ -1,8 +1,9 @@
 using Microkernel.Api.Members;
 using Microkernel.Api.Objects;
-using Microkernel.Api.Security;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model;
+using Microkernel.Node.V1;
 using Microkernel.V1;
 using Simulation.Checks;
 using Simulation.Cluster.Faults;
@@ -130,6 +131,9 @@ internal sealed class LastingFaults(Script script)
     {
         Break(host);
         script.Wait(30);
+        // Without its levels it could no longer be fenced.
+        script.World.RunUntil(script.World.NowMs + 120_000, () => script.World.Hosts.Any(other =>
+            other.Core?.Snapshot.Members.GetValueOrDefault(host.Name)?.State == MemberState.Offline));
         script.Insist("deletes its fencing levels", core => core.Get<ObjectWriter>().DeleteAsync(
             [.. core.Snapshot.Objects.Values.Where(found => found.FencingLevel?.Node == host.Name)
                 .Select(found => found.Reference())],
