@@ -175,7 +175,7 @@ test("1,000 resources on 64 nodes: shown after 1 s of work, updated after 200 ms
         status: { ...large().status.status, problems },
         resources: [resource(name, [], { group: "service000", state: RunState.FAILED, reason: "it fell over" })],
       });
-      await page.getByRole("heading", { name: "1 critical problem" }).waitFor();
+      await page.getByRole("heading", { name: "data has a split brain" }).waitFor();
       updates.push((await workMs()) - before);
       server.publish({ status: large().status.status, resources: [resource(name, ["node01"], { group: "service000" })] });
       await allIsWell.waitFor();
@@ -243,7 +243,7 @@ test("history: a bar of the timeline leads to its time, a kind leaves out the ot
 test("split brain: the front page says it and leads to whose data is kept, and orders it as mkctl drbd does", () => {
   const world = storage();
   return visit(world, async (page) => {
-    await page.getByRole("heading", { level: 1, name: "1 critical problem" }).waitFor();
+    await page.getByRole("heading", { level: 1, name: "data has a split brain" }).waitFor();
     await page.getByRole("link", { name: "Choose whose data is kept" }).click();
     const disk = page.getByRole("article", { name: "data" });
     await disk.getByText("It is used on vapp1 by files").waitFor();

@@ -398,12 +398,13 @@ export function crisis() {
     node("vapp2", { leader: true }),
     node("witness", { witness: true }),
   ];
+  const health = { severity: Severity.CRITICAL, headline: "vapp1 is offline, and 13 resources are down" };
   const drill = { verdict: DrillVerdict.FAILS, summary: "would not survive the loss of vapp2", time: before(30) };
   return {
     ...world,
     incidents: [reported(at, "payroll")],
     history: [planWithout(at + 530, "payroll"), ...failover(at)],
-    status: status(nodes, resources, { ...world.status.status, node: "vapp2", leader: "vapp2", problems, drill }),
+    status: status(nodes, resources, { ...world.status.status, node: "vapp2", leader: "vapp2", problems, health, drill }),
   };
 }
 
