@@ -22,8 +22,10 @@ internal static class Migrations
 
         if (record.ExpectedFrom.Length > 0)
         {
-            return !underWay.Contains(new ActionKey(ActionKind.MigrateTo, record.ExpectedFrom, at.Resource)) &&
-                !GoesOn(snapshot, at with { Node = record.ExpectedFrom }, at.Node);
+            // The call to a source that is lost may stay under way until its timeout.
+            return !IsOnline(snapshot, record.ExpectedFrom)
+                || (!underWay.Contains(new ActionKey(ActionKind.MigrateTo, record.ExpectedFrom, at.Resource))
+                    && !GoesOn(snapshot, at with { Node = record.ExpectedFrom }, at.Node));
         }
 
         return record.MigratedTo.Length > 0 && record.State == RecordedState.Started &&
@@ -35,7 +37,7 @@ internal static class Migrations
         record.MigratedTo.Length > 0 && record.Pending != PendingOrder.MigrateTo ? record.MigratedTo : null;
 
     private static bool GoesOn(ClusterSnapshot snapshot, ResourceOnNode source, string destination) =>
-        IsOnline(snapshot, source.Node) && snapshot.Resources.GetValueOrDefault(source) is { } record &&
+        snapshot.Resources.GetValueOrDefault(source) is { } record &&
         record.MigratedTo == destination && record.Incarnation == snapshot.Members[source.Node].Incarnation;
 
     private static bool IsOnline(ClusterSnapshot snapshot, string node) =>
