@@ -39,7 +39,8 @@ internal static class ResourceSection
 
         // Those in trouble first: what moves now is seen again in a moment.
         var listed = status.Resources.Where(r => !IsQuiet(r, status))
-            .OrderByDescending(r => ResourceState.Of(r, status).Tone == Tone.Bad).ToList();
+            .OrderByDescending(r => ResourceState.Of(r, status).Tone == Tone.Bad)
+            .ThenBy(r => r.State is RunState.Starting or RunState.Stopping or RunState.Promoting).ToList();
         foreach (var resource in listed.Take(TroubledMax))
         {
             AddResource(page, table, resource, status, indent: 0);
