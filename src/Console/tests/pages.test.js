@@ -134,12 +134,26 @@ test("drill: its verdict and age stand on the front page, and follow the cluster
     await page.locator("main h1").waitFor();
     const head = office().status.status;
     const time = { seconds: head.time.seconds - 250n };
-    server.publish({ status: { ...head, drill: { verdict: DrillVerdict.SURVIVES, summary: "survives the loss of any host", time } } });
-    await page.getByText("survives the loss of any host, checked 4 min ago").waitFor();
+    server.publish({
+      status: { ...head, drill: { verdict: DrillVerdict.SURVIVES, summary: "no obstacle found for the loss of any host", time } },
+    });
+    await page.getByText("no obstacle found for the loss of any host, checked 4 min ago").waitFor();
     server.publish({
       status: { ...head, drill: { verdict: DrillVerdict.FAILS, summary: "would not survive the loss of vapp1: <b>", time } },
     });
     await page.getByText("would not survive the loss of vapp1: <b>, checked").waitFor();
+  }));
+
+test("drill: each standby has its verdict, with its last run or what was not checked", () =>
+  visit(office(), async (page) => {
+    await page
+      .getByRole("link", { name: /Failover drill/ })
+      .first()
+      .click();
+    const standbys = page.getByRole("region", { name: "Standbys" });
+    for (const name of [/shop-web.*would fail/, /shop-db.*no obstacle found.*Not checked: a real start/, /shop-ip.*proven.*min ago/]) {
+      await standbys.getByRole("row", { name }).waitFor();
+    }
   }));
 
 test("files: less than 300 kB compressed", () => {

@@ -1,7 +1,7 @@
 // Clusters to look at.
 import { timestampNow, timestampFromMs } from "@bufbuild/protobuf/wkt";
 import { AgentParameterType } from "../generated/microkernel/v1/agent_pb.js";
-import { DrillVerdict, DrillWeight } from "../generated/microkernel/v1/drill_pb.js";
+import { DrillAssurance, DrillVerdict, DrillWeight } from "../generated/microkernel/v1/drill_pb.js";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
 import { Availability } from "../generated/microkernel/v1/health_pb.js";
 import { DriverState, NodeState, RunState } from "../generated/microkernel/v1/status_pb.js";
@@ -132,6 +132,11 @@ export function office() {
       },
     }),
     drill: {
+      takeovers: [
+        { resource: "shop-web", lost: "vapp1", node: "vapp2", assurance: DrillAssurance.WOULD_FAIL },
+        { resource: "shop-db", lost: "vapp1", node: "vapp2", assurance: DrillAssurance.NO_OBSTACLE_FOUND, notChecked: ["a real start"] },
+        { resource: "shop-ip", lost: "vapp1", node: "vapp2", assurance: DrillAssurance.PROVEN, lastRan: before(250) },
+      ],
       findings: [{ weight: DrillWeight.OBSTACLE, message: "shop-web has failed on vapp2", remedy: "Fix the cause.", losses: ["vapp1"] }],
     },
     tokens: [{ id: "a1", name: "grafana", role: "viewer", notAfter: before(-86_400), createdBy: "anna" }],
@@ -331,7 +336,7 @@ export function busy() {
   return {
     status: status(nodes, resources, {
       fenceDevices: [{ name: "bmc", took: { seconds: 1n } }],
-      drill: { verdict: DrillVerdict.SURVIVES, summary: "survives the loss of any host", time: before(250) },
+      drill: { verdict: DrillVerdict.SURVIVES, summary: "no obstacle found for the loss of any host", time: before(250) },
     }),
     objects: [
       ...names.map((name) => object(name, "resource", { agent: "ocf:heartbeat:Dummy" })),

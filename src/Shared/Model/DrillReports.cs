@@ -19,22 +19,41 @@ public static class DrillReports
         : report.Losses.Any(loss => loss.Verdict != DrillVerdict.Survives) ? DrillVerdict.Unknown
         : DrillVerdict.Survives;
 
-    /// <summary>Returns the verdict in one line, with the first thing that stands in the way.</summary>
+    /// <summary>Returns the verdict as one short sentence, with its cause first.</summary>
     public static string Summary(this DrillReport report)
     {
         var verdict = report.Verdict();
         if (verdict == DrillVerdict.Survives)
         {
             var count = report.Findings.Count;
-            return "survives the loss of any host"
-                + (count == 0 ? string.Empty : $" ({count} warning{(count == 1 ? string.Empty : "s")})");
+            var warnings = count == 1 ? "1 warning" : $"{count} warnings";
+            return report.Findings
+                .FirstOrDefault(one => one.Check is DrillCheck.Target or DrillCheck.Version) is { } doubt
+                ? $"{Headline(doubt)} ({warnings})"
+                : (report.Assurance == DrillAssurance.Proven
+                    ? "every resource is proven on its standby"
+                    : "no obstacle found for the loss of any host") + (count == 0 ? string.Empty : $" ({warnings})");
         }
 
         var weight = verdict == DrillVerdict.Fails ? DrillWeight.Obstacle : DrillWeight.Unchecked;
-        return Sentence(
-            weight, report.Losses.Where(loss => loss.Verdict == verdict).Select(loss => loss.Node),
-            [.. report.Findings.Where(finding => finding.Weight == weight)]);
+        var effect = Sentence(
+            weight, report.Losses.Where(loss => loss.Verdict == verdict).Select(loss => loss.Node), []);
+        return report.Findings.FirstOrDefault(finding => finding.Weight == weight) is { } cause
+            ? $"{Headline(cause)}, so the cluster {effect}"
+            : effect;
     }
+
+    /// <summary>Returns one of the three verdicts in words.</summary>
+    public static string Words(this DrillAssurance assurance) => assurance switch
+    {
+        DrillAssurance.Proven => "proven",
+        DrillAssurance.NoObstacleFound => "no obstacle found",
+        DrillAssurance.WouldFail => "would fail",
+        _ => "not known",
+    };
+
+    /// <summary>A message gives its details after a colon.</summary>
+    private static string Headline(DrillFinding finding) => finding.Message.Split(": ")[0];
 
     /// <summary>
     /// Says what some findings of one weight mean for the loss of some hosts; it quotes the first and counts the rest.

@@ -10,6 +10,8 @@ namespace Microkernel.Drill;
 /// <summary>The read-only queries that one drill makes of the cluster. Nothing here changes anything.</summary>
 internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunDrillRequest drill, CancellationToken ct)
 {
+    private const int QuestionsAtOnce = 100;
+
     private static readonly TimeSpan CallTimeout = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<string, Task<CheckAgentResponse>> _agents = new();
@@ -46,8 +48,8 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
                 new Object(supposed) { Metadata = new ObjectMeta(supposed.Metadata) { Revision = 0 } };
         }
         var status = await core.Cluster.GetStatusAsync(new GetStatusRequest(), Options);
-        return new DrillSnapshot(
-            status, [.. objects.Values], (await core.Drills.GetDrillAsync(new GetDrillRequest(), Options)).Voters);
+        var last = await core.Drills.GetDrillAsync(new GetDrillRequest(), Options);
+        return new DrillSnapshot(status, [.. objects.Values], last.Voters) { Proofs = last.Report?.Proofs ?? [] };
     }
 
     /// <summary>
@@ -76,10 +78,41 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
 
     /// <exception cref="RpcException">The node's core or sidecar does not answer.</exception>
     public async Task<HostFact> FactAsync(string node, HostQuestion question) =>
-        _facts.TryGetValue((node, question), out var known)
-            ? known
-            : _facts[(node, question)] = (await core.Drills.ExamineNodeAsync(
-                new ExamineNodeRequest { Node = node, Questions = { question } }, Options)).Facts[0];
+        (await FactsAsync(node, [question]))[0];
+
+    /// <exception cref="RpcException">The node's core or sidecar does not answer.</exception>
+    public async Task<IReadOnlyList<HostFact>> FactsAsync(string node, IReadOnlyList<HostQuestion> questions)
+    {
+        foreach (var batch in questions.Where(one => !_facts.ContainsKey((node, one))).Chunk(QuestionsAtOnce))
+        {
+            var answer = await core.Drills.ExamineNodeAsync(
+                new ExamineNodeRequest { Node = node, Questions = { batch } }, Options);
+            foreach (var (question, fact) in batch.Zip(answer.Facts))
+            {
+                _facts[(node, question)] = fact;
+            }
+        }
+
+        return [.. questions.Select(question => _facts[(node, question)])];
+    }
+
+    /// <summary>A node's available memory; without a type if its sidecar is too old to know the question.</summary>
+    public async Task<HostFact> MemoryAsync(string node)
+    {
+        var question = new HostQuestion { Kind = Kind.Memory };
+        try
+        {
+            return await FactAsync(node, question);
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.InvalidArgument)
+        {
+            _facts[(node, question)] = new HostFact();
+            return new HostFact();
+        }
+    }
+
+    /// <summary>Whether running services are examined on a node. A preview has no time for that.</summary>
+    public async Task<bool> ComparesServicesAsync(string node) => !IsPreview && (await MemoryAsync(node)).Exists();
 
     /// <summary>The description of a resource agent; an empty one where the node gives none.</summary>
     public async Task<AgentInfo> DescriptionAsync(string node, string agent)

@@ -8,13 +8,12 @@ namespace Microkernel.Drill;
 
 /// <summary>The calls of DrillService that the core passes on.</summary>
 internal sealed class DrillGrpcService(
-    IDriverSession session, AnswerCache answers, HostCommands commands, TimeProvider time)
+    IDriverSession session, AnswerCache answers, HostCommands commands, HostInspector facts, TimeProvider time)
     : DrillService.DrillServiceBase, IDisposable
 {
     private const int QuestionsMax = 1000;
 
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly HostFacts _facts = new(time);
 
     public override async Task<RunDrillResponse> RunDrill(RunDrillRequest request, ServerCallContext context)
     {
@@ -59,12 +58,7 @@ internal sealed class DrillGrpcService(
                 $"questions: got {request.Questions.Count}, expected at most {QuestionsMax}"));
         }
 
-        var response = new ExamineNodeResponse();
-        foreach (var question in request.Questions)
-        {
-            response.Facts.Add(await _facts.FindAsync(question, ct));
-        }
-
+        var response = new ExamineNodeResponse { Facts = { await facts.FindAsync(request.Questions, ct) } };
         using var core = new CoreClients(session);
         if (request.Problems)
         {

@@ -29,9 +29,10 @@ internal static class DrillRun
             throw new RpcException(new Status(StatusCode.FailedPrecondition, refusal));
         }
 
+        var now = await queries.PlanAsync(null, []);
+        snapshot = snapshot with { Proofs = Proofs.Of(snapshot, now, began) };
         var views = await ViewsAsync(queries, snapshot);
         var answers = await DeviceAnswersAsync(queries, snapshot);
-        var now = await queries.PlanAsync(null, []);
         var report = new ReportBuilder();
         report.Add(null, HostHealth.Judge(snapshot, views));
         foreach (var lost in snapshot.Online)
@@ -39,10 +40,13 @@ internal static class DrillRun
             var failover = lost.Witness
                 ? Failover.None
                 : await Failover.RehearseAsync(queries, snapshot, now, lost.Name);
-            report.Add(lost.Name, Quorum.Judge(snapshot, lost, views));
-            report.Add(lost.Name, Fencing.Judge(snapshot, lost, answers, holdsUpResources: failover.Moves.Count > 0));
-            report.Add(lost.Name, failover.Findings);
-            report.End(lost.Name, failover.Moves);
+            List<DrillFinding> general =
+            [
+                .. Quorum.Judge(snapshot, lost, views),
+                .. Fencing.Judge(snapshot, lost, answers, holdsUpResources: failover.Moves.Count > 0),
+            ];
+            report.Add(lost.Name, general.Concat(failover.Findings));
+            report.End(lost.Name, failover.Moves, [.. Takeovers.Of(snapshot, lost.Name, failover, general)]);
         }
         return new DrillReport(report.Build())
         {
@@ -50,6 +54,7 @@ internal static class DrillRun
             Took = time.GetElapsedTime(stamp).ToDuration(),
             Node = snapshot.Status.Node,
             Interval = interval.ToDuration(),
+            Proofs = { snapshot.Proofs },
         };
     }
 

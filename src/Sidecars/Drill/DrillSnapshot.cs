@@ -12,8 +12,8 @@ internal sealed record DrillSnapshot(
     GetStatusResponse Status, IReadOnlyList<Object> Objects, IReadOnlyList<string> Voters)
 {
     /// <summary>
-    /// Annotation of a Resource or Group: what the drill leaves out, with commas. "all", "agent", or names of
-    /// parameters.
+    /// Annotation of a Resource or Group: what the drill leaves out, with commas. "all", "agent", "service", or
+    /// the names of parameters and dependencies.
     /// </summary>
     public const string Ignore = "drill/ignore";
 
@@ -30,6 +30,9 @@ internal sealed record DrillSnapshot(
 
     private readonly ILookup<string, string> _dependencies = ResourceDependencies.Of(
         Objects.Where(one => one.Group is not null), Objects.Select(one => one.Order).OfType<OrderSpec>());
+
+    /// <summary>Where resources are known to have run.</summary>
+    public IReadOnlyList<DrillProof> Proofs { get; init; } = [];
 
     public EffectiveCluster Cluster { get; } = EffectiveCluster.Of(
         Objects.FirstOrDefault(one => one.Cluster is not null)?.Cluster);
@@ -62,16 +65,46 @@ internal sealed record DrillSnapshot(
     public IEnumerable<Object> LevelsOf(string node) =>
         Objects.Where(one => one.FencingLevel?.Node == node).OrderBy(one => one.FencingLevel.Level);
 
-    public bool Ignores(string resource, string part) => _groups[resource].Append(Resource(resource))
-        .SelectMany(one => (one?.Metadata.Annotations.GetValueOrDefault(Ignore) ?? "")
-            .Split(',', StringSplitOptions.TrimEntries))
-        .Any(word => word == "all" || word == part);
+    /// <summary>Some resources, and all that are grouped with them, colocated with them or start after them.</summary>
+    public HashSet<string> WithFollowers(IEnumerable<string> resources)
+    {
+        var next = new Queue<string>(resources.Select(WholeOf));
+        if (next.Count == 0)
+        {
+            return [];
+        }
+
+        var followers = Objects.Where(one => one.Colocation?.Score > 0)
+            .SelectMany(one => ConstraintPairs.Of(one.Colocation))
+            .Concat(_dependencies.SelectMany(needs => needs, (needs, with) => (Resource: needs.Key, With: with)))
+            .ToLookup(pair => WholeOf(pair.With), pair => WholeOf(pair.Resource));
+        var seen = next.ToHashSet();
+        while (next.TryDequeue(out var name))
+        {
+            foreach (var follower in followers[name].Where(seen.Add))
+            {
+                next.Enqueue(follower);
+            }
+        }
+
+        return [.. Objects.Where(one => one.Resource is not null).Select(one => one.Name())
+            .Where(name => seen.Contains(WholeOf(name)))];
+    }
+
+    /// <summary>The values of an annotation of a resource's group and of the resource.</summary>
+    public IEnumerable<string> Annotations(string resource, string key) => _groups[resource].Append(Resource(resource))
+        .Select(one => one?.Metadata.Annotations.GetValueOrDefault(key)).OfType<string>();
+
+    public IEnumerable<string> Ignored(string resource) => Annotations(resource, Ignore)
+        .SelectMany(words => words.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
+
+    public bool Ignores(string resource, string part) =>
+        Ignored(resource).Any(word => word == "all" || PathNames.IsBelow(part, word));
 
     /// <summary>
-    /// Agents of the resources that would start, or be promoted, on a node before this one: what they provide is not
-    /// there yet.
+    /// The resources that would start, or be promoted, on a node before this one: what they provide is not there yet.
     /// </summary>
-    public List<string> AgentsBefore(string resource, string node)
+    public List<Object> Before(string resource, string node)
     {
         var (seen, next) = (new HashSet<string> { resource }, new Queue<string>([resource]));
         while (next.TryDequeue(out var dependent))
@@ -86,7 +119,7 @@ internal sealed record DrillSnapshot(
         [
             .. seen.Where(name => name != resource && InstanceOn(name, node) is var there &&
                     (there is null || (!there.Promoted && _resources[name].Instances.Any(one => one.Promoted))))
-                .Select(name => Resource(name)?.Resource.Agent).OfType<string>(),
+                .Select(Resource).OfType<Object>(),
         ];
     }
 }

@@ -27,14 +27,22 @@ var stateDirectory = new Option<string>("--state-dir")
     HelpName = "DIR",
     DefaultValueFactory = _ => "/run/microkernel/drill",
 };
+var ocfDirectory = new Option<string>("--ocf-state-dir")
+{
+    Description = "The --state-dir of the ocf driver, which records there the processes of each resource.",
+    HelpName = "DIR",
+    DefaultValueFactory = _ => "/run/microkernel/ocf",
+};
 
 return await new DriverHostBuilder("drill", "Checks whether a Microkernel cluster would survive the loss of each host.")
     .AddOption(interval)
     .AddOption(fenceLimit)
     .AddOption(stateDirectory)
+    .AddOption(ocfDirectory)
     .AddService(Capability.Drill, setup => new DrillGrpcService(
         setup.Session, new AnswerCache(setup.Value(interval), setup.Time),
-        new HostCommands(setup.Value(stateDirectory)), setup.Time))
+        new HostCommands(setup.Value(stateDirectory)), new HostInspector(setup.Value(ocfDirectory), setup.Time),
+        setup.Time))
     .AddBackground(setup => new Schedule(
         setup.Session, setup.Value(fenceLimit), setup.Time, setup.Loggers.CreateLogger<Schedule>()))
     .RunAsync(args);

@@ -7,10 +7,11 @@ namespace Microkernel.Drill;
 /// </summary>
 internal sealed class ReportBuilder
 {
-    private const int FindingsMax = 200, MessageLengthMax = 600;
+    private const int FindingsMax = 200, MessageLengthMax = 600, TakeoversMax = 500;
 
     private readonly OrderedDictionary<(DrillWeight, string), DrillFinding> _findings = [];
     private readonly List<DrillLoss> _losses = [];
+    private readonly List<DrillTakeover> _takeovers = [];
 
     /// <summary>Adds what was found for the loss of a node; for null, whichever is lost.</summary>
     public void Add(string? lost, IEnumerable<DrillFinding> findings)
@@ -32,8 +33,9 @@ internal sealed class ReportBuilder
     }
 
     /// <summary>Gives the loss of a node its verdict, once all findings for it were added.</summary>
-    public void End(string lost, IEnumerable<DrillMove> moves)
+    public void End(string lost, IEnumerable<DrillMove> moves, IReadOnlyList<DrillTakeover> takeovers)
     {
+        _takeovers.AddRange(takeovers);
         var weights = _findings.Values.Where(finding => finding.Losses.Contains(lost))
             .Select(finding => finding.Weight).ToHashSet();
         _losses.Add(new DrillLoss
@@ -44,6 +46,7 @@ internal sealed class ReportBuilder
                 : DrillVerdict.Survives,
             Moves = { moves },
         });
+        _losses[^1].Assurance = AssuranceOf([_losses[^1]], takeovers);
     }
 
     /// <summary>
@@ -54,5 +57,17 @@ internal sealed class ReportBuilder
         Losses = { _losses },
         Findings =
             { _findings.Values.OrderBy(finding => finding.Weight).ThenBy(finding => finding.Check).Take(FindingsMax) },
+        // The schedule of switchovers is read from these, so what has a window is dropped last.
+        Takeovers =
+        {
+            _takeovers.OrderBy(one => one.SwitchoverWindow.Length == 0).ThenByDescending(one => one.Assurance)
+                .Take(TakeoversMax).OrderByDescending(one => one.Assurance),
+        },
+        Assurance = AssuranceOf(_losses, _takeovers),
     };
+
+    private static DrillAssurance AssuranceOf(List<DrillLoss> losses, IEnumerable<DrillTakeover> takeovers) =>
+        losses.Exists(loss => loss.Verdict == DrillVerdict.Fails) ? DrillAssurance.WouldFail
+        : losses.Exists(loss => loss.Verdict == DrillVerdict.Unknown) ? DrillAssurance.Unspecified
+        : takeovers.Select(one => one.Assurance).DefaultIfEmpty(DrillAssurance.NoObstacleFound).Max();
 }

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Drill.Switchovers;
 using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -8,9 +9,9 @@ using Microsoft.Extensions.Logging;
 namespace Microkernel.Drill;
 
 /// <summary>
-/// What the examiner does by itself: a drill when the last one is old or the cluster has changed, and the quarantine of
-/// hosts. On all other nodes it only looks whether this one has become the examiner, and whether a Pacemaker
-/// has started or stopped there.
+/// What the examiner does by itself: a drill when the last one is old or the cluster has changed, switchovers, and the
+/// quarantine of hosts. On all other nodes it only looks whether this one has become the examiner, and whether a
+/// Pacemaker has started or stopped there.
 /// </summary>
 internal sealed partial class Schedule(
     IDriverSession session, uint fenceLimit, TimeProvider time, ILogger<Schedule> logger) : BackgroundService
@@ -20,13 +21,14 @@ internal sealed partial class Schedule(
     /// <summary>A drill that takes longer hangs; the next one may get through.</summary>
     private static readonly TimeSpan DrillTimeout = TimeSpan.FromHours(2);
 
+    private readonly SwitchoverRunner _switchovers = new(time, logger);
     private bool _sawPacemaker;
     private ulong _lastBasis;
     private string _lastSummary = "";
 
     // Two loops: a drill that waits for a slow device must not let a host back in.
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(RepeatAsync(DrillIfDueAsync, stoppingToken), fenceLimit > 0
+        Task.WhenAll(RepeatAsync(ExamineAsync, stoppingToken), fenceLimit > 0
             ? RepeatAsync(QuarantineAsync, stoppingToken)
             : Task.CompletedTask);
 
@@ -61,6 +63,15 @@ internal sealed partial class Schedule(
 
                 lastFailure = e.Status.Detail;
             }
+        }
+    }
+
+    private async Task ExamineAsync(CoreClients core, GetDrillResponse last, CancellationToken ct)
+    {
+        await DrillIfDueAsync(core, last, ct);
+        if (last.Examiner == session.Node)
+        {
+            await _switchovers.StepAsync(core, last, ct);
         }
     }
 
@@ -153,7 +164,7 @@ internal sealed partial class Schedule(
         }
     }
 
-    [LoggerMessage(1, LogLevel.Information, "The cluster {Summary}", EventName = "DrillVerdict")]
+    [LoggerMessage(1, LogLevel.Information, "Drill: {Summary}", EventName = "DrillVerdict")]
     private static partial void LogVerdict(ILogger logger, string summary);
 
     [LoggerMessage(2, LogLevel.Warning, "The drill has to wait: {Reason}", EventName = "DrillFailed")]

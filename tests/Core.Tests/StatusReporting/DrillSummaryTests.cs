@@ -19,7 +19,7 @@ public sealed class DrillSummaryTests
 
     [Fact]
     public void Status_FreshDrill_Counts() =>
-        Assert.Equal("survives the loss of any host", StatusOf(Drilled()).Drill.Summary);
+        Assert.Equal("no obstacle found for the loss of any host", StatusOf(Drilled()).Drill.Summary);
 
     [Fact]
     public void Status_HostLostSince_NoLongerClaimsThatItSurvives()
@@ -47,7 +47,7 @@ public sealed class DrillSummaryTests
 
     [Fact]
     public void Status_FindingsOfOneObject_AreOneProblemThatOutlastsAChange() => Assert.Equal(
-        "The cluster would not survive the loss of a or b: first (and 1 more).",
+        "first (and 1 more). The cluster would not survive the loss of a or b.",
         Assert.Single(StatusOf(Drilled(Obstacle("first", "a"), Obstacle("second", "b")).Resources("web")
             .Run("a", "web")).Problems).Message);
 

@@ -12,6 +12,16 @@ public sealed class HostTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
+    public void Look_AtAFileThatAServiceHasLocked_ReadsIt()
+    {
+        var path = Path.Combine(_folder.FullName, "app.pid");
+        File.WriteAllText(path, "42");
+        using var held = File.Open(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+
+        Assert.Equal("42", Files.Text(path));
+    }
+
+    [Fact]
     public async Task Look_AtAPipe_DoesNotOpenIt()
     {
         var pipe = Path.Combine(_folder.FullName, "pipe");

@@ -24,6 +24,22 @@ public sealed class ReplicaTests
             new PlacementCheck(OnDrbd(score), now, then, "a").Judge().Select(finding => finding.Message)));
     }
 
+    [Theory]
+    [InlineData("drbd:resource", DrillWeight.Obstacle, 2)]
+    [InlineData("ocf:heartbeat:mariadb", DrillWeight.Unchecked, 1)]
+    public void Judge_PlanWithoutAPrimary_IsAnObstacleUnlessOneIsElected(string agent, DrillWeight weight, int count)
+    {
+        var then = new GetPlanResponse { Placements = { Place("disk:1", "b", promoted: false) } };
+        var now = new GetPlanResponse(then)
+        {
+            Placements = { Place("disk:0", "a", promoted: true), Place("db", "a", promoted: false) },
+        };
+
+        Assert.Equal(
+            Enumerable.Repeat(weight, count),
+            new PlacementCheck(OnDrbd(0, agent), now, then, "a").Judge().Select(finding => finding.Weight));
+    }
+
     [Fact]
     public void Judge_LossOfANodeThatAnArrayNeeds_IsAnObstacle()
     {
@@ -37,13 +53,14 @@ public sealed class ReplicaTests
     }
 
     [Fact]
-    public void AgentsBefore_DiskThatRunsThereUnpromoted_IsYetToProvide() =>
-        Assert.Equal(["drbd:resource", "ocf:heartbeat:Filesystem"], OnDrbd(10000).AgentsBefore("db", "b")
+    public void Before_DiskThatRunsThereUnpromoted_IsYetToProvide() =>
+        Assert.Equal(["drbd:resource", "ocf:heartbeat:Filesystem"], OnDrbd(10000).Before("db", "b")
+            .Select(one => one.Resource.Agent)
             .Order(StringComparer.Ordinal));
 
-    private static DrillSnapshot OnDrbd(int score) => Surveys.Of(
+    private static DrillSnapshot OnDrbd(int score, string agent = "drbd:resource") => Surveys.Of(
         "a b",
-        Surveys.Object("Resource", "disk", "agent: 'drbd:resource', clone: { promotable: {} }")
+        Surveys.Object("Resource", "disk", $"agent: '{agent}', clone: {{ promotable: {{}} }}")
         + Surveys.Object("Resource", "files", "agent: 'ocf:heartbeat:Filesystem'")
         + Surveys.Object("Resource", "db", "agent: 'ocf:heartbeat:pgsql'")
         + Surveys.Object("Group", "shop", "members: [files, db]")

@@ -24,7 +24,8 @@ public sealed class DrillCommandTests : LabTest
 
         await cluster.WaitForAsync(
             "vapp2", status => status.Drill?.Verdict == DrillVerdict.Survives, "a drill that nobody asked for");
-        Assert.Matches(@"Drill +survives the loss of any host, checked \d+ s ago", (await cluster.MkctlAsync(
+        Assert.Matches(
+            @"Drill +no obstacle found for the loss of any host, checked \d+ s ago", (await cluster.MkctlAsync(
             "vapp2", "status")).EnsureSuccess().Output);
         Assert.Contains(
             "microkernel_drill_survives{node=\"vapp1\"} 1", await MetricsAsync(cluster), StringComparison.Ordinal);

@@ -14,7 +14,7 @@ public sealed class RottenStandbyTests : LabTest
 
     /// <summary>Makes a host sound; it may be run again.</summary>
     private const string Provision = """
-        mkdir -p /etc/site /var/lib/site/unmounted /var/lib/site/read-only /var/lib/site/full
+        mkdir -p /etc/site /var/lib/site/unmounted /var/lib/site/read-only /var/lib/site/full /var/lib/site/no-inodes
         cd /etc/site
         for name in program daemon tool; do printf '#!/bin/sh\n' >$name; chmod +x $name; done
         echo current | tee missing.conf stale.conf once.conf >sound.conf
@@ -51,7 +51,7 @@ public sealed class RottenStandbyTests : LabTest
             "/etc/site/missing.conf (config) is missing"),
         OnHost(
             "old-config", Site("config: /etc/site/stale.conf"), "echo old >/etc/site/stale.conf",
-            "stale.conf (config) differs from that on vapp1"),
+            "stale.conf differs from that on vapp1"),
         OnHost("no-user", Site("user: site"), "sed -i /^site:/d /etc/passwd", "the user site is missing"),
         OnHost(
             "no-disk", Site("device: /etc/site/disk"), "ln -sf /dev/gone /etc/site/disk",
@@ -64,6 +64,9 @@ public sealed class RottenStandbyTests : LabTest
         OnHost("full", Site(
             "datadir: /var/lib/site/full"), "! cat /dev/zero >/var/lib/site/full/dump", "is on a full file system"),
         OnHost("unlicensed", Site("licensed: 'yes'"), "echo vapp1 >/etc/site/licence", "no licence for vapp2"),
+        OnHost(
+            "no-inodes", Site("datadir: /var/lib/site/no-inodes"),
+            "mount -o remount,nr_inodes=2 /var/lib/site/no-inodes", "without free inodes"),
         OnHost("no-nic", Address("10.9.0.1, nic: spare"), "ip link delete spare", "the interface spare is missing") with
         {
             Works = (cluster, host) => cluster.HoldsAsync(host, "ip address | grep -q 10.9.0.1/"),
@@ -90,6 +93,9 @@ public sealed class RottenStandbyTests : LabTest
     private static string Manifest =>
         Object("Node", Active, "utilization: { memory: 4096 }, attributes: { san: 'yes' }")
         + Object("Node", Standby, "utilization: { memory: 4096 }, attributes: { san: 'yes' }")
+        + Object("Resource", "front", "agent: 'ocf:heartbeat:IPaddr2', parameters: { ip: 10.20.2.150 }")
+        + Object("Location", "front-home", $"resource: front, node: {Active}, score: 50")
+        + Object("Order", "behind-front", "first: front, then: unlicensed")
         + Object(
             "Location", "on-san",
             "resource: off-site, rules: [{ score: -INFINITY, when: { terms: [{ attribute: { attribute: san, comparison: notEqual, value: 'yes' } }] } }]")
@@ -100,7 +106,7 @@ public sealed class RottenStandbyTests : LabTest
                 + "-home", $"resource: {one.Resource}, node: {Active}, score: 50{(one.Resource == "behind" ? ", role: promoted" : "")}")));
 
     [Fact]
-    public async Task Drill_TwentyLatentFaults_NamesEachAndAPowerCutLeavesExactlyThoseDown()
+    public async Task Drill_LatentFaults_NamesEachAndAPowerCutLeavesExactlyThoseDown()
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a host users of its own");
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
@@ -122,7 +128,8 @@ public sealed class RottenStandbyTests : LabTest
             Show(found.Message);
             Assert.Contains(fault.Resource, found.Message, StringComparison.Ordinal);
             Assert.Contains(fault.Named, found.Message, StringComparison.Ordinal);
-            Assert.Equal(DrillWeight.Obstacle, found.Weight);
+            // Whether other settings work is not known.
+            Assert.Equal(fault.Resource == "old-config" ? DrillWeight.Warning : DrillWeight.Obstacle, found.Weight);
             Assert.Equal([DrillVerdict.Fails, DrillVerdict.Survives], report.Losses.Select(loss => loss.Verdict));
         }
 

@@ -14,7 +14,8 @@ public sealed class PatchTests : LabTest
         var serving = await cluster.ServingAsync();
         var spare = cluster.Beside(serving);
         await cluster.Admin.WaitForAsync(
-            serving, status => status.Drill?.Summary == "survives the loss of any host", "a drill without findings");
+            serving, status => status.Drill?.Summary == "no obstacle found for the loss of any host",
+            "a drill without findings");
 
         await spare.ShellAsync("mv /usr/local/bin/counter /root", Cancellation);
         Assert.Contains(

@@ -80,6 +80,11 @@ public sealed class Workstation(Lab lab, IReadOnlyList<SystemdHost> nodes) : IDi
             .ToListAsync(Cancellation);
     }
 
+    /// <summary>Runs a drill.</summary>
+    public async Task<DrillReport> DrillAsync(SystemdHost node) =>
+        (await new DrillService.DrillServiceClient(ChannelTo(node))
+            .RunDrillAsync(new() { ReuseAnswers = true }, cancellationToken: Cancellation)).Report;
+
     /// <summary>Returns the token of a session.</summary>
     /// <exception cref="RpcException">The node refuses.</exception>
     public async Task<string> SignInAsync(SystemdHost node, string name, string password) =>

@@ -51,7 +51,8 @@ public sealed class ClusterNode
     public HostService InstallDrill(params string[] options) =>
         Install(ClusterPrograms.Drill, ["--driver-dir", CoreConfiguration.DriverDirectory, .. options]);
 
-    private HostService InstallDriver(string driver)
+    /// <summary>Installs a driver or sidecar, which starts when the host boots.</summary>
+    public HostService InstallDriver(string driver)
     {
         string[] options = driver switch
         {
@@ -59,6 +60,7 @@ public sealed class ClusterNode
             ClusterPrograms.FencingDriver => ["--agent-dir", "/usr/sbin", "--agent-dir", "/run/lab/agents"],
             ClusterPrograms.DrbdDriver => ["--mkctl", ClusterPrograms.OnHost(ClusterPrograms.Client)],
             ClusterPrograms.Journal => ["--directory", "/run/host/journal"],
+            ClusterPrograms.Notify => ["--directory", "/run/host/notify"],
             _ => [],
         };
         return Install(driver, ["--driver-dir", CoreConfiguration.DriverDirectory, .. options]);

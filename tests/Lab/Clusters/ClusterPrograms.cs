@@ -30,8 +30,11 @@ public static class ClusterPrograms
     /// <summary>Checks whether a failover would work.</summary>
     public const string Drill = "microkernel-drill";
 
-    /// <summary>Sends notifications; only tests of those install it.</summary>
+    /// <summary>Sends notifications.</summary>
     public const string Notify = "microkernel-notify";
+
+    /// <summary>Lets people sign in to the console.</summary>
+    public const string SignIn = "microkernel-signin";
 
     /// <summary>Decides between two nodes, on a host that is none.</summary>
     public const string Arbiter = "microkernel-arbiter";
@@ -41,6 +44,9 @@ public static class ClusterPrograms
 
     /// <summary>Gets the names of the drivers that each node runs.</summary>
     public static IReadOnlyList<string> Drivers { get; } = [HeartbeatDriver, FencingDriver, OcfDriver];
+
+    /// <summary>Gets what else the package <c>microkernel</c> runs; a test installs only those that it needs.</summary>
+    public static IReadOnlyList<string> Sidecars { get; } = [Drill, Notify, SignIn];
 
     /// <summary>Returns what is not published yet, in words for the user; null when nothing is missing.</summary>
     public static string? Missing()

@@ -22,10 +22,15 @@ public static class Scenario
     /// <summary>Boots the hosts and waits until their cores have formed a cluster.</summary>
     public static async Task<Cluster> FormAsync(
         Lab lab, Narrator narrator, CancellationToken cancellationToken, string observer = Observer,
-        ClusterStore store = ClusterStore.Embedded)
+        ClusterStore store = ClusterStore.Embedded, Action<ClusterNode>? equip = null)
     {
         var cluster = Cluster.Install(lab, ClusterName, store);
-        narrator.Say($"Booting {string.Join(", ", cluster.Nodes.Keys)}: on each the core and three drivers"
+        foreach (var node in cluster.Nodes.Values)
+        {
+            equip?.Invoke(node);
+        }
+
+        narrator.Say($"Booting {string.Join(", ", cluster.Nodes.Keys)}: on each the core and its drivers"
             + (store == ClusterStore.Etcd ? ", and an etcd that keeps their state." : "."));
         await lab.TurnOnAsync(cancellationToken);
         var status = await cluster.WaitUntilFormedAsync(observer, Patience);

@@ -43,6 +43,7 @@ public static class DevEnvironment
         The cluster runs. Try:
           . artifacts/dev/env
           mkctl status                     quorum, nodes, rings, resources, what to do next
+          mkctl drill                      whether a failover would work
           mkctl events --follow            what happens, in another terminal
           curl $SERVICE_URL                which host serves
           mkctl move {Demo.Scenario.Service} --to vapp2
@@ -51,8 +52,8 @@ public static class DevEnvironment
           etcdctl get --prefix /microkernel/ --keys-only
           dotnet {System.IO.Path.GetRelativePath(LabPaths.Repository, LabPaths.Program)} host vapp1 ip address
           dotnet {System.IO.Path.GetRelativePath(LabPaths.Repository, LabPaths.Program)} power off vapp1
-          make console                     then https://{Ports.Api(topology.Host("witness"))}/ in a browser, with a token:
-          mkctl token create --role admin --name me --lifetime 8h
+          make console                     then https://{Ports.Api(topology.Host("witness"))}/ in a browser
+          {DemoAccount.Hint}
           make monitoring-demo             Prometheus with the alerts, in another terminal
         Logs: artifacts/dev/lab/hosts/*/log. `make down` ends it.
         """;

@@ -15,12 +15,19 @@ public static class UpCommand
     /// <summary>Creates <c>lab up</c>.</summary>
     public static Command Create()
     {
-        var command = new Command("up", "Bring the demonstration's cluster up and leave it running.");
-        command.SetAction((_, token) => RunAsync(token));
+        var lean = new Option<bool>("--lean") { Description = "Leave out the drill, notifications and sign-in." };
+        var systemd = new Option<string[]>("--systemd")
+        {
+            Description = "Instead, boot two empty hosts with systemd and these Debian packages.",
+            HelpName = "PACKAGE",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var command = new Command("up", "Bring the demonstration's cluster up and leave it running.") { lean, systemd };
+        command.SetAction((parsed, token) => RunAsync(parsed.GetValue(lean), parsed.GetValue(systemd) ?? [], token));
         return command;
     }
 
-    private static async Task<int> RunAsync(CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(bool isLean, string[] packages, CancellationToken cancellationToken)
     {
         if (await LabRequirements.MissingAsync() is { } missing || (missing = ClusterPrograms.Missing()) is not null)
         {
@@ -31,16 +38,26 @@ public static class UpCommand
         if (Lab.Find(LabDirectory) is { } running)
         {
             await Console.Out.WriteLineAsync("It is up already ('make down' ends it).");
-            await Console.Out.WriteLineAsync(DevEnvironment.Hints(running.Topology));
+            if (!running.Topology.Hosts.Any(host => host.HasSystemd))
+            {
+                await Console.Out.WriteLineAsync(DevEnvironment.Hints(running.Topology));
+            }
+
             return 0;
         }
 
         await DownCommand.RemoveAsync();
         var options = new LabOptions { Directory = LabDirectory, Detached = true, KeepDirectory = true };
+        if (packages.Length > 0)
+        {
+            return await SystemdHosts.StartAsync(options, packages, cancellationToken);
+        }
+
         var lab = await Lab.StartAsync(options, cancellationToken);
         try
         {
-            var cluster = await Scenario.FormAsync(lab, new Narrator(Console.Out), cancellationToken);
+            var cluster = await Scenario.FormAsync(
+                lab, new Narrator(Console.Out), cancellationToken, equip: isLean ? null : InstallSidecars);
             StartProxy(lab, cluster);
             await Scenario.ImportAsync(cluster, new Narrator(Console.Out));
             DevEnvironment.Write(lab.Topology, cluster);
@@ -54,6 +71,17 @@ public static class UpCommand
         lab.Detach();
         await Console.Out.WriteLineAsync(DevEnvironment.Hints(lab.Topology));
         return 0;
+    }
+
+    private static void InstallSidecars(ClusterNode node)
+    {
+        Directory.CreateDirectory(Path.Combine(node.Host.Home, "notify"));
+        foreach (var sidecar in ClusterPrograms.Sidecars)
+        {
+            node.InstallDriver(sidecar);
+        }
+
+        DemoAccount.Install(node.Host);
     }
 
     private static void StartProxy(Lab lab, Cluster cluster)

@@ -41,11 +41,11 @@ internal static class DrillView
         {
             var moves = loss.Moves.GroupBy(move => move.Node).Select(same =>
                 $"{Few([.. same.Select(move => move.Resource)])} {(same.Key.Length > 0 ? $"to {same.Key}" : "nowhere")}");
-            table.Add(loss.Node, new Cell(
-                loss.Verdict.ToString().ToLowerInvariant(), ToneOf(loss.Verdict)), string.Join("; ", moves));
+            table.Add(loss.Node, CellOf(AssuranceOf(loss)), string.Join("; ", moves));
         }
 
         page.WriteTable(table);
+        WriteTakeovers(page, report);
         if (report.Findings.Count > 0)
         {
             page.WriteTitle("Findings");
@@ -96,6 +96,59 @@ internal static class DrillView
 
         page.WriteTable(table);
     }
+
+    private static void WriteTakeovers(StatusPage page, DrillReport report)
+    {
+        if (report.Takeovers.Count == 0)
+        {
+            return;
+        }
+
+        page.WriteTitle("Standbys");
+        var table = new TextTable("RESOURCE", "STANDBY", "VERDICT", "LAST RAN THERE", "SWITCHOVER");
+        var doubted = report.Findings.Select(finding => finding.About.Name).ToHashSet();
+        var rows = report.Takeovers.GroupBy(
+            one => (one.Node, one.Assurance, one.LastRan, one.SwitchoverWindow, doubted.Contains(one.Resource)),
+            one => one.Resource);
+        foreach (var same in rows)
+        {
+            var (node, assurance, ran, window, hasFindings) = same.Key;
+            var when = ran is null ? string.Empty : $"{Age((report.Time - ran).ToTimeSpan())} ago";
+            var verdict = hasFindings && assurance == DrillAssurance.NoObstacleFound
+                ? new Cell($"{assurance.Words()}, but see below", Tone.Warning)
+                : CellOf(assurance);
+            table.Add(Few([.. same.Distinct()]), node, verdict, when, window);
+        }
+
+        page.WriteTable(table);
+        var open = report.Takeovers.SelectMany(one => one.NotChecked, (one, what) => (one.Resource, what))
+            .ToLookup(one => one.what, one => one.Resource);
+        if (open.Count > 0)
+        {
+            page.WriteTitle("Not checked");
+        }
+
+        foreach (var same in open)
+        {
+            page.WriteText($"{Few([.. same.Distinct()])}: {same.Key}");
+        }
+    }
+
+    /// <summary>A sidecar of an earlier version gives only the verdict.</summary>
+    private static DrillAssurance AssuranceOf(DrillLoss loss) => (loss.Assurance, loss.Verdict) switch
+    {
+        (DrillAssurance.Unspecified, DrillVerdict.Survives) => DrillAssurance.NoObstacleFound,
+        (DrillAssurance.Unspecified, DrillVerdict.Fails) => DrillAssurance.WouldFail,
+        _ => loss.Assurance,
+    };
+
+    private static Cell CellOf(DrillAssurance assurance) => assurance switch
+    {
+        DrillAssurance.Proven => new Cell(assurance.Words(), Tone.Good),
+        DrillAssurance.WouldFail => new Cell(assurance.Words(), Tone.Bad),
+        DrillAssurance.Unspecified => new Cell(assurance.Words(), Tone.Warning),
+        _ => assurance.Words(),
+    };
 
     private static StatusPage PageOf(CommandSession session) =>
         new(session.Out, session.Style, Math.Min(

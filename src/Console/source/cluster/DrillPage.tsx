@@ -1,4 +1,4 @@
-import { DrillVerdict, DrillWeight } from "../../generated/microkernel/v1/drill_pb.js";
+import { DrillAssurance, type DrillTakeover, DrillVerdict, DrillWeight } from "../../generated/microkernel/v1/drill_pb.js";
 import { DrillService } from "../../generated/microkernel/v1/drill_service_pb.js";
 import { drills, patient } from "../api/clients";
 import { head, isChangeable } from "../api/status";
@@ -11,12 +11,15 @@ import { aged, type DisplayState } from "../components/displayState";
 import { Table } from "../components/Table";
 import { count, naturally, plain } from "../components/words";
 
-export const ofVerdict = (verdict: DrillVerdict | undefined): DisplayState =>
-  verdict === DrillVerdict.SURVIVES
-    ? { word: "would work", tone: "good", shape: "full" }
-    : verdict === DrillVerdict.FAILS
-      ? { word: "would fail", tone: "bad", shape: "cross" }
-      : { word: "not known", tone: "uneasy", shape: "question" };
+/** A sidecar of an earlier version gives only the verdict. */
+export const ofVerdict = ({ verdict, assurance }: { verdict?: DrillVerdict; assurance?: DrillAssurance } = {}): DisplayState =>
+  verdict === DrillVerdict.FAILS || assurance === DrillAssurance.WOULD_FAIL
+    ? { word: "would fail", tone: "bad", shape: "cross" }
+    : assurance === DrillAssurance.PROVEN
+      ? { word: "proven", tone: "good", shape: "full" }
+      : verdict === DrillVerdict.SURVIVES || assurance === DrillAssurance.NO_OBSTACLE_FOUND
+        ? { word: "no obstacle found", tone: "good", shape: "half" }
+        : { word: "not known", tone: "uneasy", shape: "question" };
 
 const ofWeight = (weight: DrillWeight): DisplayState =>
   weight === DrillWeight.OBSTACLE
@@ -30,6 +33,28 @@ const runDrill: Action = {
   needs: DrillService.method.runDrill,
   run: async () => `The drill has ${count((await drills.runDrill({}, patient)).report?.findings.length ?? 0, "finding")}.`,
 };
+
+const Standbys = ({ rows, isCurrent }: { rows: DrillTakeover[]; isCurrent: boolean }) => (
+  <Table
+    rows={rows}
+    nameOf={({ resource, lost }) => `${resource} ${lost}`}
+    empty="The last drill lists no resource that would move."
+    columns={[
+      { title: "Resource", cell: ({ resource, node }) => (node ? `${resource} on ${node}` : resource) },
+      {
+        title: "Verdict",
+        cell: (row) => (
+          <>
+            <StateBadge displayState={aged(ofVerdict(isCurrent ? row : {}))} />
+            {row.notChecked.length > 0 && <p class="faint">Not checked: {row.notChecked.join("; ")}.</p>}
+          </>
+        ),
+      },
+      { title: "Last ran there", cell: ({ lastRan }) => (lastRan ? <Ago time={lastRan} suffix=" ago" /> : "not seen") },
+      { title: "Switchover", minor: true, cell: ({ switchoverWindow }) => switchoverWindow || "not scheduled" },
+    ]}
+  />
+);
 
 /** Whether a failover would work now, and what stands in its way. */
 export function DrillPage() {
@@ -48,7 +73,7 @@ export function DrillPage() {
         <>
           <Panel title="Verdict">
             <p>
-              <StateBadge displayState={aged(ofVerdict(drill.verdict))} />: {drill.summary}
+              <StateBadge displayState={aged(ofVerdict(drill))} />: {drill.summary}
               {drill.time && (
                 <>
                   , checked <Ago time={drill.time} suffix=" ago" />
@@ -58,7 +83,7 @@ export function DrillPage() {
             <Facts
               facts={drill.losses
                 .toSorted((one, other) => naturally(one.node, other.node))
-                .map(({ node, verdict }) => [`Without ${node}`, <StateBadge key={node} displayState={aged(ofVerdict(verdict))} />])}
+                .map((loss) => [`Without ${loss.node}`, <StateBadge key={loss.node} displayState={aged(ofVerdict(loss))} />])}
             />
           </Panel>
           <Panel title="Findings">
@@ -83,6 +108,11 @@ export function DrillPage() {
                   ]}
                 />
               )}
+            </Answered>
+          </Panel>
+          <Panel title="Standbys">
+            <Answered answer={last}>
+              {({ report }) => <Standbys rows={report?.takeovers ?? []} isCurrent={drill.losses.length > 0} />}
             </Answered>
           </Panel>
         </>

@@ -127,7 +127,7 @@ function Fencing() {
 
 function Drill() {
   const { drill } = head.value!;
-  const { tone, word } = ofVerdict(drill?.verdict);
+  const { tone, word } = ofVerdict(drill);
   return (
     <Tile title="Failover drill" page="drill" tone={drill ? tone : "faint"} value={drill ? capital(word) : "Not checked"}>
       {drill ? (

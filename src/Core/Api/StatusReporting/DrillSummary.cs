@@ -40,6 +40,7 @@ internal static class DrillSummary
                 ? new DrillStatus
                 {
                     Verdict = report.Verdict(),
+                    Assurance = report.Assurance,
                     Summary = report.Summary(),
                     Time = report.Time,
                     Losses = { report.Losses },
@@ -81,8 +82,13 @@ internal static class DrillSummary
             .GroupBy(finding => finding.Weight)
             .SelectMany(alike => alike.GroupBy(finding => finding.About).Take(ProblemsMax)
                 .Select(same => KindOf(alike.Key).About(same.Key.Kind, same.Key.Name,
-                $"The cluster {DrillReports.Sentence(alike.Key, same.SelectMany(finding => finding.Losses), [.. same])}.",
-                $"{same.First().Remedy} Then: mkctl drill")));
+                    Message([.. same]), $"{same.First().Remedy} Then: mkctl drill")));
+
+    private static string Message(List<DrillFinding> same) =>
+        $"{same[0].Message}{(same.Count > 1 ? $" (and {same.Count - 1} more)" : "")}."
+        + (same[0].Weight == DrillWeight.Warning
+            ? ""
+            : $" The cluster {DrillReports.Sentence(same[0].Weight, same.SelectMany(one => one.Losses), [])}.");
 
     /// <summary>
     /// What cannot be checked stays so, as a site's own fence script: that must not hide real warnings for ever.

@@ -30,7 +30,7 @@ public static class Headlines
         ["MK-DRBD-SUSPENDED"] = "The I/O of % waits",
         ["MK-DRILL"] = "A failover would not work",
         ["MK-DRILL-UNKNOWN"] = "It is not known whether a failover would work",
-        ["MK-DRILL-WARNING"] = "A failover would work with less reserve",
+        ["MK-DRILL-WARNING"] = "The drill has found a risk for a failover",
         ["MK-DRIVER-MISSING"] = "A driver is missing on %",
         ["MK-DRIVER-UNREACHABLE"] = "A driver on % does not answer",
         ["MK-DRIVER-UNWELL"] = "A driver on % reports a fault",

@@ -1,5 +1,4 @@
 using Microkernel.V1;
-using Kind = Microkernel.V1.HostQuestion.Types.Kind;
 
 namespace Microkernel.Drill.Checks;
 
@@ -12,6 +11,9 @@ internal sealed record Difference(DrillWeight Weight, bool FailsStart, string Me
 {
     /// <summary>Whether it is a difference of programs, as during an upgrade.</summary>
     public bool IsOfVersion { get; init; }
+
+    /// <summary>The file, port or the like that it is about; each gets one finding.</summary>
+    public string Subject { get; init; } = "";
 }
 
 /// <summary>
@@ -45,7 +47,7 @@ internal sealed class Comparison(string source, string target, bool mayBeProvide
             : difference;
     }
 
-    private static bool IsProvided(HostFact here, HostFact there) =>
+    public static bool IsProvided(HostFact here, HostFact there) =>
         here.MountPoint != there.MountPoint || (here.Type is "device" or "interface" && there.Type.Length == 0);
 
     private Difference? Lack(HostRequirement need, HostFact here, HostFact there)
@@ -85,15 +87,15 @@ internal sealed class Comparison(string source, string target, bool mayBeProvide
 
     private Difference? Content(HostRequirement need, HostFact here, HostFact there)
     {
-        if (here.Digest.Length == 0 || here.Digest == there.Digest || !need.OnSource.Equals(need.OnTarget))
+        if (Contents.Difference(here, there) is not { } difference || !need.OnSource.Equals(need.OnTarget))
         {
             return null;
         }
 
         var isProgram = need.Parameter == HostRequirements.Agent || here.Executable;
         return new Difference(
-            isProgram ? DrillWeight.Warning : DrillWeight.Obstacle, FailsStart: false,
-            $"{Name(need, there)} differs from that on {source}",
+            DrillWeight.Warning, FailsStart: false,
+            $"{Name(need, there)} {difference} from that on {source}",
             $"Make them equal. {Ignoring(need)}")
         { IsOfVersion = isProgram };
     }

@@ -13,6 +13,14 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
     /// <summary>Nodes that a resource is followed to, one failed start after the other.</summary>
     private const int RoundsMax = 8;
 
+    /// <summary>What the check of each resource had to leave open.</summary>
+    public Dictionary<string, List<string>> NotChecked { get; init; } = [];
+
+    /// <summary>The node that each resource would try first.</summary>
+    public Dictionary<string, string> FirstTargets { get; init; } = [];
+
+    public HashSet<string> HeldUp { get; init; } = [];
+
     /// <summary>
     /// Plans the loss and checks each start on its target. The cluster tries the next node when a start fails, and so
     /// does this: only what finds no node at all is an obstacle.
@@ -22,13 +30,18 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
     {
         var first = new PlacementCheck(snapshot, now, await queries.PlanAsync(lost, []), lost);
         var (places, failing) = (first, new List<TargetFault>());
+        var beside = new List<TargetFault>();
+        var notChecked = new Dictionary<string, List<string>>();
         List<TargetFault> faults;
         for (var round = 1; ; round++)
         {
             faults = [];
-            foreach (var (resource, source, target) in places.Starts)
+            var companions = new Companions(queries, snapshot, places);
+            foreach (var (resource, source, target) in places.Starts.Concat(places.Heirs))
             {
-                faults.AddRange(await new Target(queries, snapshot, resource, source, target).CheckAsync());
+                var check = new Target(queries, snapshot, companions, resource, source, target);
+                faults.AddRange(await check.CheckAsync());
+                notChecked[resource.Name()] = check.NotChecked;
             }
 
             if (!faults.Exists(fault => fault.FailsStart) || round == RoundsMax)
@@ -37,9 +50,14 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
             }
 
             failing.AddRange(faults.Where(fault => fault.FailsStart));
+            beside.AddRange(faults.Where(fault => !fault.FailsStart));
             places = new PlacementCheck(snapshot, now, await queries.PlanAsync(
                 lost, failing.Select(fault => (fault.Resource, fault.Node)).Distinct()), lost);
         }
+
+        // What else is wrong on a node that was given up must be fixed too.
+        failing.AddRange(beside.Where(fault => snapshot.InstanceOn(fault.Resource, fault.Node) is null
+            && places.TargetOf(fault.Resource) != fault.Node));
         foreach (var fault in failing)
         {
             if (places.TargetOf(fault.Resource) is { } other)
@@ -52,6 +70,11 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
         // What finds no place behind a failed start is only a consequence.
         var placed = failing.Exists(fault => fault.Finding.Weight == DrillWeight.Obstacle) ? first : places;
         return new Failover(
-            places.Moves, [.. placed.Judge(), .. failing.Concat(faults).Select(fault => fault.Finding)]);
+            places.Moves, [.. placed.Judge(), .. failing.Concat(faults).Select(fault => fault.Finding)])
+        {
+            NotChecked = notChecked,
+            FirstTargets = first.Moves.ToDictionary(move => move.Resource, move => move.Node),
+            HeldUp = [.. places.HeldUp],
+        };
     }
 }

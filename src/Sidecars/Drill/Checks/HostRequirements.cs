@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Microkernel.Model;
 using Microkernel.V1;
-using Kind = Microkernel.V1.HostQuestion.Types.Kind;
 
 namespace Microkernel.Drill.Checks;
 
@@ -73,6 +73,68 @@ internal static partial class HostRequirements
     /// </summary>
     public static bool MayProvide(string agent) => !WithoutFiles.Contains(TypeOf(agent));
 
+    /// <summary>Whether a resource of this agent only sets something up, and leaves no process.</summary>
+    public static bool IsPassive(string agent) => agent.Split(':')[0] is "drbd" or "md" or "iscsi" or "multipath"
+        || !MayProvide(agent) || TypeOf(agent) is "Filesystem" or "symlink" or "LVM-activate" or "exportfs";
+
+    /// <summary>The address that a resource moves; null if it is none.</summary>
+    public static string? AddressOf(ResourceSpec resource) => AddressAgents.Contains(TypeOf(resource.Agent))
+        ? resource.Parameters.GetValueOrDefault("ip") ?? resource.Parameters.GetValueOrDefault("ipv6addr")
+        : null;
+
+    /// <summary>
+    /// The question for the processes of a resource. There is none for guests and containers, whose managers choose
+    /// ports and hand out files at each start.
+    /// </summary>
+    public static HostQuestion? Processes(V1.Object resource)
+    {
+        var spec = resource.Resource;
+        if (OfAgent(spec.Agent) is null || IsPassive(spec.Agent)
+            || TypeOf(spec.Agent) is "VirtualDomain" or "Xen" or "docker" or "podman" or "lxc")
+        {
+            return null;
+        }
+
+        var pidFiles = spec.Parameters.Where(pair => pair.Key.Contains("pid", StringComparison.OrdinalIgnoreCase))
+            .Select(pair => pair.Value).Where(Path.IsPathRooted);
+        var name = spec.InstanceName.Length > 0 ? spec.InstanceName : resource.Name();
+        return new HostQuestion(Ask(Kind.Service, name)) { Arguments = { spec.Agent, pidFiles } };
+    }
+
+    /// <summary>Where the comparison with the running service begins.</summary>
+    public static IEnumerable<Dependency> Roots(
+        ResourceSpec resource, IReadOnlyList<HostRequirement> declared, HostFact service)
+    {
+        var user = service.Trait(Traits.User);
+        foreach (var need in declared.Where(need => !need.IsDefault))
+        {
+            var question = need.OnSource;
+            if (question.Kind is Kind.Unit or Kind.Script || need.Parameter == Agent)
+            {
+                yield return new Dependency(question, Evidence.Used) { IsDeclared = true };
+            }
+            else if (question.Kind == Kind.Path && !IsPassive(resource.Agent))
+            {
+                yield return new Dependency(new(question) { User = user }, Evidence.Used) { IsDeclared = true };
+            }
+        }
+
+        foreach (var need in service.Needs)
+        {
+            yield return new Dependency(need.Question, need.Evidence);
+        }
+
+        if (AddressOf(resource) is { } address)
+        {
+            yield return new Dependency(Ask(Kind.Routes, address), Evidence.Used);
+            // Without it the start succeeds, but clients keep sending to the lost host.
+            foreach (var folder in (string[])["lib", "libexec"])
+            {
+                yield return new(Ask(Kind.Path, $"/usr/{folder}/heartbeat/send_arp", Use.Program), Evidence.Named);
+            }
+        }
+    }
+
     private static bool IsTransient(string path) =>
         Transient.Any(folder => path.StartsWith(folder, StringComparison.Ordinal));
 
@@ -80,7 +142,7 @@ internal static partial class HostRequirements
 
     private static HostQuestion? OfAgent(string agent) => agent.Split(':', 2) switch
     {
-        ["ocf", var name] => Ask(Kind.Path, "/usr/lib/ocf/resource.d/" + name.Replace(':', '/')),
+        ["ocf", var name] => Ask(Kind.Path, "/usr/lib/ocf/resource.d/" + name.Replace(':', '/'), Use.Library),
         ["lsb", var script] => Ask(Kind.Script, script.StartsWith('/') ? script : "/etc/init.d/" + script),
         ["systemd" or "service", var unit] => Ask(Kind.Unit, unit),
         _ => null,
@@ -104,6 +166,8 @@ internal static partial class HostRequirements
         (TypeOf(resource.Agent), name) switch
         {
             _ when value.Length == 0 => null,
+            // An image is copied once, and a guest starts without its installation medium.
+            _ when (resource.Agent, name) is ("drbd:volume", "image") or ("libvirt:domain", "iso") => null,
             // What the agent makes itself.
             ("Filesystem", "directory") => null,
             (_, "device") when resource.Agent == "md:array" => null,
@@ -121,7 +185,8 @@ internal static partial class HostRequirements
             _ => Ask(Kind.Path, Command().IsMatch(name) ? value.Split(' ')[0] : value),
         };
 
-    private static HostQuestion Ask(Kind kind, string name) => new() { Kind = kind, Name = name };
+    private static HostQuestion Ask(Kind kind, string name, Use use = Use.Unspecified) =>
+        new() { Kind = kind, Name = name, Use = use };
 
     [GeneratedRegex(@"^(UUID=|LABEL=|-U ?|-L ?)(\S+)$")]
     private static partial Regex DiskLabel();

@@ -24,6 +24,24 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
         where resource is not null
         select (resource, source, action.Node);
 
+    public IEnumerable<(string Resource, string Node)> Stops => Actions(then, "stop");
+
+    /// <summary>The clones of the lost node, each with a node whose instance would get their role or clients.</summary>
+    public IEnumerable<(V1.Object Resource, string Source, string Target)> Heirs =>
+        from target in Starts.Where(start => HostRequirements.AddressOf(start.Resource.Resource) is not null)
+            .Select(start => start.Target).Union(Added("promote").Select(action => action.Node))
+        from name in _now.Select(placed => placed.Key)
+        where snapshot.InstanceOn(name, lost) is not null && snapshot.InstanceOn(name, target) is not null
+        let resource = snapshot.Resource(name)
+        where resource is not null && !snapshot.Ignores(name, "all")
+        select (resource, lost, target);
+
+    /// <summary>The resources that have a place, but whose start would wait for something.</summary>
+    public IEnumerable<string> HeldUp => then.Notices
+        .Where(one => one.Code is "start-held-up" or "action-held-up" && one.Node != lost)
+        .ExceptBy(now.Notices.Select(one => one.Message), one => one.Message)
+        .Select(one => Outlook.ResourceOf(one.Resource));
+
     public IReadOnlyList<DrillMove> Moves =>
     [
         .. Missing.Select(one => new DrillMove { Resource = one.Resource, Promoted = one.Role })
@@ -38,8 +56,18 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
         from placed in _now
         let left = Left(placed.Key).ToList()
         where (left.Count == 0 || (placed.Any(place => place.Promoted) && !left.Exists(place => place.Promoted)))
-            && !snapshot.Ignores(placed.Key, "all")
+            && !snapshot.Ignores(placed.Key, "all") && !AwaitElection.Contains(placed.Key)
         select (placed.Key, left.Count > 0);
+
+    /// <summary>Databases that choose their next primary only after the loss, so that no plan shows it.</summary>
+    private IEnumerable<string> Electing =>
+        from placed in _now
+        where snapshot.Resource(placed.Key)?.Resource.Agent is "etcd:gateway" or "ocf:heartbeat:mariadb"
+        where placed.Any(place => place.Promoted) && !Left(placed.Key).Any(place => place.Promoted)
+            && Left(placed.Key).Any(place => snapshot.InstanceOn(placed.Key, place.Node) is not null)
+        select placed.Key;
+
+    private HashSet<string> AwaitElection => field ??= snapshot.WithFollowers(Electing);
 
     /// <summary>A node that a resource would run on; null for none.</summary>
     public string? TargetOf(string resource) => Left(resource).FirstOrDefault()?.Node;
@@ -51,6 +79,13 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
             yield return Finding.Of(
                 DrillWeight.Obstacle, DrillCheck.Replica, "Node", lost, needed.Needed,
                 "Bring back what is missing, and wait until it is in sync.");
+        }
+
+        foreach (var resource in Electing.Where(name => !snapshot.Ignores(name, "all")))
+        {
+            yield return Finding.Of(DrillWeight.Unchecked, DrillCheck.Place, "Resource", resource,
+                $"{resource} elects its own primary: the drill cannot tell which replica would take over",
+                $"Check the replicas with the database's own tools, or try it: mkctl drill --real {lost}.");
         }
 
         foreach (var (resource, role) in Missing.DistinctBy(one => snapshot.WholeOf(one.Resource)))
@@ -69,7 +104,7 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
                     $"Fix what is named. If it may stay down, annotate it with '{DrillSnapshot.Ignore}: all'.");
         }
         var known = now.Notices.Select(notice => notice.Message)
-            .Concat(Missing.Select(one => one.Resource)).ToHashSet();
+            .Concat(Missing.Select(one => one.Resource)).Concat(AwaitElection).ToHashSet();
         foreach (var notice in then.Notices.Where(one => one.Code is "start-held-up" or "action-held-up"
             && one.Node != lost && !known.Contains(one.Message)))
         {
@@ -84,7 +119,7 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
         // A secondary that has lost its connection still calls its disk up to date, and would be promoted.
         foreach (var (resource, node) in Added("promote"))
         {
-            if (snapshot.Resource(resource)?.Resource.Agent is "drbd:resource" or "ocf:linbit:drbd" &&
+            if (snapshot.Resource(resource)?.Resource.Agent is "drbd:resource" or "drbd:volume" or "ocf:linbit:drbd" &&
                 snapshot.InstanceOn(resource, node) is { PromotionScore: < ConnectedDrbdScore })
             {
                 yield return Finding.Of(DrillWeight.Obstacle, DrillCheck.Replica, "Resource", resource,

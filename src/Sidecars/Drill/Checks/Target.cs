@@ -15,34 +15,27 @@ internal sealed record TargetFault(string Resource, string Node, bool FailsStart
 
 /// <summary>Checks one resource on the node that it would go to, against the node where it runs.</summary>
 internal sealed class Target(
-    ClusterQueries queries, DrillSnapshot snapshot, Object resource, string source, string target)
+    ClusterQueries queries, DrillSnapshot snapshot, Companions companions, Object resource, string source,
+    string target)
 {
     /// <summary>What check_binary of the OCF shell functions prints.</summary>
     private const string MissingProgram = "couldn't find command";
 
-    private readonly List<string> _before = snapshot.AgentsBefore(resource.Name(), target);
+    /// <summary>One cause, such as a missing package, may have any number of symptoms.</summary>
+    private const int FaultsMax = 6;
+
+    /// <summary>What the check had to leave open.</summary>
+    public List<string> NotChecked { get; } = [];
 
     private string Name => resource.Name();
 
     public async Task<List<TargetFault>> CheckAsync()
     {
+        NotChecked.AddRange(snapshot.Ignored(Name).Select(word => $"{word}, because of {DrillSnapshot.Ignore}"));
         try
         {
-            var verdict = await queries.AgentAsync(target, resource);
-            if (verdict.Missing.Length > 0)
-            {
-                return [Fault(new Difference(
-                    DrillWeight.Obstacle, FailsStart: true, verdict.Missing, $"Install or start it on {target}."))];
-            }
-
-            var faults = await CompareAsync();
-            // The agent would only say the same in other words.
-            if (!faults.Exists(fault => fault.FailsStart) && await ObjectionAsync(verdict.Objection) is { } objection)
-            {
-                faults.Add(Fault(objection));
-            }
-
-            return faults;
+            var found = snapshot.InstanceOn(Name, target) is null ? await CheckStartAsync() : await CheckPortsAsync();
+            return [.. found.OrderBy(one => one.Weight).DistinctBy(one => one.Subject).Take(FaultsMax).Select(Fault)];
         }
         catch (RpcException e) when (!queries.Cancellation.IsCancellationRequested)
         {
@@ -53,32 +46,106 @@ internal sealed class Target(
         }
     }
 
-    private async Task<List<TargetFault>> CompareAsync()
+    private async Task<List<Difference>> CheckStartAsync()
     {
-        var faults = new List<TargetFault>();
+        var verdict = await queries.AgentAsync(target, resource);
+        if (verdict.Missing.Length > 0)
+        {
+            return [new(DrillWeight.Obstacle, FailsStart: true, verdict.Missing, $"Install or start it on {target}.")];
+        }
+
+        var provisions = await companions.ProvisionsAsync(Name, source, target);
         var description = await queries.DescriptionAsync(source, resource.Resource.Agent);
-        var comparison = new Comparison(source, target, mayBeProvided: _before.Exists(HostRequirements.MayProvide));
-        var needs = new Queue<HostRequirement>(HostRequirements.Of(resource.Resource, description, source, target)
-            .Where(need => !snapshot.Ignores(Name, need.Parameter)));
+        var declared = HostRequirements.Of(resource.Resource, description, source, target).ToList();
+        var ignored = declared.Where(need => snapshot.Ignores(Name, need.Parameter)).Select(need => need.OnSource.Name)
+            .Concat(provisions.Paths).ToList();
+        declared.RemoveAll(need => ignored.Contains(need.OnSource.Name) || snapshot.Ignores(Name, need.OnSource.Name));
+        var found = await CompareDeclaredAsync(declared, provisions);
+        // What is given for each node has another name on the target.
+        ignored.AddRange(declared.Where(need => !need.OnSource.Equals(need.OnTarget))
+            .Select(need => need.OnSource.Name));
+        var comparison = await WalkAsync(
+            provisions, ignored, service => HostRequirements.Roots(resource.Resource, declared, service));
+        if (comparison is not null)
+        {
+            // Of two warnings about one file, "is empty" says more than "differs".
+            found.InsertRange(
+                found.Count(one => one.Weight == DrillWeight.Obstacle),
+                comparison.Judge(await queries.MemoryAsync(target)));
+            NotChecked.AddRange(comparison.NotChecked);
+        }
+
+        // The agent would only say the same in other words.
+        if (!found.Exists(one => one.FailsStart)
+            && await ObjectionAsync(verdict.Objection, provisions, comparison) is { } objection)
+        {
+            found.Add(objection);
+        }
+
+        return found;
+    }
+
+    /// <summary>An instance that runs on the target has all that it needs, but clients may not reach it.</summary>
+    private async Task<List<Difference>> CheckPortsAsync()
+    {
+        var provisions = await companions.ProvisionsAsync(Name, source, target);
+        var comparison = await WalkAsync(
+            provisions with { Freed = [.. Provisions.PortsOf(await companions.ServiceAsync(Name, source))] }, [],
+            service => service.Needs.Where(need => need.Question.Kind == Kind.Port)
+                .Select(need => new Dependency(need.Question, Evidence.Named)));
+        return comparison?.Judge(new HostFact()) ?? [];
+    }
+
+    private async Task<List<Difference>> CompareDeclaredAsync(List<HostRequirement> declared, Provisions provisions)
+    {
+        var found = new List<Difference>();
+        var comparison = new Comparison(source, target, provisions.Storage);
+        var needs = new Queue<HostRequirement>(declared);
         while (needs.TryDequeue(out var need))
         {
             var here = await queries.FactAsync(source, need.OnSource);
             if (comparison.Of(need, here, await queries.FactAsync(target, need.OnTarget)) is { } difference)
             {
-                faults.Add(Fault(difference));
+                found.Add(difference with { Subject = need.OnTarget.Name });
+                continue;
             }
-            else
+
+            foreach (var program in HostRequirements.Of(need, here)
+                .Where(one => !snapshot.Ignores(Name, one.OnSource.Name)))
             {
-                foreach (var program in HostRequirements.Of(need, here))
-                {
-                    needs.Enqueue(program);
-                }
+                needs.Enqueue(program);
             }
         }
-        return faults;
+
+        return [.. found.OrderBy(one => one.Weight)];
     }
 
-    private async Task<Difference?> ObjectionAsync(string objection)
+    /// <summary>Returns null where the running service is not compared.</summary>
+    private async Task<ServiceComparison?> WalkAsync(
+        Provisions provisions, List<string> ignored, Func<HostFact, IEnumerable<Dependency>> roots)
+    {
+        if (snapshot.Ignores(Name, "service") || !await queries.ComparesServicesAsync(source)
+            || !await queries.ComparesServicesAsync(target))
+        {
+            NotChecked.Add("what the running service uses");
+            return null;
+        }
+
+        var service = await companions.ServiceAsync(Name, source);
+        if (!service.Exists() && !HostRequirements.IsPassive(resource.Resource.Agent))
+        {
+            NotChecked.Add($"its libraries and ports, as no process of it is known on {source}");
+        }
+
+        var comparison = new ServiceComparison(source, target, service, provisions);
+        await new ServiceWalk(
+            queries.FactsAsync, comparison,
+            word => snapshot.Ignores(Name, word) || ignored.Exists(one => PathNames.IsBelow(word, one)))
+            .RunAsync(roots(service));
+        return comparison;
+    }
+
+    private async Task<Difference?> ObjectionAsync(string objection, Provisions provisions, ServiceComparison? service)
     {
         if (objection.Length == 0 || snapshot.Ignores(Name, HostRequirements.Agent))
         {
@@ -92,9 +159,13 @@ internal sealed class Target(
             return refusal;
         }
 
-        // It may miss a file system or an address that would be there by then.
-        if (_before.Count > 0)
+        var isFirst = snapshot.Before(Name, target).Count == 0;
+        var mayMissThem = provisions.MoreThanAddresses || service?.UsesProvisions != false
+            || HostRequirements.IsPassive(resource.Resource.Agent)
+            || resource.Resource.Parameters.Values.Append(objection).Any(provisions.NamesAddress);
+        if (!isFirst && mayMissThem)
         {
+            NotChecked.Add($"whether an earlier resource resolves what its agent objects to ({objection})");
             return null;
         }
 

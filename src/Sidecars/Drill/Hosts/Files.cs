@@ -1,7 +1,10 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.RegularExpressions;
+using Google.Protobuf.WellKnownTypes;
 using Microkernel.V1;
+using Microsoft.Win32.SafeHandles;
 
 namespace Microkernel.Drill.Hosts;
 
@@ -10,7 +13,7 @@ namespace Microkernel.Drill.Hosts;
 /// </summary>
 internal static partial class Files
 {
-    private const int TextBytesMax = 1 << 20;
+    private const int TextBytesMax = 1 << 20, EntriesMax = 4096;
 
     // errno(3).
     private const int NoEntry = 2, NoDirectory = 20;
@@ -30,6 +33,8 @@ internal static partial class Files
                 return fact;
             }
 
+            fact.Created = inode.Created.ToTimestamp();
+            fact.Modified = File.GetLastWriteTimeUtc(Resolve(path)).ToTimestamp();
             fact.Type = inode switch
             {
                 { IsFile: true } => "file",
@@ -40,8 +45,8 @@ internal static partial class Files
             if (fact.Type == "file")
             {
                 fact.Executable = (inode.Mode & Execute) != 0;
-                if (inode.Size <= TextBytesMax && File.ReadAllBytes(path) is var content
-                    && !content.Contains((byte)0))
+                fact.Amounts[Traits.Size] = (ulong)inode.Size;
+                if (TextBytes(path, inode) is { } content)
                 {
                     fact.Digest = Convert.ToHexStringLower(SHA256.HashData(content));
                 }
@@ -51,6 +56,7 @@ internal static partial class Files
                 fact.Empty = !Directory.EnumerateFileSystemEntries(path).Any();
                 fact.Defect = isReadOnly ? "is on a read-only file system"
                     : new DriveInfo(path) is { TotalSize: > 0, AvailableFreeSpace: 0 } ? "is on a full file system"
+                    : LacksInodes(path) ? "is on a file system without free inodes"
                     : "";
             }
         }
@@ -59,6 +65,70 @@ internal static partial class Files
             (fact.Type, fact.Defect) = ("other", $"cannot be read: {e.Message}");
         }
         return fact;
+    }
+
+    /// <summary>Opens a file to read. .NET would take a flock(2), which collides with a service's own lock.</summary>
+    /// <exception cref="IOException">It cannot be opened.</exception>
+    public static FileStream Open(string path)
+    {
+        const int NonBlocking = 0x800, CloseOnExec = 0x80000;
+        var descriptor = OpenFile(path, NonBlocking | CloseOnExec);
+        return descriptor < 0
+            ? throw new IOException(Marshal.GetLastPInvokeErrorMessage())
+            : new FileStream(new SafeFileHandle(descriptor, ownsHandle: true), FileAccess.Read, bufferSize: 0);
+    }
+
+    /// <summary>The path without links; as it is where it leads nowhere.</summary>
+    public static string Resolve(string path) => RealPath(path, 0) ?? path;
+
+    /// <summary>The content of a small text file; empty for anything else.</summary>
+    public static string Text(string path) => OrElse(
+        () => Inode.At(path) is { IsFile: true } inode ? Encoding.UTF8.GetString(TextBytes(path, inode) ?? []) : "",
+        "");
+
+    /// <summary>The content of a file of /proc or /sys; empty if it is gone.</summary>
+    public static string OfKernel(string path) => OrElse(() => File.ReadAllText(path).TrimEnd('\n'), "");
+
+    public static string? LinkTarget(string path) => OrElse(() => new FileInfo(path).LinkTarget, null);
+
+    /// <summary>The sorted entries of a directory, up to a limit; none if it cannot be read.</summary>
+    public static List<string> Entries(string folder, string pattern = "*") => !Directory.Exists(folder) ? [] : OrElse(
+        () => Directory.EnumerateFileSystemEntries(folder, pattern).Take(EntriesMax).Order(StringComparer.Ordinal)
+            .ToList(),
+        []);
+
+    private static T OrElse<T>(Func<T> read, T otherwise)
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return otherwise;
+        }
+    }
+
+    /// <summary>A file without a size is not opened: it may be the kernel's, and never end.</summary>
+    private static byte[]? TextBytes(string path, Inode inode)
+    {
+        if (inode.Size is 0 or > TextBytesMax)
+        {
+            return inode.Size == 0 ? [] : null;
+        }
+
+        using var file = Open(path);
+        var buffer = new byte[inode.Size];
+        var content = buffer.AsSpan(0, file.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false));
+        return content.Contains((byte)0) ? null : content.ToArray();
+    }
+
+    private static bool LacksInodes(string path)
+    {
+        // struct statvfs of 64-bit systems, in words. File systems without a fixed number of inodes report none.
+        const int Words = 16, Total = 5, Available = 7;
+        Span<ulong> status = stackalloc ulong[Words];
+        return StatVfs(path, status) == 0 && status[Total] > 0 && status[Available] == 0;
     }
 
     /// <summary>Follows links; null where there is nothing.</summary>
@@ -94,6 +164,12 @@ internal static partial class Files
 
     [GeneratedRegex(@"\\([0-7]{3})")]
     private static partial Regex Escape();
+
+    [LibraryImport("libc", EntryPoint = "statvfs", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int StatVfs(string path, Span<ulong> status);
+
+    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int OpenFile(string path, int flags);
 
     /// <summary>The marshaller frees what realpath(3) has allocated.</summary>
     [LibraryImport("libc", EntryPoint = "realpath", StringMarshalling = StringMarshalling.Utf8)]

@@ -26,6 +26,23 @@ internal static class MetadataRules
         {
             CheckMap(o, metadata.Labels, "metadata.labels", Limits.LabelCharacters, problems);
             CheckMap(o, metadata.Annotations, "metadata.annotations", Limits.AnnotationCharacters, problems);
+            if (metadata.Annotations.TryGetValue(SwitchoverWindow.Annotation, out var window))
+            {
+                CheckWindow(o, window, problems);
+            }
+        }
+    }
+
+    private static void CheckWindow(V1.Object o, string window, ProblemCollector problems)
+    {
+        var path = FieldNames.Join("metadata.annotations", SwitchoverWindow.Annotation);
+        if (o.Resource is null && o.Group is null)
+        {
+            problems.Add(o, path, window, "Has no effect here", "this annotation on a Resource or Group");
+        }
+        else if (SwitchoverWindow.Parse(window) is null)
+        {
+            problems.Add(o, path, window, "Not a window", SwitchoverWindow.Expected);
         }
     }
 

@@ -1,0 +1,41 @@
+using Microkernel.EndToEnd.Systemd;
+using Microkernel.EndToEnd.Topology;
+
+namespace Microkernel.EndToEnd.Playground;
+
+/// <summary>Leaves two empty hosts with systemd running, on which a person installs the packages.</summary>
+internal static class SystemdHosts
+{
+    public static async Task<int> StartAsync(LabOptions options, string[] packages, CancellationToken cancellationToken)
+    {
+        if (SystemdImage.Missing() is { } missing)
+        {
+            await Console.Error.WriteLineAsync(missing);
+            return 1;
+        }
+
+        var all = LabTopology.ThreeAlike;
+        var nodes = all.Hosts.Take(2).Select(host => host with { HasSystemd = true, Packages = packages }).ToList();
+        var topology = all with { Hosts = [.. nodes, all.Host("client")] };
+        await SystemdImage.PrepareAsync(topology, cancellationToken);
+        var lab = await Lab.StartAsync(options with { Topology = topology }, cancellationToken);
+        try
+        {
+            await lab.TurnOnAsync(cancellationToken);
+        }
+        catch
+        {
+            await lab.DisposeAsync();
+            throw;
+        }
+
+        lab.Detach();
+        foreach (var node in nodes)
+        {
+            await Console.Out.WriteLineAsync(
+                $"{node.Name} is up; its simulated BMC is at {Power.IpmiSimulator.AddressOf(node, topology)}.");
+        }
+
+        return 0;
+    }
+}
