@@ -9,7 +9,7 @@ namespace Microkernel.Drivers.Xen;
 
 /// <summary>Runs domains of Xen.</summary>
 internal sealed class DomainAgent(
-    ResourceWatch<string> watch, DomainNames names, HostFacts facts, MigrationTransport transport,
+    ResourceWatch<string> watch, DomainNames names, HypervisorFacts facts, MigrationTransport transport,
     IDriverSession session) : IResourceAgent
 {
     public string Name => DomainCatalogue.Agent.Name;

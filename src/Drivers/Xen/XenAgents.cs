@@ -42,7 +42,7 @@ internal static partial class XenAgents
         watch.Wake();
         // These live as long as the process.
         _ = new HealthWatch(setup.State, TimeSpan.FromMinutes(1), () => Xl.Tool.Problem ?? Dom0Problem());
-        var facts = new HostFacts(setup.State, watch, crashes, capacity);
+        var facts = new HypervisorFacts(setup.State, watch, crashes, capacity);
         _ = FollowAsync(watch, facts, setup.Loggers.CreateLogger("Microkernel.Drivers.Xen"));
         return new FixedAgentClass<IResourceAgent>(
             "xen", new DomainAgent(watch, names, facts, transport, setup.Session));
@@ -52,7 +52,7 @@ internal static partial class XenAgents
         ? null
         : "this host is no dom0 of Xen, or its tools are not started: boot the hypervisor, and start xencommons or xen";
 
-    private static async Task FollowAsync(ResourceWatch<string> watch, HostFacts facts, ILogger logger)
+    private static async Task FollowAsync(ResourceWatch<string> watch, HypervisorFacts facts, ILogger logger)
     {
         while (true)
         {

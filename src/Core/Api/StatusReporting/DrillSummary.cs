@@ -82,7 +82,7 @@ internal static class DrillSummary
             .GroupBy(finding => finding.Weight)
             .SelectMany(alike => alike.GroupBy(finding => finding.About).Take(ProblemsMax)
                 .Select(same => KindOf(alike.Key).About(same.Key.Kind, same.Key.Name,
-                    Message([.. same]), $"{same.First().Remedy} Then: mkctl drill")));
+                    $"{Message([.. same])}", $"{same.First().Remedy} Then: mkctl drill")));
 
     private static string Message(List<DrillFinding> same) =>
         $"{same[0].Message}{(same.Count > 1 ? $" (and {same.Count - 1} more)" : "")}."

@@ -9,7 +9,7 @@ namespace Microkernel.Drivers.Xen.Events;
 /// <summary>
 /// What the host has and what its guests use: told as attributes of the node, for rules and people, and as metrics.
 /// </summary>
-internal sealed class HostFacts : IDisposable
+internal sealed class HypervisorFacts : IDisposable
 {
     private const double BytesPerMiB = 1024 * 1024;
 
@@ -22,7 +22,7 @@ internal sealed class HostFacts : IDisposable
     private HypervisorInfo? _host;
     private IReadOnlyList<AttributeChange> _capacities = [];
 
-    public HostFacts(IStatePublisher state, ResourceWatch<string> watch, Crashes crashes, HostCapacity capacity)
+    public HypervisorFacts(IStatePublisher state, ResourceWatch<string> watch, Crashes crashes, HostCapacity capacity)
     {
         (_state, _watch, _crashes, _capacity) = (state, watch, crashes, capacity);
         _meter.CreateObservableGauge("microkernel_xen_domain_state",
