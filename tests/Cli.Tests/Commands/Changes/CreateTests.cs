@@ -197,4 +197,23 @@ public class CreateTests
         Assert.Equal(2u, cluster["Resource/web"].Resource.Clone_.Max);
         Assert.NotNull(cluster["Resource/web"].Resource.Clone_.Promotable);
     }
+
+    [Fact]
+    public async Task Database_WithAnAddressOnItsPrimary_NeedsNoManifest()
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(
+            Nodes + "\n---\nkind: Resource\nmetadata: { name: ip }\nspec: { agent: \"lsb:httpd\" }");
+
+        await cluster.RunAsync("create", "clone", "db", "--promoted-max", "2", "--notify", "--ordered");
+        await cluster.RunAsync("create", "colocation", "ip", "db", "--with-role", "Promoted");
+        await cluster.RunAsync("create", "order", "db", "ip", "--first-action", "promote", "--asymmetrical");
+        await cluster.RunAsync(
+            "create", "order", "db", "ip", "--first-action", "demote", "--then-action", "stop", "--asymmetrical");
+
+        Assert.True(cluster["Resource/db"].Resource.Clone_ is { Notify: true, Ordered: true, Promotable.Max: 2 });
+        Assert.Equal(V1.Role.Promoted, cluster["Colocation/ip-with-db"].Colocation.WithRole);
+        Assert.True(cluster["Order/db-promote-before-ip"].Order
+            is { ThenAction: V1.OrderAction.Start, HasSymmetrical: true, Symmetrical: false });
+        Assert.Equal(V1.OrderAction.Stop, cluster["Order/db-demote-before-ip"].Order.ThenAction);
+    }
 }

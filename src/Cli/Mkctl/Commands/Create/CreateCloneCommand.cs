@@ -9,20 +9,14 @@ namespace Microkernel.Cli.Commands.Create;
 internal sealed class CreateCloneCommand : CreateCommand
 {
     private readonly Argument<string> _resource = new("RESOURCE") { Description = "Resource or group." };
-    private readonly Option<uint?> _max = OptionValues.Count(
-        "--max", "Instances in the cluster. Default: one on each node.");
-    private readonly Option<bool> _promotable = new("--promotable")
-    {
-        Description = "One instance is promoted, as the primary of a replicated disk or database.",
-    };
+    private readonly CloneOptions _clone = new();
 
     /// <summary>Creates the command.</summary>
     public CreateCloneCommand(CommandEnvironment environment)
         : base("clone", "Run several instances of a resource or group.", environment)
     {
         Add(_resource);
-        Add(_max);
-        Add(_promotable);
+        _clone.AddTo(this);
         AddDryRun();
     }
 
@@ -42,17 +36,7 @@ internal sealed class CreateCloneCommand : CreateCommand
         CommandSession session, CancellationToken cancellation)
     {
         var objects = await DeclaredObjects.ResourcesAsync(session, [session.Value(_resource)], cancellation);
-        var clone = new CloneSpec();
-        if (session.Value(_max) is { } max)
-        {
-            clone.Max = max;
-        }
-
-        if (session.Value(_promotable))
-        {
-            clone.Promotable = new PromotableSpec();
-        }
-
+        var clone = _clone.Read(session) ?? new CloneSpec();
         if (objects[0].Resource is { } resource)
         {
             resource.Clone_ = clone;

@@ -13,6 +13,9 @@ internal sealed class CreateColocationCommand : CreateCommand
     private readonly Option<string?> _score = ScoreOption.Create(
         "How much they belong together; below 0 they run apart. Default: INFINITY, never on different nodes.");
 
+    private readonly ChoiceOption<Role> _role = RoleOf("--role", "RESOURCE");
+    private readonly ChoiceOption<Role> _withRole = RoleOf("--with-role", "WITH");
+
     /// <summary>Creates the command.</summary>
     public CreateColocationCommand(CommandEnvironment environment)
         : base("colocation", "Have a resource run where another runs, or never there.", environment)
@@ -20,6 +23,8 @@ internal sealed class CreateColocationCommand : CreateCommand
         Add(_resource);
         Add(_with);
         Add(_score);
+        _role.AddTo(this);
+        _withRole.AddTo(this);
         AddDryRun();
     }
 
@@ -28,6 +33,7 @@ internal sealed class CreateColocationCommand : CreateCommand
     [
         ("mkctl create colocation web db", "web runs only where db runs."),
         ("mkctl create colocation web batch --score=-INFINITY", "web never runs where batch runs."),
+        ("mkctl create colocation ip db --with-role promoted", "ip runs only where db is the primary."),
     ];
 
     /// <inheritdoc/>
@@ -46,9 +52,15 @@ internal sealed class CreateColocationCommand : CreateCommand
                 {
                     Resource = resource,
                     With = with,
+                    ResourceRole = _role.Read(session),
+                    WithRole = _withRole.Read(session),
                     Score = ScoreOption.Read(session, _score),
                 },
             },
         ];
     }
+
+    private static ChoiceOption<Role> RoleOf(string option, string argument) => new(
+        option, $"Only the instances of {argument} in this role count. Default: started, which means all.",
+        Role.Started, Role.Promoted, Role.Unpromoted);
 }

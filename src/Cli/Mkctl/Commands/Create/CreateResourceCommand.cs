@@ -19,6 +19,7 @@ internal sealed class CreateResourceCommand : CreateCommand
         "Parameters: 'mkctl agent show AGENT' lists them.", isRequired: false);
     private readonly SecretOption _secrets = new();
     private readonly OperationOptions _operations = new();
+    private readonly CloneOptions _cloning = new();
     private readonly WaitOption _wait = new();
 
     private readonly Option<string?> _group = new("--group")
@@ -48,6 +49,7 @@ internal sealed class CreateResourceCommand : CreateCommand
         Add(_group);
         Add(_files);
         Add(_clone);
+        _cloning.AddTo(this);
         _operations.AddTo(this);
         Add(_disabled);
         _wait.AddTo(this);
@@ -61,6 +63,7 @@ internal sealed class CreateResourceCommand : CreateCommand
         ("mkctl create resource ip ocf:heartbeat:IPaddr2 ip=10.0.0.5 --group shop", "An address, first in a new group."),
         ("mkctl create resource web ocf:heartbeat:apache --group shop --monitor 10s", "A web server that follows it."),
         ("mkctl create resource db lsb:postgresql --limit start=2m --wait", "Ends when it runs."),
+        ("mkctl create resource cache ocf:heartbeat:redis --promotable --notify", "A primary and its replicas."),
     ];
 
     /// <inheritdoc/>
@@ -89,11 +92,7 @@ internal sealed class CreateResourceCommand : CreateCommand
         var secret = _secrets.Read(session, name, created.Resource.SecretParameters);
         created.Resource.Files.Add(session.Value(_files) ?? []);
         _operations.ApplyTo(session, created);
-        if (session.Value(_clone))
-        {
-            created.Resource.Clone_ = new CloneSpec();
-        }
-
+        created.Resource.Clone_ = _cloning.Read(session) ?? (session.Value(_clone) ? new CloneSpec() : null);
         if (session.Value(_disabled))
         {
             created.Resource.TargetRole = TargetRole.Stopped;
