@@ -1,0 +1,94 @@
+using Grpc.Core;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+
+namespace Microkernel.EtcdGateway;
+
+/// <summary>A gateway as a resource: the cluster keeps its credentials and orders it before its clients.</summary>
+internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
+{
+    public string Name => "etcd:gateway";
+
+    public bool ChecksItself => true;
+
+    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(new Agent
+    {
+        Name = Name,
+        Summary = "etcd's JSON API on 127.0.0.1, for one user and one prefix of the cluster's store",
+        Parameters =
+        {
+            Text("prefix", "How all keys begin that the user may reach, as /service/main/."),
+            Text("user", "The name with which clients sign in."),
+            new Parameter(Text("password", "Their password.")) { Secret = true },
+            new Parameter(Text("leader-key", "A promotable clone is promoted on the node that this key names."))
+            {
+                Required = false,
+            },
+            new Parameter
+            {
+                Name = "port",
+                Summary = "The TCP port.",
+                Type = ParameterType.Integer,
+                DefaultValue = $"{GatewaySettings.PortDefault}",
+            },
+        },
+        Actions = { "start stop monitor promote demote".Split(' ').Select(name => new AgentAction { Name = name }) },
+    });
+
+    public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, CancellationToken cancellationToken)
+    {
+        GatewaySettings.Read(parameters);
+        return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+    }
+
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ChangeAsync(operation, cancellationToken);
+            return (gateways.Serve(operation.Resource), operation.Action) switch
+            {
+                ({ IsPromoted: true }, _) => new(Outcome.Ok, ResourceState.Promoted),
+                (not null, _) => new(Outcome.Ok, ResourceState.Started),
+                (null, ResourceAction.Stop) => new(Outcome.Ok, ResourceState.Stopped),
+                (null, ResourceAction.Monitor) => new(Outcome.NotRunning, ResourceState.Stopped),
+                _ => new(Outcome.Failed, ResourceState.Stopped, "it is not running"),
+            };
+        }
+        catch (IOException e)
+        {
+            return new(Outcome.Failed, ResourceState.Failed, e.Message);
+        }
+        catch (RpcException e)
+        {
+            return e.StatusCode == StatusCode.Unimplemented
+                ? new(Outcome.FailedEverywhere, ResourceState.Stopped, "this cluster has an external etcd: use that")
+                : new(Outcome.Failed, ResourceState.Stopped, $"the store does not answer: {e.Status.Detail}");
+        }
+    }
+
+    private async Task ChangeAsync(ResourceOperation operation, CancellationToken ct)
+    {
+        var resource = operation.Resource;
+        switch (operation.Action)
+        {
+            case ResourceAction.Start when gateways.Serve(resource) is null:
+                var settings = GatewaySettings.Read(operation.Parameters);
+                await gateways.ReadAsync(settings.Prefix, ct);
+                gateways.Save(resource, settings);
+                break;
+            case ResourceAction.Stop:
+                gateways.Remove(resource);
+                break;
+            case ResourceAction.Promote or ResourceAction.Demote when gateways.Serve(resource) is { } running:
+                gateways.Save(resource, running with { IsPromoted = operation.Action == ResourceAction.Promote });
+                break;
+            case ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload:
+                throw new ResourceActionException(Outcome.FailedHere, $"{Name} has no action {operation.Action}");
+        }
+    }
+
+    private static Parameter Text(string name, string summary) =>
+        new() { Name = name, Summary = summary, Type = ParameterType.String, Required = true };
+}

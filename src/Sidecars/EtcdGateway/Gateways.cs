@@ -1,0 +1,145 @@
+using System.Text.Json;
+using Etcdserverpb;
+using Google.Protobuf;
+using Grpc.Core;
+using Grpc.Net.Client;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microsoft.Extensions.Hosting;
+
+namespace Microkernel.EtcdGateway;
+
+/// <summary>
+/// The gateways that run on this node. A gateway runs as long as it has a note, so the next instance of this sidecar
+/// serves it again. Thread-safe.
+/// </summary>
+internal sealed class Gateways : BackgroundService
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, IDisposable> _listeners = [];
+    private readonly string _folder;
+    private readonly ResourceNotes _notes;
+    private readonly DriverSetup _setup;
+    private readonly Lazy<GrpcChannel> _core;
+
+    public Gateways(string folder, DriverSetup setup)
+    {
+        _folder = folder;
+        _notes = new ResourceNotes(folder);
+        _setup = setup;
+        _core = new(() => DriverSocketChannel.Open(setup.Session.CoreSocket));
+        setup.Session.Deactivated += CloseAll;
+    }
+
+    public bool AnyRuns => _notes.Resources.Count > 0;
+
+    /// <summary>Returns a gateway's settings, or null if it is stopped. The active instance then listens.</summary>
+    /// <exception cref="IOException">Its port is taken.</exception>
+    public GatewaySettings? Serve(string resource)
+    {
+        lock (_lock)
+        {
+            if (_notes.Find(resource) is not { } note)
+            {
+                return null;
+            }
+
+            var settings = JsonSerializer.Deserialize(note, SettingsJson.Default.GatewaySettings)!;
+            if (_setup.Session.IsActive && !_listeners.ContainsKey(resource))
+            {
+                var api = new JsonApi(settings, _core.Value, _setup.Time);
+                _listeners[resource] = new Listener(api).Start(settings.Port, _setup.Loggers);
+            }
+
+            return settings;
+        }
+    }
+
+    public void Save(string resource, GatewaySettings settings)
+    {
+        Directory.CreateDirectory(_folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        _notes.Write(resource, JsonSerializer.Serialize(settings, SettingsJson.Default.GatewaySettings));
+    }
+
+    public void Remove(string resource)
+    {
+        lock (_lock)
+        {
+            _notes.Remove(resource);
+            _listeners.Remove(resource, out var listener);
+            listener?.Dispose();
+            Score(resource, "");
+        }
+    }
+
+    /// <summary>Reads a key from this node's copy of the store; null if there is no such key.</summary>
+    /// <exception cref="RpcException">The core does not answer.</exception>
+    public async Task<string?> ReadAsync(string key, CancellationToken ct)
+    {
+        var found = await new KV.KVClient(_core.Value).RangeAsync(
+            new RangeRequest { Key = ByteString.CopyFromUtf8(key), Serializable = true },
+            deadline: (_setup.Time.GetUtcNow() + Patience).UtcDateTime, cancellationToken: ct);
+        return found.Kvs.FirstOrDefault()?.Value.ToStringUtf8();
+    }
+
+    public override void Dispose()
+    {
+        CloseAll();
+        base.Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Interval, _setup.Time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            foreach (var resource in _setup.Session.IsActive ? _notes.Resources : [])
+            {
+                await FollowLeaderAsync(resource, stoppingToken);
+            }
+        }
+    }
+
+    private async Task FollowLeaderAsync(string resource, CancellationToken ct)
+    {
+        try
+        {
+            if (Serve(resource)?.LeaderKey is not { } key)
+            {
+                return;
+            }
+
+            var score = await ReadAsync(key, ct) == _setup.Session.Node ? "INFINITY" : "-INFINITY";
+            lock (_lock)
+            {
+                if (_listeners.ContainsKey(resource))
+                {
+                    Score(resource, score);
+                }
+            }
+        }
+        catch (Exception e) when (e is IOException or RpcException)
+        {
+            // The next monitor reports a port that stays taken, and a core that restarts changes no role.
+        }
+    }
+
+    private void Score(string resource, string value) =>
+        _setup.State.Publish(new AttributeChange { Name = $"promotion:{resource}", Value = value });
+
+    private void CloseAll()
+    {
+        lock (_lock)
+        {
+            foreach (var listener in _listeners.Values)
+            {
+                listener.Dispose();
+            }
+
+            _listeners.Clear();
+        }
+    }
+}
