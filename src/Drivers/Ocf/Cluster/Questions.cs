@@ -11,7 +11,7 @@ namespace Microkernel.Drivers.Ocf;
 /// </summary>
 internal sealed class Questions : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(4);
 
     private readonly string _root;
     private readonly IDriverSession _session;

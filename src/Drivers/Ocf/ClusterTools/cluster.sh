@@ -49,7 +49,7 @@ no_more() {
 # nodes|resources: reads the present state into $known. If there is no answer, an agent gets the facts of its operation.
 ask() {
     [ -z "$known" ] || return 0
-    question=$state/questions/$$.$1 tries=300
+    question=$state/questions/$$.$1 tries=500
     if true 2>/dev/null >"$question"; then
         while [ -e "$question" ] && [ $((tries -= 1)) -gt 0 ]; do sleep 0.01; done
         if [ -e "$question" ]; then rm -f "$question"; else known=$(cat "$state/answer.$1"); fi

@@ -66,6 +66,12 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
     private Dictionary<string, string> Base(string instance)
     {
         var environment = ToolEnvironment.Create();
+        // PAF changes its user but keeps its environment, so a replica would look for its password in root's home.
+        if (type == "pgsqlms")
+        {
+            environment.Remove("HOME");
+        }
+
         environment["OCF_ROOT"] = root;
         environment["OCF_RA_VERSION_MAJOR"] = "1";
         environment["OCF_RA_VERSION_MINOR"] = "1";

@@ -1,0 +1,170 @@
+"""The databases of samples/databases: how each is set up, and how a host shows its role without asking the cluster."""
+from lab import ROOT, each, until
+
+SAMPLES = ROOT / "samples/databases"
+PASSWORD = "lab-password"
+PRIMARY, REPLICA = "primary", "replica"
+
+
+class Database:
+    host_count = 3
+    primary_count = 1
+    is_synchronous = True
+    packages = []
+
+    def __init__(self, cluster):
+        self.cluster = cluster
+        self.name = type(self).__name__.lower()
+
+    @property
+    def promotable(self):
+        return self.name
+
+    def create(self):
+        self.prepare()
+        self.cluster.run(f"mkctl create secret {self.name} password", PASSWORD)
+        self.cluster.run("mkctl apply --timeout 3m -f -", (SAMPLES / f"{self.name}.yaml").read_text())
+        self.create_table(until("the address", self.serving, pause=3))
+
+    def prepare(self):
+        each(self.cluster.hosts, self.prepare_host)
+
+    def prepare_host(self, host, more=""):
+        host.run(f"cat >/root/{self.name}.sh; PASSWORD={PASSWORD} sh /root/{self.name}.sh {host.address} {more}",
+                 (SAMPLES / f"{self.name}.sh").read_text())
+
+    def create_table(self, primary):
+        pass
+
+    def holders(self):
+        return [host for host in self.cluster.hosts
+                if host.succeeds(f"ip -oneline address | grep -F ' {self.address}/'")]
+
+    def serving(self):
+        return next(iter(self.holders()), None)
+
+    def is_ready(self, instances):
+        """Whether the status shows that the next fault can be survived."""
+        return all(one.get("promotionScore", 0) > 0 for one in instances)
+
+    def switch_over(self, target):
+        self.cluster.run(f"mkctl move {self.name} {target} --wait")
+
+    def return_as_former_primary(self, host):
+        """Powers on a host that lost its power as the primary."""
+        host.boot()
+
+
+class Postgres(Database):
+    protocol = "postgres"
+    processes = "postgres"
+    psql = "runuser -u postgres -- /usr/lib/postgresql/17/bin/psql -XAt -v ON_ERROR_STOP=1"
+
+    def create_table(self, primary):
+        primary.run(self.psql, f"""create role shop login password '{PASSWORD}'; create database shop owner shop;
+            \\c shop
+            set role shop; create table numbers (n bigint primary key)""")
+
+    def role(self, host):
+        return host.run(self.psql, f"""select case when not pg_is_in_recovery() then '{PRIMARY}'
+            when exists (select from pg_stat_wal_receiver where status = 'streaming') then '{REPLICA}' end""")
+
+    def has(self, host, number):
+        return host.run(f"{self.psql} shop", f"select n from numbers where n = {number}")
+
+
+class Paf(Postgres):
+    address = "10.1.4.160"
+
+    def prepare(self):
+        first, *others = self.cluster.hosts
+        self.prepare_host(first)
+        for host in others:
+            self.prepare_host(host, first.address)
+        first.run("pg_ctlcluster 17 main stop")
+
+    def return_as_former_primary(self, host):
+        """Does what the manual says: PAF cannot make a replica of a crashed primary."""
+        self.cluster.run(f"mkctl maintenance on {host}")
+        host.boot()
+        self.prepare_host(host, self.address)
+        self.cluster.run(f"mkctl maintenance off {host}; mkctl cleanup paf")
+
+
+class Patroni(Postgres):
+    address = "10.1.4.164"
+    host_count = 2
+    promotable = "patroni-store"
+    packages = ["microkernel-etcd-gateway"]
+    processes = "patroni|postgres"
+
+    def role(self, host):
+        role = super().role(host)
+        # Only a synchronous replica may take over.
+        return role if role == PRIMARY or host.succeeds(f"curl --fail {host.address}:8008/sync") else "behind"
+
+    def is_ready(self, instances):
+        return True
+
+    def switch_over(self, target):
+        target.run(f"patronictl -c /etc/patroni/config.yml switchover --candidate {target} --force")
+
+
+class Mysql(Database):
+    protocol = "mysql"
+    processes = "mysqld_safe|mariadbd-safe|mariadbd"
+
+    def create_table(self, primary):
+        primary.run("mariadb", f"""create database shop; create table shop.numbers (n bigint primary key);
+            grant all on shop.* to shop identified by '{PASSWORD}'""")
+
+    def has(self, host, number):
+        return host.run("mariadb", f"select n from shop.numbers where n = {number}")
+
+
+class Galera(Mysql):
+    address = "10.1.4.162"
+    primary_count = 3
+
+    def role(self, host):
+        state = host.run("mariadb -N", "show status like 'wsrep_local_state_comment'")
+        return PRIMARY if state.endswith("Synced") else state
+
+    def switch_over(self, target):
+        self.cluster.run(f"mkctl move galera-ip {target} --wait")
+
+
+class Mariadb(Mysql):
+    address = "10.1.4.163"
+
+    def role(self, host):
+        state = host.run("mariadb --vertical", "select @@read_only + 0 as read_only; show slave status")
+        return PRIMARY if "read_only: 0" in state else REPLICA if state.count("_Running: Yes") == 2 else "detached"
+
+    def is_ready(self, instances):
+        return True
+
+    def switch_over(self, target):
+        """The agent chooses the next primary itself, once the old one has stopped."""
+        old = self.serving()
+        self.cluster.run(f"mkctl standby {old} --force --wait")
+        until("another primary", lambda: self.serving() not in (old, None))
+        self.cluster.run(f"mkctl unstandby {old}")
+
+
+class Redis(Database):
+    address = "10.1.4.161"
+    protocol = "redis"
+    processes = "redis-server"
+    is_synchronous = False
+    cli = f"REDISCLI_AUTH={PASSWORD} redis-cli"
+
+    def role(self, host):
+        state = host.run(f"{self.cli} info replication")
+        return PRIMARY if "role:master" in state else REPLICA if "link_status:up" in state else "detached"
+
+    def has(self, host, number):
+        return host.run(f"{self.cli} sismember numbers {number}") == "1"
+
+
+ALL = {kind.__name__.lower(): kind for kind in [Paf, Patroni, Galera, Redis, Mariadb]}
