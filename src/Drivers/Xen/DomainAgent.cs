@@ -4,7 +4,6 @@ using Microkernel.Drivers.Xen.Domains;
 using Microkernel.Drivers.Xen.Events;
 using Microkernel.Drivers.Xen.Migration;
 using Microkernel.Drivers.Xen.Toolstack;
-using HostFacts = Microkernel.Drivers.Xen.Events.HostFacts;
 
 namespace Microkernel.Drivers.Xen;
 
