@@ -157,7 +157,9 @@ internal sealed class PlacementModel
         {
             var candidates = CandidatesOf(instance, isRole);
             var pinned = isRole ? instance.PinnedPromoted : instance.Pinned;
-            var stickyOn = isRole ? instance.Promoted & instance.StickyOn : instance.StickyOn;
+            // Nothing may move to be near a copy that is about to be gone.
+            var stickyOn = instance.IsEnding ? NodeSet.None
+                : isRole ? instance.Promoted & instance.StickyOn : instance.StickyOn;
             foreach (var node in pinned)
             {
                 Add(NodeSet.Of(node), NodeSet.Of(node), isPinned: true);

@@ -59,6 +59,10 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets or sets where its stickiness counts.</summary>
     public NodeSet StickyOn { get; set; }
 
+    /// <summary>Gets whether its last copy is stopping, so that the next plan is free to place it anywhere.</summary>
+    public bool IsEnding => Active.Any && (Active - Pending(ActionKind.Stop)).IsEmpty
+        && !Active.Each().Any(node => On(node).MustRestart);
+
     /// <summary>Gets or sets where it runs with a definition that only a restart changes.</summary>
     public NodeSet Outdated { get; set; }
 
