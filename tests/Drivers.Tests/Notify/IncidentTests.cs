@@ -74,6 +74,17 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Resource_ThatWasReportedDown_PagesNobodyAgainWhenItsStartFails()
+    {
+        _night.Loses("a").Pass(60).Status.Resources[0].State = RunState.Stopped;
+
+        _night.Happens("OperationFailed", Severity.Warning, "web", "operation", "start")
+            .Has("MK-RESOURCE-DOWN", Severity.Critical, "web").Pass(60);
+
+        Assert.Equal(["CRITICAL: a lost and NOT fenced; web DOWN"], _night.Subjects);
+    }
+
+    [Fact]
     public void Resource_IsDisabledWhileItIsDown_IsNotSaidToBeBack()
     {
         _night.Status.Resources[0].State = RunState.Stopped;

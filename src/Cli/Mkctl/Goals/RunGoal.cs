@@ -11,6 +11,9 @@ internal class RunGoal(string doing, IReadOnlyList<string> names) : Goal(doing)
     /// <summary>A start can succeed although its process ends at once; the first monitor sees that by then.</summary>
     private static readonly TimeSpan Probation = TimeSpan.FromSeconds(1);
 
+    /// <summary>One that has failed before may only be between two failures.</summary>
+    private static readonly TimeSpan ProbationAfterFailures = TimeSpan.FromSeconds(10);
+
     /// <summary>Gets the resources and groups.</summary>
     protected IReadOnlyList<string> Names => names;
 
@@ -37,9 +40,12 @@ internal class RunGoal(string doing, IReadOnlyList<string> names) : Goal(doing)
     private static string? Missing(ResourceStatus resource, GetStatusResponse status) =>
         resource.State != RunState.Started ? StateOf(resource)
         : resource.Managed && !resource.EffectiveAvailability().Serves() ? VerdictOn(resource)
-        : resource is { Verdict: not null, Since: { } since }
-            && (status.Time - since).ToTimeSpan().Duration() < Probation ? $"{resource.Name} has only just started"
+        : IsOnProbation(resource, status) ? $"{resource.Name} has only just started"
         : null;
+
+    private static bool IsOnProbation(ResourceStatus resource, GetStatusResponse status) =>
+        resource is { Verdict: not null, Since: { } since } && (status.Time - since).ToTimeSpan().Duration()
+            < (resource.Failures.Any(one => one.Operation != "probe") ? ProbationAfterFailures : Probation);
 
     private static string VerdictOn(ResourceStatus resource) =>
         $"{resource.Name} is {resource.Verdict.Availability.Word()}: {resource.Verdict.Reason}";

@@ -242,6 +242,7 @@ internal sealed class IncidentTracker
         if (Outages.IsAnyOpen(incident, _status))
         {
             incident.Reported = Severity.Critical;
+            AdoptOutages(incident);
         }
 
         // The loss of a node is critical where it has to be fenced, whichever events tell of it.
@@ -262,6 +263,21 @@ internal sealed class IncidentTracker
         if (_state.Warnings.Count > WarningsMax)
         {
             _state.Warnings.RemoveAt(0);
+        }
+    }
+
+    /// <summary>Once a resource is reported as down, its further problems and failed starts are no news.</summary>
+    private void AdoptOutages(Incident incident)
+    {
+        foreach (var outage in incident.Facts.Outages.Where(outage => outage.Until is null))
+        {
+            var topic = new Topic { Name = Topics.OfResource(outage.Resource), Touched = Now };
+            if (_topics.TryAdd(topic.Name, (incident, topic)))
+            {
+                incident.Topics.Add(topic);
+            }
+
+            _topics[topic.Name].Topic.Severity = Severity.Critical;
         }
     }
 

@@ -38,7 +38,7 @@ internal static class NotificationText
                 ? ("MK-NODE-UNCLEAN", gone.About, $"{Names(lost)} lost and NOT fenced")
             : facts.Causes.Where(cause => cause.Code == HostRestarts.Code).ToList() is [var host, ..] hosts
                 ? (host.Code, host.About, $"{Names(hosts)} restarted")
-            : problems is [var worst, ..] ? (worst.Code, worst.About, TitleOf(worst))
+            : problems is [var worst, ..] ? (worst.Code, worst.About, TitleOf(facts, problems))
             : (first?.Code ?? "", first?.About, Headline(first?.Message ?? ""));
     }
 
@@ -193,10 +193,19 @@ internal static class NotificationText
     private static string Names(IEnumerable<Event> events) =>
         Cut(string.Join(", ", events.Select(one => one.About.Name).Distinct()), HeadlineCharacters);
 
-    private static string TitleOf(Problem problem) =>
-        problem.Code == "MK-RESOURCE-DOWN" && problem.Headline.Length > 0
-            ? problem.Headline
-            : Headline(problem.Message);
+    /// <summary>The messages about resources quote agents, which makes no title.</summary>
+    private static string TitleOf(Notification facts, IReadOnlyList<Problem> problems)
+    {
+        var worst = problems[0];
+        var isOfResource = worst.Code.StartsWith("MK-RESOURCE-", StringComparison.Ordinal) && worst.Headline.Length > 0;
+        if (isOfResource && facts.Outages.Where(outage => outage.Until is null).ToList() is [_, ..] down)
+        {
+            return $"{Headlines.Some(down.ConvertAll(outage => outage.Resource), "resources")} stopped serving";
+        }
+
+        var others = worst.Severity == Severity.Critical ? 0 : problems.DistinctBy(Topics.Of).Count() - 1;
+        return (isOfResource ? worst.Headline : Headline(worst.Message)) + (others > 0 ? $" (and {others} more)" : "");
+    }
 
     private static string Headline(string text) =>
         Cut(text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.'), HeadlineCharacters);
