@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Alerts;
+using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Objects;
 using Microkernel.Api.Operations;
@@ -84,6 +85,7 @@ internal sealed class NodeDriverServiceImpl(
     public override async Task<InstructResourceResponse> InstructResource(
         InstructResourceRequest request, ServerCallContext context)
     {
+        AdminCommands.Authorize(request.Command, Caller.Of(context).Role);
         if (request.NextNodes.Count == 0)
         {
             return await InstructAsync(request, context.CancellationToken);

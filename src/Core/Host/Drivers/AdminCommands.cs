@@ -1,0 +1,17 @@
+using Microkernel.Api;
+using Microkernel.Security.Identities;
+
+namespace Microkernel.Core.Drivers;
+
+/// <summary>An agent reserves a command for administrators by beginning its name with "admin-".</summary>
+internal static class AdminCommands
+{
+    /// <summary>A node passes on only what it has authorized itself.</summary>
+    public static void Authorize(string command, Role caller)
+    {
+        if (command.StartsWith("admin-", StringComparison.Ordinal) && (caller & (Role.Admin | Role.Node)) == 0)
+        {
+            throw CallErrors.Denied($"the command {command} needs the role admin");
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using Grpc.Core;
+using Microkernel.Core.Drivers;
+using Microkernel.Security.Identities;
+
+namespace Microkernel.Security.Tests.Authorization;
+
+public sealed class AdminCommandsTests
+{
+    [Theory]
+    [InlineData("admin-destroy", Role.Operator, StatusCode.PermissionDenied)]
+    [InlineData("admin-destroy", Role.Admin, null)]
+    [InlineData("admin-destroy", Role.Node, null)]
+    [InlineData("verify", Role.Operator, null)]
+    public void Command_ThatAnAgentReserves_IsRefusedToOperators(string command, Role role, StatusCode? code) =>
+        Assert.Equal(code, ((RpcException?)Record.Exception(() => AdminCommands.Authorize(command, role)))?.StatusCode);
+}
