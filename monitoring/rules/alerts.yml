@@ -246,6 +246,13 @@ groups:
           summary: 'DRBD {{ $labels.resource }} of {{ $labels.instance }} has no disk for volume {{ $labels.volume }}'
           description: 'All reads and writes go over the network to the last copy.'
           runbook_url: docs/operator-guide/runbooks.md#mk-drbd-diskless
+      - alert: MicrokernelDrbdMismatch
+        expr: microkernel_drbd_mismatch == 1
+        labels: { severity: critical, code: MK-DRBD-MISMATCH }
+        annotations:
+          summary: 'The copies of DRBD {{ $labels.resource }} differ'
+          description: 'A failover may serve damaged data.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-drbd-mismatch
       - alert: MicrokernelDrbdOutOfSync
         expr: microkernel_drbd_out_of_sync_bytes > 0 and deriv(microkernel_drbd_out_of_sync_bytes[5m]) > 0
         for: 5m

@@ -45,6 +45,20 @@ tests:
               summary: 'DRBD r0 of a has no disk for volume 0'
               description: 'All reads and writes go over the network to the last copy.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-drbd-diskless'
+  - name: MicrokernelDrbdMismatch
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_drbd_mismatch{job="mk",instance="a",driver="drbd",resource="r0"}', values: '0 1x20' }
+    alert_rule_test:
+      - { eval_time: 0s, alertname: MicrokernelDrbdMismatch }
+      - eval_time: 1m
+        alertname: MicrokernelDrbdMismatch
+        exp_alerts:
+          - exp_labels: { severity: critical, code: MK-DRBD-MISMATCH, job: mk, instance: a, driver: drbd, resource: r0 }
+            exp_annotations:
+              summary: 'The copies of DRBD r0 differ'
+              description: 'A failover may serve damaged data.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-drbd-mismatch'
   - name: MicrokernelDrbdOutOfSync
     interval: 15s
     input_series:

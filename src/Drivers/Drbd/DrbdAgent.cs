@@ -15,23 +15,21 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     private static readonly TimeSpan WatchTimeout = TimeSpan.FromMinutes(2);
 
     private readonly string _folder;
-    private readonly FenceHandler _fencing;
-    private readonly DrbdModule _module;
-    private readonly SplitBrains _splits;
+    private readonly DrbdParts _parts;
     private readonly IDriverSession _rights;
     private readonly ResourceWatch<DrbdResource> _watch;
-    private readonly ConcurrentDictionary<string, ResyncRate> _rates = [];
+    private readonly ConcurrentDictionary<string, DrbdObserver> _observers = [];
 
     /// <summary>Resources with which the kernel has done as the parameters say, since this driver runs.</summary>
     private readonly ConcurrentDictionary<string, bool> _configured = [];
 
-    public DrbdAgent(
-        string folder, FenceHandler fencing, DrbdModule module, SplitBrains splits, IStatePublisher state,
-        IDriverSession rights)
+    public DrbdAgent(string folder, DrbdParts parts, IStatePublisher state, IDriverSession rights)
     {
-        (_folder, _fencing, _module, _splits, _rights) = (folder, fencing, module, splits, rights);
+        _folder = folder;
+        _parts = parts;
+        _rights = rights;
         _watch = new ResourceWatch<DrbdResource>(state, LookInterval, WatchAsync);
-        EventFeed.Follow(_watch.Wake);
+        EventFeed.Follow(Wake);
     }
 
     public string Name => "drbd:resource";
@@ -42,15 +40,26 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) =>
         ValueTask.FromResult(DrbdCatalogue.Describe(Name));
 
-    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    public Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         var spec = SpecReader.Read(operation.Parameters, operation.Resource, operation.Node);
-        var resource = new DrbdResource(operation.Resource, operation.Node, spec);
-        var local = new DrbdLocalNode(resource, _module, _splits, _fencing, operation.Parameters.SecretValues);
+        var resource = new DrbdResource(operation.Resource, operation.Node, spec) { Nodes = operation.Nodes };
+        return ExecuteAsync(operation, resource, cancellationToken);
+    }
+
+    /// <summary>Carries out an action on a resource whose parameters have been read.</summary>
+    public async Task<ResourceResult> ExecuteAsync(
+        ResourceOperation operation, DrbdResource resource, CancellationToken cancellationToken)
+    {
+        var local = _parts.LocalNodeOf(resource, operation.Parameters.SecretValues);
+        var observer = ObserverOf(resource);
         switch (operation.Action)
         {
             case ResourceAction.Monitor:
                 await AdoptAsync(resource, local, cancellationToken);
+                break;
+            // None of a volume's reloadable parameters is in DRBD's configuration.
+            case ResourceAction.Reload when resource.Volume is not null:
                 break;
             case ResourceAction.Start or ResourceAction.Reload:
                 await ConfigureAsync(resource, local, cancellationToken);
@@ -59,17 +68,21 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
                 _watch.Remove(operation.Resource);
                 _configured.TryRemove(operation.Resource, out _);
                 await local.TakeDownAsync(cancellationToken);
-                return new ResourceResult(Outcome.Ok, ResourceState.Stopped) { Attributes = Attributes(resource) };
+                return observer.Report(resource) with { Outcome = Outcome.Ok, Reason = "" };
             case ResourceAction.Promote:
                 if (!_configured.ContainsKey(operation.Resource))
                 {
                     await ConfigureAsync(resource, local, cancellationToken);
                 }
 
+                await observer.LookAsync(resource, mayShare: false, cancellationToken);
                 await local.PromoteAsync(cancellationToken);
                 break;
             case ResourceAction.Demote:
                 await local.DemoteAsync(cancellationToken);
+                break;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
+                await observer.RepairAsync(resource, operation.Meta.GetValueOrDefault("keep", ""), cancellationToken);
                 break;
             case ResourceAction.Notify:
                 await local.ObeyAsync(operation, cancellationToken);
@@ -78,7 +91,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
                 return new ResourceResult(
                     Outcome.FailedEverywhere, ResourceState.Unspecified, $"{Name} has no action {operation.Action}");
         }
-        var seen = await LookAsync(resource, cancellationToken);
+        var seen = await observer.LookAsync(resource, mayShare: false, cancellationToken);
         if (seen.State != ResourceState.Stopped)
         {
             _watch.Set(operation.Resource, resource);
@@ -92,6 +105,13 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     {
         SpecReader.Read(parameters, "r", node: "");
         return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+    }
+
+    /// <summary>Has all resources looked at again.</summary>
+    public void Wake()
+    {
+        _parts.Module.ForgetReading();
+        _watch.Wake();
     }
 
     public void Dispose() => _watch.Dispose();
@@ -110,7 +130,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     private async Task AdoptAsync(DrbdResource resource, DrbdLocalNode local, CancellationToken cancellationToken)
     {
         if (!_rights.IsActive || _configured.ContainsKey(resource.Name)
-            || await _module.LookAsync(resource.Spec.Name, cancellationToken) is null)
+            || await _parts.Module.LookAsync(resource.Spec.Name, cancellationToken) is null)
         {
             return;
         }
@@ -129,34 +149,9 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ended);
         limit.CancelAfter(WatchTimeout);
-        return await LookAsync(resource, limit.Token);
+        return await ObserverOf(resource).LookAsync(resource, mayShare: true, limit.Token);
     }
 
-    private async Task<ResourceResult> LookAsync(DrbdResource resource, CancellationToken cancellationToken)
-    {
-        resource.Last = await _module.LookAsync(resource.Spec.Name, cancellationToken);
-        var isSource = _rights.IsActive && resource.Spec.InitialSource == resource.Node;
-        if (isSource && resource.Last is { IsNewEverywhere: true })
-        {
-            await new DrbdLocalNode(resource, _module, _splits, _fencing, []).DeclareNewestAsync(cancellationToken);
-            resource.Last = await _module.LookAsync(resource.Spec.Name, cancellationToken);
-        }
-        resource.SplitFrom = resource.Last is { } last ? _splits.Find(resource.Spec.Name, last) : [];
-        var seen = resource.Last is { } state
-            ? new ResourceResult(Outcome.Ok, state.ResourceState, resource.Problem ?? $"{state}")
-            : new ResourceResult(
-                Outcome.NotRunning, ResourceState.Stopped, $"DRBD has no resource {resource.Spec.Name}");
-        return seen with { Attributes = Attributes(resource) };
-    }
-
-    private AttributeChange[] Attributes(DrbdResource resource)
-    {
-        var rate = _rates.GetOrAdd(resource.Name, _ => new ResyncRate(TimeProvider.System));
-        return
-        [
-            new() { Name = $"promotion:{resource.Name}", Value = $"{resource.Last?.PromotionScore}" },
-            new() { Name = $"progress:{resource.Name}", Value = rate.Follow(resource.Last) },
-            ResourceProblem.Attribute(resource.Name, resource.StatusProblem),
-        ];
-    }
+    private DrbdObserver ObserverOf(DrbdResource resource) =>
+        _observers.GetOrAdd(resource.Spec.Name, name => new DrbdObserver(name, _parts, _rights));
 }

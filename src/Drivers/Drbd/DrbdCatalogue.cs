@@ -60,6 +60,7 @@ internal static class DrbdCatalogue
                 Summary = "Whether both sides may be promoted; only a cluster file system may be on it.",
             },
             Text("resync-rate", "Bytes a second for resynchronization, as 33M; regulated when not given."),
+            VerifyInterval(),
             Select("fencing", "What a node does about a peer that it has lost.",
                 "resource-and-stonith", "resource-only", "dont-care"),
             Text("after-sb-0pri", "What follows a split brain while no side is promoted, drbd.conf(5); disconnect."),
@@ -84,13 +85,20 @@ internal static class DrbdCatalogue
         "resource", "dialect", "address", "address-to.PEER", "node-id", "host", "volume.N.device", "volume.N.disk",
         "volume.N.meta-disk");
 
-    private static Parameter Text(string name, string summary, bool perNode = false) =>
+    public static Parameter VerifyInterval() => new()
+    {
+        Name = "verify-interval",
+        Type = ParameterType.Duration,
+        Summary = "Time between two comparisons of the copies, from 1m to 366d, such as 30d. Default: never.",
+    };
+
+    public static Parameter Text(string name, string summary, bool perNode = false) =>
         new() { Name = name, Type = ParameterType.String, Summary = summary, PerNode = perNode };
 
     private static Parameter Integer(string name, string summary, bool perNode = false) =>
         new() { Name = name, Type = ParameterType.Integer, Summary = summary, PerNode = perNode };
 
-    private static Parameter Select(string name, string summary, params string[] options) => new()
+    public static Parameter Select(string name, string summary, params string[] options) => new()
     {
         Name = name,
         Type = ParameterType.Select,
@@ -116,13 +124,13 @@ internal static class DrbdCatalogue
         Summary = $"Any other option X of the section {name[..^2]}, drbd.conf(5).",
     };
 
-    private static Parameter Required(Parameter parameter)
+    public static Parameter Required(Parameter parameter)
     {
         parameter.Required = true;
         return parameter;
     }
 
-    private static AgentAction Action(string name, int seconds) => new()
+    public static AgentAction Action(string name, int seconds) => new()
     {
         Name = name,
         Timeout = Duration.FromTimeSpan(TimeSpan.FromSeconds(seconds)),

@@ -2,6 +2,7 @@ using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Verification;
 
 namespace Microkernel.Drivers.Drbd;
 
@@ -96,13 +97,19 @@ internal sealed class DrbdLocalNode(
         }
     }
 
-    /// <summary>Makes this node's side the one that is written to.</summary>
+    /// <summary>Makes this node's side the one that is written to, judging by the last look.</summary>
     public async Task PromoteAsync(CancellationToken deadline)
     {
-        if (await module.LookAsync(Name, deadline) is { MayBeOld: true })
+        if (resource.Last is { MayBeOld: true })
         {
             throw new ResourceActionException(
                 $"{resource.Node} has not met a peer since its start: its data may be old");
+        }
+
+        if (resource.Last is { } state && resource.IsHeldBack(state))
+        {
+            throw new ResourceActionException(
+                $"the copy on {resource.Node} differs from its peer's: see mkctl drbd repair --help");
         }
 
         await fencing.PromotingAsync(resource, () => BecomePrimaryAsync(deadline));
@@ -210,7 +217,7 @@ internal sealed class DrbdLocalNode(
             await Task.Delay(Pause, deadline);
             state = await module.LookAsync(Name, deadline) ?? state;
         }
-        if (state.IsNewEverywhere || state.MayBeOld)
+        if ((state.IsNewEverywhere && resource.Volume is null) || state.MayBeOld)
         {
             await DeclareNewestAsync(deadline);
         }
@@ -235,15 +242,18 @@ internal sealed class DrbdLocalNode(
     }
 
     /// <summary>Compares the disk of this node with that of each peer that has one.</summary>
-    private async Task VerifyAsync(CancellationToken deadline)
+    public async Task VerifyAsync(CancellationToken deadline)
     {
         var state = await module.LookAsync(Name, deadline)
             ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
         var copies = state.Replications.Where(peer => !peer.IsClient).Select(peer => peer.Peer).ToHashSet();
-        foreach (var connection in state.Connections.Where(peer => copies.Contains(peer.Peer)))
+        var connections = state.Connections.Where(peer => copies.Contains(peer.Peer)).Select(resource.ConnectionName);
+        // By default DRBD continues where the last comparison ended, and drbdadm 8.4 does not pass --start on.
+        var commands = await _drbdadm.RunAsync(deadline, ["--dry-run", "verify", .. connections]);
+        foreach (var command in commands.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
-            string[] verify = ["verify", resource.ConnectionName(connection)];
-            var result = await _drbdadm.TryRunAsync(deadline, verify);
+            string[] verify = [.. command.Trim().Split(' ')[1..], "--start=0"];
+            var result = await _drbdsetup.TryRunAsync(deadline, verify);
             if (result.Output.Contains("Need a verify algorithm", StringComparison.Ordinal))
             {
                 throw new ResourceActionException(
@@ -252,9 +262,29 @@ internal sealed class DrbdLocalNode(
 
             if (result.ExitCode != 0)
             {
-                throw _drbdadm.Failure(result, verify);
+                throw _drbdsetup.Failure(result, verify);
             }
         }
+    }
+
+    /// <summary>Has this node's copy overwritten with that of another node, unless it is the one to keep.</summary>
+    /// <remarks>All of it is copied: the comparison may not have reached every damaged block.</remarks>
+    public async Task RepairAsync(string keep, Finding finding, CancellationToken deadline)
+    {
+        var state = await module.LookAsync(Name, deadline)
+            ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
+        if (keep == resource.Node || (finding == Finding.None && !state.CopiesDiffer))
+        {
+            return;
+        }
+
+        if (FindingPolicy.AgainstOverwriting(resource, state, keep) is { } objection)
+        {
+            throw new ResourceActionException(objection);
+        }
+
+        var kept = state.Connections.First(peer => resource.PeerName(peer.Peer) == keep);
+        await _drbdadm.RunAsync(deadline, "invalidate", resource.ConnectionName(kept));
     }
 
     private async Task PrepareDisksAsync(CancellationToken deadline)

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Verification;
 
 namespace Microkernel.Drivers.Drbd;
 
@@ -29,6 +30,8 @@ internal static class DrbdMetrics
                 ("peer", resource.PeerName(peer.Peer)))));
         Gauge("microkernel_drbd_split_brain", "1 while both sides have been written apart, 0 otherwise.",
             (resource, state) => [Measurement(resource.SplitFrom.Count > 0 ? 1 : 0, ("resource", resource.Name))]);
+        Gauge("microkernel_drbd_mismatch", "1 from when a comparison finds a difference until it is repaired.",
+            (resource, state) => [Measurement(resource.Finding == Finding.None ? 0 : 1, ("resource", resource.Name))]);
 
         void Gauge(string name, string help, Func<DrbdResource, DrbdState, IEnumerable<Measurement<long>>> measure) =>
             Meter.CreateObservableGauge(

@@ -2,6 +2,8 @@ using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Verification;
+using Microkernel.Drivers.Drbd.Volumes;
 
 namespace Microkernel.Drivers.Drbd;
 
@@ -25,6 +27,24 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
     /// <summary>Connections that a split brain keeps apart, as of the last look.</summary>
     public IReadOnlyList<DrbdConnection> SplitFrom { get; set; } = [];
+
+    /// <summary>What the cluster knew of its nodes at the last operation.</summary>
+    public IReadOnlyList<NodeFacts> Nodes { get; init; } = [];
+
+    /// <summary>The volume that it replicates; null for a resource of drbd:resource.</summary>
+    public RunningVolume? Volume { get; init; }
+
+    /// <summary>What comparisons have found, as of the last look.</summary>
+    public Finding Finding { get; set; }
+
+    public int? PromotionScore => Last is { } state && !IsHeldBack(state) ? state.PromotionScore : null;
+
+    /// <summary>The attribute "needs:". While this copy is suspect, a host with another one stays in service.</summary>
+    public string Needs => Finding == Finding.Suspect ? $"1 1 {string.Join(' ', OtherCopies)}" : "";
+
+    private IEnumerable<string> OtherCopies => spec.PeersOf(node).Where(peer => peer.HasDisk).Select(peer => peer.Node);
+
+    private ResourceProblem? Mismatch => FindingPolicy.ProblemOf(Finding, name, node);
 
     /// <summary>Why it runs otherwise than declared; null when it does not.</summary>
     public string? Refusal { get; set; }
@@ -60,6 +80,11 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
                 return new(fault.Code, $"{name}: {fault.Words}.", look) { IsCritical = fault.Code != Disconnected };
             }
 
+            if (Mismatch is { } mismatch)
+            {
+                return mismatch;
+            }
+
             return state.Connections.Where(connection => !connection.IsConnected).ToList() is { Count: > 0 } missing
                 ? new(
                     Disconnected, $"{name} does not replicate: it has no connection with {NamesOf(missing)}.",
@@ -67,6 +92,10 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
                 : null;
         }
     }
+
+    /// <summary>Returns whether a finding keeps this copy from being promoted.</summary>
+    public bool IsHeldBack(DrbdState state) => FindingPolicy.ForbidsPromotion(
+        Finding, state, Nodes.Any(facts => facts.Online && OtherCopies.Contains(facts.Name)));
 
     /// <summary>Returns the name of the peer behind one of DRBD's numbers.</summary>
     public string PeerName(long id) => HostOf(id)?.Node ?? $"{id}";
@@ -80,8 +109,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// </summary>
     public IReadOnlyList<string> UnmetCopies(DrbdState state, IEnumerable<NodeFacts> nodes) =>
     [
-        .. spec.PeersOf(node).Where(peer => peer.HasDisk).Select(peer => peer.Node)
-            .Intersect(nodes.Where(facts => facts.Online).Select(facts => facts.Name))
+        .. OtherCopies.Intersect(nodes.Where(facts => facts.Online).Select(facts => facts.Name))
             .Except(state.Replications.Where(peer => peer.IsAgreed).Select(peer => PeerName(peer.Peer))),
     ];
 
@@ -110,7 +138,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
                 + $" the kernel's log says. To restore it: drbdadm connect {ConnectionName(alone[0])}");
         }
 
-        if (state.IsNewEverywhere && spec.InitialSource is null)
+        if (state.IsNewEverywhere && spec.InitialSource is null && Volume is null)
         {
             return (Misconfigured,
                 "all disks are new and none counts yet: name the node whose disk does as initial-source");
@@ -133,9 +161,12 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
             return ("MK-DRBD-SUSPENDED", suspended);
         }
 
+        var remedy = Volume is null
+            ? $"drbdadm adjust {spec.Name}"
+            : $"mkctl pool replace {Volume.Volume.Pool} {node}=DISK";
         return state.Disks.Any(disk => disk.IsLost)
             ? ("MK-DRBD-DISKLESS",
-                $"{node} has lost its disk and works with that of its peer: replace it, then drbdadm adjust {spec.Name}")
+                $"{node} has lost its disk and works with that of its peer: replace it, then {remedy}")
             : null;
     }
 

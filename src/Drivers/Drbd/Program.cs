@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd;
-using Microkernel.Drivers.Drbd.Kernel;
 
 var folder = new Option<string>("--config-dir")
 {
@@ -21,12 +20,20 @@ var stateFolder = new Option<string>("--state-dir")
     HelpName = "DIR",
     DefaultValueFactory = _ => "/run/microkernel/drbd",
 };
+var dataFolder = new Option<string>("--data-dir")
+{
+    Description = "Folder for the results of comparing copies; it must outlive a boot.",
+    HelpName = "DIR",
+    DefaultValueFactory = _ => "/var/lib/drbd",
+};
 
 return await new DriverHostBuilder("drbd", "Replicates disks by DRBD for Microkernel.")
     .AddOption(folder)
     .AddOption(client)
     .AddOption(stateFolder)
+    .AddOption(dataFolder)
     .AddResources(setup => DrbdAgents.Create(
-        setup, setup.Value(folder), setup.Value(client), setup.Value(stateFolder)))
+        setup, setup.Value(folder),
+        new DrbdParts(setup.Value(client), setup.Value(stateFolder), setup.Value(dataFolder))))
     .AllowIdle()
     .RunAsync(args);

@@ -107,6 +107,8 @@ internal sealed partial class ConfigurationFile(string folder, HostTool drbdadm)
         {
             Mode = FileMode.Create,
             Access = FileAccess.Write,
+            // A file that a power cut left empty would count as somebody else's.
+            Options = FileOptions.WriteThrough,
             UnixCreateMode = OwnerOnly,
         };
         await using var writer = new StreamWriter(path, options);

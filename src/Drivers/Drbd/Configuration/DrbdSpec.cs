@@ -15,6 +15,9 @@ internal sealed record DrbdSpec
     /// <summary>Node whose disk counts when all sides are new; null: an operator says it.</summary>
     public string? InitialSource { get; init; }
 
+    /// <summary>Time between two comparisons of the copies; null: an operator starts them.</summary>
+    public TimeSpan? VerifyInterval { get; init; }
+
     /// <summary>Its nodes, by name.</summary>
     public required IReadOnlyList<DrbdHost> Hosts { get; init; }
 

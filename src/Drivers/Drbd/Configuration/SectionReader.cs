@@ -47,6 +47,11 @@ internal sealed partial class SectionReader(ParameterReader reader)
             // Without one DRBD takes no notice of the secret.
             Set("net", "cram-hmac-alg", _sections["net"].GetValueOrDefault("cram-hmac-alg") ?? "sha256");
         }
+        // Not for all resources: DRBD refuses a peer with another setting, as one with an earlier driver would be.
+        if (reader.Text("verify-interval") is not null)
+        {
+            Set("net", "verify-alg", _sections["net"].GetValueOrDefault("verify-alg") ?? "crc32c");
+        }
         var fencing = reader.OneOf("fencing", "dont-care", "resource-only", "resource-and-stonith");
         Set("fencing", "fencing", fencing ?? "resource-and-stonith");
         AsksCore = fencing != "dont-care" && !_sections["handlers"].ContainsKey("fence-peer");

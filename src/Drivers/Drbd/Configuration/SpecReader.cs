@@ -33,11 +33,15 @@ internal static partial class SpecReader
             PeersMax = (int?)reader.Number("max-peers", 1, NodeIdMax),
             InitialSource = reader.OneOf(
                 "initial-source", [.. hosts.Where(host => host.HasDisk).Select(host => host.Node)]),
+            VerifyInterval = ReadVerifyInterval(reader),
             Hosts = hosts,
             Sections = sections.Read(),
             AsksCore = sections.AsksCore,
         };
     }
+
+    public static TimeSpan? ReadVerifyInterval(ParameterReader reader) =>
+        reader.Duration("verify-interval", TimeSpan.FromMinutes(1), TimeSpan.FromDays(366));
 
     private static IEnumerable<string> NodesOf(AgentParameters parameters) =>
         parameters.Values.Keys

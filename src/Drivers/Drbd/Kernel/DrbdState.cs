@@ -38,6 +38,25 @@ internal sealed record DrbdState(
     /// </summary>
     public bool MayBeOld => !IsPrimary && Disks.Any(disk => disk.State == "Consistent");
 
+    public long SizeBytes => Disks.Sum(disk => disk.SizeBytes);
+
+    public bool IsUpToDate => Disks.All(disk => disk.State == "UpToDate");
+
+    public bool IsComparing => Replications.Any(peer => peer.IsComparison);
+
+    /// <summary>Whether all copies are connected and idle, and DRBD knows of no difference.</summary>
+    public bool IsInSync => IsUpToDate && Replications.Any(peer => !peer.IsClient)
+        && Replications.All(peer =>
+            peer.IsClient || peer is { State: "Established", IsCurrent: true, OutOfSyncBytes: 0 });
+
+    /// <summary>
+    /// Whether DRBD has marked blocks that it does not synchronize, as a comparison leaves them. While there is a
+    /// primary, only differences from it count: two secondaries of DRBD 9 get each write at different times.
+    /// </summary>
+    public bool CopiesDiffer => IsUpToDate && Replications.Any(peer =>
+        peer is { IsCurrent: true, OutOfSyncBytes: > 0 } && (peer.State == "Established" || peer.IsComparison)
+        && (IsPrimary || Connections.All(other => other.Peer == peer.Peer || other.PeerRole != "Primary")));
+
     public ResourceState ResourceState => IsPrimary ? ResourceState.Promoted : ResourceState.Started;
 
     /// <summary>How good it would be to promote it here; null: it must not be.</summary>
@@ -56,7 +75,7 @@ internal sealed record DrbdState(
                 return IsPrimary ? LastResort : null;
             }
 
-            if (Disks.All(disk => disk.State == "UpToDate"))
+            if (IsUpToDate)
             {
                 return IsConnected || IsPrimary ? Newest : NewestAlone;
             }
@@ -128,7 +147,9 @@ internal sealed record DrbdReplication(
     /// <summary>Whether that waits, as for another disk.</summary>
     public bool IsPaused => State.StartsWith("Paused", StringComparison.Ordinal);
 
-    private bool IsComparison => State.StartsWith("Verify", StringComparison.Ordinal);
+    public bool IsCurrent => PeerDisk == "UpToDate";
+
+    public bool IsComparison => State.StartsWith("Verify", StringComparison.Ordinal);
 
     public override string ToString()
     {

@@ -58,6 +58,7 @@ public static class Headlines
         ["MK-NODE-UNKNOWN"] = "% is in an unknown state",
         ["MK-PATHS-MISSING"] = "% has lost a path",
         ["MK-PLANNER"] = "The planner fails",
+        ["MK-POOL-DISK"] = "Pool % cannot be read on a host",
         ["MK-QUORUM-LOST"] = "The quorum is lost",
         ["MK-RESOURCE-DEGRADED"] = "% is degraded",
         ["MK-RESOURCE-DOWN"] = "% is down",
@@ -71,6 +72,7 @@ public static class Headlines
         ["MK-STORE"] = "The store has a fault",
         ["MK-TWO-NODES"] = "The cluster waits for %",
         ["MK-UNDECLARED"] = "% runs a resource that is not declared",
+        ["MK-VOLUME-INCOMPLETE"] = "Volume % is not as declared",
         ["MK-WAITING-FOR-ALL"] = "The cluster waits for a node",
         ["MK-WITNESS-LOST"] = "Witness % is lost",
     };

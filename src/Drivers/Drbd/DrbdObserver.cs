@@ -1,0 +1,92 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Verification;
+
+namespace Microkernel.Drivers.Drbd;
+
+/// <summary>Looks at one resource, one look at a time, and remembers what has to be known between looks.</summary>
+internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession rights) : IDisposable
+{
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly ResyncRate _rate = new(TimeProvider.System);
+    private readonly Verifier _verifier = new(name, parts.Records, TimeProvider.System);
+
+    /// <summary>Reads the resource's state from the kernel.</summary>
+    /// <param name="resource">Is given what was seen.</param>
+    /// <param name="mayShare">Whether the reading that was just made for another resource is enough.</param>
+    /// <param name="deadline">Ends the tools.</param>
+    public async Task<ResourceResult> LookAsync(DrbdResource resource, bool mayShare, CancellationToken deadline)
+    {
+        await _turn.WaitAsync(deadline);
+        try
+        {
+            await ReadAsync(resource, mayShare && _verifier.Finding == Finding.None, deadline);
+            return Report(resource);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>Ends a mismatch in favour of a node's copy.</summary>
+    public async Task RepairAsync(DrbdResource resource, string keep, CancellationToken deadline)
+    {
+        await _turn.WaitAsync(deadline);
+        try
+        {
+            await parts.LocalNodeOf(resource).RepairAsync(keep, _verifier.Finding, deadline);
+            _verifier.Clear();
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>Returns what the core is told about the last look.</summary>
+    public ResourceResult Report(DrbdResource resource)
+    {
+        var seen = resource.Last is { } state
+            ? new ResourceResult(Outcome.Ok, state.ResourceState, resource.Problem ?? $"{state}")
+            : new ResourceResult(Outcome.NotRunning, ResourceState.Stopped, $"DRBD has no resource {name}");
+        seen = seen with
+        {
+            Attributes =
+            [
+                new() { Name = $"promotion:{resource.Name}", Value = $"{resource.PromotionScore}" },
+                new() { Name = $"progress:{resource.Name}", Value = _rate.Follow(resource.Last) },
+                new() { Name = $"needs:{resource.Name}", Value = resource.Needs },
+                ResourceProblem.Attribute(resource.Name, resource.StatusProblem),
+            ],
+        };
+        return resource.Volume?.Follow(resource, seen) ?? seen;
+    }
+
+    public void Dispose() => _turn.Dispose();
+
+    private async Task ReadAsync(DrbdResource resource, bool mayShare, CancellationToken deadline)
+    {
+        var local = parts.LocalNodeOf(resource);
+        resource.Last = await parts.Module.LookAsync(name, deadline, mayShare);
+        var isSource = rights.IsActive && resource.Spec.InitialSource == resource.Node;
+        if (isSource && resource.Last is { IsNewEverywhere: true })
+        {
+            await local.DeclareNewestAsync(deadline);
+            resource.Last = await parts.Module.LookAsync(name, deadline);
+        }
+
+        if (resource.Last is not { } state)
+        {
+            return;
+        }
+
+        if (rights.IsActive)
+        {
+            await _verifier.FollowAsync(state, resource.Spec.VerifyInterval, () => local.VerifyAsync(deadline));
+        }
+
+        resource.Finding = _verifier.Finding;
+        resource.SplitFrom = parts.Splits.Find(name, state);
+    }
+}

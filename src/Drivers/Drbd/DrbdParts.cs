@@ -1,0 +1,30 @@
+using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Verification;
+
+namespace Microkernel.Drivers.Drbd;
+
+/// <summary>What all resources of this host share.</summary>
+/// <param name="Client">Path of mkctl.</param>
+/// <param name="StateFolder">For what must not outlive a boot.</param>
+/// <param name="DataFolder">For what must.</param>
+internal sealed record DrbdParts(string Client, string StateFolder, string DataFolder)
+{
+    /// <summary>The operation's own timeout ends a tool earlier.</summary>
+    public static readonly TimeSpan ToolTimeout = TimeSpan.FromHours(1);
+
+    public static HostTool Drbdsetup { get; } = new("drbdsetup", "drbd-utils", ToolTimeout);
+
+    public static HostTool Drbdadm { get; } = new("drbdadm", "drbd-utils", ToolTimeout);
+
+    public static HostTool Modprobe { get; } = new("modprobe", "kmod", ToolTimeout);
+
+    public DrbdModule Module { get; } = new(Modprobe, Drbdsetup);
+
+    public SplitBrains Splits { get; } = new(StateFolder);
+
+    public VerificationRecords Records { get; } = new(DataFolder);
+
+    public DrbdLocalNode LocalNodeOf(DrbdResource resource, params IEnumerable<string> secrets) =>
+        new(resource, Module, Splits, new FenceHandler(Client, StateFolder), secrets);
+}

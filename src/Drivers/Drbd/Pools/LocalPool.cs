@@ -1,0 +1,143 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Kernel;
+
+namespace Microkernel.Drivers.Drbd.Pools;
+
+/// <summary>This host's half of a pool: a volume group. Each change is published as an attribute.</summary>
+internal sealed class LocalPool(string name, IStatePublisher state)
+{
+    /// <summary>Space that was found free must still be so when it is taken.</summary>
+    private static readonly SemaphoreSlim Turn = new(1);
+
+    private static readonly HostTool Drbdmeta = new("drbdmeta", "drbd-utils", DrbdParts.ToolTimeout);
+    private static readonly HostTool Dmsetup = new("dmsetup", "dmsetup", DrbdParts.ToolTimeout);
+
+    private string Group => $"mk_{name}";
+
+    public static string PathOf(string pool, string part) => $"/dev/mk_{pool}/{part}";
+
+    /// <summary>Returns the contents; null when no disk of this host has the pool.</summary>
+    public async Task<PoolContents?> ReadAsync(CancellationToken deadline)
+    {
+        var group = await Lvm.ListAsync("vgs", "vg_size,vg_free", Group, deadline);
+        var contents = group.Length == 0
+            ? null
+            : PoolContents.Read(group, await Lvm.ListAsync("lvs", "lv_name,lv_size,lv_tags", Group, deadline));
+        Publish(contents);
+        return contents;
+    }
+
+    public void Publish(PoolContents? contents) =>
+        state.Publish(new AttributeChange { Name = $"pool:{name}", Value = $"{contents}" });
+
+    /// <summary>Creates the group on a claimed disk, in place of what a lost disk has left mapped.</summary>
+    public async Task CreateAsync(string disk, CancellationToken deadline)
+    {
+        // The device mapper doubles the dashes within names.
+        var prefix = $"/dev/mapper/{Group.Replace("-", "--", StringComparison.Ordinal)}-";
+        foreach (var map in Directory.Exists("/dev/mapper") ? Directory.GetFiles("/dev/mapper") : [])
+        {
+            if (map.StartsWith(prefix, StringComparison.Ordinal) && map[prefix.Length..] is not ['-', ..])
+            {
+                await Dmsetup.RunAsync(deadline, "remove", "--retry", map);
+            }
+        }
+
+        await Lvm.RunAsync(deadline, "vgcreate", $"--physicalextentsize={PoolContents.ExtentMiB}m", Group, disk);
+    }
+
+    /// <summary>Makes a volume's copy ready for DRBD; returns whether it is a new one.</summary>
+    public Task<bool> ProvideAsync(string volume, long sizeMiB, int minor, CancellationToken deadline) => ChangeAsync(
+        async contents =>
+        {
+            var steps = CopySteps.Missing(contents, volume, sizeMiB);
+            if (contents.Parts.Keys.Any(part => !File.Exists(PathOf(name, part))))
+            {
+                await Lvm.RunAsync(deadline, "vgchange", "--activate=y", Group);
+            }
+
+            foreach (var step in steps)
+            {
+                await TakeAsync(step, volume, sizeMiB, minor, deadline);
+            }
+
+            return steps.Count > 0;
+        },
+        deadline);
+
+    /// <summary>Enlarges a copy; the metadata goes first, so that it always covers the data.</summary>
+    public Task GrowAsync(string volume, long sizeMiB, CancellationToken deadline) => ChangeAsync(
+        async contents =>
+        {
+            CopySteps.RequireRoom(contents, volume, sizeMiB);
+            (string Part, long MiB)[] wanted =
+                [(PoolContents.MetadataOf(volume), PoolContents.MetadataMiB(sizeMiB)), (volume, sizeMiB)];
+            foreach (var (part, size) in wanted.Where(one => contents.SizeOf(one.Part) < one.MiB))
+            {
+                await Lvm.RunAsync(deadline, "lvextend", $"--size={size}m", $"{Group}/{part}");
+            }
+
+            return contents.NeededMiB(volume, sizeMiB) > 0;
+        },
+        deadline);
+
+    /// <summary>Removes a copy for good. LVM refuses one that DRBD holds.</summary>
+    public Task DestroyAsync(string volume, CancellationToken deadline) => ChangeAsync(
+        async contents =>
+        {
+            foreach (var part in new[] { volume, PoolContents.MetadataOf(volume) }.Where(contents.Parts.ContainsKey))
+            {
+                await Lvm.RunAsync(deadline, "lvremove", "--yes", $"{Group}/{part}");
+            }
+
+            return true;
+        },
+        deadline);
+
+    private Task<string> TakeAsync(CopyStep step, string volume, long sizeMiB, int minor, CancellationToken deadline)
+    {
+        const string Tag = PoolContents.UnfinishedTag;
+        var metadata = PoolContents.MetadataOf(volume);
+        return step switch
+        {
+            CopyStep.AllocateMetadata => AllocateAsync(metadata, PoolContents.MetadataMiB(sizeMiB), "--addtag", Tag),
+            CopyStep.DiscardMetadata => Lvm.RunAsync(deadline, "lvchange", "--addtag", Tag, $"{Group}/{metadata}"),
+            CopyStep.AllocateData => AllocateAsync(volume, sizeMiB),
+            CopyStep.WriteMetadata => WriteMetadataAsync(PathOf(name, metadata), minor, deadline),
+            _ => Lvm.RunAsync(deadline, "lvchange", "--deltag", Tag, $"{Group}/{metadata}"),
+        };
+
+        Task<string> AllocateAsync(string part, long size, params string[] options) =>
+            Lvm.RunAsync(deadline, ["lvcreate", "--yes", $"--name={part}", $"--size={size}m", .. options, Group]);
+    }
+
+    private static Task<string> WriteMetadataAsync(string device, int minor, CancellationToken deadline)
+    {
+        PoolDisk.EraseHead(device);
+        return DrbdModule.IsNine
+            ? Drbdmeta.RunAsync(deadline, "--force", $"{minor}", "v09", device, "flex-external", "create-md", "1")
+            : Drbdmeta.RunAsync(deadline, "--force", $"{minor}", "v08", device, "flex-external", "create-md");
+    }
+
+    private async Task<bool> ChangeAsync(Func<PoolContents, Task<bool>> change, CancellationToken deadline)
+    {
+        await Turn.WaitAsync(deadline);
+        try
+        {
+            var contents = await ReadAsync(deadline)
+                ?? throw new ResourceActionException(Outcome.FailedHere, $"the disk of the pool {name} is missing");
+            var hasChanged = await change(contents);
+            if (hasChanged)
+            {
+                await ReadAsync(deadline);
+            }
+
+            return hasChanged;
+        }
+        finally
+        {
+            Turn.Release();
+        }
+    }
+}

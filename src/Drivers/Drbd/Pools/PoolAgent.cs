@@ -1,0 +1,115 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Volumes;
+
+namespace Microkernel.Drivers.Drbd.Pools;
+
+/// <summary>Runs one host's half of a pool.</summary>
+/// <remarks>
+/// A lost disk is a problem and not a failure: a restart would stop the volumes, which DRBD serves from the peer.
+/// </remarks>
+internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePublisher state) : IResourceAgent
+{
+    public string Name => PoolCatalogue.Pool.Name;
+
+    public bool ChecksItself => true;
+
+    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(PoolCatalogue.Pool);
+
+    public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, CancellationToken cancellationToken)
+    {
+        PoolSpec.Read("pool", parameters);
+        return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+    }
+
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        var name = operation.Resource;
+        var started = StartedParameters.OfPool(parts, name);
+        var pool = new LocalPool(name, state);
+        var answer = "";
+        switch (operation.Action)
+        {
+            case ResourceAction.Monitor when started.Read() is null:
+                return new ResourceResult(Outcome.NotRunning, ResourceState.Stopped);
+            case ResourceAction.Stop:
+                started.Remove();
+                pool.Publish(null);
+                return new(Outcome.Ok, ResourceState.Stopped) { Attributes = [ResourceProblem.Attribute(name, null)] };
+            case ResourceAction.Start:
+                var own = PoolSpec.Read(name, operation.Parameters).Hosts
+                    .FirstOrDefault(host => host.Node == operation.Node)
+                    ?? throw new ResourceActionException(Outcome.FailedHere, $"{name} has no disk on {operation.Node}");
+                await ProvideAsync(name, own.Disk, cancellationToken);
+                started.Write(operation.Parameters.Values);
+                break;
+            case ResourceAction.Notify:
+                answer = await ObeyAsync(operation, cancellationToken);
+                break;
+            default:
+                break;
+        }
+
+        return new ResourceResult(Outcome.Ok, ResourceState.Started, answer)
+        {
+            Attributes = [ResourceProblem.Attribute(name, await ProblemAsync(pool, operation, cancellationToken))],
+        };
+    }
+
+    private static async Task<ResourceProblem?> ProblemAsync(
+        LocalPool pool, ResourceOperation operation, CancellationToken deadline)
+    {
+        var name = operation.Resource;
+        string? trouble;
+        try
+        {
+            // LVM cannot be killed while it waits for a dying disk, so the wait ends without it.
+            var contents = await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline);
+            trouble = contents is null ? "no disk has its volume group" : null;
+        }
+        catch (Exception e) when (e is ResourceActionException or TimeoutException)
+        {
+            trouble = e is TimeoutException ? "LVM does not respond" : e.Message;
+        }
+
+        return trouble is null ? null : new ResourceProblem(
+            "MK-POOL-DISK", $"The pool {name} cannot be read: {trouble}.",
+            $"If the disk has failed, install an empty one and run: mkctl pool replace {name} {operation.Node}=DISK")
+        { IsCritical = true };
+    }
+
+    /// <summary>The group is found by its name, so the path counts only for a host that does not have it.</summary>
+    private async Task ProvideAsync(string name, string disk, CancellationToken deadline)
+    {
+        var pool = new LocalPool(name, state);
+        if (await pool.ReadAsync(deadline) is null)
+        {
+            await PoolDisk.ClaimAsync(disk, deadline);
+            await volumes.DetachAsync(name, deadline);
+            await pool.CreateAsync(disk, deadline);
+        }
+    }
+
+    private async Task<string> ObeyAsync(ResourceOperation order, CancellationToken deadline)
+    {
+        switch (order.Meta.GetValueOrDefault("command"))
+        {
+            case "admin-replace" when await new LocalPool(order.Resource, state).ReadAsync(deadline) is not null:
+                throw new ResourceActionException($"this host still has a disk with {order.Resource}: remove it first");
+            case "admin-replace":
+                await ProvideAsync(order.Resource, PathOf("disk"), deadline);
+                return "";
+            case "admin-destroy":
+                var volume = PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));
+                await volumes.DestroyAsync(order.Resource, volume, deadline);
+                return "";
+            default:
+                return "";
+        }
+
+        string PathOf(string argument) => order.Meta.GetValueOrDefault(argument) is ['/', ..] path
+            ? path
+            : throw new AgentArgumentException($"meta[\"{argument}\"]", "expected an absolute path");
+    }
+}

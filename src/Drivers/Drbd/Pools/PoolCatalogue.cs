@@ -1,0 +1,44 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using static Microkernel.Drivers.Drbd.DrbdCatalogue;
+
+namespace Microkernel.Drivers.Drbd.Pools;
+
+/// <summary>The descriptions of drbd:pool and drbd:volume.</summary>
+internal static class PoolCatalogue
+{
+    public static Agent Pool { get; } = new Agent
+    {
+        Name = "drbd:pool",
+        Summary = "Provides space for replicated volumes, on one disk in each of two nodes.",
+        Description = "A clone on the two nodes. Each creates an LVM volume group on its disk, if the disk is empty.",
+        Parameters =
+        {
+            Required(Text("disk", "The disk, such as /dev/sdb. One that holds data is refused.", perNode: true)),
+            Required(Text("address", "The node's IP address for replication.", perNode: true)),
+        },
+        Actions =
+        {
+            Action("start", 120), Action("stop", 20), Action("monitor", 60), Action("reload", 60),
+            Action("notify", 120),
+        },
+    }.RestartsOnlyFor("address");
+
+    public static Agent Volume { get; } = new Agent
+    {
+        Name = "drbd:volume",
+        Summary = "A replicated disk in a pool, which appears as /dev/microkernel/NAME.",
+        Description = "A promotable clone on its pool. The first start allocates the space, a DRBD minor and a port. "
+            + "Stopping or deleting the resource keeps the data.",
+        Parameters =
+        {
+            Required(Text("pool", "Name of the drbd:pool resource.")),
+            Required(Text("size", "Its size, such as 20G. It grows while in use, and never shrinks.")),
+            Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
+            Text("image", "Path of a raw or qcow2 image on the source node, which is copied to a new volume."),
+            Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
+            VerifyInterval(),
+        },
+        Actions = { Describe("").Actions },
+    }.RestartsOnlyFor("pool");
+}

@@ -1,0 +1,46 @@
+using System.Globalization;
+
+namespace Microkernel.Drivers.Drbd.Pools;
+
+/// <summary>A logical volume of LVM.</summary>
+/// <param name="SizeMiB">Its size.</param>
+/// <param name="IsUnfinished">Whether it has <see cref="PoolContents.UnfinishedTag"/>.</param>
+internal sealed record LogicalVolume(long SizeMiB, bool IsUnfinished);
+
+/// <summary>What a pool holds on one host. Each volume is two logical volumes: its data and DRBD's metadata.</summary>
+internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDictionary<string, LogicalVolume> Parts)
+{
+    public const string UnfinishedTag = "microkernel-unfinished";
+
+    public const int ExtentMiB = 4;
+
+    private const string MetadataSuffix = ".drbd";
+
+    public static string MetadataOf(string volume) => volume + MetadataSuffix;
+
+    /// <summary>DRBD needs one bit for each 4 KiB, and 36 KiB more.</summary>
+    public static long MetadataMiB(long dataMiB) => InExtents((dataMiB / 32768) + 2);
+
+    public static long InExtents(long sizeMiB) => (sizeMiB + ExtentMiB - 1) / ExtentMiB * ExtentMiB;
+
+    /// <summary>Reads the output of vgs (size, free) and lvs (name, size, tags), in bytes.</summary>
+    public static PoolContents Read(string group, string volumes) => new(
+        MiB(Words(group)[0]), MiB(Words(group)[1]),
+        volumes.Split('\n').Select(Words).Where(words => words.Length > 1).ToDictionary(
+            words => words[0], words => new LogicalVolume(MiB(words[1]), words.Skip(2).Contains(UnfinishedTag))));
+
+    /// <summary>Returns how much more of the pool a volume takes once it has a size.</summary>
+    public long NeededMiB(string volume, long sizeMiB) =>
+        Math.Max(0, sizeMiB - SizeOf(volume)) + Math.Max(0, MetadataMiB(sizeMiB) - SizeOf(MetadataOf(volume)));
+
+    public long SizeOf(string part) => Parts.GetValueOrDefault(part)?.SizeMiB ?? 0;
+
+    /// <summary>Returns the value of the attribute "pool:NAME", as "508 440 data=64".</summary>
+    public override string ToString() => $"{SizeMiB} {FreeMiB}" + string.Concat(
+        Parts.Keys.Select(part => part.Replace(MetadataSuffix, "", StringComparison.Ordinal)).Distinct()
+            .Order(StringComparer.Ordinal).Select(volume => $" {volume}={SizeOf(volume)}"));
+
+    private static string[] Words(string line) => line.Split([' ', ',', '\n'], StringSplitOptions.RemoveEmptyEntries);
+
+    private static long MiB(string bytes) => long.Parse(bytes, CultureInfo.InvariantCulture) >> 20;
+}

@@ -1,0 +1,62 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+
+namespace Microkernel.Drivers.Drbd.Pools;
+
+/// <summary>Takes an empty disk for a pool.</summary>
+internal static class PoolDisk
+{
+    /// <summary>Begins the UUID of our physical volumes, so that one is recognized after a power cut.</summary>
+    private const string Mark = "MicroK-erne-lPoo-l";
+
+    private const int HeadBytes = 1 << 20;
+
+    private static readonly HostTool Wipefs = new("wipefs", "util-linux", DrbdParts.ToolTimeout);
+
+    /// <summary>Makes it a physical volume without a group, unless an interrupted attempt has done so.</summary>
+    /// <exception cref="ResourceActionException">It is missing, or holds data.</exception>
+    public static async Task ClaimAsync(string disk, CancellationToken deadline)
+    {
+        if (!File.Exists(disk))
+        {
+            throw new ResourceActionException(Outcome.FailedHere, $"there is no disk {disk}");
+        }
+
+        var found = await Wipefs.RunAsync(deadline, "--no-act", "--noheadings", "--output=TYPE,UUID", disk);
+        if (found.Contains(Mark, StringComparison.Ordinal))
+        {
+            // vgcreate refuses it if it belongs to another pool.
+            return;
+        }
+
+        var content = found.Trim().Length > 0 ? found.Trim().Split(' ', '\n')[0]
+            : !BeginsWithZeros(disk) ? "its first MiB is not blank"
+            : null;
+        if (content is not null)
+        {
+            throw new ResourceActionException(
+                Outcome.FailedHere,
+                $"{disk} holds data ({content}), and was left as it is. Name an empty disk, or erase this one: "
+                + $"wipefs --all {disk}; dd if=/dev/zero of={disk} bs=1M count=1 conv=fsync");
+        }
+
+        var uuid = Mark + $"{Guid.NewGuid():N}"[^17..];
+        await Lvm.RunAsync(deadline, "pvcreate", "--norestorefile", "--uuid", uuid, disk);
+    }
+
+    /// <summary>Overwrites the first MiB of a device with zeros.</summary>
+    public static void EraseHead(string device)
+    {
+        using var file = new FileStream(device, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
+        file.Write(new byte[HeadBytes]);
+        file.Flush(flushToDisk: true);
+    }
+
+    private static bool BeginsWithZeros(string disk)
+    {
+        using var file = new FileStream(disk, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        var head = new byte[HeadBytes];
+        file.ReadAtLeast(head, HeadBytes, throwOnEndOfStream: false);
+        return !head.AsSpan().ContainsAnyExcept((byte)0);
+    }
+}

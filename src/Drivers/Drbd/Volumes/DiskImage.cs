@@ -1,0 +1,37 @@
+using System.Text.Json;
+using Microkernel.Driver;
+
+namespace Microkernel.Drivers.Drbd.Volumes;
+
+/// <summary>A disk image on this host.</summary>
+/// <param name="Path">Where it is.</param>
+/// <param name="Format">In the words of qemu-img(1).</param>
+/// <param name="SizeMiB">Of the disk that it holds, rounded up.</param>
+internal sealed record DiskImage(string Path, string Format, long SizeMiB)
+{
+    private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", TimeSpan.FromDays(1));
+
+    public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline) => File.Exists(path)
+        ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
+        : throw new ResourceActionException($"there is no file {path}");
+
+    /// <summary>Reads a description. An image that names other files could copy any file of the host.</summary>
+    public static DiskImage Read(string path, string json)
+    {
+        using var document = JsonDocument.Parse(json);
+        var info = document.RootElement;
+        var format = info.GetProperty("format").GetString()!;
+        if (format is not ("raw" or "qcow2") || info.TryGetProperty("backing-filename", out _)
+            || (info.TryGetProperty("format-specific", out var more)
+                && more.GetProperty("data").TryGetProperty("data-file", out _)))
+        {
+            throw new ResourceActionException(
+                $"{path} ({format}) is not a raw or qcow2 image in a single file: convert it with qemu-img first");
+        }
+
+        return new DiskImage(path, format, (info.GetProperty("virtual-size").GetInt64() + (1 << 20) - 1) >> 20);
+    }
+
+    public Task CopyToAsync(string device, CancellationToken deadline) =>
+        QemuImg.RunAsync(deadline, "convert", "-n", "-t", "none", "-f", Format, "-O", "raw", Path, device);
+}

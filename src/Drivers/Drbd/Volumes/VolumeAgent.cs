@@ -1,0 +1,129 @@
+using System.Collections.Concurrent;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Pools;
+using Microkernel.Drivers.Drbd.Verification;
+
+namespace Microkernel.Drivers.Drbd.Volumes;
+
+/// <summary>Runs one copy of a volume: takes its space from a pool, and has drbd:resource replicate it.</summary>
+internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgent replication, DriverSetup setup)
+    : IResourceAgent
+{
+    private const string LinkFolder = "/dev/microkernel";
+
+    private readonly ConcurrentDictionary<string, RunningVolume> _running = [];
+    private readonly VolumeNumbers _numbers = new(setup.Session);
+
+    public string Name => PoolCatalogue.Volume.Name;
+
+    public bool ChecksItself => true;
+
+    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(PoolCatalogue.Volume);
+
+    public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, CancellationToken cancellationToken)
+    {
+        VolumeSpec.Read("volume", parameters);
+        return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+    }
+
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        var name = operation.Resource;
+        var started = StartedParameters.OfVolume(parts, name);
+        if (operation.Action == ResourceAction.Start && started.Read() is null)
+        {
+            var declared = VolumeSpec.Read(name, operation.Parameters);
+            started.Write(await ProvideAsync(declared, operation.Node, cancellationToken));
+        }
+
+        if (started.Read() is not { } parameters)
+        {
+            return operation.Action switch
+            {
+                ResourceAction.Stop => new(Outcome.Ok, ResourceState.Stopped),
+                ResourceAction.Monitor => new(Outcome.NotRunning, ResourceState.Stopped),
+                _ => new(Outcome.Failed, ResourceState.Stopped, $"{name} does not run on {operation.Node}"),
+            };
+        }
+
+        var volume = VolumeSpec.Read(name, operation.Parameters);
+        var running = _running.GetOrAdd(name, _ => new RunningVolume(volume, parts, setup, replication.Wake));
+        running.Volume = volume;
+        var spec = SpecReader.Read(parameters, name, operation.Node) with { VerifyInterval = volume.VerifyInterval };
+        var resource = new DrbdResource(name, operation.Node, spec) { Nodes = operation.Nodes, Volume = running };
+        if (operation.Action == ResourceAction.Stop)
+        {
+            _running.TryRemove(name, out _);
+            await running.DisposeAsync();
+            var stopped = await replication.ExecuteAsync(operation, resource, cancellationToken);
+            File.Delete($"{LinkFolder}/{name}");
+            started.Remove();
+            return stopped;
+        }
+
+        return await replication.ExecuteAsync(operation, resource, cancellationToken);
+    }
+
+    /// <summary>Takes the copies on a pool's lost disk from DRBD, which notices a loss only when it does I/O.</summary>
+    public async Task DetachAsync(string pool, CancellationToken deadline)
+    {
+        foreach (var (name, _) in _running.Where(one => one.Value.Volume.Pool == pool))
+        {
+            await DrbdParts.Drbdadm.TryRunAsync(deadline, "detach", name);
+        }
+    }
+
+    /// <summary>Removes this host's copy of a volume, and all that is known about it.</summary>
+    public async Task DestroyAsync(string pool, string name, CancellationToken deadline)
+    {
+        if (StartedParameters.OfVolume(parts, name).Read() is not null
+            || await parts.Module.LookAsync(name, deadline) is not null)
+        {
+            throw new ResourceActionException($"{name} is still running");
+        }
+
+        // The copy goes last: while it is listed, the command can be repeated.
+        foreach (var suffix in (string[])["res", "fence-peer.sh", "split-brain.sh"])
+        {
+            File.Delete(Path.Combine(configFolder, $"{name}.{suffix}"));
+        }
+
+        await _numbers.ReleaseAsync(name, deadline);
+        await FirstContent.ReleaseAsync(LocalPool.PathOf(pool, name), deadline);
+        await new LocalPool(pool, setup.State).DestroyAsync(name, deadline);
+        parts.Records.Record(name, Finding.None);
+    }
+
+    private async Task<Dictionary<string, string>> ProvideAsync(
+        VolumeSpec volume, string node, CancellationToken deadline)
+    {
+        var (name, poolName, sizeMiB) = volume;
+        var pool = PoolSpec.Read(poolName, StartedParameters.OfPool(parts, poolName).Read()
+            ?? throw new ResourceActionException(
+                $"the pool {poolName} does not run on {node}: order and colocate {name} with it"));
+        if (volume.Source is { } source && pool.Hosts.All(host => host.Node != source))
+        {
+            throw new AgentArgumentException(
+                "parameters[\"source\"]", $"got \"{source}\", expected a node of the pool");
+        }
+
+        await parts.Module.LoadAsync(deadline);
+        if (await parts.Module.LookAsync(name, deadline) is not null)
+        {
+            throw new ResourceActionException(Outcome.FailedHere, $"DRBD has another resource named {name}");
+        }
+
+        var number = await _numbers.TakeAsync(name, deadline);
+        await new LocalPool(poolName, setup.State)
+            .ProvideAsync(name, sizeMiB, VolumeSpec.FirstMinor + number, deadline);
+        var hostName = await File.ReadAllTextAsync("/proc/sys/kernel/hostname", deadline);
+        var values = volume.Replication(pool, number, node, hostName.Trim());
+        Directory.CreateDirectory(LinkFolder);
+        File.Delete($"{LinkFolder}/{name}");
+        File.CreateSymbolicLink($"{LinkFolder}/{name}", values["volume.0.device"]);
+        return values;
+    }
+}

@@ -1,0 +1,63 @@
+using System.Net;
+using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Pools;
+
+namespace Microkernel.Drivers.Drbd.Volumes;
+
+/// <summary>The parameters of drbd:volume, read and checked.</summary>
+internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
+{
+    public const int FirstMinor = 1000, FirstPort = 17000;
+
+    public bool HasFileSystem { get; init; }
+
+    public string? Image { get; init; }
+
+    public string? Source { get; init; }
+
+    public TimeSpan? VerifyInterval { get; init; }
+
+    /// <summary>Path of the logical volume with the data.</summary>
+    public string Disk => LocalPool.PathOf(Pool, Name);
+
+    /// <exception cref="AgentArgumentException">A parameter is missing or malformed.</exception>
+    public static VolumeSpec Read(string name, AgentParameters parameters)
+    {
+        var reader = new ParameterReader(parameters, node: "");
+        var sizeMiB = AgentSize.ParseMiB(reader.Required("size")) ?? throw reader.Wrong("size", AgentSize.Expected);
+        var pool = PoolSpec.CheckName("parameters[\"pool\"]", reader.Required("pool"));
+        var spec = new VolumeSpec(PoolSpec.CheckName("resource", name), pool, PoolContents.InExtents(sizeMiB))
+        {
+            HasFileSystem = reader.OneOf("file-system", "none", "ext4") == "ext4",
+            Image = reader.Text("image"),
+            Source = reader.Text("source"),
+            VerifyInterval = SpecReader.ReadVerifyInterval(reader),
+        };
+        return spec switch
+        {
+            { Image: not (null or ['/', ..]) } => throw reader.Wrong("image", "an absolute path"),
+            { Image: not null, HasFileSystem: true } => throw reader.Wrong("file-system", "none with an image"),
+            _ => spec,
+        };
+    }
+
+    /// <summary>Returns the parameters of drbd:resource that replicate it.</summary>
+    public Dictionary<string, string> Replication(PoolSpec pool, int number, string node, string hostName)
+    {
+        var values = pool.Hosts.ToDictionary(
+            host => $"on.{host.Node}.address", host => $"{new IPEndPoint(host.Address, FirstPort + number)}");
+        values[$"on.{node}.host"] = hostName;
+        values["volume.0.device"] = $"/dev/drbd{FirstMinor + number}";
+        values["volume.0.disk"] = Disk;
+        values["volume.0.meta-disk"] = LocalPool.PathOf(Pool, PoolContents.MetadataOf(Name));
+        values["net.verify-alg"] = "crc32c";
+        // A primary has a peer fenced that misses this time, which is 0.5 s by default. In tenths of a second.
+        values["net.ping-timeout"] = "50";
+        // DRBD's default keeps only 50 KiB of a resync in flight.
+        values["disk.c-fill-target"] = "1M";
+        // Not a secret: it keeps two volumes apart that a restored store has given one port.
+        values["shared-secret"] = Name;
+        return values;
+    }
+}

@@ -1,0 +1,128 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Verification;
+
+namespace Microkernel.Drivers.Drbd.Tests;
+
+/// <summary>Copies that differ.</summary>
+public sealed class VerificationTests : IDisposable
+{
+    private static readonly DrbdState Differing = State("Secondary", outOfSync: 128);
+
+    private readonly TestFolder _folder = new();
+    private readonly ManualTime _time = new();
+    private int _comparisons;
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("Primary", "Established", "Trusted")]
+    [InlineData("Secondary", "Established", "Suspect")]
+    [InlineData("Secondary", "VerifyT", "Suspect")]
+    [InlineData("Primary", "Off", "None")]
+    [InlineData("Primary", "Ahead", "None")]
+    [InlineData("Secondary", "WFBitMapT", "None")]
+    public async Task MarkedBlocks_ThatDrbdWillNotCopy_AreKnownToTheNextDriver(string role, string link, string finding)
+    {
+        await FollowAsync(Start(), State(role, link, outOfSync: 128));
+
+        Assert.Equal(finding, $"{Start().Finding}");
+    }
+
+    [Fact]
+    public void Difference_AsDrbd9ReportedIt_IsRecognized()
+    {
+        var recorded = Path.Combine(Repository.Root, "tests/Drivers.Tests/Drbd/9-verified-differs");
+
+        Assert.True(EventReader.Read(File.ReadAllText($"{recorded}.events2"), "r0")!.CopiesDiffer);
+        Assert.True(StatusReader.TryRead(File.ReadAllText($"{recorded}.json"), "r0", out var state));
+        Assert.True(state!.CopiesDiffer);
+    }
+
+    [Fact]
+    public async Task MarkedBlocks_OfADiskThatHasJustGrown_AreNoFinding() => Assert.Equal(
+        Finding.None, await FollowAsync(Start(), State("Secondary"), State("Secondary", outOfSync: 1, size: 2048)));
+
+    [Fact]
+    public async Task SuspectCopy_WhoseMarksAreGone_IsClearedOnlyByAWholeComparison()
+    {
+        var verifier = Start();
+        var (equal, comparing) = (State("Secondary"), State("Secondary", "VerifyS"));
+
+        Assert.Equal(
+            Finding.Suspect,
+            await FollowAsync(verifier, Differing, equal, comparing, State("Secondary", "Off"), equal));
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal(Finding.None, await FollowAsync(verifier, equal, comparing, equal));
+        Assert.Equal(2, _comparisons);
+    }
+
+    [Fact]
+    public async Task SuspectCopy_ThatTookOver_IsStillReportedWhenTheCopiesAreEqual() => Assert.Equal(
+        Finding.Promoted, await FollowAsync(Start(), Differing, State("Primary", "Off"), State("Primary")));
+
+    [Theory]
+    [InlineData("Established", true, false)]
+    [InlineData("Off", true, false)]
+    [InlineData("Off", false, true)]
+    public void SuspectCopy_HasAScore_OnlyWhenTheOtherHostIsGone(string link, bool isOnline, bool hasScore) =>
+        Assert.Equal(hasScore, Suspect(State("Secondary", link), isOnline).PromotionScore is not null);
+
+    [Theory]
+    [InlineData("Secondary", "Established", "n2", true)]
+    [InlineData("Primary", "Established", "n2", false)]
+    [InlineData("Secondary", "Off", "n2", false)]
+    [InlineData("Secondary", "Established", "n9", false)]
+    public void Repair_Overwrites_OnlyAnUnusedCopyFromACompleteOne(string role, string link, string keep, bool does) =>
+        Assert.Equal(does, FindingPolicy.AgainstOverwriting(Suspect(Differing, true), State(role, link), keep) is null);
+
+    [Theory]
+    [InlineData("Primary", 2)]
+    [InlineData("Secondary", 0)]
+    public async Task Schedule_Of30Days_IsKeptByThePrimaryAcrossRestarts(string role, int expected)
+    {
+        for (var day = 0; day < 70; day++)
+        {
+            await FollowAsync(Start(), State(role));
+            _time.Advance(TimeSpan.FromDays(1));
+        }
+
+        Assert.Equal(expected, _comparisons);
+    }
+
+    internal static DrbdState State(string role, string link = "Established", long outOfSync = 0, long size = 1024)
+        => new(
+        role, [], [new(0, "UpToDate", size)], [new(0, link == "Off" ? "Connecting" : "Connected", "Unknown")],
+        [new(0, 0, link, link == "Off" ? "DUnknown" : "UpToDate", outOfSync, size)]);
+
+    private static DrbdResource Suspect(DrbdState state, bool isPeerOnline)
+    {
+        var values = new Dictionary<string, string>
+        {
+            ["on.n1.address"] = "10.20.1.1:7789",
+            ["on.n2.address"] = "10.20.1.2:7789",
+            ["volume.0.device"] = "/dev/drbd0",
+            ["volume.0.disk"] = "/dev/vdb",
+        };
+        return new("r0", "n1", SpecReader.Read(new(values, AgentParameters.None.Values), "r0", "n1"))
+        {
+            Last = state,
+            Finding = Finding.Suspect,
+            Nodes = [new NodeFacts { Name = "n2", Online = isPeerOnline }],
+        };
+    }
+
+    private Verifier Start() => new("r0", new VerificationRecords(_folder.Path), _time);
+
+    private async Task<Finding> FollowAsync(Verifier verifier, params DrbdState[] states)
+    {
+        foreach (var state in states)
+        {
+            await verifier.FollowAsync(state, TimeSpan.FromDays(30), () => Task.FromResult(_comparisons++));
+        }
+
+        return verifier.Finding;
+    }
+}

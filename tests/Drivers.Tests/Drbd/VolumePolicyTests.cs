@@ -1,0 +1,83 @@
+using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Pools;
+using Microkernel.Drivers.Drbd.Volumes;
+
+namespace Microkernel.Drivers.Drbd.Tests;
+
+/// <summary>What the driver decides about pools and volumes.</summary>
+public sealed class VolumePolicyTests
+{
+    private const string Data = "  v      16777216   \n", Metadata = "  v.drbd  4194304 ";
+
+    [Theory]
+    [InlineData("", "AllocateMetadata AllocateData WriteMetadata Finish")]
+    [InlineData(Metadata + PoolContents.UnfinishedTag, "DiscardMetadata AllocateData WriteMetadata Finish")]
+    [InlineData(Data + Metadata + PoolContents.UnfinishedTag, "WriteMetadata Finish")]
+    [InlineData(Data + Metadata, "")]
+    [InlineData(Metadata, "DiscardMetadata AllocateData WriteMetadata Finish")]
+    public void Copy_InterruptedWhileItWasCreatedOrDestroyed_IsCompleted(string found, string steps) =>
+        Assert.Equal(steps, string.Join(' ', CopySteps.Missing(Pool(found), "v", 16)));
+
+    [Theory]
+    [InlineData("", 20, "needs 24 MiB more, and its pool has 20 MiB free")]
+    [InlineData(Data, 16, "that the cluster did not create")]
+    public void Copy_ThatDoesNotFitOrIsForeign_IsRefusedBeforeAnyStep(string found, long size, string words) =>
+        Assert.Contains(
+            words, Assert.Throws<ResourceActionException>(() => CopySteps.Missing(Pool(found), "v", size)).Message,
+            StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Inconsistent", "Inconsistent", "Established", true, true)]
+    [InlineData("Inconsistent", "Inconsistent", "Established", false, false)]
+    [InlineData("Inconsistent", "UpToDate", "SyncTarget", true, false)]
+    [InlineData("Inconsistent", "DUnknown", "Off", true, false)]
+    [InlineData("Inconsistent", "Diskless", "Established", true, false)]
+    [InlineData("UpToDate", "Inconsistent", "Established", true, false)]
+    public void Volume_IsFilled_OnlyByItsSourceWhenBothCopiesAreKnownToBeEmpty(
+        string own, string peer, string link, bool isSource, bool isFilled)
+    {
+        var state = VerificationTests.State("Secondary", link) with
+        {
+            Disks = [new(0, own, 16 << 20)],
+            Replications = [new(0, 0, link, peer, 0, 16 << 20)],
+        };
+
+        var next = new VolumeTasks(new("v", "fast", 16), state) { IsSource = isSource }.Next;
+
+        Assert.Equal(isFilled ? VolumeTask.Fill : VolumeTask.None, next);
+    }
+
+    [Theory]
+    [InlineData("Primary", 16, 16, 16, "GrowCopy")]
+    [InlineData("Primary", 32, 16, 16, "GrowDevice")]
+    [InlineData("Secondary", 32, 16, 16, "None")]
+    [InlineData("Primary", 32, 32, 16, "GrowFileSystem")]
+    [InlineData("Primary", 64, 64, 64, "None")]
+    public void Volume_Of32MiB_GrowsFromTheBottomUpAndNeverShrinks(
+        string role, long copy, long device, long files, string next)
+    {
+        var volume = new VolumeSpec("v", "fast", 32) { HasFileSystem = true };
+        var state = VerificationTests.State(role, size: device << 20);
+
+        var tasks = new VolumeTasks(volume, state) { CopyMiB = copy, FileSystemMiB = files, IsMounted = true };
+
+        Assert.Equal(next, $"{tasks.Next}");
+    }
+
+    [Theory]
+    [InlineData("", "v")]
+    [InlineData("a,,b", "a,v,b")]
+    [InlineData(",v", ",v")]
+    [InlineData("a", "a,v")]
+    public void Number_IsKeptOrElseTheFirstFreeOne(string before, string after) =>
+        Assert.Equal(after.Split(','), VolumeNumbers.With(before.Split(','), "v"));
+
+    [Theory]
+    [InlineData("""{ "format": "qcow2", "virtual-size": 1, "backing-filename": "/other" }""")]
+    [InlineData("""{ "format": "qcow2", "format-specific": { "data": { "data-file": "/other" } } }""")]
+    [InlineData("""{ "format": "vmdk", "virtual-size": 1 }""")]
+    public void Image_ThatMayNameOtherFiles_IsRefused(string description) =>
+        Assert.Throws<ResourceActionException>(() => DiskImage.Read("/image", description));
+
+    private static PoolContents Pool(string volumes) => PoolContents.Read($"  {508 << 20} {20 << 20}", volumes);
+}
