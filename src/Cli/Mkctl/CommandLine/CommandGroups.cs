@@ -9,9 +9,10 @@ internal static partial class CommandGroups
     [
         ("see the state", "status get incidents events why plan version"),
         ("change the configuration", "create set edit apply delete rename label diff explain"),
-        ("operate resources", "move restart enable disable ban unban cleanup refresh manage unmanage cancel"),
+        ("operate resources", "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),
-        ("manage storage, drivers and notifications", "drbd md driver agent notify"),
+        ("manage storage", "pool volume drbd md"),
+        ("manage drivers and notifications", "driver agent notify"),
         ("check and investigate", "doctor drill history logs replay simulate graph log report"),
         ("set up and recover a cluster", "init join leave backup restore recover"),
         ("control access", "token cert secret audit"),

@@ -6,7 +6,9 @@ using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.History;
 using Microkernel.Cli.Commands.Members;
 using Microkernel.Cli.Commands.Migrate;
+using Microkernel.Cli.Commands.Rebalancing;
 using Microkernel.Cli.Commands.Security;
+using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Completion;
 using Microkernel.Cli.Explain;
 
@@ -39,6 +41,7 @@ internal static class CommandTree
         root.Add(new DiffCommand(environment));
         root.Add(new ReplayCommand(environment));
         root.Add(new MoveCommand(environment));
+        root.Add(new RebalanceCommand(environment));
         root.Add(new CancelCommand(environment));
         root.Add(new NodeSwitchCommand(NodeSwitch.Standby, environment));
         root.Add(new NodeSwitchCommand(NodeSwitch.Unstandby, environment));
@@ -84,8 +87,7 @@ internal static class CommandTree
         {
             new NotifyTestCommand(environment),
         });
-        root.Add(DrbdCommand.Create(environment));
-        root.Add(ArrayCommand.All(environment));
+        AddStorage(root, environment);
         root.Add(new BackupCommand(environment));
         root.Add(new RestoreCommand(environment));
         AddSecurity(root, environment);
@@ -125,6 +127,24 @@ internal static class CommandTree
         root.Add(new ResourceSwitchCommand(ResourceSwitch.Manage, environment));
         root.Add(new ResourceSwitchCommand(ResourceSwitch.Unmanage, environment));
         root.Add(MaintenanceCommand.Create(environment));
+    }
+
+    private static void AddStorage(RootCommand root, CommandEnvironment environment)
+    {
+        root.Add(new Command("pool", "Pools: the space for replicated volumes.")
+        {
+            new PoolListCommand(environment),
+            new PoolReplaceCommand(environment),
+            new PoolDeleteCommand(environment),
+        });
+        root.Add(new Command("volume", "Volumes: replicated disks in a pool.")
+        {
+            new VolumeListCommand(environment),
+            new VolumeGrowCommand(environment),
+            new VolumeDestroyCommand(environment),
+        });
+        root.Add(DrbdCommand.Create(environment));
+        root.Add(ArrayCommand.All(environment));
     }
 
     private static void AddSecurity(RootCommand root, CommandEnvironment environment)

@@ -6,7 +6,7 @@ using Microkernel.V1;
 namespace Microkernel.Cli.Commands;
 
 /// <summary>
-/// What can be ordered of a DRBD resource: <c>mkctl drbd resolve</c>, <c>verify</c> and <c>resize</c>.
+/// What can be ordered of a DRBD resource: <c>mkctl drbd resolve</c>, <c>verify</c>, <c>repair</c> and <c>resize</c>.
 /// </summary>
 internal sealed class DrbdCommand : ClusterCommand
 {
@@ -44,13 +44,20 @@ internal sealed class DrbdCommand : ClusterCommand
             ("mkctl drbd resolve disk --keep vapp1", "What vapp2 wrote since the two lost each other is thrown away."),
             environment);
         resolve.Add(resolve._keep);
+        var repair = new DrbdCommand(
+            "repair", "Make copies equal that a comparison found to differ.",
+            ("mkctl drbd repair disk --keep vapp1", "Overwrites the copy of vapp2 while the disk stays in use."),
+            environment);
+        repair._keep.Description = "The node whose copy is right. Copies that differ from it are overwritten.";
+        repair.Add(repair._keep);
         return new Command("drbd", "Replicated disks: what the cluster does not decide by itself.")
         {
             resolve,
             new DrbdCommand(
                 "verify", "Compare the copies block by block, while they are used.",
-                ("mkctl drbd verify disk", "What differs is counted by 'microkernel_drbd_out_of_sync_bytes'."),
+                ("mkctl drbd verify disk", "A difference appears as a problem in 'mkctl status'."),
                 environment),
+            repair,
             new DrbdCommand(
                 "resize", "Take the new size of the disks underneath, which have grown on every node.",
                 ("mkctl drbd resize disk", "After lvextend on every node."), environment),
@@ -62,7 +69,7 @@ internal sealed class DrbdCommand : ClusterCommand
     {
         var resource = session.Value(_resource);
         var nodes = await NodesOfAsync(session, resource, cancellation);
-        var keep = Name == "resolve" ? session.Value(_keep)! : null;
+        var keep = Options.Contains(_keep) ? session.Value(_keep)! : null;
         if (keep is not null && !nodes.Contains(keep))
         {
             throw CommandFailure.Usage("--keep", keep, $"a node on which {resource} runs: {string.Join(", ", nodes)}");
@@ -81,6 +88,7 @@ internal sealed class DrbdCommand : ClusterCommand
         {
             null => $"{resource}: {Name} began on {node}; follow it with 'mkctl status'.",
             _ when keep == node => $"{node} keeps its data.",
+            _ when Name == "repair" => $"{node} takes the data of {keep} if its copy differs; see 'mkctl status'.",
             _ => $"{node} throws its changes away and takes those of {keep}.",
         });
         session.Print(answer, [$"Resource/{resource}"], () => told.ForEach(session.Out.WriteLine));
@@ -94,7 +102,7 @@ internal sealed class DrbdCommand : ClusterCommand
         var found = status.Resources.FirstOrDefault(r => r.Name == resource)
             ?? throw new CommandFailure(
                 ExitCodes.NotFound, $"No resource is named '{resource}'.", "See 'mkctl get resources'.");
-        return found.Agent != "drbd:resource"
+        return found.Agent is not ("drbd:resource" or "drbd:volume")
             ? throw new CommandFailure(ExitCodes.Usage, $"{resource} is no DRBD resource: its agent is {found.Agent}.")
             : found.Nodes.Count == 0
                 ? throw new CommandFailure(

@@ -38,7 +38,7 @@ function Disk({ disk }: { disk: ResourceStatus }) {
           {node}: {text.slice(disk.name.length + 2)}
         </p>
       ))}
-      {!isSplit && head.value?.quorate && disk.agent === "drbd:resource" && <Offers offers={care(disk)} />}
+      {!isSplit && head.value?.quorate && disk.agent.startsWith("drbd:") && <Offers offers={care(disk)} />}
     </article>
   );
 }

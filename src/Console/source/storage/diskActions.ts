@@ -50,7 +50,7 @@ export function care({ name, instances }: ResourceStatus): Action[] {
           },
           run: async () => {
             await instruct(name, best, "verify");
-            return `The copies of ${name} are compared; what differs is counted by the metric microkernel_drbd_out_of_sync_bytes.`;
+            return `The copies of ${name} are compared; a difference appears as a problem.`;
           },
         },
         {

@@ -4,7 +4,7 @@ import { specOf } from "../api/objects";
 import { resources } from "../api/status";
 
 const agents = {
-  disks: ["drbd:resource", "ocf:linbit:drbd"],
+  disks: ["drbd:resource", "drbd:volume", "ocf:linbit:drbd"],
   arrays: ["md:array"],
   maps: ["multipath:map"],
   sessions: ["iscsi:session"],

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
+using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -27,11 +28,13 @@ internal abstract class CreateCommand(string name, string description, CommandEn
             new CreateFileCommand(environment),
             new CreateAddressCommand(environment),
             new CreateStorageCommand(environment),
+            new CreatePoolCommand(environment),
+            new CreateVolumeCommand(environment),
         };
 
     /// <summary>Makes sure that a name is free.</summary>
     /// <exception cref="CommandFailure">There is such an object.</exception>
-    protected static void Refuse(IEnumerable<V1.Object> all, SpecCase kind, string name)
+    public static void Refuse(IEnumerable<V1.Object> all, SpecCase kind, string name)
     {
         SpecCase[] kinds = kind is SpecCase.Resource or SpecCase.Group ? [SpecCase.Resource, SpecCase.Group] : [kind];
         if (all.FirstOrDefault(o => o.Name() == name && kinds.Contains(o.SpecCase)) is { } there)

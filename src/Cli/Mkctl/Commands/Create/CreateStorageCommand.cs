@@ -105,8 +105,8 @@ internal sealed class CreateStorageCommand : CreateCommand
 
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
         var objects = new StorageAppliance(
-            name, Hosts(session, all), address[0], address.ElementAtOrDefault(1), session.Value(_clients)!,
-            isIscsi ? null : directory ?? $"/srv/{name}", FreeFileSystemId(all),
+            name, Hosts(session, all, _disks, _portals, DisksMax), address[0], address.ElementAtOrDefault(1),
+            session.Value(_clients)!, isIscsi ? null : directory ?? $"/srv/{name}", FreeFileSystemId(all),
             RandomNumberGenerator.GetHexString(32, lowercase: true)).Objects();
         foreach (var made in objects.Reverse())
         {
@@ -142,7 +142,10 @@ internal sealed class CreateStorageCommand : CreateCommand
         return values;
     }
 
-    private List<(string Node, string Disk, string Portal)> Hosts(CommandSession session, IReadOnlyList<V1.Object> all)
+    /// <summary>Reads the disk of each host, and its address from an option or else from the first ring.</summary>
+    public static List<(string Node, string Disk, string Portal)> Hosts(
+        CommandSession session, IReadOnlyList<V1.Object> all, Argument<string[]> given, Option<string[]> option,
+        int disksMax)
     {
         List<string> nodes =
         [
@@ -150,15 +153,17 @@ internal sealed class CreateStorageCommand : CreateCommand
                 .Select(o => o.Name()),
         ];
         var disks = ByNode(
-            "NODE=DISK", "a node and the path of its disk, as vapp1=/dev/vdb", session.Value(_disks), nodes,
+            "NODE=DISK", "a node and the path of its disk, as vapp1=/dev/vdb", session.Value(given), nodes,
             path => path.StartsWith('/'));
-        if (disks.Count is < 2 or > DisksMax)
+        if (disks.Count < 2 || disks.Count > disksMax)
         {
-            throw CommandFailure.Usage("NODE=DISK", string.Join(' ', session.Value(_disks)), $"2 to {DisksMax} disks");
+            throw CommandFailure.Usage(
+                "NODE=DISK", string.Join(
+                    ' ', session.Value(given)), disksMax == 2 ? "2 disks" : $"2 to {disksMax} disks");
         }
 
         var portals = ByNode(
-            "--portal", "a node and its address, as vapp1=10.30.1.1", session.Value(_portals) ?? [], [.. disks.Keys],
+            option.Name, "a node and its address, as vapp1=10.30.1.1", session.Value(option) ?? [], [.. disks.Keys],
             address => IPAddress.TryParse(address, out _));
         var rings = all.Where(o => o.SpecCase == SpecCase.Ring).OrderBy(o => o.Name(), StringComparer.Ordinal)
             .SelectMany(o => o.Ring.Addresses).ToList();
@@ -166,7 +171,7 @@ internal sealed class CreateStorageCommand : CreateCommand
         [
             .. disks.Select(disk => (disk.Key, disk.Value, portals.GetValueOrDefault(disk.Key)
                 ?? rings.Find(one => one.Node == disk.Key && IPAddress.TryParse(one.Address, out _))?.Address
-                ?? throw CommandFailure.Usage("--portal", null, $"{disk.Key}=ADDRESS: it has no address on a ring"))),
+                ?? throw CommandFailure.Usage(option.Name, null, $"{disk.Key}=ADDRESS: it has no address on a ring"))),
         ];
     }
 }

@@ -1,0 +1,52 @@
+using System.CommandLine;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Create;
+
+namespace Microkernel.Cli.Commands.Volumes;
+
+/// <summary><c>mkctl create pool</c>.</summary>
+internal sealed class CreatePoolCommand : StorageChangeCommand
+{
+    private readonly Argument<string> _name = new("NAME") { Description = "Name of the pool." };
+
+    private readonly Argument<string[]> _disks = new("NODE=DISK")
+    {
+        Description = "The disk of each host. A disk that holds data is refused.",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string[]> _addresses = new("--address")
+    {
+        Description = "A host's address for replication. Default: its address on the first ring.",
+        HelpName = "NODE=ADDRESS",
+    };
+
+    /// <summary>Creates the command.</summary>
+    public CreatePoolCommand(CommandEnvironment environment)
+        : base("pool", "Make a pool for replicated volumes from one empty disk on each of two hosts.", environment)
+    {
+        Add(_name);
+        Add(_disks);
+        Add(_addresses);
+        AddCommonOptions();
+    }
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<(string Line, string Remark)> Examples =>
+    [
+        ("mkctl create pool fast vapp1=/dev/sdb vapp2=/dev/sdb", "Each volume in it has a copy on both hosts."),
+    ];
+
+    /// <inheritdoc/>
+    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
+        CommandSession session, CancellationToken cancellation)
+    {
+        var name = Storage.CheckName(session.Value(_name));
+        var storage = await Storage.ReadAsync(session, cancellation);
+        var hosts = CreateStorageCommand.Hosts(session, storage.All, _disks, _addresses, disksMax: 2);
+        var objects = StorageObjects.Pool(name, hosts);
+        storage.RequireNew(objects, mayReuse: false);
+        storage.RequireDriver("drbd", hosts.Select(host => host.Node));
+        return objects;
+    }
+}

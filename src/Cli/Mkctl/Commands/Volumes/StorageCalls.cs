@@ -1,0 +1,47 @@
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Failures;
+using Microkernel.Cli.Goals;
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Cli.Commands.Volumes;
+
+/// <summary>The calls that the commands for pools and volumes share.</summary>
+internal static class StorageCalls
+{
+    public static Task<InstructResourceResponse> TryInstructAsync(
+        CommandSession session, InstructResourceRequest request, CancellationToken cancellation) => session.CallAsync(
+        $"Asking {request.Node}",
+        (invoker, options) =>
+            new NodeDriverService.NodeDriverServiceClient(invoker).InstructResourceAsync(request, options),
+        cancellation);
+
+    /// <exception cref="CommandFailure">The agent refuses.</exception>
+    public static async Task<InstructResourceResponse> InstructAsync(
+        CommandSession session, InstructResourceRequest request, CancellationToken cancellation)
+    {
+        var answer = await TryInstructAsync(session, request, cancellation);
+        var node = request.NextNodes.Prepend(request.Node).ElementAt((int)answer.NextNodesInstructed);
+        return answer.Succeeded
+            ? answer
+            : throw new CommandFailure(ExitCodes.Failed, $"{node}: {answer.Reason}", "Fix that and repeat.");
+    }
+
+    /// <summary>Deletes objects, and waits until the resources among them have stopped.</summary>
+    public static async Task<DeleteResponse> DeleteAsync(
+        CommandSession session, IReadOnlyList<V1.Object> objects, CancellationToken cancellation)
+    {
+        var request = new DeleteRequest { Objects = { objects.Select(o => o.Reference()) } };
+        var answer = await session.CallAsync(
+            "Deleting",
+            (invoker, options) => new ObjectService.ObjectServiceClient(invoker).DeleteAsync(request, options),
+            cancellation);
+        var names = objects.Where(o => o.Resource is not null).Select(o => o.Name()).ToList();
+        var goal = new EndGoal($"Stopping {string.Join(", ", names)}", (resource, _) => names.Contains(resource.Name))
+        {
+            Undo = "",
+        };
+        await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation);
+        return answer;
+    }
+}

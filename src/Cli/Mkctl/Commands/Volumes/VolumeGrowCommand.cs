@@ -1,0 +1,62 @@
+using System.CommandLine;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Failures;
+using Microkernel.Cli.Goals;
+using Microkernel.Driver;
+
+namespace Microkernel.Cli.Commands.Volumes;
+
+/// <summary><c>mkctl volume grow</c>.</summary>
+internal sealed class VolumeGrowCommand : StorageChangeCommand
+{
+    private readonly Argument<string> _name = new("VOLUME") { Description = "Name of the volume." };
+
+    private readonly Argument<string> _size = new("SIZE") { Description = "The new size, such as 40G." };
+
+    /// <summary>Creates the command.</summary>
+    public VolumeGrowCommand(CommandEnvironment environment)
+        : base("grow", "Enlarge a volume while it is in use, with its file system.", environment)
+    {
+        Add(_name);
+        Add(_size);
+        AddCommonOptions();
+    }
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<(string Line, string Remark)> Examples =>
+    [
+        ("mkctl volume grow data 40G", "A volume cannot shrink again."),
+    ];
+
+    /// <inheritdoc/>
+    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
+        CommandSession session, CancellationToken cancellation)
+    {
+        var size = session.Value(_size);
+        var sizeMiB = AgentSize.ParseMiB(size) ?? throw CommandFailure.Usage(_size.Name, size, AgentSize.Expected);
+        var storage = await Storage.ReadAsync(session, cancellation);
+        var volume = storage.Find("volume", StorageObjects.VolumeAgent, session.Value(_name)).Clone();
+        if (sizeMiB < Storage.SizeOf(volume))
+        {
+            throw CommandFailure.Usage(_size.Name, size, $"at least {Storage.SizeOf(volume)}M: a volume cannot shrink");
+        }
+
+        volume.Resource.Parameters["size"] = size;
+        storage.RequireRoom([volume]);
+        return [volume];
+    }
+
+    /// <inheritdoc/>
+    protected override async Task<GoalTracker?> PursueAsync(
+        CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation)
+    {
+        var status = await session.ReadStatusAsync("Reading", cancellation);
+        if (Storage.CopiesOf(status, session.Value(_name)).Exists(copy => copy.IsInUse))
+        {
+            return await base.PursueAsync(session, changed, cancellation);
+        }
+
+        session.Remark($"{session.Value(_name)} is not in use, and grows when it is next used.");
+        return null;
+    }
+}
