@@ -38,6 +38,9 @@ public static class DrillReports
         var weight = verdict == DrillVerdict.Fails ? DrillWeight.Obstacle : DrillWeight.Unchecked;
         var effect = Sentence(
             weight, report.Losses.Where(loss => loss.Verdict == verdict).Select(loss => loss.Node), []);
+        var resources = report.Findings.Where(one => one.Weight == weight && one.About?.Kind == "Resource")
+            .DistinctBy(one => one.About.Name).Count();
+        effect += resources > 1 ? $" ({resources} resources are affected)" : string.Empty;
         return report.Findings.FirstOrDefault(finding => finding.Weight == weight) is { } cause
             ? $"{Headline(cause)}, so the cluster {effect}"
             : effect;

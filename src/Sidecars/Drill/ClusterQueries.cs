@@ -18,6 +18,7 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
     private readonly Dictionary<(string Node, HostQuestion Question), HostFact> _facts = [];
     private readonly Dictionary<string, AgentInfo> _descriptions = [];
     private long _revision, _secrets;
+    private ulong _basis;
 
     public bool IsPreview => drill.Preview;
 
@@ -28,6 +29,8 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
     public async Task<DrillSnapshot> SurveyAsync()
     {
         answers.Trim();
+        var last = await core.Drills.GetDrillAsync(new GetDrillRequest(), Options);
+        _basis = last.Basis;
         var listed = await core.Objects.ListAsync(new ListRequest(), Options);
         var objects = listed.Objects.ToDictionary(one => one.Title(), StringComparer.Ordinal);
         (_revision, _secrets) =
@@ -48,9 +51,12 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
                 new Object(supposed) { Metadata = new ObjectMeta(supposed.Metadata) { Revision = 0 } };
         }
         var status = await core.Cluster.GetStatusAsync(new GetStatusRequest(), Options);
-        var last = await core.Drills.GetDrillAsync(new GetDrillRequest(), Options);
         return new DrillSnapshot(status, [.. objects.Values], last.Voters) { Proofs = last.Report?.Proofs ?? [] };
     }
+
+    /// <summary>Whether the cluster has changed since the survey.</summary>
+    public async Task<bool> HasChangedAsync() =>
+        (await core.Drills.GetDrillAsync(new GetDrillRequest(), Options)).Basis != _basis;
 
     /// <summary>
     /// The plan for the loss of a node, or for null as things are; with resources kept from some nodes.

@@ -11,7 +11,7 @@ internal sealed class DrillGrpcService(
     IDriverSession session, AnswerCache answers, HostCommands commands, HostInspector facts, TimeProvider time)
     : DrillService.DrillServiceBase, IDisposable
 {
-    private const int QuestionsMax = 1000;
+    private const int QuestionsMax = 1000, AttemptsMax = 3;
 
     private readonly SemaphoreSlim _turn = new(1);
 
@@ -32,12 +32,7 @@ internal sealed class DrillGrpcService(
 
         try
         {
-            using var core = new CoreClients(session);
-            return new RunDrillResponse
-            {
-                Report = await DrillRun.RunAsync(
-                new ClusterQueries(core, answers, request, ct), answers.Interval, time)
-            };
+            return new RunDrillResponse { Report = await RunAsync(request, ct) };
         }
         finally
         {
@@ -89,5 +84,23 @@ internal sealed class DrillGrpcService(
     {
         _turn.Dispose();
         answers.Dispose();
+    }
+
+    /// <summary>A service that moves during a drill seems to be in its own way, so that drill is repeated.</summary>
+    private async Task<DrillReport> RunAsync(RunDrillRequest request, CancellationToken ct)
+    {
+        using var core = new CoreClients(session);
+        for (var attempt = 1; ; attempt++)
+        {
+            var queries = new ClusterQueries(core, answers, request, ct);
+            var report = await DrillRun.RunAsync(queries, answers.Interval, time);
+            if (request.Preview || attempt == AttemptsMax || !report.Findings.Any(one => one.Check == DrillCheck.Target)
+                || !await queries.HasChangedAsync())
+            {
+                return report;
+            }
+
+            request = new RunDrillRequest(request) { ReuseAnswers = true };
+        }
     }
 }

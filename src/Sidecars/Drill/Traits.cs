@@ -39,6 +39,9 @@ internal static class Traits
     /// <summary>Codes of flaws.</summary>
     public const string NoListener = "listener", NoAddress = "address", Firewall = "firewall", Empty = "empty";
 
+    /// <summary>Begins the code of the flaw that a Python module is missing.</summary>
+    public const string Module = "module";
+
     public static string Digest(IEnumerable<string> lines) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
 }

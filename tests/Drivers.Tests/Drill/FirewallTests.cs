@@ -38,6 +38,11 @@ public sealed class FirewallTests
                 {"counter": {}}, {"accept": null}]}}]}
             """.Replace("PORTS", ports, StringComparison.Ordinal))));
 
+    [Fact]
+    public void PortOnLoopback_WithAnOutboundRule_IsBlocked() => Assert.NotNull(
+        new Firewall(IptablesRules.Parse("ip", "*filter\n:OUTPUT ACCEPT [0:0]\n-A OUTPUT -p tcp --dport 9000 -j DROP"))
+            .BlocksClient(SocketName.Parse("tcp 127.0.0.1:9000")!, null, null));
+
     private static bool Blocks(List<FirewallChain> chains) => new Firewall(chains)
         .BlocksClient(SocketName.Parse("tcp 10.0.0.5:443")!, IPAddress.Parse("10.0.0.9"), "eth0") is not null;
 }

@@ -36,6 +36,28 @@ public sealed class ServiceComparisonTests : IDisposable
             weight, (await CompareAsync(Certificate("shop", 5), Certificate(name, days))).SingleOrDefault()?.Weight);
 
     [Fact]
+    public async Task Script_WhoseImportIsMissing_WouldNotStart()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var script = new HostQuestion { Kind = Kind.Path, Use = Use.Program, Name = _folder.File("app.py") };
+        var host = new HostInspector(_folder.Path, TimeProvider.System);
+        await File.WriteAllTextAsync(script.Name, "import sys, orders", cancellation);
+        var there = await host.FindAsync([script], cancellation);
+        await File.WriteAllTextAsync(_folder.File("orders.py"), "pass", cancellation);
+        var here = await host.FindAsync([script], cancellation);
+
+        var found = Assert.Single(Judge(script, here[0], there[0], new Provisions()));
+
+        Assert.True(found.FailsStart);
+        Assert.EndsWith("imports the module orders, which is missing", found.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void UnitAndUser_OfOneName_AreTwoFindings() => Assert.Distinct(
+        ((Kind[])[Kind.Unit, Kind.User]).Select(kind =>
+            Judge(new() { Kind = kind, Name = "app" }, new() { Type = "any" }, new(), new()).Single().Subject));
+
+    [Fact]
     public async Task Settings_WithAPasswordThatLooksLikeAPath_DoNotRevealIt() => Assert.DoesNotContain(
         "s3cret", (await LookAsync("password = /s3cret/s3cret")).ToString(), StringComparison.Ordinal);
 

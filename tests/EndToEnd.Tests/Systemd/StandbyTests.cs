@@ -50,7 +50,7 @@ public sealed class StandbyTests : LabTest
         new("iptables -A OUTPUT -p tcp --dport 9000 -j DROP", "127.0.0.1:9000 is blocked", "iptables -F"),
         new(": >/opt/shop/app", "is empty"),
         new(@"sed -i 's/$/\r/' /opt/shop/app", "Windows line ends"),
-        new("rm /opt/shop/orders.py", "/opt/shop/orders.py"),
+        new("rm /opt/shop/orders.py", "imports the module orders"),
         new("rm /etc/shop/env", "/etc/shop/env"),
         new("rm /dev/dongle", "/dev/dongle"),
         new("rm -r /run/shop", "/run/shop"),

@@ -20,11 +20,14 @@ internal sealed record Dependency(HostQuestion Question, Evidence Evidence, stri
     /// <summary>The word of the annotation that leaves it out.</summary>
     public string Word => SocketName.Parse(Name) switch
     {
-        null => Name,
+        null => Question.Kind == Kind.ConfigurationTest ? "configuration-test" : Name,
         { IsUnix: true } socket => socket.Path,
         { Port: 0 } socket => $"{socket.Address}",
         var socket => $"{socket.Protocol}/{socket.Port}",
     };
+
+    /// <summary>Tells it from other dependencies; a unit and its user often have one name.</summary>
+    public string Key => Question.Kind is Kind.User or Kind.Group ? $"account {Name}" : Word;
 
     /// <summary>The subject of a sentence about it.</summary>
     public string Title => Question.Kind switch

@@ -110,7 +110,8 @@ internal sealed partial class ServiceComparison(string source, string target, Ho
                 // systemd starts a service without a shell and without PAM.
                 "shell" or "expired" => Unit is not null || service.Trait(Traits.User) != need.Name,
                 "condition" => provisions.Storage || _madeAtStart.Any(flaw.Text.Contains),
-                _ => flaw.Code.StartsWith(Traits.Firewall, StringComparison.Ordinal)
+                // These count only where the active host has passed the same check.
+                _ => flaw.Code.Split(' ')[0] is Traits.Firewall or Traits.Module
                     && !here.Traits.ContainsKey(flaw.Code),
             };
             if (!isHarmless)
@@ -209,7 +210,7 @@ internal sealed partial class ServiceComparison(string source, string target, Ho
             failsStart, $"{title ?? need.Title} {text}",
             $"Fix that on {target}. If it is meant so, annotate the resource with '{DrillSnapshot.Ignore}: {need.Word}'.")
         {
-            Subject = title ?? need.Word,
+            Subject = title ?? need.Key,
             IsOfVersion = isOfVersion,
         });
     }

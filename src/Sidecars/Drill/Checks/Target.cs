@@ -106,7 +106,7 @@ internal sealed class Target(
             var here = await queries.FactAsync(source, need.OnSource);
             if (comparison.Of(need, here, await queries.FactAsync(target, need.OnTarget)) is { } difference)
             {
-                found.Add(difference with { Subject = need.OnTarget.Name });
+                found.Add(difference with { Subject = new Dependency(need.OnTarget, Evidence.Used).Key });
                 continue;
             }
 

@@ -127,8 +127,14 @@ internal sealed partial class Mentions(HostFact fact, string user, Evidence ofPa
                 .SelectMany(match => match.Groups["name"].Captures).Select(name => name.Value).Except(optional);
             foreach (var name in names)
             {
-                var found = isPython ? PythonModule(name, path) : ToolEnvironment.Find(name);
-                fact.AddPath(Evidence.Named, Use.Library, found ?? "", user);
+                if (isPython)
+                {
+                    AddImport(name, path);
+                }
+                else
+                {
+                    fact.AddPath(Evidence.Named, Use.Library, ToolEnvironment.Find(name) ?? "", user);
+                }
             }
         }
     }
@@ -140,6 +146,21 @@ internal sealed partial class Mentions(HostFact fact, string user, Evidence ofPa
         : inode.Mode.HasFlag(UnixFileMode.UserExecute) && Path.GetExtension(path) is "" or ".bin" ? Use.Program
         : PathNames.IsConfiguration(path) ? Use.Configuration
         : Use.Data;
+
+    /// <summary>An import that is not indented must succeed, but each host may have the module elsewhere.</summary>
+    private void AddImport(string name, string script)
+    {
+        var code = $"{Traits.Module} {name}";
+        if (PythonModule(name, script) is { } module)
+        {
+            fact.Traits[code] = module;
+            fact.AddPath(Evidence.Unspecified, Use.Library, module, user);
+        }
+        else
+        {
+            fact.AddFlaw(code, $"imports the module {name}, which is missing");
+        }
+    }
 
     /// <summary>Python closes a module after reading it, so the process does not show it.</summary>
     private static string? PythonModule(string name, string script) => (

@@ -41,7 +41,8 @@ internal static partial class ConfigurationTests
             var lines = result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
             var reason = Array.Find(lines, Error().IsMatch) ?? lines.LastOrDefault() ?? result.Ending;
             fact.Defect = Quoted().Replace(
-                Stamp().Replace(reason, ""), quoted => quoted.Value[1] == '/' ? quoted.Value : "\"…\"");
+                Stamp().Replace(reason, ""),
+                quoted => quoted.Groups["host"].Success || quoted.Value[1] == '/' ? quoted.Value : "\"…\"");
         }
 
         return fact;
@@ -59,6 +60,6 @@ internal static partial class ConfigurationTests
     private static partial Regex Stamp();
 
     /// <summary>What a server quotes from its configuration may be a secret.</summary>
-    [GeneratedRegex("\"[^\"]*\"|'[^']*'")]
+    [GeneratedRegex("(?<host>upstream \"[\\w.-]+(:\\d+)?\")|\"[^\"]*\"|'[^']*'")]
     private static partial Regex Quoted();
 }
