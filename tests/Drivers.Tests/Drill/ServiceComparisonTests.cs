@@ -11,6 +11,7 @@ namespace Microkernel.Drill.Tests;
 public sealed class ServiceComparisonTests : IDisposable
 {
     private readonly TestFolder _folder = new();
+    private readonly ManualTime _time = new();
 
     public void Dispose() => _folder.Dispose();
 
@@ -20,6 +21,11 @@ public sealed class ServiceComparisonTests : IDisposable
     [InlineData("A=1\nB=2", "B=2\nA=1", false)]
     [InlineData("listen 80;\nworker_processes 4;", "listen 80;\nworker_processes auto;", false)]
     [InlineData("<a/>", "<!-- one\ntwo -->\n<a/>", false)]
+    [InlineData("PORT=80\nMODE=prod", "MODE=\"prod\"\nPORT=80", false)]
+    [InlineData("[a]\nport=80", "[a]\nport = 80", false)]
+    [InlineData("{\n \"a\": 1,\n \"b\": [2]\n}", """{"b":[2],"a":1}""", false)]
+    [InlineData("""{"b":[1,2]}""", """{"b":[2,1]}""", true)]
+    [InlineData("A=\"b c\"", "A=b c", true)]
     [InlineData("listen 80;", "listen 81;", true)]
     [InlineData("allow a;\ndeny all;", "deny all;\nallow a;", true)]
     [InlineData("word \"a #1\"", "word \"a #2\"", true)]
@@ -40,7 +46,7 @@ public sealed class ServiceComparisonTests : IDisposable
     {
         var cancellation = TestContext.Current.CancellationToken;
         var script = new HostQuestion { Kind = Kind.Path, Use = Use.Program, Name = _folder.File("app.py") };
-        var host = new HostInspector(_folder.Path, TimeProvider.System);
+        var host = new HostInspector(_folder.Path, _time);
         await File.WriteAllTextAsync(script.Name, "import sys, orders", cancellation);
         var there = await host.FindAsync([script], cancellation);
         await File.WriteAllTextAsync(_folder.File("orders.py"), "pass", cancellation);
@@ -88,11 +94,11 @@ public sealed class ServiceComparisonTests : IDisposable
         return comparison.Judge(new HostFact());
     }
 
-    private static string Certificate(string name, int days)
+    private string Certificate(string name, int days)
     {
         using var key = ECDsa.Create();
         using var certificate = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256)
-            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-9), DateTimeOffset.UtcNow.AddDays(days));
+            .CreateSelfSigned(_time.GetUtcNow().AddDays(-9), _time.GetUtcNow().AddDays(days));
         return certificate.ExportCertificatePem();
     }
 
@@ -105,6 +111,6 @@ public sealed class ServiceComparisonTests : IDisposable
     {
         var cancellation = TestContext.Current.CancellationToken;
         await File.WriteAllTextAsync(Settings.Name, content, cancellation);
-        return (await new HostInspector(_folder.Path, TimeProvider.System).FindAsync([Settings], cancellation))[0];
+        return (await new HostInspector(_folder.Path, _time).FindAsync([Settings], cancellation))[0];
     }
 }

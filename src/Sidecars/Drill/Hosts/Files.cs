@@ -78,6 +78,9 @@ internal static partial class Files
             : new FileStream(new SafeFileHandle(descriptor, ownsHandle: true), FileAccess.Read, bufferSize: 0);
     }
 
+    /// <summary>Returns once the file system of a path answers; statvfs(3) asks the server of a remote one.</summary>
+    public static void AwaitFileSystem(string path) => _ = LacksInodes(path);
+
     /// <summary>The path without links; as it is where it leads nowhere.</summary>
     public static string Resolve(string path) => RealPath(path, 0) ?? path;
 

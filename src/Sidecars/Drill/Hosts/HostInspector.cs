@@ -21,6 +21,9 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
     /// A look at a dead network file system never ends: each path costs one thread, not one for each drill.
     /// </summary>
     private readonly ConcurrentDictionary<HostQuestion, Lazy<Task<HostFact>>> _looks = new();
+
+    /// <summary>The paths that wait for their file system. Any other delay is a slow host, and no obstacle.</summary>
+    private readonly ConcurrentDictionary<HostQuestion, bool> _unanswered = new();
     private readonly Binaries _binaries = new();
 
     /// <exception cref="RpcException">INVALID_ARGUMENT: one is malformed. FAILED_PRECONDITION: a tool of the host
@@ -39,7 +42,7 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
             {
                 facts.Add(await look.Value.WaitAsync(Patience * 1.2, time, ct));
             }
-            catch (TimeoutException) when (question.Kind is Kind.Path or Kind.Script)
+            catch (TimeoutException) when (_unanswered.ContainsKey(question))
             {
                 facts.Add(new HostFact { Type = "other", Defect = "is on a file system that does not answer" });
             }
@@ -58,6 +61,14 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
     public static ToolResult Run(string tool, string package, params IReadOnlyList<string> arguments) =>
         new HostTool(tool, package, Patience).TryRunAsync(CancellationToken.None, arguments).GetAwaiter().GetResult();
 
+    private HostFact LookAtPath(HostQuestion question, Accounts accounts, NetworkFacts network)
+    {
+        _unanswered[question] = true;
+        Files.AwaitFileSystem(question.Name);
+        _unanswered.TryRemove(question, out _);
+        return new PathFacts(question, accounts.Find(question.User), _binaries, network, time).Look();
+    }
+
     private HostFact Look(HostQuestion question, Accounts accounts, NetworkFacts network)
     {
         try
@@ -65,8 +76,7 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
             var name = question.Name;
             return question.Kind switch
             {
-                Kind.Path or Kind.Script when name.StartsWith('/') =>
-                    new PathFacts(question, accounts.Find(question.User), _binaries, network, time).Look(),
+                Kind.Path or Kind.Script when name.StartsWith('/') => LookAtPath(question, accounts, network),
                 Kind.Unit => Units.Look(name, network.Identity),
                 Kind.User => Accounts.LookAtUser(name, time.GetUtcNow()),
                 Kind.Group => Accounts.LookAtGroup(name),

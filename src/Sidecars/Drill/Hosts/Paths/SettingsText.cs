@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 
 namespace Microkernel.Drill.Hosts.Paths;
@@ -10,6 +11,11 @@ internal static partial class SettingsText
     /// <param name="path">Its name says whether indentation has a meaning.</param>
     public static List<string> Lines(string text, string path)
     {
+        if (text.AsSpan().TrimStart() is ['{', ..] && JsonLines(text) is { } values)
+        {
+            return values;
+        }
+
         var isIndented = Path.GetExtension(path) is ".yaml" or ".yml" or ".py" || IsPython(text);
         return
         [
@@ -27,6 +33,7 @@ internal static partial class SettingsText
     public static List<string> Statements(IEnumerable<string> lines, IReadOnlySet<string> identity)
     {
         var statements = lines.SelectMany(line => StatementEnd().Split(line)).Where(part => part.Length > 0)
+            .Select(part => SpacedSign().Replace(QuotedVariable().Replace(part, "$1=$3"), "$1="))
             .Select(part => Name().Replace(part, name => identity.Contains(name.Value) ? "HOST" : name.Value))
             .ToList();
         // The order of plain assignments to different names has no meaning.
@@ -42,8 +49,39 @@ internal static partial class SettingsText
     /// <summary>Whether a statement sets something that sites fit to each host, as its number of workers.</summary>
     public static bool IsTuning(string statement) => Tuning().IsMatch(statement);
 
-    [GeneratedRegex(@"<!--.*?-->|^[ \t]*/\*[\s*].*?\*/",
-        RegexOptions.Singleline | RegexOptions.Multiline | RegexOptions.NonBacktracking)]
+    /// <summary>A line for each value of a JSON text, sorted by name; null for any other text.</summary>
+    private static List<string>? JsonLines(string text)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(text);
+            return [.. Values("", document.RootElement)];
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+
+        static IEnumerable<string> Values(string name, JsonElement element) => element.ValueKind switch
+        {
+            JsonValueKind.Object => element.EnumerateObject().OrderBy(one => one.Name, StringComparer.Ordinal)
+                .SelectMany(one => Values($"{name}.{one.Name}".TrimStart('.'), one.Value))
+                .DefaultIfEmpty($"{name}: {{}}"),
+            JsonValueKind.Array => element.EnumerateArray().SelectMany((one, at) => Values($"{name}.{at}", one))
+                .DefaultIfEmpty($"{name}: []"),
+            _ => [$"{name}: {element.GetRawText()}"],
+        };
+    }
+
+    /// <summary>A variable of the environment whose value means the same without its quotes.</summary>
+    [GeneratedRegex("""^([A-Z][A-Z0-9_]*)=(["'])([\w./:,@+-]*)\2$""")]
+    private static partial Regex QuotedVariable();
+
+    /// <summary>Names in capitals are left alone: to a shell, such a space matters.</summary>
+    [GeneratedRegex(@"^([a-z][\w.-]*) ?= ?")]
+    private static partial Regex SpacedSign();
+
+    [GeneratedRegex(@"<!--.*?-->|^[ \t]*/\*[\s*].*?\*/", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex BlockComment();
 
     [GeneratedRegex(@"^\s*($|#(?!!|include)|;(?!;)|//(\s|$)|-- )")]
