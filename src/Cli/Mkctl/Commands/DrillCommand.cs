@@ -45,7 +45,7 @@ internal sealed class DrillCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl drill", "Exit code 0: no obstacle found; 10: warnings, or not known; 11: it would fail."),
+        ("mkctl drill", "Exit code 0: no obstacle; 10: warnings, or not known; 11: would fail."),
         ("mkctl drill -o json | jq .findings", "For scripts; the exit code is then 0 whenever there is an answer."),
         ("mkctl drill --real vapp1 --probe http://10.1.4.152/", "Cuts the power of vapp1, and measures what a client sees."),
     ];
