@@ -24,8 +24,11 @@ internal sealed class ImportCommand : ClusterCommand
         Arity = ArgumentArity.OneOrMore,
     };
 
-    private readonly Option<bool> _apply = new("--apply") { Description =
-        "Apply the imported objects in one transaction." };
+    private readonly Option<bool> _apply = new("--apply")
+    {
+        Description =
+        "Apply the imported objects in one transaction."
+    };
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {

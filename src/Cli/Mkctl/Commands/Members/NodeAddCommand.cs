@@ -10,8 +10,11 @@ namespace Microkernel.Cli.Commands.Members;
 internal sealed class NodeAddCommand : ClusterCommand
 {
     private readonly Argument<string> _node = new("NAME") { Description = "Name of the new node." };
-    private readonly Option<bool> _witness = new("--witness") { Description =
-        "Add a witness, which votes but runs no resources." };
+    private readonly Option<bool> _witness = new("--witness")
+    {
+        Description =
+        "Add a witness, which votes but runs no resources."
+    };
     private readonly Option<TimeSpan?> _lifetime = OptionValues.Duration(
         "--lifetime", "How long the join command is valid, at most 30 days. Default: 1h.");
 
