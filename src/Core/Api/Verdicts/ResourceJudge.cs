@@ -1,5 +1,6 @@
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Agents;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 
@@ -105,7 +106,9 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
 
         return resource.Nodes.Select(node => NodeAttributes.ProblemAt(snapshot, new(node, resource.Name)))
                 .OfType<Problem>().FirstOrDefault()?.Message.TrimEnd('.')
-            ?? (demand.NoSuccessor.Length > 0 ? Because("no replica could be promoted", demand.NoSuccessor) : null);
+            ?? (demand.NoSuccessor.Length > 0 && !ElectingAgents.Include(resource.Agent)
+                ? Because("no replica could be promoted", demand.NoSuccessor)
+                : null);
     }
 
     private static bool Runs(InstanceStatus instance) =>

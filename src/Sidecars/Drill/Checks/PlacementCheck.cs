@@ -1,4 +1,5 @@
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Drill.Checks;
@@ -62,7 +63,7 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
     /// <summary>Databases that choose their next primary only after the loss, so that no plan shows it.</summary>
     private IEnumerable<string> Electing =>
         from placed in _now
-        where snapshot.Resource(placed.Key)?.Resource.Agent is "etcd:gateway" or "ocf:heartbeat:mariadb"
+        where ElectingAgents.Include(snapshot.Resource(placed.Key)?.Resource.Agent)
         where placed.Any(place => place.Promoted) && !Left(placed.Key).Any(place => place.Promoted)
             && Left(placed.Key).Any(place => snapshot.InstanceOn(placed.Key, place.Node) is not null)
         select placed.Key;
