@@ -85,6 +85,20 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Failover_SeenLateAndAfterAPassingProblem_HasItsOwnBeginningAndItsOutage()
+    {
+        _night.Has("MK-NO-FENCING", Severity.Warning, "a").Pass(3).HasNo("MK-NO-FENCING");
+        _night.Status.Resources[0].Created = _night.Status.Time;
+        var lost = _night.Pass(3).Status.Time;
+
+        _night.Loses("a").Fences("a").HasNo("MK-NODE-OFFLINE").Boots["a"] = "2";
+
+        var message = Assert.Single(_night.Pass(60).Letters).Notification;
+        Assert.Equal((lost, "web back after 0.5 s"), (message.Began, message.Effect));
+        Assert.DoesNotContain("no quorum saw it go", message.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Resource_IsDisabledWhileItIsDown_IsNotSaidToBeBack()
     {
         _night.Status.Resources[0].State = RunState.Stopped;

@@ -81,7 +81,7 @@ public sealed partial class NotificationTests : ClusterTest
 
         await Task.WhenAll(lab[leader].KillAsync(Cancellation), lab[Scenario.Observer].KillAsync(Cancellation));
         Assert.Matches(
-            $"(?s)CRITICAL: {other} has no quorum.*Everything on {other} (stops in|stops now|has stopped)",
+            $"(?s)CRITICAL: .* silent, and the quorum is lost.*Everything on {other} (stops in|stops now|has stopped)",
             await notified.MailAsync(5));
         await cluster.WaitForAsync(
             other, s => s.QuorumLossOutlook == $"Everything on {other} has stopped.", "that it has", Patience);
@@ -91,13 +91,13 @@ public sealed partial class NotificationTests : ClusterTest
         TestContext.Current.TestOutputHelper?.WriteLine(
             nagios.Output + (await cluster.StatusAsync(other, "--no-color")).Output);
         await Task.WhenAll(lab[leader].TurnOnAsync(Cancellation), lab[Scenario.Observer].TurnOnAsync(Cancellation));
-        Assert.Matches($@"OVER: {other} has no quorum.*; \d resources back after", await notified.MailAsync(6));
+        Assert.Matches(@"OVER: .*quorum is lost; \d resources back after", await notified.MailAsync(6));
 
         // A host that was still booting when the quorum returned has been fenced.
         await lab[leader].TurnOnAsync(Cancellation);
         await cluster.WaitUntilFormedAsync(other, Patience);
         await BlackOutAsync([.. cluster.Nodes.Keys.Select(node => lab[node])]);
-        Assert.Matches("CRITICAL.*(restarted|has no quorum)", await notified.MailAsync(7));
+        Assert.Matches("CRITICAL.*(restarted|quorum is lost)", await notified.MailAsync(7));
     }
 
     [Fact]

@@ -67,7 +67,8 @@ internal sealed class StatusFeed(
             await building.Ended();
             var rest = builder.Took * RestShare;
             waiting.SetFromTask(building);
-            await Task.Delay(rest > RestMin ? rest : RestMin, time, ct);
+            // On a starved host most of that time was waiting, and notifications must not be minutes late.
+            await Task.Delay(rest < RestMin ? RestMin : rest > Beat ? Beat : rest, time, ct);
         }
         return null;
     }

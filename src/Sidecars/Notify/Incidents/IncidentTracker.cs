@@ -68,7 +68,11 @@ internal sealed class IncidentTracker
         NotifyState state, GetStatusResponse status, IReadOnlyList<Event> events, IReadOnlyList<Receiver> receivers)
     {
         var tracker = new IncidentTracker(state, status, receivers);
-        foreach (var happened in events)
+        // A sender that was held up may see a host's new boot together with the events of its end.
+        var seenToGo = events.Where(one => one.Code is "FencingSucceeded" or "NodeLost" or "NodeLeft")
+            .Select(one => one.About.Name).ToHashSet();
+        foreach (var happened in events
+            .Where(one => one.Code != HostRestarts.Code || !seenToGo.Contains(one.About.Name)))
         {
             tracker.Take(happened);
         }
@@ -110,6 +114,12 @@ internal sealed class IncidentTracker
             var (incident, topic) = isRepeated ? known : MakeDue(name, happened.Severity, happened.Time);
             topic.Touched = Now;
             incident.HasEvent |= !isRepeated;
+            // A problem that waited in it may have been about something else.
+            if (incident is { Phase: Phase.Unspecified, Facts.Causes.Count: 0 })
+            {
+                incident.Facts.Began = happened.Time;
+            }
+
             if (incident.Facts.Causes.Count < CausesMax
                 && !incident.Facts.Causes.Any(cause => cause.Message == happened.Message))
             {
@@ -251,7 +261,7 @@ internal sealed class IncidentTracker
             incident.Facts.Severity = Severity.Critical;
         }
 
-        NotificationText.Name(incident, ProblemsOf(incident));
+        NotificationText.Name(incident, ProblemsOf(incident), _status);
         incident.Phase = incident.Reported == 0 ? Phase.Over : Phase.Open;
         Post(incident);
         if (incident.Facts.Severity == Severity.Critical)

@@ -25,7 +25,7 @@ internal static class NotificationText
     /// <summary>
     /// Names an incident after the loss of a node, else after its worst problem, else after its first event.
     /// </summary>
-    public static void Name(Incident incident, IReadOnlyList<Problem> problems)
+    public static void Name(Incident incident, IReadOnlyList<Problem> problems, GetStatusResponse status)
     {
         var facts = incident.Facts;
         var fenced = facts.Causes.Where(cause => cause.Code == "FencingSucceeded").ToList();
@@ -38,7 +38,7 @@ internal static class NotificationText
                 ? ("MK-NODE-UNCLEAN", gone.About, $"{Names(lost)} lost and NOT fenced")
             : facts.Causes.Where(cause => cause.Code == HostRestarts.Code).ToList() is [var host, ..] hosts
                 ? (host.Code, host.About, $"{Names(hosts)} restarted")
-            : problems is [var worst, ..] ? (worst.Code, worst.About, TitleOf(facts, problems))
+            : problems is [var worst, ..] ? (worst.Code, worst.About, TitleOf(facts, problems, status))
             : (first?.Code ?? "", first?.About, Headline(first?.Message ?? ""));
     }
 
@@ -194,8 +194,13 @@ internal static class NotificationText
         Cut(string.Join(", ", events.Select(one => one.About.Name).Distinct()), HeadlineCharacters);
 
     /// <summary>The messages about resources quote agents, which makes no title.</summary>
-    private static string TitleOf(Notification facts, IReadOnlyList<Problem> problems)
+    private static string TitleOf(Notification facts, IReadOnlyList<Problem> problems, GetStatusResponse status)
     {
+        if (status is { Quorate: false, Health: { } health })
+        {
+            return health.Headline;
+        }
+
         var worst = problems[0];
         var isOfResource = worst.Code.StartsWith("MK-RESOURCE-", StringComparison.Ordinal) && worst.Headline.Length > 0;
         if (isOfResource && facts.Outages.Where(outage => outage.Until is null).ToList() is [_, ..] down)

@@ -147,7 +147,7 @@ internal static class Outages
     };
 
     private static bool IsNewer(ResourceStatus resource, Incident incident) =>
-        resource.Created is not null && resource.Created > incident.Facts.Began;
+        resource.Created is not null && incident.Lost is not null && resource.Created > incident.Lost;
 
     /// <summary>Days may pass until a node is back: what is stopped and started meanwhile has other reasons.</summary>
     private static bool IsAcute(Incident incident) =>
