@@ -44,6 +44,20 @@ internal static class MonitorPolicy
             _ => false,
         };
 
+    /// <summary>
+    /// Whether a step of a clone's change announces an action on this node, before which no monitor may run. MariaDB's
+    /// agent gives up its role when it is notified of the demotion, and stands for election in the next monitor.
+    /// </summary>
+    public static bool PrecedesAction(Node.V1.ExecuteRequest step, string node)
+    {
+        var lists = step.Notification;
+        var operation = lists.GetValueOrDefault("notify_operation") ?? ResourceOutcome.Name(step.Order);
+        return (lists.GetValueOrDefault("notify_type") == "pre" && IsListed(operation))
+            || (operation == "demote" && IsListed("stop"));
+
+        bool IsListed(string list) => lists.GetValueOrDefault($"notify_{list}_uname", "").Split(' ').Contains(node);
+    }
+
     /// <summary>Nobody acts on a failure that is to be ignored, so only a monitor can see it end.</summary>
     private static bool IsIgnored(V1.ResourceSpec spec, ResourceRecord record) =>
         FailureCounts.LastOperation(record) == V1.Operation.Monitor

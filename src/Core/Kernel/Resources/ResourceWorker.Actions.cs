@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
@@ -26,6 +27,9 @@ internal sealed partial class ResourceWorker
         }
 
         var step = await runner.PrepareAsync(request, Record, isOfLeader);
+        _monitorsResumeAt = MonitorPolicy.PrecedesAction(request, self.Node)
+            ? time.Uptime() + runner.TimeoutOf(step)
+            : TimeSpan.Zero;
         switch (request.Order)
         {
             case Order.Expect:

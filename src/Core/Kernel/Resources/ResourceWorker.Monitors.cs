@@ -27,6 +27,9 @@ internal sealed partial class ResourceWorker
     private Func<bool>? _isReportNews;
     private Task _verifying = Task.CompletedTask;
 
+    /// <summary>The uptime until which an announced action is waited for; its leader may be gone.</summary>
+    private TimeSpan _monitorsResumeAt;
+
     /// <summary>A driver has reported a state. Only what a monitor then finds is recorded.</summary>
     public void Verify(ResourceChange change, IEnumerable<string> agentClasses)
     {
@@ -107,7 +110,8 @@ internal sealed partial class ResourceWorker
     {
         var began = tracker.Current;
         var record = Record;
-        if (!DueMonitors().Contains(monitor) || Refreshes.IsDue(began, new ResourceOnNode(self.Node, Name), record))
+        if (!DueMonitors().Contains(monitor) || Refreshes.IsDue(began, new ResourceOnNode(self.Node, Name), record)
+            || time.Uptime() < _monitorsResumeAt)
         {
             return false;
         }

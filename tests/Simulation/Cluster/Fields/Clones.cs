@@ -75,6 +75,19 @@ internal static class Clones
         Expect(stage.Actions == "demote db@n1, promote db@n2, stop db@n3, start db@n4", stage.Actions);
     }
 
+    [Scenario(4)]
+    public static void Primary_NotifiedOfItsDemotion_IsNotMonitoredUntilItsStop(Script script)
+    {
+        var stage = new Stage(script).Then(Database);
+        stage.Bench.Milliseconds = request => request.Action == ResourceAction.Notify ? 15_000 : null;
+
+        var calls = stage.Then("Location off = resource: db, node: n1, score: -INFINITY").Calls
+            .Where(call => call.Node == "n1").Select(call => call.Request.Action);
+
+        var seen = string.Join(' ', calls.SkipWhile(action => action == ResourceAction.Monitor));
+        Expect(seen == "Notify Demote Notify Notify Stop", seen);
+    }
+
     private static ExecuteResponse Crashed(int exitCode) => new()
     {
         Outcome = Outcome.Failed,
