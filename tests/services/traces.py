@@ -88,8 +88,11 @@ def differences(theirs, ours):
     our_scenarios = read(ours)
     for name, their_steps in read(theirs).items():
         our_steps = our_scenarios[name]
-        if list(dict(their_steps)) != list(dict(our_steps)):
-            found[name] = f"{list(dict(their_steps))} under Pacemaker, {list(dict(our_steps))} here"
+        for key, is_monitor in [(name, False), ("monitor", True)]:
+            there, here = ([step for step, _ in steps if step.startswith("monitor ") == is_monitor]
+                           for steps in (their_steps, our_steps))
+            if there != here:
+                found[key] = f"{there} under Pacemaker, {here} here"
         for step, their_facts in their_steps:
             our_facts = dict(our_steps).get(step, their_facts)
             for fact, _ in sorted(their_facts.items() ^ our_facts.items()):
