@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Microkernel.Api.Verdicts;
 using Microkernel.Kernel.State;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
@@ -26,7 +27,7 @@ internal static class ResourceGauges
         Add(
             "microkernel_resource_up",
             "1 for a resource with an instance that is started, 0 where each has failed, is lost or is not there.",
-            resource => [new Measurement<int>(resource.Instances.Any(IsUp) ? 1 : 0, Name(resource))]);
+            resource => [new Measurement<int>(resource.Instances.Any(ResourceJudge.Runs) ? 1 : 0, Name(resource))]);
         Add(
             "microkernel_resource_wanted",
             "1 for a resource that is declared to run, 0 for one declared to be stopped, or optional and stopped.",
@@ -50,9 +51,6 @@ internal static class ResourceGauges
     }
 
     private static bool IsLeader(GetStatusResponse status) => status.Quorate && status.Leader == status.Node;
-
-    private static bool IsUp(InstanceStatus instance) =>
-        instance.State is RunState.Started or RunState.Migrating or RunState.Promoting or RunState.Demoting;
 
     private static bool IsWanted(ClusterSnapshot snapshot, ResourceStatus resource) =>
         !(resource.State == RunState.Stopped && snapshot.IsOptional(resource.Name)) &&

@@ -111,7 +111,8 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
                 : null);
     }
 
-    private static bool Runs(InstanceStatus instance) =>
+    /// <summary>Whether an instance was running when it was last observed.</summary>
+    public static bool Runs(InstanceStatus instance) =>
         instance.State is RunState.Started or RunState.Migrating or RunState.Promoting or RunState.Demoting;
 
     /// <summary>Why an observation is not fresh; null where it is.</summary>

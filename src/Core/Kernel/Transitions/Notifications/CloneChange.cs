@@ -33,8 +33,12 @@ internal sealed record CloneChange(
     }
 
     /// <summary>Returns this change after some of its steps were tried.</summary>
-    public CloneChange After(IEnumerable<ActionKey> steps, ClusterSnapshot now) =>
-        this with { Done = [.. Done.Union(steps.Where(step => HasTakenEffect(step, now)))] };
+    public CloneChange After(IEnumerable<ActionKey> steps, ClusterSnapshot now)
+    {
+        var roles = CloneInstanceLists.Roles(now, Resource);
+        var effective = steps.Where(step => HasTakenEffect(step, roles.GetValueOrDefault(At(step)), now));
+        return this with { Done = [.. Done.Union(effective)] };
+    }
 
     /// <summary>The instances before the change, and all of its steps, as agents read them.</summary>
     public Dictionary<string, string> Lists()
@@ -73,18 +77,14 @@ internal sealed record CloneChange(
         }
     }
 
-    private bool HasTakenEffect(ActionKey step, ClusterSnapshot now)
+    private static bool HasTakenEffect(ActionKey step, CloneRole role, ClusterSnapshot now) => step.Kind switch
     {
-        var role = CloneInstanceLists.Roles(now, Resource).GetValueOrDefault(At(step));
-        return step.Kind switch
-        {
-            // A demotion that has failed is not repeated: the stop takes the role away.
-            ActionKind.Demote => role != CloneRole.Promoted || now.Resources[At(step)].State == RecordedState.Failed,
-            ActionKind.Stop => role == CloneRole.Inactive,
-            ActionKind.Start => role != CloneRole.Inactive,
-            _ => role == CloneRole.Promoted,
-        };
-    }
+        // A demotion that has failed is not repeated: the stop takes the role away.
+        ActionKind.Demote => role != CloneRole.Promoted || now.Resources[At(step)].State == RecordedState.Failed,
+        ActionKind.Stop => role == CloneRole.Inactive,
+        ActionKind.Start => role != CloneRole.Inactive,
+        _ => role == CloneRole.Promoted,
+    };
 
     /// <summary>After a promotion, the lists of this change would name the wrong primary to any instance.</summary>
     private static bool Undoes(ActionKey step, ActionKey done) =>
