@@ -76,7 +76,8 @@ public sealed class DrillCommandTests : LabTest
         await cluster.ShellAsync(leader, "! grep machine= /run/lab/site-calls; rm /run/lab/site-calls");
         var drill = await cluster.MkctlAsync(leader, "drill");
         Assert.Equal(10, drill.ExitCode);
-        Assert.Contains("may not survive the loss of vapp1 or vapp2", drill.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "so the cluster may not survive the loss\n         of vapp1 or vapp2", drill.Output, StringComparison.Ordinal);
         Assert.False(
             await cluster.HoldsAsync(leader, "test -e /run/lab/site-calls"), "The drill has run the site's script.");
     }

@@ -35,6 +35,10 @@ internal sealed class Target(
         try
         {
             var found = snapshot.InstanceOn(Name, target) is null ? await CheckStartAsync() : await CheckPortsAsync();
+            // A directory that is an obstacle explains the warnings about what is in it.
+            var obstacles = found.FindAll(one => one.Weight == DrillWeight.Obstacle && Path.IsPathRooted(one.Subject));
+            found.RemoveAll(one => one.Weight == DrillWeight.Warning
+                && obstacles.Exists(obstacle => PathNames.IsBelow(one.Subject, obstacle.Subject)));
             return [.. found.OrderBy(one => one.Weight).DistinctBy(one => one.Subject).Take(FaultsMax).Select(Fault)];
         }
         catch (RpcException e) when (!queries.Cancellation.IsCancellationRequested)
