@@ -124,7 +124,7 @@ function byVerdict({ verdict, state, disabled }: ResourceStatus, now: DisplaySta
   return availability === Availability.DOWN ? displayState(now.word, "bad", "cross") : now;
 }
 
-/** An incident is green only when it is over and everything came back. */
+/** An incident is green only when it is over and every resource was recovered. */
 export function ofIncident({ state, effect, outages, problems }: Incident): DisplayState {
   if (outages.some(({ until }) => !until) || problems.some(({ severity }) => severity === Severity.CRITICAL))
     return displayState(effect || "not over", "bad", "cross");

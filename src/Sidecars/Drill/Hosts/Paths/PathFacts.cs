@@ -231,7 +231,7 @@ internal sealed partial class PathFacts(
     [GeneratedRegex(@" WRITE (\d+) ")]
     private static partial Regex WriteLock();
 
-    /// <summary>What services only read, whoever owns it.</summary>
+    /// <summary>Paths that services only read, regardless of their owner.</summary>
     [GeneratedRegex(@"^/(usr|etc)/|/(www|html|htdocs|static|public)$|\.(html?|css|js|png|jpg|svg)$")]
     private static partial Regex Served();
 }
