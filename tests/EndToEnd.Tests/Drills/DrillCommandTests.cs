@@ -77,7 +77,9 @@ public sealed class DrillCommandTests : LabTest
         var drill = await cluster.MkctlAsync(leader, "drill");
         Assert.Equal(10, drill.ExitCode);
         Assert.Contains(
-            "so the cluster may not survive the loss\n         of vapp1 or vapp2", drill.Output, StringComparison.Ordinal);
+            "so the cluster may not survive the loss\n         of vapp1 or vapp2",
+            drill.Output,
+            StringComparison.Ordinal);
         Assert.False(
             await cluster.HoldsAsync(leader, "test -e /run/lab/site-calls"), "The drill has run the site's script.");
     }
