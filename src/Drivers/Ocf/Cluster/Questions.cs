@@ -58,22 +58,24 @@ internal sealed class Questions : IDisposable
     {
         if (_session.CoreSocket.Length == 0)
         {
-            return "unsupported\n";
+            return "";
         }
 
+        var deadline = DateTime.UtcNow + Patience;
+        _core ??= DriverSocketChannel.Open(_session.CoreSocket);
         try
         {
             var taken = _attributes.Taken;
-            _core ??= DriverSocketChannel.Open(_session.CoreSocket);
             var facts = new FactsService.FactsServiceClient(_core).GetFacts(
-                new() { Driver = "ocf", WithResources = withResources }, deadline: DateTime.UtcNow + Patience);
+                new() { Driver = "ocf", WithResources = withResources }, deadline: deadline);
             // A core that has just started does not know what its predecessor has stored.
             facts.AttributesTaken = Math.Max(facts.AttributesTaken, taken);
             return string.Concat(LinesOf(facts).Where(line => !line.Contains('\n')).Select(line => line + '\n'));
         }
         catch (RpcException e)
         {
-            return e.StatusCode is StatusCode.Unimplemented or StatusCode.PermissionDenied ? "unsupported\n" : "";
+            var isRefused = e.StatusCode is StatusCode.Unimplemented or StatusCode.PermissionDenied;
+            return isRefused && QuorumQuestion.IsConfirmed(_core, deadline) ? "quorate\n" : "";
         }
     }
 

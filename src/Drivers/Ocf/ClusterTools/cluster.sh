@@ -7,7 +7,7 @@
 #   questions/PID.KIND  asks the driver for the present state, with the KIND nodes or resources; gone when it is answered
 #   answer.KIND       like the facts, but nodes may be unclean, with "cluster NAME VALUE", and with "resource NAME AGENT",
 #                     "meta RESOURCE NAME VALUE", "parameter RESOURCE NAME VALUE" and "state RESOURCE NODE STATE". It is
-#                     empty if the core does not answer, and "unsupported" if the core is too old.
+#                     empty if the core does not answer, and "quorate" if an older core has confirmed only that.
 state=${MICROKERNEL_OCF_STATE:-/run/microkernel/ocf}
 self=${OCF_RESKEY_CRM_meta_on_node-}
 facts=${MICROKERNEL_OCF_FACTS-}
@@ -56,7 +56,7 @@ ask() {
     fi
     case $known in
     taken*) self=${self:-$(fact cluster self)}; return ;;
-    unsupported) quorum=1 ;;
+    quorate) quorum=1 ;;
     *) quorum=0 ;;
     esac
     [ -n "$facts" ] || fail $NOT_CONNECTED "the cluster does not answer: this takes root, a running core, and an OCF resource"
@@ -65,6 +65,7 @@ ask() {
         echo "cluster quorum $quorum"
         echo "resource $OCF_RESOURCE_INSTANCE ocf:$OCF_RESOURCE_PROVIDER:$OCF_RESOURCE_TYPE"
         echo "meta $OCF_RESOURCE_INSTANCE promotable ${OCF_RESKEY_CRM_meta_promotable-}"
+        echo "meta $OCF_RESOURCE_INSTANCE globally-unique ${OCF_RESKEY_CRM_meta_globally_unique-}"
         awk '$1 == "node" && $5 ~ /Started|Promoted|Failed/ { print "state", ENVIRON["OCF_RESOURCE_INSTANCE"], $2, $5 }' \
             "$facts" 2>/dev/null
     )
@@ -98,6 +99,14 @@ node_name() {
     */* | *:*) fail $USAGE "node '$1': expected the name of a node" ;;
     *) echo "$1" ;;
     esac
+}
+
+# node: whether the cluster has it. The facts spare most calls a question, and the oldest cores name no node in them.
+is_node() {
+    [ "$1" != "$self" ] || return 0
+    cut -d ' ' -f 1,2 "$facts" 2>/dev/null | grep -qxF "node $1" && return
+    ask nodes
+    fact node "$1" >/dev/null || [ -z "$(nodes)" ]
 }
 
 # node name value [seconds [1]]; an empty value deletes

@@ -56,8 +56,8 @@ public sealed class ClusterCallsTests : IDisposable
             {
                 unanswered.Add(call);
             }
-            // That an attribute was not set is an answer too.
-            else
+            // That an attribute was not set is an answer too, and so is that the placeholder names no node.
+            else if (!answer[1].Contains("node 'x1': expected a node of this cluster", StringComparison.Ordinal))
             {
                 Assert.True(
                     answer[0] == "0" || answer[1].Contains("no such attribute", StringComparison.Ordinal) ||
