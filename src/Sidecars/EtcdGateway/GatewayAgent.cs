@@ -38,8 +38,15 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
         AgentParameters parameters, CancellationToken cancellationToken)
     {
-        GatewaySettings.Read(parameters);
-        return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+        var settings = GatewaySettings.Read(parameters);
+        // Only a warning: the request names no resource, so it may be that gateway itself with a new prefix.
+        var warnings = gateways.RivalsOf(settings).Select(rival => new ParameterProblem
+        {
+            Parameter = "port",
+            Message = $"{rival} listens on port {settings.Port}; any other gateway needs a port of its own",
+            Warning = true,
+        });
+        return Task.FromResult<IReadOnlyList<ParameterProblem>>([.. warnings]);
     }
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)

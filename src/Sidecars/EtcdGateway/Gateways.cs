@@ -42,12 +42,11 @@ internal sealed class Gateways : BackgroundService
     {
         lock (_lock)
         {
-            if (_notes.Find(resource) is not { } note)
+            if (Find(resource) is not { } settings)
             {
                 return null;
             }
 
-            var settings = JsonSerializer.Deserialize(note, SettingsJson.Default.GatewaySettings)!;
             if (_setup.Session.IsActive && !_listeners.ContainsKey(resource))
             {
                 var api = new JsonApi(settings, _core.Value, _setup.Time);
@@ -57,6 +56,10 @@ internal sealed class Gateways : BackgroundService
             return settings;
         }
     }
+
+    /// <summary>Returns the running gateways that serve another prefix on the same port.</summary>
+    public IEnumerable<string> RivalsOf(GatewaySettings settings) => _notes.Resources.Where(
+        resource => Find(resource) is { } other && other.Port == settings.Port && other.Prefix != settings.Prefix);
 
     public void Save(string resource, GatewaySettings settings)
     {
@@ -126,6 +129,10 @@ internal sealed class Gateways : BackgroundService
             // The next monitor reports a port that stays taken, and a core that restarts changes no role.
         }
     }
+
+    private GatewaySettings? Find(string resource) => _notes.Find(resource) is { } note
+        ? JsonSerializer.Deserialize(note, SettingsJson.Default.GatewaySettings)
+        : null;
 
     private void Score(string resource, string value) =>
         _setup.State.Publish(new AttributeChange { Name = $"promotion:{resource}", Value = value });

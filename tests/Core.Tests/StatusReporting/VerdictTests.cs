@@ -5,7 +5,9 @@ using System.Diagnostics.Metrics;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Api.Metrics;
 using Microkernel.Api.StatusReporting;
+using Microkernel.Api.Verdicts;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
@@ -116,6 +118,21 @@ public sealed class VerdictTests
         Assert.Equal(
             [("MK-RESOURCE-DOWN", "db"), ("MK-IN-TRANSITION", "other")],
             problems.Select(problem => (problem.Code, problem.Arguments["resource"])));
+    });
+
+    [Theory]
+    [InlineData("etcd:gateway", Available)]
+    [InlineData("ocf:heartbeat:mariadb", Available)]
+    [InlineData("ocf:heartbeat:pgsqlms", Degraded)]
+    public void Replica_WithoutAScore_IsAFaultUnlessItsAgentElects(string agent, Availability expected) => Play(stage =>
+    {
+        Report("promotion:db", "-INFINITY", "n2", "n3")(stage.Then(Replicated));
+        var status = Script.Status(stage.Script.Leader);
+        var core = stage.Script.Leader.Core!;
+        var judge = new ResourceJudge(status, core.Get<ClusterTracker>().Current, core.Get<TransitionPublisher>().Plan);
+        var db = new ResourceStatus(status.Resources.Single(resource => resource.Name == "db")) { Agent = agent };
+
+        Assert.Equal(expected, judge.Of(db, last: null).Availability);
     });
 
     private static void AssertCommands(Row row, GetStatusResponse status, ResourceStatus db)

@@ -32,6 +32,9 @@ public sealed class EtcdGatewayTests : InstancesTest
             s => s.Nodes.Count(node => node.Drivers.Any(driver => driver.Name == "etcd")) == 2, "both sidecars");
         await DeclareAsync(running, Manifests);
         await running.WaitForAsync(s => RunsOn(s, "store", "vapp1", "vapp2"), "both gateways");
+        var second = await running.Cluster.Nodes["vapp1"].MkctlAsync(
+            "create", "resource", "second", "etcd:gateway", "user=a", "password=b", "prefix=/a/", "--dry-run");
+        Assert.Contains("store listens on port 2379", second.Output + second.Error, StringComparison.Ordinal);
         var token = "";
 
         Assert.Equal("etcdserver: user name is empty", await CallAsync("kv/range", $"'key':'{Leader}'", "error"));

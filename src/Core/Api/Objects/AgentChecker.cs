@@ -35,6 +35,8 @@ internal sealed class AgentChecker(
         var problems = new List<FieldProblem>();
         var warnings = new List<string>();
         var accepted = new List<(DriverConnection Driver, Object Resource)>();
+        // The resource, or the group that clones it, may be declared by this very change.
+        var withClones = With(snapshot, changed.Where(one => one.Resource is not null || one.Group is not null));
         foreach (var resource in changed.Where(one => one.SpecCase == Object.SpecOneofCase.Resource
             && IsNew(snapshot, one)))
         {
@@ -44,18 +46,14 @@ internal sealed class AgentChecker(
                     $"{resource.Title()}: no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked");
                 continue;
             }
-            var found = await AskAsync(driver, resource, snapshot, ct);
+            var found = await AskAsync(driver, resource, withClones, ct);
             Take(found);
             if (found.All(one => one.Warning))
             {
                 accepted.Add((driver, resource));
             }
         }
-        // The resource, or the group that clones it, may be declared by this very change.
-        var after = snapshot with
-        {
-            Objects = snapshot.Objects.SetItems(changed.Select(one => KeyValuePair.Create(ObjectCodec.Key(one), one))),
-        };
+        var after = With(snapshot, changed);
         // An agent would look for a file that this change has yet to bring.
         var coming = FileChanges.Rewritten(snapshot, after).ToHashSet(ReferenceEqualityComparer.Instance);
         accepted.RemoveAll(one => after.FilesOf(one.Resource.Name()).Any(coming.Contains));
@@ -255,6 +253,11 @@ internal sealed class AgentChecker(
             return "";
         }
     }
+
+    private static ClusterSnapshot With(ClusterSnapshot snapshot, IEnumerable<Object> changed) => snapshot with
+    {
+        Objects = snapshot.Objects.SetItems(changed.Select(one => KeyValuePair.Create(ObjectCodec.Key(one), one))),
+    };
 
     private static FieldProblem Field(Object resource, ParameterProblem problem) => About(
         resource, problem.Parameter.Length > 0 ? $"spec.parameters.{problem.Parameter}" : "spec.parameters", null,

@@ -76,6 +76,13 @@ internal sealed partial class ResourceGrpcService(
         {
             var description = await agent.DescribeAsync(context.CancellationToken);
             response.Problems.AddRange(ParameterRules.Check(description, parameters, agent.TypesAreHints));
+            // Only a warning, because some agents can do more than they describe.
+            if (request.Meta.GetValueOrDefault("promotable") == "true"
+                && description.Actions.All(action => action.Name != "promote"))
+            {
+                var message = $"the clone is promotable, but {request.Agent} describes no action 'promote'";
+                response.Problems.Add(new ParameterProblem { Message = message, Warning = true });
+            }
         }
         catch (AgentMetadataException e)
         {

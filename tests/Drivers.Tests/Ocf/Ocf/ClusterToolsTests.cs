@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+using System.Xml.XPath;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver.V1;
 
@@ -63,6 +65,45 @@ public sealed class ClusterToolsTests : IDisposable
             """);
 
         Assert.Equal("1\n1\n0", ended.Output);
+    }
+
+    [Theory]
+    [InlineData("true", "resources/clone[@id='r1-clone' and @multi_state='true']/resource")]
+    [InlineData("false", "resources/clone[@id='r1-clone' and @multi_state='false']/resource")]
+    [InlineData("", "resources/resource")]
+    public async Task CrmMon_PutsInstancesIntoTheirClone(string promotable, string path)
+    {
+        var ended = await ActAsync($"OCF_RESKEY_CRM_meta_promotable={promotable} crm_mon -X");
+
+        Assert.Single(XElement.Parse(ended.Output).XPathSelectElements(path));
+    }
+
+    [Fact]
+    public async Task Attribute_OfAnUnknownNode_IsRefused()
+    {
+        var ended = await ActAsync("crm_attribute -N n -l reboot -n a -v 1; echo $?");
+
+        Assert.Equal("crm_attribute: node 'n': expected a node of this cluster\n105", ended.Output);
+        Assert.Empty(ended.Attributes);
+    }
+
+    [Theory]
+    [InlineData("true", "start", true)]
+    [InlineData("true", "promote", false)]
+    [InlineData("false", "start", false)]
+    public async Task Declaration_OfAPromotableCloneThatCannotPromote_GivesAWarning(
+        string promotable, string action, bool warns)
+    {
+        await using var driver = await StartAsync(
+            $"""echo '<resource-agent name="asks"><actions><action name="{action}"/></actions></resource-agent>'""");
+
+        var answer = await driver.Resources.ValidateAsync(
+            new ValidateRequest { Agent = "ocf:test:asks", Meta = { ["promotable"] = promotable } },
+            cancellationToken: TestContext.Current.CancellationToken);
+
+        Assert.Equal(
+            warns ? [(true, "the clone is promotable, but ocf:test:asks describes no action 'promote'")] : [],
+            answer.Problems.Select(problem => (problem.Warning, problem.Message)));
     }
 
     [Fact]
@@ -249,7 +290,7 @@ public sealed class ClusterToolsTests : IDisposable
                 case "$*" in *-D*) theirs=${theirs##*[!0-9]} ours=${ours##*[!0-9]} ;; esac
                 [ "$theirs" = "$ours" ] || echo "$*: '$ours', the original: '$theirs'"
             }
-            for whose in "" "-N n1" "-N n1 -l reboot" "-t nodes -N n1 -z"; do
+            for whose in "" "-N n1" "-N n1 -l reboot" "-t nodes -N n1 -z" "-N nosuch"; do
                 for what in -G "-G -d 5" "-v 7" -G "-G -q" -D "-G -q"; do both $whose -n some $what; done
             done
             for joined in "-n some -v -7" "-Gq -n some" "-Gqn some" "--query --name=some" "-Dn some" "-Gq -n some -d 5"; do
