@@ -18,6 +18,8 @@ bind_address = 0.0.0.0
 skip_name_resolve
 server_id = ${1##*.}
 log_bin = binlog
+# A new primary must be able to pass on what it got as a replica. The agent's own option for this is never applied.
+log_slave_updates = ON
 relay_log = relay
 binlog_format = ROW
 read_only = ON

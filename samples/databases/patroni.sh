@@ -29,6 +29,8 @@ bootstrap:
     ttl: 45
     retry_timeout: 20
     loop_wait: 3
+    # While the store pauses, as in a restart of a core, the primary continues if it reaches every other member.
+    failsafe_mode: true
     synchronous_mode: true
     postgresql:
       use_pg_rewind: true

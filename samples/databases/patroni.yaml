@@ -13,6 +13,10 @@ kind: Resource
 metadata: { name: patroni }
 spec: { agent: "systemd:patroni", clone: {} }
 ---
+kind: Colocation
+metadata: { name: patroni-with-patroni-store }
+spec: { resource: patroni, with: patroni-store, score: INFINITY }
+---
 kind: Order
 metadata: { name: patroni-store-before-patroni }
 spec: { first: patroni-store, then: patroni }

@@ -10,6 +10,7 @@ class Database:
     host_count = 3
     primary_count = 1
     is_synchronous = True
+    uses_store = False
     packages = []
 
     def __init__(self, cluster):
@@ -23,7 +24,8 @@ class Database:
     def create(self):
         self.prepare()
         self.cluster.run(f"mkctl create secret {self.name} password", PASSWORD)
-        self.cluster.run("mkctl apply --timeout 3m -f -", (SAMPLES / f"{self.name}.yaml").read_text())
+        print(self.cluster.run("mkctl apply --timeout 3m -f - 2>&1", (SAMPLES / f"{self.name}.yaml").read_text()),
+              flush=True)
         self.create_table(until("the address", self.serving, pause=3))
 
     def prepare(self):
@@ -94,6 +96,7 @@ class Paf(Postgres):
 class Patroni(Postgres):
     address = "10.1.4.164"
     host_count = 2
+    uses_store = True
     promotable = "patroni-store"
     packages = ["microkernel-etcd-gateway"]
     processes = "patroni|postgres"

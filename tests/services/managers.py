@@ -25,8 +25,9 @@ class Microkernel(Manager):
             "apt-get update; apt-get install --yes --no-install-recommends "
             f"microkernel-core mkctl {drivers} {' '.join(packages)}"))
         joins = [line for line in self.run("mkctl init office").splitlines() if line.strip().startswith("mkctl join ")]
-        # A user namespace gives no real-time priority, so a busy machine delays heartbeats.
-        until("a leader", lambda: self.run("mkctl set cluster heartbeatInterval=500ms heartbeatTimeout=10s"))
+        # A user namespace gives no real-time priority, so a busy machine delays heartbeats and the start of a core.
+        until("a leader", lambda: self.run(
+            "mkctl set cluster heartbeatInterval=500ms heartbeatTimeout=10s coreTimeout=2m"))
         for host, join in zip(self.hosts[1:], joins):
             host.run(join)
         until("all nodes online", self.is_idle)
@@ -38,7 +39,9 @@ class Microkernel(Manager):
         return json.loads(self.run("mkctl status -o json || :") or "{}")
 
     def is_idle(self):
-        status = self.status()
+        return self.shows_idle(self.status())
+
+    def shows_idle(self, status):
         states = {node["name"]: node["state"] for node in status.get("nodes", [])}
         return not status.get("transition") and all(
             states.get(host.name, "").upper().endswith("ONLINE" if host.is_on else "OFFLINE") for host in self.hosts)

@@ -7,8 +7,9 @@ import time
 from databases import PASSWORD, PRIMARY, REPLICA
 from lab import FOLDER, HERE, Failure, Host, until
 
-STEPS = ["switchover", "kill_replica", "kill_primary", "cut_replica", "cut_primary", "reboot_primary", "stop_and_start"]
-PLANNED = ["switchover", "reboot_primary", "stop_and_start"]
+STEPS = ["switchover", "restart_core", "kill_replica", "kill_primary", "cut_replica", "cut_primary", "reboot_primary",
+         "stop_and_start"]
+PLANNED = ["switchover", "restart_core", "reboot_primary", "stop_and_start"]
 
 
 def expect(holds, complaint):
@@ -35,6 +36,10 @@ class Trial:
             self.settle()
             for step in steps:
                 self.take(step)
+            # The kills have left failures on record.
+            self.cluster.run("mkctl cleanup")
+            until("a healthy status", self.check_healthy, pause=3)
+            print(f"{self.database.name}: {len(self.lost)} of {len(self.acknowledged())} acknowledged writes lost")
         finally:
             os.killpg(writer.pid, signal.SIGKILL)
 
@@ -77,8 +82,9 @@ class Trial:
         primaries = min(database.primary_count, len(roles))
         expect(sorted(roles.values()) == [PRIMARY] * primaries + [REPLICA] * (len(roles) - primaries), roles)
         expect(all(database.has(host, number) for host in self.hosts if host.is_on), "a replica is behind")
-        resources = {resource["name"]: resource for resource in self.cluster.status().get("resources", [])}
-        expect(resources and self.cluster.is_idle(), "the cluster is busy")
+        status = self.cluster.status()
+        resources = {resource["name"]: resource for resource in status.get("resources", [])}
+        expect(resources and self.cluster.shows_idle(status), "the cluster is busy")
         instances = resources[database.promotable].get("instances", [])
         shown = {one["node"]: PRIMARY if one.get("promoted") else REPLICA for one in instances}
         expect(shown == roles, f"the status has {shown}, and the hosts {roles}")
@@ -87,11 +93,26 @@ class Trial:
                and [roles[name] for name in holders] == [PRIMARY],
                f"the address is on {holders}")
         expect(database.is_ready(instances), f"no replica may take over: {instances}")
+        verdict = resources[database.promotable]["verdict"]
+        expected = "AVAILABLE" if len(roles) == len(self.hosts) else "DEGRADED"
+        expect(verdict["availability"] == f"AVAILABILITY_{expected}", f"the verdict is {verdict}")
+        return True
+
+    def check_healthy(self):
+        status = self.cluster.status()
+        expect(status.get("health", {}).get("allWell"), f"the status has {status.get('problems')}")
         return True
 
     def switchover(self, primary, replica):
         self.database.switch_over(replica)
         until("the address to move", lambda: self.database.serving() not in (primary, None))
+
+    def restart_core(self, primary, _):
+        first = int(self.acknowledged().popitem()[0])
+        primary.run("systemctl restart microkerneld")
+        self.settle()
+        numbers = set(map(int, self.acknowledged()))
+        expect(numbers >= set(range(first, max(numbers))), "the client's writes failed while the core restarted")
 
     def kill_replica(self, _, replica):
         self.kill(replica)
