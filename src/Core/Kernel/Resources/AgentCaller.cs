@@ -11,8 +11,7 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Calls agents through their drivers, and passes them the cluster state that they may query.</summary>
 internal sealed class AgentCaller(
     DriverRegistry drivers, ActionThrottle throttle, DriverMetrics metrics, ClusterTracker tracker,
-    AttributeWriter attributes,
-    OperationRecorder recorder, NodeIdentity self, TimeProvider time)
+    AttributeWriter attributes, LocalFiles files, OperationRecorder recorder, NodeIdentity self, TimeProvider time)
 {
     /// <summary>How much longer than the agent's own timeout a driver's answer is waited for.</summary>
     private static readonly TimeSpan AnswerMargin = TimeSpan.FromSeconds(5);
@@ -26,6 +25,7 @@ internal sealed class AgentCaller(
     public async Task<ExecuteResponse> CallAsync(
         ResourceDefinition definition, ExecuteRequest call, TimeSpan wait, CancellationToken ct)
     {
+        using var reading = await files.UseAsync(definition, replaced: [], ct);
         using var turn = await throttle.EnterAsync(UrgencyOf(call), ct);
         using var lease = await drivers.UseAsync(
             registry => registry.ActiveFor(definition.Agent), definition.InstanceName, ct)

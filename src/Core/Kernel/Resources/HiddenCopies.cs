@@ -35,6 +35,7 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
         }
 
         var started = definition with { SecretParameters = values };
+        using var turn = changed.Count == 0 ? null : await files.UseAsync(definition, changed, CancellationToken.None);
         // A revoked password fails every action, and no node is fenced for that.
         return await files.WithEarlierAsync(changed, async () => await FindAsync(
             await files.WithStandInsAsync(started, changed) ?? started, "earlier", secrets.Count > 0 ? Runs : MayRun,

@@ -30,6 +30,8 @@ internal sealed class LocalFiles(
     /// <summary>By the name of a File, so that nothing is written while an agent reads an earlier version.</summary>
     private readonly Dictionary<string, FifoLock> _turns = [];
 
+    private readonly FileTurns _agents = new();
+
     /// <summary>By the name of a File, the digest of what this core last wrote.</summary>
     private readonly Dictionary<string, string> _placed = [];
 
@@ -137,9 +139,7 @@ internal sealed class LocalFiles(
             from file in definition.Files.Count == 0 ? [] : snapshot.OfKind(Object.SpecOneofCase.File)
             let declared = Fingerprints.OfFile(file)
             from digest in definition.Files
-            let earlier = digest == declared
-                ? file.File
-                : snapshot.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(definition.InstanceName, digest)
+            let earlier = VersionOf(file, definition, digest)
             where earlier?.Path == file.File.Path
             let secret = earlier.Secret is null ? null : secrets.GetValueOrDefault(earlier.Secret)
             where secret is not null || digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
@@ -148,6 +148,18 @@ internal sealed class LocalFiles(
                 Metadata = file.Metadata,
                 File = secret is null ? earlier : new(earlier) { Text = secret, Mode = earlier.EffectiveMode() },
             };
+    }
+
+    /// <summary>Waits until an agent may read its Files, and until no other reads those that get replaced.</summary>
+    public Task<IDisposable?> UseAsync(ResourceDefinition definition, List<Object> replaced, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        var read = snapshot.OfKind(Object.SpecOneofCase.File)
+            .Where(file => definition.Parameters.Values.Contains(file.File.Path)
+                || definition.Files.Any(digest => VersionOf(file, definition, digest)?.Path == file.File.Path))
+            .Concat(snapshot.FilesOf(definition.Name));
+        return _agents.EnterAsync(
+            definition.Name, [.. read.Select(one => one.File.Path)], [.. replaced.Select(one => one.File.Path)], ct);
     }
 
     /// <summary>Calls an agent with earlier contents of some Files, and then puts the declared ones back.</summary>
@@ -201,6 +213,11 @@ internal sealed class LocalFiles(
             },
             deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
     }
+
+    private V1.FileSpec? VersionOf(Object file, ResourceDefinition definition, string digest) =>
+        digest == Fingerprints.OfFile(file)
+            ? file.File
+            : tracker.Current.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(definition.InstanceName, digest);
 
     private FifoLock TurnOf(Object file)
     {
