@@ -20,11 +20,17 @@ internal sealed partial class HostClaims(
 {
     private const string Purpose = "host claim";
 
+    /// <summary>The entry behind <see cref="HasServed"/>. No instance can have this name.</summary>
+    private const string Served = "@served";
+
     private readonly Dictionary<string, Entry> _entries = Load(folder, keys, self, logger);
 
     /// <summary>The records by instance name, as they were when the claims were made.</summary>
     public Dictionary<string, ResourceRecord> Records =>
-        _entries.ToDictionary(pair => pair.Key, pair => pair.Value.Claim.Record);
+        _entries.Where(pair => pair.Key != Served).ToDictionary(pair => pair.Key, pair => pair.Value.Claim.Record);
+
+    /// <summary>Whether this host has had any resource's record in this boot, which a witness has not.</summary>
+    public bool HasServed => _entries.Count > 0;
 
     /// <summary>A File that an instance was started with; null where it had none with that digest.</summary>
     public FileSpec? FileOf(string instance, string digest) =>
@@ -65,6 +71,13 @@ internal sealed partial class HostClaims(
         {
             var sealedSecrets = await context.OffloadAsync(() => Write(instance, entry));
             entry?.Claim.SealedSecrets = sealedSecrets;
+        }
+
+        if (!_entries.ContainsKey(Served))
+        {
+            var mark = new Entry(new HostClaim { Record = new() { BootId = self.BootId } }, new SecretSpec());
+            _entries[Served] = mark;
+            await context.OffloadAsync(() => Write(Served, mark));
         }
     }
 

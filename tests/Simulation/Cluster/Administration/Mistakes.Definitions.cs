@@ -34,6 +34,22 @@ internal sealed partial class Mistakes
         site.RestoreAfter("Node n2 =");
     }
 
+    [Scenario(4, Hazards.Administration)]
+    public static void Backup_InWhichANodeIsAWitness_WhatWasMovedThereByHandIsStoppedFirst(Script script)
+    {
+        var site = new Mistakes(script);
+        var disasters = new Disasters(site._site, site._commands);
+        Expect(site.Apply("Node n2 = role: Witness"));
+        disasters.BackUp();
+        Expect(site.Apply("Node n2 =") && site.Apply("Resource db = parameters: { id: x }, maintenance: true"));
+        site.Services.End(site.Services.Copies.Single());
+        site.Services.Start(site.Second, "db", "x");
+
+        disasters.Restore(_ => 0);
+
+        script.Within(40, () => site.Places == "x@n1");
+    }
+
     [Scenario(3, Hazards.Administration)]
     public static void Backup_FromBeforeAResourceWasDeclared_LeavesItRunningUntilItsNodeLeaves(Script script)
     {
@@ -105,6 +121,23 @@ internal sealed partial class Mistakes
         site.Second.ReadOnlyPath = "/etc";
         site.Apply("Resource guest = parameters: { config: /etc/two }, targetRole: Stopped");
         script.Within(30, () => site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void File_PutBackForOneResource_IsNotReadByTheAgentOfAnother(Script script)
+    {
+        var site = new Mistakes(script, ByFile);
+        site.Apply($"Resource db = {ByFile}, maintenance: true");
+        site.Apply("File a = path: /etc/one, text: y");
+        site.Apply($"Resource web = {ByFile}, operations: [{{ operation: Monitor, interval: 1s }}]; "
+            + "Location web-home = resource: web, node: n2, score: 10");
+        var web = site.Services.Copies.Single(copy => copy.Instance == "web");
+
+        // The end of its maintenance has db probed on n2, also with the contents that it was started with.
+        script.World.Agents!.Slow = "db";
+        site.Apply($"Resource db = {ByFile}");
+
+        script.Throughout(40, () => site.Services.Copies.Contains(web));
     }
 
     [Scenario(3, Hazards.Administration)]

@@ -20,6 +20,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>The instance whose agent does not answer for now.</summary>
     public string? Hanging { get; set; }
 
+    /// <summary>The instance whose agent takes seconds for each action.</summary>
+    public string? Slow { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
@@ -28,6 +31,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
     {
         var id = request.SecretParameters.GetValueOrDefault("id") ?? IdOf(host, request.Parameters);
         var half = TimeSpan.FromMilliseconds(10 + world.Random.Next(world.Random.OneIn(6) ? 800 : 100));
+        half += TimeSpan.FromSeconds(request.Resource == Slow ? 2 : 0);
         do
         {
             await Task.Delay(half, time);
