@@ -16,7 +16,7 @@ internal sealed class Statements(World world)
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
         "shut-out", "role-unknown",
-        "noncritical",
+        "noncritical", "needs-no-fencing",
     ];
 
     public void Do(string[] words)
@@ -191,6 +191,7 @@ internal sealed class Statements(World world)
         resource.Managed = !options.ContainsKey("unmanaged");
         resource.Critical = !options.ContainsKey("noncritical");
         resource.AllowMigrate = options.ContainsKey("migrates");
+        resource.Requires = options.ContainsKey("needs-no-fencing") ? Requires.Nothing : resource.Requires;
         resource.Stickiness = Score(options.GetValueOrDefault("stickiness", "100"));
         resource.Priority = Score(options.GetValueOrDefault("priority", "0"));
         resource.MigrationThreshold = (uint)Score(options.GetValueOrDefault("threshold", "0"));
@@ -259,6 +260,7 @@ internal sealed class Statements(World world)
         DependsOn = options.TryGetValue("after", out var after) ? after.Split(',') : [],
         Unfit = options.GetValueOrDefault("unfit")?.Replace('-', ' '),
         MigratedTo = options.GetValueOrDefault("moved-to"),
+        MigratingTo = options.GetValueOrDefault("moving-to"),
         Utilization = options.TryGetValue("memory", out var memory)
             ? new ReportedUtilization(
                 World.DigestOf(options.GetValueOrDefault("digest", "d1")),

@@ -101,11 +101,15 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         AwaitSiblings(step, copy => copy.Started);
     }
 
+    /// <summary>Where a migration has taken it can only be probed once its source is off.</summary>
+    private bool LeavesFencedNode(Instance instance) => _state.Where(node =>
+        (instance.RecordedOn & _state.Fenced).Has(node.Index) && instance.On(node.Index).MigratingTo is not null).Any;
+
     /// <summary>Adds the preconditions that starts, promotions and incoming migrations share.</summary>
     private void GuardActivation(Step step, InstanceChange change, int node)
     {
         step.AwaitProbes(change, NodeSet.All);
-        if (change.Instance.Declared.NeedsFencing)
+        if (change.Instance.Declared.NeedsFencing || LeavesFencedNode(change.Instance))
         {
             foreach (var fencing in fencings)
             {
