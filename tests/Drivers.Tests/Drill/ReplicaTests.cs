@@ -53,6 +53,32 @@ public sealed class ReplicaTests
     }
 
     [Fact]
+    public void Judge_ClusterInMaintenance_NamesTheMaintenance()
+    {
+        var snapshot = Surveys.Of("a b", Surveys.Object("Cluster", "shop", "maintenance: true"));
+        var now = new GetPlanResponse { Placements = { Place("db", "a", promoted: false) } };
+
+        var finding = Assert.Single(new PlacementCheck(snapshot, now, now, "a").Judge());
+
+        Assert.Equal("db would not be recovered while the cluster is in maintenance", finding.Message);
+    }
+
+    [Fact]
+    public void Judge_TargetThatIsBeingProbed_IsUnchecked()
+    {
+        var snapshot = Surveys.Of("a b", "");
+        snapshot.Status.Nodes[1].State = NodeState.Joining;
+        var now = new GetPlanResponse { Placements = { Place("db", "a", promoted: false) } };
+        var then = new GetPlanResponse
+        {
+            Placements = { Place("db", "b", promoted: false) },
+            Actions = { new PlannedAction { Operation = "start", Resource = "db", Node = "b" } },
+        };
+
+        Assert.Equal(DrillWeight.Unchecked, Assert.Single(new PlacementCheck(snapshot, now, then, "a").Judge()).Weight);
+    }
+
+    [Fact]
     public void Before_DiskThatRunsThereUnpromoted_IsYetToProvide() =>
         Assert.Equal(["drbd:resource", "ocf:heartbeat:Filesystem"], OnDrbd(10000).Before("db", "b")
             .Select(one => one.Resource.Agent)

@@ -85,6 +85,20 @@ public sealed class DrillCommandTests : LabTest
     }
 
     [Fact]
+    public async Task Maintenance_OfASoundCluster_WarnsWhenItBeginsButNotWhenItEnds()
+    {
+        await using var lab = await StartLabAsync(LabTopology.TwoNodes);
+        var cluster = await StartWebAsync(lab);
+        await cluster.AssertSoundAsync("vapp1");
+
+        Says(await cluster.MkctlAsync("vapp1", "maintenance", "on"), "would not survive the loss of vapp1");
+        var supposed = await cluster.MkctlAsync("vapp1", "maintenance", "off", "--dry-run");
+        var ended = await cluster.MkctlAsync("vapp1", "maintenance", "off");
+
+        Assert.DoesNotContain("would not survive", supposed.Error + ended.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task RealDrill_ThenTwoMoreFencings_MeasuresTheOutageAndQuarantinesUntilReleased()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);

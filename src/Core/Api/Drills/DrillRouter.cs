@@ -44,13 +44,10 @@ internal sealed class DrillRouter(
         var basis = DrillInputs.Of(await tracker.WaitForAsync(request.Revision, ct), quorum);
         var response = await ToOwnSidecarAsync((sidecar, options) => sidecar.RunDrillAsync(request, options), ct);
         var report = response.Report;
-        var snapshot = tracker.Current;
         report.Basis = basis;
-        // A drill in the middle of a change may have found what was true for a second. A cluster that never rests gets
-        // a report all the same.
-        var isDue = snapshot.Drill is { } last
-            && (report.Time - last.Time).ToTimeSpan() >= report.Interval.ToTimeSpan() * 2;
-        if (request.Preview || !(isDue || basis == DrillInputs.Of(snapshot, quorum)))
+        // The drill after a change is repeated if the cluster changed again meanwhile. A full drill always counts, so
+        // that a cluster that never rests gets its findings too.
+        if (request.Preview || (request.ReuseAnswers && basis != DrillInputs.Of(tracker.Current, quorum)))
         {
             return response;
         }

@@ -20,7 +20,7 @@ internal sealed class PlanQuery(
     public GetPlanResponse Read(GetPlanRequest request)
     {
         var snapshot = Suppose(tracker.Current, request);
-        var (input, plan) = PlanOf(snapshot, publisher.UnderWayKeys);
+        var (input, plan) = PlanOf(snapshot, request.LostNodes.Count > 0 ? OnceJoined : null);
         var response = PlanMessages.Of(plan);
         if (request.Explain.Length > 0)
         {
@@ -40,7 +40,7 @@ internal sealed class PlanQuery(
 
     /// <summary>The same in the scheduler's terms.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: the planner fails.</exception>
-    public Plan PlanOf(ClusterSnapshot supposed) => PlanOf(supposed, publisher.UnderWayKeys).Plan;
+    public Plan PlanOf(ClusterSnapshot supposed) => PlanOf(supposed, suppose: null).Plan;
 
     /// <summary>The same; null where the planner fails.</summary>
     public Plan? TryPlan(ClusterSnapshot supposed)
@@ -75,12 +75,23 @@ internal sealed class PlanQuery(
         return last.Plan;
     }
 
-    private (SchedulerInput Input, Plan Plan) PlanOf(ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay)
+    /// <summary>A node that is being probed, as after a maintenance, would take over when that has ended.</summary>
+    private static NodeObservation OnceJoined(NodeObservation node) =>
+        node.Condition == NodeCondition.Joining ? node with { Condition = NodeCondition.Online } : node;
+
+    private (SchedulerInput Input, Plan Plan) PlanOf(
+        ClusterSnapshot snapshot, Func<NodeObservation, NodeObservation>? suppose)
     {
         try
         {
-            var input = new SchedulerInputs().Build(snapshot, quorum.HasQuorum, underWay, time.GetUtcNow());
-            input = input with { Holds = publisher.Holds };
+            var input = new SchedulerInputs().Build(
+                snapshot, quorum.HasQuorum, publisher.UnderWayKeys, time.GetUtcNow());
+            input = input with
+            {
+                Holds = publisher.Holds,
+                Nodes = suppose is null ? input.Nodes : [.. input.Nodes.Select(suppose)],
+            };
+
             return (input, Scheduler.Plan(input));
         }
         catch (Exception e)

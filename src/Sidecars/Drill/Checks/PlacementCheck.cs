@@ -89,13 +89,28 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
                 $"Check the replicas with the database's own tools, or try it: mkctl drill --real {lost}.");
         }
 
+        foreach (var node in snapshot.Online.Where(node => node.State == NodeState.Joining
+            && Moves.Any(move => move.Node == node.Name)))
+        {
+            yield return Finding.Of(DrillWeight.Unchecked, DrillCheck.Place, "Node", node.Name,
+                $"{node.Name} takes nothing over until it has been probed", "Wait until it is online.");
+        }
+
         foreach (var (resource, role) in Missing.DistinctBy(one => snapshot.WholeOf(one.Resource)))
         {
             var name = snapshot.WholeOf(resource);
+            if (WhyUnmanaged(resource) is { } unmanaged)
+            {
+                yield return Finding.Of(DrillWeight.Obstacle, DrillCheck.Place, "Node", lost,
+                    $"{name} would not be recovered while {unmanaged}", "End the maintenance when the work is done.");
+                continue;
+            }
+
             // In a status, the scheduler's words for the supposed loss would read as news.
             var why = _then[resource].OrderBy(place => role ? place.Node.Length == 0 : place.Node != lost)
                 .FirstOrDefault()?.Reason
-                .Replace($"{lost} is to be fenced", $"{lost} would be gone", StringComparison.Ordinal);
+                .Replace($"{lost} is to be fenced", $"{lost} would be gone", StringComparison.Ordinal)
+                .Replace("is lost and not fenced", "would not be fenced", StringComparison.Ordinal);
             yield return role
                 ? Finding.Of(DrillWeight.Obstacle, DrillCheck.Replica, "Resource", resource,
                     $"no replica of {name} could be promoted: {why}",
@@ -129,6 +144,12 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
             }
         }
     }
+
+    private string? WhyUnmanaged(string resource) =>
+        snapshot.Cluster.Maintenance ? "the cluster is in maintenance"
+        : snapshot.Node(lost).Maintenance && snapshot.InstanceOn(resource, lost) is not null
+            ? $"{lost} is in maintenance"
+        : null;
 
     private IEnumerable<PlannedPlacement> Left(string resource) =>
         _then[resource].Where(place => place.Node.Length > 0 && place.Node != lost);
