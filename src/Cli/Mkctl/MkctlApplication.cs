@@ -28,7 +28,7 @@ internal static class MkctlApplication
         var color = !arguments.Contains("--no-color") && terminal.AllowsColor;
         try
         {
-            if (parsed.Errors.Count > 0 && parsed.Action is not HelpWithExamples)
+            if (UsageErrors.AreIn(parsed) && parsed.Action is not HelpWithExamples)
             {
                 return UsageErrors.IsIncomplete(parsed)
                     ? ShowHelp(root, arguments, terminal)

@@ -31,6 +31,8 @@ public class CommandLineTests
     [Theory]
     [InlineData("'statsu' is not a command of mkctl. Did you mean 'status'?", "statsu")]
     [InlineData("'--sever' is not an option of mkctl status. Did you mean '--server'?", "status", "--sever", "x")]
+    [InlineData("'--yes' is not an option of mkctl delete.", "delete", "resource", "web", "--yes")]
+    [InlineData("'--wiat' is not an option of mkctl standby. Did you mean '--wait'?", "standby", "--wiat", "a")]
     [InlineData("'b' is not an argument of mkctl standby.", "standby", "a", "b")]
     [InlineData("NODE: missing: ", "fence")]
     [InlineData("NODE: missing: ", "fence", "confirm")]

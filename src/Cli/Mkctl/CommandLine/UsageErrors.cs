@@ -8,6 +8,13 @@ namespace Microkernel.Cli.CommandLine;
 /// <summary>Turns what is wrong with a command line into one failure.</summary>
 internal static class UsageErrors
 {
+    /// <summary>Arguments whose values may look like options.</summary>
+    private static readonly string[] FreeText = ["COMMAND", "WORD", "TOKEN", "FILE", "DIR", "PATH"];
+
+    /// <summary>Tells whether the command line is wrong.</summary>
+    public static bool AreIn(ParseResult arguments) =>
+        arguments.Errors.Count > 0 || OptionAsName(arguments) is not null;
+
     /// <summary>Tells whether nothing is wrong but that a command is missing, as after <c>mkctl driver</c>.</summary>
     public static bool IsIncomplete(ParseResult arguments) =>
         arguments.CommandResult.Command is { Action: null, Subcommands.Count: > 0 }
@@ -35,12 +42,11 @@ internal static class UsageErrors
     private static List<string>? Unknown(ParseResult arguments)
     {
         var command = arguments.CommandResult.Command;
-        if (arguments.UnmatchedTokens.Count == 0)
+        if ((OptionAsName(arguments) ?? arguments.UnmatchedTokens.ElementAtOrDefault(0)) is not { } wrong)
         {
             return null;
         }
 
-        var wrong = arguments.UnmatchedTokens[0];
         var isOption = wrong.StartsWith('-');
         var known = isOption
             ? command.Options.Concat(arguments.RootCommandResult.Command.Options.Where(o => o.Recursive))
@@ -51,6 +57,13 @@ internal static class UsageErrors
         var what = isOption ? "an option" : command.Subcommands.Count > 0 ? "a command" : "an argument";
         return [$"'{wrong}' is not {what} of {Path(arguments)}.{hint}"];
     }
+
+    /// <summary>The parser takes an option that it does not know for the value of an argument.</summary>
+    private static string? OptionAsName(ParseResult arguments) =>
+        arguments.CommandResult.Children.OfType<ArgumentResult>().Where(one => !FreeText.Contains(one.Argument.Name))
+            .SelectMany(one => one.Tokens)
+            .Intersect(arguments.Tokens.TakeWhile(token => token.Type != TokenType.DoubleDash))
+            .FirstOrDefault(token => token.Value.StartsWith("--", StringComparison.Ordinal))?.Value;
 
     private static string Path(ParseResult arguments)
     {
