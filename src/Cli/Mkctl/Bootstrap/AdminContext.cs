@@ -1,3 +1,4 @@
+using System.Net;
 using Microkernel.Cli.Connection;
 using Microkernel.Cli.Contexts;
 using Microkernel.Security.Bootstrap;
@@ -34,5 +35,19 @@ internal static class AdminContext
 
         editor.Save();
         return path;
+    }
+
+    /// <summary>Tells whether a context names this host's administrator, and no other host.</summary>
+    public static bool LeadsHere(ClusterTarget context, Func<IReadOnlyList<IPAddress>> ownAddresses)
+    {
+        var pki = new PkiDirectory(PkiDirectory.Default);
+        if (context.Credentials != new ClientCredentials(pki.Authorities, pki.AdminCertificate, pki.AdminKey))
+        {
+            return false;
+        }
+
+        var own = ownAddresses();
+        return context.Servers.All(server =>
+            server.EndPoint is IPEndPoint { Port: ServerAddress.DefaultPort } at && own.Contains(at.Address));
     }
 }

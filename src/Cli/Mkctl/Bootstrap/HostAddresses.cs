@@ -33,6 +33,10 @@ internal static class HostAddresses
     /// <summary>Returns the host of <c>host:port</c>.</summary>
     public static string HostOf(string address) => address[..address.LastIndexOf(':')].Trim('[', ']');
 
+    /// <summary>Returns every address that this host has now.</summary>
+    public static IReadOnlyList<IPAddress> All() =>
+        [.. IPGlobalProperties.GetIPGlobalProperties().GetUnicastAddresses().Select(unicast => unicast.Address)];
+
     private static string WithPort(string address, string field) => ServerAddress.Parse(address, field).EndPoint switch
     {
         IPEndPoint ip => ip.ToString(),

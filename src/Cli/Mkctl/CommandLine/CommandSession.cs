@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Cli.Bootstrap;
 using Microkernel.Cli.Connection;
 using Microkernel.Cli.Contexts;
 using Microkernel.Cli.Failures;
@@ -91,6 +92,13 @@ internal sealed class CommandSession : IDisposable
     {
         _cluster?.Dispose();
         _cluster = new ClusterConnection([server], GivenCredentials, _timeout, Terminal.Time);
+    }
+
+    /// <summary>Calls the context's servers from now on, even where the local socket would do.</summary>
+    public void ConnectWithCertificate()
+    {
+        _cluster?.Dispose();
+        _cluster = new ClusterConnection(Target.Servers, UsedCredentials, _timeout, Terminal.Time);
     }
 
     /// <summary>
@@ -206,5 +214,14 @@ internal sealed class CommandSession : IDisposable
     private ClusterTarget Target => ServerSelector.Select(
         Value(_options.Server) ?? [], Value(_options.Context), Terminal.Environment);
 
-    private ClusterConnection Connect() => new(Target.Servers, UsedCredentials, _timeout, Terminal.Time);
+    /// <summary>Root on the first node takes the socket too, because TLS takes longer than most commands.</summary>
+    private ClusterConnection Connect()
+    {
+        var target = Target;
+        var isLocal = !IsClusterNamed && GivenCredentials == new ClientCredentials() && Environment.IsPrivilegedProcess
+            && File.Exists(Terminal.LocalCore.EndPoint.ToString()) && AdminContext.LeadsHere(target, HostAddresses.All);
+        return new(
+            isLocal ? [Terminal.LocalCore] : target.Servers, GivenCredentials.Or(target.Credentials), _timeout,
+            Terminal.Time);
+    }
 }

@@ -25,6 +25,7 @@ internal sealed class CertRenewCommand(CommandEnvironment environment)
                 "Name its files with --ca, --cert and --key, or a context that does.");
         }
 
+        session.ConnectWithCertificate();
         using var request = new KeyRequest();
         var answer = await session.CallAsync(
             "Renewing",
