@@ -131,9 +131,19 @@ public class MembershipPolicyTests
         Assert.Empty(Evaluate(Member("b", "b1", MemberState.Unclean), Heard("b"), fencing: node => node == "b"));
 
     [Fact]
+    public void Evaluate_UncleanNodeThatNoDeviceCouldFence_IsOnlineWhenItIsHeardAgain()
+    {
+        var lost = Member("b", "b1", MemberState.Unclean);
+        lost = lost with { FenceResults = lost.FenceResults.SetItem("b", new FenceResultRecord { Failures = 1 }) };
+
+        Assert.Equal(MemberState.Online, Assert.Single(Evaluate(lost, Heard("b"))).After.State);
+    }
+
+    [Fact]
     public void Evaluate_UncleanNodeHeardAfterAShotInVain_StaysUncleanUntilItStartsAnew()
     {
-        var shot = Member("b", "b1", MemberState.Unclean);
+        var shot = Member("b", "b1", MemberState.Unclean).Declare(
+            "{ kind: FencingLevel, metadata: { name: b }, spec: { node: b, level: 1, devices: [{ device: bmc }] } }");
         shot = shot with { FenceResults = shot.FenceResults.SetItem("b", new FenceResultRecord { Failures = 1 }) };
         Assert.Empty(Evaluate(shot, Heard("b")));
 

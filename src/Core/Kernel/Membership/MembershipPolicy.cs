@@ -37,9 +37,10 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
     private bool IsUnfenced => node.Member.State == MemberState.Online
         || (!UnfencingPolicy.MustReboot(Snapshot, node.Node) && !UnfencingPolicy.Missing(Snapshot, node.Node).Any());
 
-    /// <summary>A node that was fenced, even without success, is believed again only with a new core.</summary>
+    /// <summary>A node that a device was to fence, even in vain, is believed again only with a new core.</summary>
     private bool WasFenced => Snapshot.FenceRequests.ContainsKey(node.Node)
-        || Snapshot.FenceResults.GetValueOrDefault(node.Node)?.Failures > 0;
+        || (Snapshot.FenceResults.GetValueOrDefault(node.Node)?.Failures > 0
+            && Snapshot.FencingLevelsOf(node.Node).Any());
 
     /// <summary>Whether this leader has had contact with it, so that it is not a host that boots late.</summary>
     private bool WasMet => node.Peer?.State is PeerState.Silent or PeerState.Left
