@@ -62,7 +62,7 @@ internal static class WhatIf
                 move.Resource,
                 new MoveRecord { To = move.Node, From = MoveSourceResolver.Of(snapshot, move.Resource) });
         }
-        return snapshot with
+        return WithKeptClaimsReleased(snapshot, snapshot with
         {
             Objects = objects,
             Deletions = deleted.Count > 0 && Deletions.RecordOf(snapshot, deleted) is { } deletion
@@ -70,8 +70,20 @@ internal static class WhatIf
                 : snapshot.Deletions,
             Members = members,
             Moves = moves,
-        };
+        });
     }
+
+    /// <summary>The probes at the end of a maintenance are expected to find what the last ones found.</summary>
+    private static ClusterSnapshot WithKeptClaimsReleased(ClusterSnapshot before, ClusterSnapshot after) => (
+        from pair in after.StoredResources.Notable
+        where pair.Value.Kept != KeptClaim.Unspecified
+        let name = after.Renamed.NameOf(pair.Key.Resource)
+        where !before.IsManagedOn(name, pair.Key.Node) && after.IsManagedOn(name, pair.Key.Node)
+        select (At: pair.Key, Record: new ResourceRecord(pair.Value) { Kept = KeptClaim.Unspecified }))
+        .Aggregate(after, (next, one) => next with
+        {
+            StoredResources = next.StoredResources.SetItem(one.At, one.Record),
+        });
 
     private static Object Deleted(ClusterSnapshot snapshot, ObjectReference reference) =>
         (Kinds.TryGet(reference.Kind, out var kind) ? snapshot.Find(kind.Case, reference.Name) : null)

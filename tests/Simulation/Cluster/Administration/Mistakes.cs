@@ -38,6 +38,21 @@ internal sealed partial class Mistakes
     private string Places => string.Join(' ', Services.Copies.Select(copy => $"{copy.Id}@{copy.Host.Name}"));
 
     [Scenario(3, Hazards.Administration)]
+    public static void Service_FoundStoppedInMaintenance_ThePreviewOfItsEndShowsWhatRestarts(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource web = parameters: { id: y }; Order after = first: db, then: web");
+        site.Apply("Resource db = parameters: { id: x }, maintenance: true");
+        site.Services.End(site.Services.Copies.Single(copy => copy.Instance == "db"));
+        site.Call(new RefreshRequest { Resource = "db" });
+
+        var preview = site._site.Plan(new() { Objects = { Stage.Read("Resource db = parameters: { id: x }") } });
+
+        Expect(preview.Actions.Any(action => action is { Operation: "start", Resource: "db" }));
+        Expect(preview.Actions.Any(action => action is { Operation: "start", Resource: "web" }));
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void Service_StoppedByHandOnANodeInMaintenance_WaitsForTheEndOfIt(Script script)
     {
         var site = new Mistakes(script);
