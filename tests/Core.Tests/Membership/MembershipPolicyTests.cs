@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
