@@ -33,6 +33,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Leader_LeavesBesideAWitnessThatWasDeclaredAMember_LeadershipComesToRest() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "12310632", "--seeds", "1"));
 
+    [Fact]
+    public async Task OneOfTwo_RemovedWhileItIsFenced_CausesNoInternalError() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "13702346", "--seeds", "1"));
+
     [Theory]
     [InlineData("Moves")]
     [InlineData("Probes")]

@@ -253,13 +253,19 @@ internal sealed partial class TwoNodeTakeover(
 
     private async Task TakeOverAsync(string node, FenceProofKind kind, string by, CancellationToken ct)
     {
+        // It may have come back for long enough to be removed, while its fence device was still at work.
+        if (members.Find(node) is not { } other)
+        {
+            return;
+        }
+
         var proof = new FenceProof
         {
             Kind = kind,
             ConfirmedBy = by,
             ConfirmedAt = time.GetUtcNow().ToTimestamp(),
         };
-        await raft.TakeOverAsync(members.Get(node).Id, proof, ct);
+        await raft.TakeOverAsync(other.Id, proof, ct);
         events.Record(MembershipEvents.TookOver(self.Node, node, by));
     }
 
