@@ -2,6 +2,8 @@ using System.CommandLine;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Load.Subjects;
+using Microkernel.EndToEnd.Size;
+using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Comparison;
 
@@ -52,21 +54,38 @@ internal static class CompareCommand
         return command;
     }
 
-    private static async Task<List<Figure>> OfMicrokernelAsync(Rows rows, CancellationToken cancellationToken)
+    private static async Task<List<Figure>> OfMicrokernelAsync(Rows rows, CancellationToken ct) =>
+    [
+        .. rows is Rows.All or Rows.Daily ? await OfThePackageAsync(ct) : [],
+        .. rows is Rows.Daily ? [] : await OfOurFaultsAsync(rows, ct),
+    ];
+
+    /// <summary>All that the package <c>microkernel</c> runs, set up as a user does it.</summary>
+    private static async Task<List<Figure>> OfThePackageAsync(CancellationToken ct)
     {
-        var cluster = await MicrokernelSubject.FormAsync(hasOwnDisks: false, cancellationToken);
-        await using var lab = cluster.Lab;
+        await using var lab = await Lab.StartAsync(
+            new LabOptions { Topology = LabTopology.ThreeAlike, KeepDirectory = true }, ct);
+        var cluster = new JoinedCluster(lab, isWholePackage: true);
+        await cluster.FormAsync(ct);
+        await cluster.ApplyAsync([await File.ReadAllTextAsync(LabPaths.Asset("load-cluster.yaml"), ct)], ct);
         var mkctl = ClusterPrograms.OnHost(ClusterPrograms.Client);
         var commands = new Commands(
             Status: $"{mkctl} status || [ $? -ge 10 ]",
             Document: """kind: Resource\nmetadata: {name: web}\nspec: {agent: "lsb:httpd", stickiness: %s}\n""",
             Change: $"{mkctl} apply -f /run/change");
+        var figures = await new Trial(cluster.Hosts, commands).RunAsync(ct);
+
+        lab.KeepDirectory = false;
+        return figures;
+    }
+
+    private static async Task<List<Figure>> OfOurFaultsAsync(Rows rows, CancellationToken ct)
+    {
+        var cluster = await MicrokernelSubject.FormAsync(hasOwnDisks: false, ct);
+        await using var lab = cluster.Lab;
         Host[] hosts = [.. cluster.Nodes.Values.Select(node => node.Host)];
         Task<V1.GetStatusResponse> FormedAsync() => cluster.WaitUntilFormedAsync(hosts[0].Name, Demo.Scenario.Patience);
-        var trial = new Trial(hosts, commands);
-        var figures = rows is Rows.All or Rows.Daily ? await trial.RunAsync(cancellationToken) : [];
-        figures.AddRange(await OfFaultsAsync(
-            rows, lab, hosts, async () => (await FormedAsync()).Leader, FormedAsync, cancellationToken));
+        var figures = await OfFaultsAsync(rows, lab, hosts, async () => (await FormedAsync()).Leader, FormedAsync, ct);
 
         lab.KeepDirectory = false;
         return figures;

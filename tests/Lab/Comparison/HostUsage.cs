@@ -19,6 +19,12 @@ internal sealed class HostUsage
 
     public long AnonymousBytes { get; private set; }
 
+    /// <summary>
+    /// Gets their proportional set size. The hosts of the lab share the pages of files, which real ones cannot, so each
+    /// host's share of those counts once for every host.
+    /// </summary>
+    public long ProportionalBytes { get; private set; }
+
     /// <summary>Reads it for the hosts with these first processes.</summary>
     public static HostUsage Of(IReadOnlyCollection<int> firstProcesses)
     {
@@ -27,7 +33,7 @@ internal sealed class HostUsage
             firstProcesses.SelectMany(first => children[first]).Where(id => ProcFs.Name(id) != "lighttpd"));
         while (next.TryDequeue(out var process))
         {
-            usage.Add(process);
+            usage.Add(process, firstProcesses.Count);
             children[process].ToList().ForEach(next.Enqueue);
         }
 
@@ -38,7 +44,7 @@ internal sealed class HostUsage
     public long WakeUpsSince(HostUsage before) =>
         _wakeUpsOfThreads.Sum(thread => thread.Value - before._wakeUpsOfThreads.GetValueOrDefault(thread.Key));
 
-    private void Add(int process)
+    private void Add(int process, int hosts)
     {
         try
         {
@@ -46,11 +52,13 @@ internal sealed class HostUsage
             // waited for.
             var stat = File.ReadAllText($"/proc/{process}/stat");
             ProcessorSeconds += stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..15].Sum(Parse) / TicksPerSecond;
-            ResidentBytes += 1024 * Field($"/proc/{process}", "VmRSS:");
-            AnonymousBytes += 1024 * Field($"/proc/{process}", "RssAnon:");
+            ResidentBytes += 1024 * Field($"/proc/{process}/status", "VmRSS:");
+            AnonymousBytes += 1024 * Field($"/proc/{process}/status", "RssAnon:");
+            var shares = $"/proc/{process}/smaps_rollup";
+            ProportionalBytes += 1024 * (Field(shares, "Pss:") + ((hosts - 1) * Field(shares, "Pss_File:")));
             foreach (var thread in Directory.EnumerateDirectories($"/proc/{process}/task"))
             {
-                _wakeUpsOfThreads[thread] = Field(thread, "voluntary_ctxt_switches:");
+                _wakeUpsOfThreads[thread] = Field($"{thread}/status", "voluntary_ctxt_switches:");
             }
         }
         catch (IOException)
@@ -59,7 +67,7 @@ internal sealed class HostUsage
         }
     }
 
-    private static long Field(string folder, string name) => File.ReadLines($"{folder}/status")
+    private static long Field(string file, string name) => File.ReadLines(file)
         .Where(line => line.StartsWith(name, StringComparison.Ordinal))
         .Sum(line => Parse(line[name.Length..].Trim().Split(' ')[0]));
 

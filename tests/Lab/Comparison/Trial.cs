@@ -34,7 +34,11 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
         await Task.Delay(Settling, ct);
         var rest = await RestAsync(firsts, ct);
         var (status, change) = (await TimeAsync(commands.Status, ct), await TimeAsync(commands.Change, ct));
-        return [Spread("status", status), Spread("one change", change), .. rest, .. await KillAsync(firsts, ct)];
+        return
+        [
+            Spread("status", status), Spread("status on the first node", status[..CommandsPerHost]),
+            Spread("one change", change), .. rest, .. await KillAsync(firsts, ct),
+        ];
     }
 
     private static async Task<Figure[]> RestAsync(int[] firsts, CancellationToken ct)
@@ -48,6 +52,7 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
                 "processor of a node at rest",
                 $"{100 * (after.ProcessorSeconds - before.ProcessorSeconds) / seconds:0.0} % of a core"),
             Of("wake-ups of a node at rest", $"{after.WakeUpsSince(before) / seconds:0} a second"),
+            Of("memory of a node: PSS", $"{after.ProportionalBytes / 1e6 / firsts.Length:0} MB"),
             Of(
                 "memory of a node: resident; anonymous",
                 $"{after.ResidentBytes / 1e6 / firsts.Length:0}; {after.AnonymousBytes / 1e6 / firsts.Length:0} MB"),

@@ -4,14 +4,17 @@ using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Size;
 
-/// <summary>Hosts on one network that become a cluster as a user's do: by <c>mkctl init</c> and <c>join</c>.</summary>
-internal sealed class JoinedCluster(Lab lab)
+/// <summary>Hosts that become a cluster as a user's do: by <c>mkctl init</c> and <c>join</c>.</summary>
+/// <param name="lab">The nodes are its hosts on the first ring.</param>
+/// <param name="isWholePackage">Whether they also run the other sidecars of the package <c>microkernel</c>.</param>
+internal sealed class JoinedCluster(Lab lab, bool isWholePackage = false)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     public Lab Lab => lab;
 
-    public IReadOnlyList<Host> Hosts { get; } = [.. lab.Topology.Hosts.Select(host => lab[host.Name])];
+    public IReadOnlyList<Host> Hosts { get; } =
+        [.. lab.Topology.Hosts.Where(host => RingsOf(host).Any()).Select(host => lab[host.Name])];
 
     public static LabTopology Topology(int hosts) => new(
         [LabTopology.Demo.Network(LabTopology.FirstRing)],
@@ -27,8 +30,16 @@ internal sealed class JoinedCluster(Lab lab)
             Install(host, ClusterPrograms.OcfDriver);
             Install(host, ClusterPrograms.FencingDriver, "--agent-dir", "/run/lab/agents");
             Install(host, ClusterPrograms.Journal, "--directory", "/run/host/journal");
+            if (isWholePackage)
+            {
+                Install(host, ClusterPrograms.Drill);
+                Install(host, ClusterPrograms.Notify, "--directory", "/run/host/notify");
+                Install(host, ClusterPrograms.SignIn);
+            }
+
             await host.TurnOnAsync(ct);
-            var address = lab.Topology.Networks[0].AddressOf(host.Spec);
+            var address = string.Join(
+                ',', RingsOf(host.Spec).Select(ring => lab.Topology.Network(ring).AddressOf(host.Spec)));
             Install(host, ClusterPrograms.Core, "--config", "/etc/microkernel/microkerneld.yaml",
                 "--driver-manifests", "/run/host/drivers.d");
             await ShellAsync(host, $"{(token.Length == 0 ? "mkctl init large" : token)} --address {address}\n"
@@ -54,6 +65,9 @@ internal sealed class JoinedCluster(Lab lab)
             Path.Combine(lab.Directory, "shared", "size.yaml"), string.Join("\n---\n", documents) + '\n', ct);
         await ShellAsync(Hosts[0], "mkctl apply -f /run/lab/size.yaml", ct);
     }
+
+    private static IEnumerable<string> RingsOf(HostSpec host) =>
+        host.Networks.Intersect([LabTopology.FirstRing, LabTopology.SecondRing]);
 
     private static void Install(Host host, string program, params string[] arguments) =>
         new HostService(host, program).Install([ClusterPrograms.OnHost(program), .. arguments]);
