@@ -182,14 +182,15 @@ test("1,000 resources on 64 nodes: shown after 1 s of work, updated after 200 ms
     const problems = [
       { code: "MK-RESOURCE-FAILED", severity: Severity.CRITICAL, about: { kind: "Resource", name }, message: "it fell over" },
     ];
+    const health = { severity: Severity.CRITICAL, headline: `${name} is down` };
     const updates = [];
     for (let round = 0; round < 5; round++) {
       const before = await workMs();
       server.publish({
-        status: { ...large().status.status, problems },
+        status: { ...large().status.status, problems, health },
         resources: [resource(name, [], { group: "service000", state: RunState.FAILED, reason: "it fell over" })],
       });
-      await page.getByRole("heading", { name: "data has a split brain" }).waitFor();
+      await page.getByRole("heading", { name: health.headline }).waitFor();
       updates.push((await workMs()) - before);
       server.publish({ status: large().status.status, resources: [resource(name, ["node01"], { group: "service000" })] });
       await allIsWell.waitFor();
