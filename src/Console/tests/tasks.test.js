@@ -148,7 +148,7 @@ test("the node that serves a page is fenced: the loss is said before and stays o
   await panel("What was fenced").getByText("verified off").waitFor();
 
   await served.getByText("so this page continues with").waitFor();
-  await served.getByRole("heading", { name: "payroll is down" }).waitFor();
+  await served.getByRole("heading", { level: 1, name: "payroll is down" }).waitFor();
   await picture(served, "real-other-node");
   await served.context().close();
 });
