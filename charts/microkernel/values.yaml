@@ -49,6 +49,9 @@ drivers:
   bonding:
     securityContext: { privileged: true }
     hostPaths: [/lib/modules]
+  libvirt:
+    securityContext: { privileged: true }
+    startsProcesses: true
   xen:
     securityContext: { privileged: true }
     startsProcesses: true

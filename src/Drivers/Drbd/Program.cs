@@ -1,6 +1,12 @@
 using System.CommandLine;
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd;
+using Microkernel.Drivers.Drbd.Volumes;
+
+if (args is [GuestAccess.Command, var mkctl, var state, var data, var node, var volume, var verb])
+{
+    return await GuestAccess.RunAsync(new DrbdParts(mkctl, state, data), node, volume, verb);
+}
 
 var folder = new Option<string>("--config-dir")
 {

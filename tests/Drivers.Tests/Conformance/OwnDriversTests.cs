@@ -86,10 +86,12 @@ public sealed class OwnDriversTests
     }
 
     /// <summary>Without a hypervisor no guest: the rest of the protocol.</summary>
-    [Fact]
-    public async Task Xen_Verified_KeepsToTheProtocol()
+    [Theory]
+    [InlineData("xen")]
+    [InlineData("libvirt")]
+    public async Task Hypervisor_Verified_KeepsToTheProtocol(string name)
     {
-        await using var driver = await StartAsync("xen");
+        await using var driver = await StartAsync(name);
         AssertConforms(
             await driver.VerifyAsync(),
             sections: ["Resource orders", "Validation", "Adoption", "Secrets", "Drain"]);

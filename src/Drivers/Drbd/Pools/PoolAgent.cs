@@ -95,6 +95,8 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
     {
         switch (order.Meta.GetValueOrDefault("command"))
         {
+            case "admin-measure":
+                return $"{(await DiskImage.ReadAsync(PathOf("image"), deadline)).SizeMiB}";
             case "admin-replace" when await new LocalPool(order.Resource, state).ReadAsync(deadline) is not null:
                 throw new ResourceActionException($"this host still has a disk with {order.Resource}: remove it first");
             case "admin-replace":

@@ -28,7 +28,7 @@ internal static class PoolCatalogue
     {
         Name = "drbd:volume",
         Summary = "A replicated disk in a pool, which appears as /dev/microkernel/NAME.",
-        Description = "A promotable clone on its pool. The first start allocates the space, a DRBD minor and a port. "
+        Description = "A clone that runs with its pool. The first start allocates the space, a DRBD minor and a port. "
             + "Stopping or deleting the resource keeps the data.",
         Parameters =
         {
@@ -37,8 +37,11 @@ internal static class PoolCatalogue
             Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
             Text("image", "Path of a raw or qcow2 image on the source node, which is copied to a new volume."),
             Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
+            Select(
+                "promoted-by", "cluster: the clone is promotable. guest: it is not, and libvirt:domain opens it.",
+                "cluster", "guest"),
             VerifyInterval(),
         },
         Actions = { Describe("").Actions },
-    }.RestartsOnlyFor("pool");
+    }.RestartsOnlyFor("pool", "promoted-by");
 }

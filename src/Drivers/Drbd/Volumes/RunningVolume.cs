@@ -40,6 +40,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         var tasks = new VolumeTasks(Volume, state)
         {
             IsSource = (Volume.Source ?? resource.Spec.Hosts[0].Node) == resource.Node,
+            IsShared = new GuestAccess(parts, resource).IsShared,
             IsMounted = Volume.HasFileSystem && IsMounted(resource),
             CopyMiB = _copyMiB,
             FileSystemMiB = _fileSystemMiB,
@@ -56,7 +57,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         attributes["problem"] = ResourceProblem.Attribute(resource.Name, resource.StatusProblem ?? ProblemOf(tasks));
         return seen with
         {
-            State = content is not null ? ResourceState.Started : seen.State,
+            State = Volume.IsForGuest || content is not null ? ResourceState.Started : seen.State,
             Attributes = [.. attributes.Values],
         };
     }
@@ -138,6 +139,9 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         var pool = new LocalPool(poolName, setup.State);
         switch (tasks.Next)
         {
+            case VolumeTask.EndSharing:
+                await new GuestAccess(parts, resource).EndSharingAsync(ended);
+                break;
             // A copy that DRBD has dropped for its errors is not attached again.
             case VolumeTask.Refill when await pool.ProvideAsync(name, sizeMiB, MinorOf(resource), ended):
                 await DrbdParts.Drbdadm.RunAsync(ended, "attach", name);

@@ -59,9 +59,15 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
             _running.TryRemove(name, out _);
             await running.DisposeAsync();
             var stopped = await replication.ExecuteAsync(operation, resource, cancellationToken);
+            new GuestAccess(parts, resource).Withdraw();
             File.Delete($"{LinkFolder}/{name}");
             started.Remove();
             return stopped;
+        }
+
+        if (volume.IsForGuest && setup.Session.IsActive)
+        {
+            new GuestAccess(parts, resource).Offer();
         }
 
         return await replication.ExecuteAsync(operation, resource, cancellationToken);

@@ -16,6 +16,8 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
 
     public string? Source { get; init; }
 
+    public bool IsForGuest { get; init; }
+
     public TimeSpan? VerifyInterval { get; init; }
 
     /// <summary>Path of the logical volume with the data.</summary>
@@ -32,6 +34,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
             HasFileSystem = reader.OneOf("file-system", "none", "ext4") == "ext4",
             Image = reader.Text("image"),
             Source = reader.Text("source"),
+            IsForGuest = reader.OneOf("promoted-by", "cluster", "guest") == "guest",
             VerifyInterval = SpecReader.ReadVerifyInterval(reader),
         };
         return spec switch

@@ -7,6 +7,9 @@ internal enum VolumeTask
 {
     None,
 
+    /// <summary>Forbids a second primary again: a returning peer with another setting would be refused.</summary>
+    EndSharing,
+
     /// <summary>Makes a new copy, once the pool has a new disk.</summary>
     Refill,
 
@@ -27,6 +30,8 @@ internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 {
     public bool IsSource { get; init; }
 
+    public bool IsShared { get; init; }
+
     public bool IsMounted { get; init; }
 
     /// <summary>The size that this host's copy is known to have at least.</summary>
@@ -39,6 +44,7 @@ internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 
     public VolumeTask Next => State switch
     {
+        _ when IsShared && !State.Connections.All(peer => peer.IsConnected) => VolumeTask.EndSharing,
         _ when State.Disks.Any(disk => disk.IsLost) => VolumeTask.Refill,
         { IsNewEverywhere: true } when IsSource => VolumeTask.Fill,
         _ when Math.Max(CopyMiB, DeviceMiB) < Volume.SizeMiB => VolumeTask.GrowCopy,

@@ -40,6 +40,7 @@ public static class Headlines
         ["MK-FENCING-DISABLED"] = "Fencing is disabled",
         ["MK-FILE"] = "File % cannot be written on a host",
         ["MK-FILE-REPLACED"] = "File % has replaced other content",
+        ["MK-GUEST-STATE"] = "% is paused, or libvirt does not respond",
         ["MK-HEARTBEAT"] = "The heartbeats of % have a fault",
         ["MK-INTERNAL"] = "A core had an internal error",
         ["MK-ISCSI-SESSION-LOST"] = "% has lost a session",

@@ -1,0 +1,124 @@
+using System.Diagnostics;
+using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Pools;
+
+namespace Microkernel.Drivers.Drbd.Volumes;
+
+/// <summary>Lets the driver of a guest promote and demote a volume, through a hook script (ADR 0057).</summary>
+internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
+{
+    /// <summary>The first argument with which the hook runs this program.</summary>
+    public const string Command = "volume-hook";
+
+    /// <summary>DRBD gives a peer up after at most two ping intervals and the ping timeout, which make 25 s.</summary>
+    private static readonly TimeSpan PeerTimeout = TimeSpan.FromSeconds(40);
+
+    /// <summary>Whether a second primary may be allowed now.</summary>
+    public bool IsShared => File.Exists(PathOf("shared"));
+
+    /// <summary>Runs the hook's command; returns the exit code.</summary>
+    public static async Task<int> RunAsync(DrbdParts parts, string node, string volume, string verb)
+    {
+        try
+        {
+            var parameters = StartedParameters.OfVolume(parts, volume).Read()
+                ?? throw new ResourceActionException($"{volume} does not run on {node}");
+            var resource = new DrbdResource(volume, node, SpecReader.Read(parameters, volume, node));
+            await new GuestAccess(parts, resource).ObeyAsync(verb, CancellationToken.None);
+            return 0;
+        }
+        catch (ResourceActionException e)
+        {
+            await Console.Error.WriteLineAsync(e.Message);
+            return 1;
+        }
+    }
+
+    /// <summary>Writes the hook, unless it names this program already.</summary>
+    public void Offer()
+    {
+        string[] words =
+        [
+            Environment.ProcessPath!, Command, parts.Client, parts.StateFolder, parts.DataFolder, resource.Node,
+            resource.Name,
+        ];
+        var quoted = words.Select(word => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'");
+        var script = $"exec {string.Join(' ', quoted)} \"$1\"\n";
+        if (!File.Exists(PathOf("hook")) || File.ReadAllText(PathOf("hook")) != script)
+        {
+            WholeFile.Write(PathOf("hook"), script);
+        }
+    }
+
+    public void Withdraw() => Array.ForEach([PathOf("hook"), PathOf("open"), PathOf("shared")], File.Delete);
+
+    public async Task EndSharingAsync(CancellationToken deadline)
+    {
+        if (IsShared)
+        {
+            await DrbdParts.Drbdadm.RunAsync(deadline, "net-options", "--allow-two-primaries=no", resource.Name);
+            File.Delete(PathOf("shared"));
+        }
+    }
+
+    private async Task ObeyAsync(string verb, CancellationToken deadline)
+    {
+        switch (verb)
+        {
+            case "open":
+                await WaitForPeerAsync(deadline);
+                await EndSharingAsync(deadline);
+                await PromoteAsync(deadline);
+                break;
+            case "share":
+                if (await parts.Module.LookAsync(resource.Name, deadline) is not { IsUpToDate: true } state
+                    || !state.Replications.Any(peer => peer.IsCurrent))
+                {
+                    throw new ResourceActionException($"{resource.Name} does not have two complete, connected copies");
+                }
+
+                await File.WriteAllTextAsync(PathOf("shared"), "", deadline);
+                await DrbdParts.Drbdadm.RunAsync(deadline, "net-options", "--allow-two-primaries=yes", resource.Name);
+                await PromoteAsync(deadline);
+                break;
+            case "close":
+                // What an operator has promoted by hand stays so.
+                if (File.Exists(PathOf("open")))
+                {
+                    await parts.LocalNodeOf(resource).DemoteAsync(deadline);
+                    File.Delete(PathOf("open"));
+                }
+
+                await EndSharingAsync(deadline);
+                break;
+            default:
+                throw new ResourceActionException($"got \"{verb}\", expected open, share or close");
+        }
+    }
+
+    /// <summary>After a fence, DRBD may still take the dead host for a primary, and would refuse a second.</summary>
+    private async Task WaitForPeerAsync(CancellationToken deadline)
+    {
+        var begun = Stopwatch.GetTimestamp();
+        while (Stopwatch.GetElapsedTime(begun) < PeerTimeout
+            && await parts.Module.LookAsync(resource.Name, deadline) is { IsPrimary: false } state
+            && state.Connections.Any(peer => peer.PeerRole == "Primary"))
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), deadline);
+        }
+    }
+
+    private async Task PromoteAsync(CancellationToken deadline)
+    {
+        resource.Last = await parts.Module.LookAsync(resource.Name, deadline);
+        resource.Finding = parts.Records.FindingOf(resource.Name);
+        await File.WriteAllTextAsync(PathOf("open"), "", deadline);
+        if (resource.Last is not { IsPrimary: true })
+        {
+            await parts.LocalNodeOf(resource).PromoteAsync(deadline);
+        }
+    }
+
+    private string PathOf(string suffix) => Path.Combine(parts.StateFolder, $"{resource.Name}.{suffix}");
+}

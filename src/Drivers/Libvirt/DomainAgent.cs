@@ -1,0 +1,162 @@
+using System.Collections.Concurrent;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Domains;
+using Microkernel.Drivers.Libvirt.Migration;
+
+namespace Microkernel.Drivers.Libvirt;
+
+/// <summary>Runs guests as transient domains, which libvirt never starts by itself.</summary>
+internal sealed class DomainAgent(GuestFiles files, VolumeHooks volumes, DriverSetup setup) : IResourceAgent
+{
+    /// <summary>The size of each volume that its guest has been told.</summary>
+    private readonly ConcurrentDictionary<string, long> _knownBytes = [];
+
+    public string Name => LibvirtCatalogue.Domain.Name;
+
+    public bool ChecksItself => true;
+
+    /// <summary>Judges a guest whose process exists by the output of "virsh domstate --reason". Pure.</summary>
+    /// <param name="guest">Its name.</param>
+    /// <param name="state">Null when libvirt does not answer, which is no reason to restart a guest.</param>
+    public static ResourceResult Judge(string guest, string? state)
+    {
+        if (state is not null && state.Contains("crashed", StringComparison.Ordinal))
+        {
+            return new(Outcome.Failed, ResourceState.Failed, $"{guest} is {state}");
+        }
+
+        const string Code = "MK-GUEST-STATE";
+        var problem = state?.Split(' ')[0] switch
+        {
+            null => new ResourceProblem(
+                Code, $"libvirt does not respond, so {guest} can neither migrate nor shut down cleanly.",
+                "Restart libvirtd; the guest keeps running."),
+            "paused" or "pmsuspended" => new ResourceProblem(
+                Code, $"{guest} is {state}.", $"On its host: virsh resume {guest}. Or: mkctl restart {guest}")
+            { IsCritical = true },
+            _ => null,
+        };
+        return new(Outcome.Ok, ResourceState.Started) { Attributes = [ResourceProblem.Attribute(guest, problem)] };
+    }
+
+    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(LibvirtCatalogue.Domain);
+
+    public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, CancellationToken cancellationToken)
+    {
+        _ = new GuestSpec("", "guest", parameters);
+        return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
+    }
+
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        var guest = new GuestSpec(setup.Session.Cluster, operation.Resource, operation.Parameters);
+        var process = new GuestProcess(guest.Name, guest.Id);
+        var stopped = new ResourceResult(Outcome.Ok, ResourceState.Stopped)
+        {
+            Attributes = [ResourceProblem.Attribute(guest.Name, null)],
+            Utilization = new Dictionary<string, int> { [LibvirtCatalogue.Memory] = guest.MemoryMiB },
+        };
+        switch (operation.Action)
+        {
+            case ResourceAction.Start when !process.Runs:
+                await StartAsync(guest, cancellationToken);
+                break;
+            case ResourceAction.Stop:
+                await process.StopAsync(operation.Timeout, cancellationToken);
+                await volumes.CloseAsync(guest.Volumes, cancellationToken);
+                Forget(guest);
+                return stopped;
+            case ResourceAction.MigrateTo:
+                await new OutgoingMigration(guest, files, volumes, setup.Session)
+                    .RunAsync(operation.PeerNode, cancellationToken);
+                await volumes.TidyAsync(guest.Volumes, isGuestHere: false, cancellationToken);
+                return stopped;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-console":
+                return new(
+                    Outcome.Ok, ResourceState.Started,
+                    TunnelOffer.Make(operation, stream => TunnelOffer.JoinAsync(stream, files.ConsoleOf(guest.Name))));
+            default:
+                break;
+        }
+
+        return await LookAsync(guest, process, operation.Timeout / 4, cancellationToken) is { } seen
+            ? seen with { Utilization = stopped.Utilization }
+            : stopped with
+            {
+                Outcome = operation.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Failed,
+                Reason = $"{guest.Name} has no QEMU process",
+            };
+    }
+
+    private async Task StartAsync(GuestSpec guest, CancellationToken deadline)
+    {
+        if (!guest.IsEmulated && !File.Exists("/dev/kvm"))
+        {
+            throw new ResourceActionException(
+                Outcome.FailedHere,
+                "there is no /dev/kvm: enable virtualization in the firmware, or set accelerator=tcg");
+        }
+
+        if (File.Exists($"/etc/libvirt/qemu/{guest.Name}.xml"))
+        {
+            throw new ResourceActionException(
+                Outcome.FailedEverywhere,
+                $"libvirt has its own {guest.Name}, which it could start as well: virsh undefine {guest.Name}");
+        }
+
+        var definition = files.PrivateOf(guest.Name, "domain.xml");
+        await File.WriteAllTextAsync(definition, DomainXml.Of(guest, files), deadline);
+        await CloudInitSeed.WriteAsync(guest, files, deadline);
+        await volumes.OpenAsync(guest.Volumes, deadline);
+        await Virsh.RunAsync(deadline, "create", definition);
+    }
+
+    /// <summary>Returns null when the guest is not on this host.</summary>
+    private async Task<ResourceResult?> LookAsync(
+        GuestSpec guest, GuestProcess process, TimeSpan patience, CancellationToken deadline)
+    {
+        var state = process.Runs ? await Virsh.TryAsync(patience, "domstate", "--reason", guest.Name) : null;
+        if (state is "paused (migrating)" or "paused (starting up)")
+        {
+            // libvirt is about to end the half of a migration that broke off. It must not count as a second guest.
+            await process.WaitForEndAsync(patience, deadline);
+        }
+
+        var runs = process.Runs;
+        if (setup.Session.IsActive)
+        {
+            await volumes.TidyAsync(guest.Volumes, runs, deadline);
+            if (runs && state is not null)
+            {
+                await AnnounceSizesAsync(guest, patience / guest.Volumes.Count);
+            }
+        }
+
+        return runs ? Judge(guest.Name, state) : null;
+    }
+
+    private async Task AnnounceSizesAsync(GuestSpec guest, TimeSpan patience)
+    {
+        foreach (var volume in guest.Volumes)
+        {
+            var bytes = VolumeHooks.BytesOf(volume);
+            if (bytes > _knownBytes.GetValueOrDefault(volume)
+                && await Virsh.TryAsync(
+                    patience, "blockresize", guest.Name, VolumeHooks.DeviceOf(volume), $"{bytes}B") is { })
+            {
+                _knownBytes[volume] = bytes;
+            }
+        }
+    }
+
+    private void Forget(GuestSpec guest)
+    {
+        files.Remove(guest.Name);
+        foreach (var volume in guest.Volumes)
+        {
+            _knownBytes.TryRemove(volume, out _);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using System.Globalization;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Domains;
+using Microkernel.Drivers.Libvirt.Migration;
+
+namespace Microkernel.Drivers.Libvirt;
+
+/// <summary>Stands for a host on which guests can run. It neither starts nor stops libvirt.</summary>
+internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes) : IResourceAgent
+{
+    public string Name => LibvirtCatalogue.Host.Name;
+
+    public bool ChecksItself => true;
+
+    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(LibvirtCatalogue.Host);
+
+    public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<ParameterProblem>>(
+        [
+            .. from given in parameters.Values
+               where AgentSize.ParseMiB(given.Value) is null
+               select new ParameterProblem
+               {
+                   Parameter = given.Key,
+                   Message = $"got \"{given.Value}\", expected {AgentSize.Expected}",
+               },
+        ]);
+
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        var mark = files.MarkOf(operation.Resource);
+        switch (operation.Action)
+        {
+            case ResourceAction.Monitor when !File.Exists(mark):
+                return new(Outcome.NotRunning, ResourceState.Stopped);
+            case ResourceAction.Stop:
+                if (File.Exists(mark))
+                {
+                    File.Delete(mark);
+                }
+
+                return new(Outcome.Ok, ResourceState.Stopped);
+            case ResourceAction.Start:
+                await Virsh.RunAsync(cancellationToken, "version");
+                files.Write(mark, []);
+                break;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == IncomingMigration.Command:
+                return new(Outcome.Ok, ResourceState.Started, new IncomingMigration(files, volumes).Offer(operation));
+            default:
+                break;
+        }
+
+        // "MemTotal: 16318480 kB"
+        var totalMiB = long.Parse(
+            File.ReadLines("/proc/meminfo").First().Split(' ')[^2], CultureInfo.InvariantCulture) >> 10;
+        var reserved = new ParameterReader(operation.Parameters, operation.Node).Text("reserved-memory");
+        var freeMiB = Math.Max(0, totalMiB - (AgentSize.ParseMiB(reserved) ?? (totalMiB / 8)));
+        return new(Outcome.Ok, ResourceState.Started)
+        {
+            Attributes = [new() { Name = $"capacity:{LibvirtCatalogue.Memory}", Value = $"{freeMiB}" }],
+        };
+    }
+}

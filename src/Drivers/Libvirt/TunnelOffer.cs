@@ -1,0 +1,75 @@
+using System.Net;
+using System.Net.Sockets;
+using Microkernel.Driver;
+using Microkernel.Rpc;
+
+namespace Microkernel.Drivers.Libvirt;
+
+/// <summary>Listens for the one connection that an administrator's command has asked for.</summary>
+internal static class TunnelOffer
+{
+    private const int FirstPort = 7420, Ports = 20;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
+    /// <summary>Starts to listen, and returns the command's answer: "PORT FINGERPRINT ADDRESS...".</summary>
+    /// <param name="order">The command, with the caller's "fingerprint".</param>
+    /// <param name="serve">Uses the connection, after the command has ended.</param>
+    public static string Make(ResourceOperation order, Func<Stream, Task> serve)
+    {
+        var caller = order.Meta.GetValueOrDefault("fingerprint")
+            ?? throw new AgentArgumentException("meta[\"fingerprint\"]", "must be given");
+        var listener = Listen();
+        var tunnel = new Tunnel();
+        var answer = $"{((IPEndPoint)listener.LocalEndpoint).Port} {tunnel.Fingerprint}";
+        _ = ServeAsync(listener, tunnel, caller, serve);
+        return string.Join(' ', order.Nodes.SelectMany(node => node.Addresses).Prepend(answer));
+    }
+
+    /// <summary>Joins a connection with a Unix socket of this host until either ends.</summary>
+    public static async Task JoinAsync(Stream remote, string path)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        await socket.ConnectAsync(new UnixDomainSocketEndPoint(path));
+        await using var local = new NetworkStream(socket);
+        await Tunnel.JoinAsync(remote, local, CancellationToken.None);
+    }
+
+    private static TcpListener Listen()
+    {
+        foreach (var listener in Enumerable.Range(FirstPort, Ports).Select(TcpListener.Create))
+        {
+            try
+            {
+                listener.Start();
+                return listener;
+            }
+            catch (SocketException)
+            {
+                listener.Dispose();
+            }
+        }
+
+        throw new ResourceActionException($"none of the TCP ports {FirstPort} to {FirstPort + Ports - 1} is free");
+    }
+
+    private static async Task ServeAsync(TcpListener listener, Tunnel tunnel, string caller, Func<Stream, Task> serve)
+    {
+        try
+        {
+            using var limit = new CancellationTokenSource(Patience);
+            await using var stream = await tunnel.AcceptAsync(listener, caller, limit.Token);
+            listener.Stop();
+            await serve(stream);
+        }
+        catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
+        {
+            // The caller sees its connection fail, and reports that.
+        }
+        finally
+        {
+            listener.Dispose();
+            tunnel.Dispose();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+using System.Xml.Linq;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Domains;
+
+namespace Microkernel.Drivers.Libvirt.Tests;
+
+public sealed class GuestDefinitionTests
+{
+    [Fact]
+    public void NetworkCard_WhenADiskIsAdded_KeepsItsAddressAndSlot() =>
+        Assert.Equal($"{Card(Guest("volumes", "a"))}", $"{Card(Guest("volumes", "a,b"))}");
+
+    [Fact]
+    public void NetworkCard_OfAGuestOfTheSameNameInAnotherCluster_HasAnotherAddress() =>
+        Assert.NotEqual($"{Card(Guest("cpus", "1"))}", $"{Card(Guest("cpus", "1", cluster: "other"))}");
+
+    [Fact]
+    public void Path_WithCharactersOfXml_ArrivesUnchanged() => Assert.Contains(
+        "/a&\"<b>.iso", Xml(Guest("iso", "/a&\"<b>.iso")).Descendants("source").Attributes().Select(one => one.Value));
+
+    [Theory]
+    [InlineData("memory", "2")]
+    [InlineData("cpus", "0")]
+    [InlineData("volumes", "a,a")]
+    [InlineData("volumes", "../a")]
+    [InlineData("bridges", "br 0")]
+    [InlineData("iso", "a.iso")]
+    public void Parameter_Malformed_IsRefusedByName(string name, string value) => Assert.Contains(
+        name, Assert.Throws<AgentArgumentException>(() => Guest(name, value)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("running (booted)", "")]
+    [InlineData("paused (user)", "critical")]
+    [InlineData(null, "warning")]
+    public void Guest_WhoseProcessLives_IsReportedAndNotRestarted(string? state, string severity)
+    {
+        var result = DomainAgent.Judge("web", state);
+
+        Assert.Equal((Outcome.Ok, severity), (result.Outcome, result.Attributes[0].Value.Split(' ')[0]));
+    }
+
+    private static XElement Xml(GuestSpec guest) => XElement.Parse(DomainXml.Of(guest, new GuestFiles("/run/guests")));
+
+    private static XElement Card(GuestSpec guest) => Xml(guest).Descendants("interface").Single();
+
+    private static GuestSpec Guest(string name, string value, string cluster = "lab")
+    {
+        var values = new Dictionary<string, string> { ["memory"] = "2G", ["volumes"] = "a", ["bridges"] = "br0" };
+        values[name] = value;
+        return new GuestSpec(cluster, "web", new AgentParameters(values, AgentParameters.None.Values));
+    }
+}
