@@ -1,10 +1,11 @@
+using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Tests.Cluster;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands;
 
-/// <summary>The pool fast has 100 MiB free, two volumes, and the data of a deleted volume.</summary>
+/// <summary>The pool fast has 100 MiB free, the volume data, the guest web, and the data of a deleted volume.</summary>
 public class VolumeCommandTests
 {
     [Theory]
@@ -13,6 +14,12 @@ public class VolumeCommandTests
     [InlineData("create volume new fast:20", "such as fast:20G")]
     [InlineData("create volume new slow:20M", "no pool named 'slow'")]
     [InlineData("create volume old fast:20M", "still holds the data of old")]
+    [InlineData("create vm mail --memory 1G --disk fast:48M --disk fast:48M", "4M too little")]
+    [InlineData("create vm mail --memory 1G --disk fast:8M --image /image", "at least 24M")]
+    [InlineData("create volume new fast:8M --nfs c --address 10.0.0.9", "--directory")]
+    [InlineData("create volume new fast:8M --nfs c --directory /srv", "the address for clients")]
+    [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither --directory")]
+    [InlineData("create volume new fast:8M --iscsi c --address 10.0.0.9", "no iscsi driver")]
     [InlineData("volume grow data 8M", "cannot shrink")]
     [InlineData("volume grow data 120M", "4M too little")]
     [InlineData("volume destroy data", "--yes")]
@@ -26,7 +33,8 @@ public class VolumeCommandTests
 
         Assert.Contains(words, run.Error, StringComparison.Ordinal);
         Assert.DoesNotContain(
-            cluster.Requests, one => one is ApplyRequest or DeleteRequest or InstructResourceRequest);
+            cluster.Requests, one => one is ApplyRequest or DeleteRequest
+                or InstructResourceRequest { Command: "admin-destroy" });
     }
 
     [Fact]
@@ -41,6 +49,7 @@ public class VolumeCommandTests
     {
         Name = name,
         State = NodeState.Online,
+        Drivers = { new DriverStatus { Name = "libvirt" } },
         Attributes = { ["pool:fast"] = "1680 100 data=16 old=1536 web-disk0=16" },
     };
 
@@ -48,6 +57,7 @@ public class VolumeCommandTests
     {
         var cluster = await ScriptedCluster.StartAsync();
         cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Nodes = { Node("a"), Node("b") } });
+        cluster.Answer<InstructResourceRequest>(_ => new InstructResourceResponse { Succeeded = true, Reason = "24" });
         cluster.Answer<ListRequest>(_ => new ListResponse
         {
             Objects =
@@ -56,7 +66,7 @@ public class VolumeCommandTests
                 StorageObjects.Pool("fast", [("a", "/dev/sdb", "10.0.0.1"), ("b", "/dev/sdb", "10.0.0.2")]),
                 StorageObjects.Volume("data", Storage.ParseSpace("", "fast:16M")),
                 StorageObjects.Volume("web-disk0", Storage.ParseSpace("", "fast:16M")),
-                StorageObjects.Needs("web", "web-disk0"),
+                GuestObjects.Guest("web", new() { ["volumes"] = "web-disk0" }),
             },
         });
         return cluster;

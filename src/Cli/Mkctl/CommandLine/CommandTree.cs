@@ -3,6 +3,7 @@ using Microkernel.Cli.Commands;
 using Microkernel.Cli.Commands.Arrays;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Create;
+using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.History;
 using Microkernel.Cli.Commands.Members;
 using Microkernel.Cli.Commands.Migrate;
@@ -142,6 +143,12 @@ internal static class CommandTree
             new VolumeListCommand(environment),
             new VolumeGrowCommand(environment),
             new VolumeDestroyCommand(environment),
+        });
+        root.Add(new Command("vm", "KVM guests on volumes; see also 'mkctl create vm'.")
+        {
+            new VmConsoleCommand(environment),
+            new VmAddDiskCommand(environment),
+            new VmDeleteCommand(environment),
         });
         root.Add(DrbdCommand.Create(environment));
         root.Add(ArrayCommand.All(environment));

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
+using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
@@ -30,6 +31,7 @@ internal abstract class CreateCommand(string name, string description, CommandEn
             new CreateStorageCommand(environment),
             new CreatePoolCommand(environment),
             new CreateVolumeCommand(environment),
+            new CreateVmCommand(environment),
         };
 
     /// <summary>Makes sure that a name is free.</summary>

@@ -6,7 +6,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
-/// <summary>The calls that the commands for pools and volumes share.</summary>
+/// <summary>The calls that the commands for pools, volumes and guests share.</summary>
 internal static class StorageCalls
 {
     public static Task<InstructResourceResponse> TryInstructAsync(

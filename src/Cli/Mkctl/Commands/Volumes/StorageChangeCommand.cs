@@ -5,7 +5,7 @@ using Microkernel.Cli.Goals;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
-/// <summary>Declares pools or volumes. It waits by default, since the next command builds on them.</summary>
+/// <summary>Declares pools, volumes or guests. It waits by default, since the next command builds on them.</summary>
 internal abstract class StorageChangeCommand(string name, string description, CommandEnvironment environment)
     : ChangeCommand(name, description, environment)
 {

@@ -5,7 +5,7 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
-/// <summary>The objects that declare pools and volumes. Pure.</summary>
+/// <summary>The objects that declare pools and volumes. The console's wizard makes the same. Pure.</summary>
 internal static class StorageObjects
 {
     public const string PoolAgent = "drbd:pool", VolumeAgent = "drbd:volume";
@@ -29,7 +29,8 @@ internal static class StorageObjects
     public static Object[] Volume(string name, Dictionary<string, string> parameters)
     {
         var volume = Resource(name, VolumeAgent, parameters);
-        volume.Resource.Clone_ = new CloneSpec { Max = 2, Notify = true, Promotable = new() };
+        var isForGuest = parameters.GetValueOrDefault("promoted-by") == "guest";
+        volume.Resource.Clone_ = new CloneSpec { Max = 2, Notify = true, Promotable = isForGuest ? null : new() };
         return [volume, .. Needs(name, parameters["pool"])];
     }
 
@@ -56,7 +57,7 @@ internal static class StorageObjects
         Location = new() { Resource = resource, Node = node, Score = 1, Discovery = ResourceDiscovery.Exclusive },
     };
 
-    /// <summary>Keeps a resource with a clone, and starts it afterwards.</summary>
+    /// <summary>Keeps a resource with another, and starts it afterwards.</summary>
     public static Object[] Needs(string resource, string clone, bool isPromoted = false) =>
     [
         new()

@@ -70,15 +70,20 @@ internal sealed class VolumeDestroyCommand : ClusterCommand
     /// <exception cref="CommandFailure">Something else depends on it.</exception>
     private static List<V1.Object> ObjectsOf(Storage storage, string name)
     {
-        var mount = $"{name}-files";
-        string[] own = storage.All.Any(o => o.Colocation?.Resource == mount && o.Colocation.With == name)
-            ? [name, mount]
-            : [name];
+        string[] own = [name];
+        foreach (var user in (string[])[$"{name}-files", $"{name}-nfs", $"{name}-ip", $"{name}-target"])
+        {
+            if (storage.All.Any(o => o.Colocation?.Resource == user && own.Contains(o.Colocation.With)))
+            {
+                own = [.. own, user];
+            }
+        }
+
         var objects = StorageObjects.WithConstraints(storage.All, own);
         return storage.All.Except(objects).FirstOrDefault(o => own.Contains(o.Colocation?.With)) is { } use
             ? throw new CommandFailure(
                 ExitCodes.Refused, $"{use.Colocation.Resource} uses {name}; nothing was changed.",
-                "Delete that first.")
+                "Delete that first. For a guest: mkctl vm delete NAME")
             : objects;
     }
 }

@@ -15,7 +15,7 @@ internal sealed class VolumeGrowCommand : StorageChangeCommand
 
     /// <summary>Creates the command.</summary>
     public VolumeGrowCommand(CommandEnvironment environment)
-        : base("grow", "Enlarge a volume while it is in use, with its file system.", environment)
+        : base("grow", "Enlarge a volume while it is in use, with its file system or guest disk.", environment)
     {
         Add(_name);
         Add(_size);

@@ -1,0 +1,56 @@
+using System.Net;
+using Microkernel.Cli.Failures;
+using Microkernel.Model;
+
+namespace Microkernel.Cli.Commands.Volumes;
+
+/// <summary>The objects that serve a volume to clients, at an address that moves with it. Pure.</summary>
+internal sealed record VolumeExport(string Volume, IPAddress Address, string? PrefixLength)
+{
+    public const string NfsAgent = "ocf:microkernel:nfs";
+
+    /// <exception cref="CommandFailure">The address is missing or malformed.</exception>
+    public static VolumeExport At(string volume, string? address)
+    {
+        var parts = (address ?? "").Split('/', 2);
+        return IPAddress.TryParse(parts[0], out var parsed) && (parts.Length == 1 || byte.TryParse(parts[1], out _))
+            ? new(volume, parsed, parts.ElementAtOrDefault(1))
+            : throw CommandFailure.Usage("--address", address, "the address for clients, such as 10.1.4.150/24");
+    }
+
+    /// <summary>The address comes last, so that no client reaches a server that is not ready.</summary>
+    public V1.Object[] Nfs(string directory, string clients) => Chain(
+        StorageObjects.Mount(Volume, directory)[0],
+        StorageObjects.Resource(
+            $"{Volume}-nfs", NfsAgent,
+            new() { ["directory"] = directory, ["clients"] = clients, ["scope"] = $"{Address}" }),
+        AddressResource());
+
+    public V1.Object[] Iscsi(string initiators) => Chain(
+        AddressResource(),
+        StorageObjects.Resource($"{Volume}-target", "iscsi:target", new()
+        {
+            ["iqn"] = $"iqn.2026-01.invalid.microkernel:{Volume}".ToLowerInvariant(),
+            ["portals"] = $"{new IPEndPoint(Address, 3260)}",
+            ["lun.1.device"] = $"/dev/microkernel/{Volume}",
+            ["initiators"] = initiators,
+        }));
+
+    private V1.Object[] Chain(params V1.Object[] members) =>
+    [
+        .. members,
+        .. StorageObjects.Needs(members[0].Name(), Volume, isPromoted: true),
+        .. members.Skip(1).Zip(members).SelectMany(pair => StorageObjects.Needs(pair.First.Name(), pair.Second.Name())),
+    ];
+
+    private V1.Object AddressResource()
+    {
+        var address = StorageObjects.Resource($"{Volume}-ip", "ocf:heartbeat:IPaddr2", new() { ["ip"] = $"{Address}" });
+        if (PrefixLength is not null)
+        {
+            address.Resource.Parameters["cidr_netmask"] = PrefixLength;
+        }
+
+        return address;
+    }
+}
