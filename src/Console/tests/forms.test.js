@@ -303,6 +303,25 @@ test("wizard: a storage appliance is a group on an array of the nodes' disks", (
   });
 });
 
+test("wizard: a volume that does not fit into its pool cannot be created", () => {
+  const world = office();
+  const parameters = { "on.vapp1.address": "10.20.1.1", "on.vapp2.address": "10.20.1.2" };
+  const host = (name, free) => node(name, { attributes: { "pool:fast": `508 ${free}` } });
+  world.objects.push({ metadata: { name: "fast" }, spec: { case: "resource", value: { agent: "drbd:pool", parameters } } });
+  world.status = status([host("vapp1", 500), host("vapp2", 100)], []);
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    await page.getByText("100 MiB of 508 MiB free").waitFor();
+    await go(page, "#/add/volume");
+    await fill(page, { Name: "data", "Disk size": "100M", Directory: "/srv/data" });
+    await page.getByText("fast has only 100 MiB free on vapp2.").waitFor();
+    await fill(page, { "Disk size": "96M" });
+    await page.getByRole("button", { name: "Create data" }).click();
+    await page.getByRole("heading", { name: "data is created" }).waitFor();
+    assert.deepEqual(world.applied[0].spec.value.parameters, { pool: "fast", size: "96M", "file-system": "ext4" });
+  });
+});
+
 test("an array shows its legs, what it lacks, and how far the resync is", () => {
   const world = office();
   const parameters = { device: "/dev/md_files", level: "1", "on.vapp1.leg": "/dev/a", "on.vapp2.leg": "/dev/b" };

@@ -6,6 +6,8 @@ import { Disks } from "./Disks";
 import { Guests } from "./Guests";
 import { allOfKind, listOf, parameterAt } from "./kinds";
 import { Links } from "./Links";
+import { PoolList } from "./PoolList";
+import { poolNames } from "./pools";
 
 /** Disks and what leads to them, and the guests that live on them. */
 export function StoragePage() {
@@ -13,7 +15,7 @@ export function StoragePage() {
     allOfKind,
   ) as ReturnType<typeof allOfKind>[];
   const arrays = allOfKind("arrays");
-  const isEmpty = [arrays, disks, maps, sessions, targets, links, guests].every((all) => all!.length === 0);
+  const isEmpty = [poolNames(), arrays, disks, maps, sessions, targets, links, guests].every((all) => all!.length === 0);
   return (
     <>
       <PageHeading title="Storage" />
@@ -21,6 +23,11 @@ export function StoragePage() {
         <p>
           There is no replicated disk, multipath map, iSCSI session, bond or guest yet. <a href={to("add")}>Add one</a>
         </p>
+      )}
+      {poolNames().length > 0 && (
+        <Panel title="Pools">
+          <PoolList />
+        </Panel>
       )}
       {disks!.length > 0 && (
         <Panel title="Replicated disks">

@@ -10,7 +10,7 @@ const agents = {
   sessions: ["iscsi:session"],
   targets: ["iscsi:target"],
   links: ["bonding:bond", "bonding:bridge", "bonding:vlan"],
-  guests: ["xen:domain", "ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Xen"],
+  guests: ["libvirt:domain", "xen:domain", "ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Xen"],
 };
 
 export type Kind = keyof typeof agents;

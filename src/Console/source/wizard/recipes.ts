@@ -4,6 +4,8 @@ import { object } from "../api/change";
 import { appliance } from "./appliance";
 import { deviceOf, diskFields, diskName, diskNeeds, isShared, newDisk, onDisk } from "./disk";
 import { absolute, addressField, addressOf, freeFsid, missingDriver, nameField, resource, type Recipe } from "./recipe";
+import { vm } from "./vm";
+import { pool, volume } from "./volumes";
 
 const service: Recipe = {
   title: "An address and a service",
@@ -162,4 +164,4 @@ const share: Recipe = {
   result: ({ name }) => ["group", name!],
 };
 
-export const recipes: Readonly<Record<string, Recipe>> = { service, guest, share, appliance };
+export const recipes: Readonly<Record<string, Recipe>> = { service, pool, volume, vm, guest, share, appliance };
