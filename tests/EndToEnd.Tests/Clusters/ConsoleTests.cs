@@ -69,7 +69,7 @@ public sealed class ConsoleTests : InstancesTest
         Assert.True((await played).ExitCode == 0, (await played).Output + (await played).Error);
     }
 
-    private static async Task BuildAsync()
+    internal static async Task BuildAsync()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/chromium"), "Chromium is not installed (make deps)");
         (await Command.RunAsync(
@@ -110,7 +110,7 @@ public sealed class ConsoleTests : InstancesTest
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxies);
     }
 
-    private static async Task PlayAsync(string file, params string[] variables)
+    internal static async Task PlayAsync(string file, params string[] variables)
     {
         var played = await Command.RunAsync(
             ["env", .. variables, "node", "--test", Path.Combine(

@@ -20,6 +20,7 @@ public static class ClusterPrograms
         DlmDriver = "microkernel-driver-dlm",
         IscsiDriver = "microkernel-driver-iscsi",
         BondingDriver = "microkernel-driver-bonding",
+        LibvirtDriver = "microkernel-driver-libvirt",
         MdDriver = "microkernel-driver-md",
         MultipathDriver = "microkernel-driver-multipath",
         XenDriver = "microkernel-driver-xen";

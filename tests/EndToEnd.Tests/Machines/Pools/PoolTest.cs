@@ -1,0 +1,72 @@
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.MachineTests.Stacks;
+using Microkernel.EndToEnd.Processes;
+using Microkernel.EndToEnd.Topology;
+using Microkernel.V1;
+
+namespace Microkernel.EndToEnd.MachineTests.Pools;
+
+/// <summary>Base of stories that begin with two machines whose disks are empty.</summary>
+public abstract class PoolTest : MachineTest, IAsyncDisposable
+{
+    protected static readonly DiskSpec Data = new("DATA", 512), Spare = new("SPARE", 512);
+
+    private MachineCluster? _cluster;
+
+    protected static string CreatePool => $"create pool fast n1={Data.Path} n2={Data.Path}";
+
+    protected MachineCluster Cluster => _cluster!;
+
+    public ValueTask DisposeAsync()
+    {
+        GC.SuppressFinalize(this);
+        return _cluster?.DisposeAsync() ?? ValueTask.CompletedTask;
+    }
+
+    protected async Task FormAsync(params string[] drivers)
+    {
+        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
+        _cluster = await MachineCluster.FormAsync(
+            await BuildLabAsync(PairAndWitness(Data, Spare)), [ClusterPrograms.DrbdDriver, .. drivers]);
+        // Each check costs an emulated processor seconds.
+        foreach (var node in MachineCluster.Both)
+        {
+            await MkctlAsync($"set fencedevice/ipmi-{node} spec.monitorInterval=1h spec.timeout=3m");
+        }
+
+        await MkctlAsync(
+            "set cluster/cluster spec.monitorInterval=1m spec.heartbeatInterval=1s spec.heartbeatTimeout=12s");
+        await Cluster.WaitForAsync(
+            s => s.Nodes.Count(n => !n.Witness
+                && n.Drivers.Count > ClusterPrograms.Drivers.Count + drivers.Length) == 2,
+            "all drivers attached");
+    }
+
+    /// <summary>Runs a command that must succeed; returns its output.</summary>
+    protected async Task<string> MkctlAsync(string line) => (await TryAsync(line)).EnsureSuccess().Output;
+
+    /// <summary>Runs a command that must fail, with certain words.</summary>
+    protected async Task RefusedAsync(string line, string words)
+    {
+        var result = await TryAsync(line);
+        Assert.True(
+            result.ExitCode != 0 && result.Error.Contains(words, StringComparison.Ordinal), $"{line}: {result}");
+    }
+
+    protected Task<GetStatusResponse> InSyncAsync(string volume) => Cluster.WaitForAsync(
+        s => s.Resources.Single(r => r.Name == volume).Instances.Count(i => i.PromotionScore == 10_000) == 2
+            && s.Problems.All(p => p.About?.Name != volume) && s.Transition is null,
+        $"two good copies of {volume}");
+
+    /// <summary>Cuts a host's power, and switches it on again once it is fenced.</summary>
+    protected async Task PowerCycleAsync(string node)
+    {
+        await Cluster.Lab[node].KillAsync(Cancellation);
+        await Cluster.WaitForAsync(
+            s => s.Nodes.Single(n => n.Name == node).State == NodeState.Offline, $"{node} fenced");
+        await Cluster.Lab[node].TurnOnAsync(Cancellation);
+    }
+
+    private Task<CommandResult> TryAsync(string line) => Cluster.Lab[CoreConfiguration.Witness].ExecuteAsync(
+        [ClusterPrograms.OnHost(ClusterPrograms.Client), .. line.Split(' ')], Patience * 3, Cancellation);
+}
