@@ -74,16 +74,21 @@ internal static class WhatIf
     }
 
     /// <summary>The probes at the end of a maintenance are expected to find what the last ones found.</summary>
-    private static ClusterSnapshot WithKeptClaimsReleased(ClusterSnapshot before, ClusterSnapshot after) => (
-        from pair in after.StoredResources.Notable
-        where pair.Value.Kept != KeptClaim.Unspecified
-        let name = after.Renamed.NameOf(pair.Key.Resource)
-        where !before.IsManagedOn(name, pair.Key.Node) && after.IsManagedOn(name, pair.Key.Node)
-        select (At: pair.Key, Record: new ResourceRecord(pair.Value) { Kept = KeptClaim.Unspecified }))
-        .Aggregate(after, (next, one) => next with
+    private static ClusterSnapshot WithKeptClaimsReleased(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        foreach (var (at, record) in before.StoredResources.Notable
+            .Where(pair => pair.Value.Kept != KeptClaim.Unspecified))
         {
-            StoredResources = next.StoredResources.SetItem(one.At, one.Record),
-        });
+            var name = after.Renamed.NameOf(at.Resource);
+            if (!before.IsManagedOn(name, at.Node) && after.IsManagedOn(name, at.Node))
+            {
+                var released = new ResourceRecord(record) { Kept = KeptClaim.Unspecified };
+                after = after with { StoredResources = after.StoredResources.SetItem(at, released) };
+            }
+        }
+
+        return after;
+    }
 
     private static Object Deleted(ClusterSnapshot snapshot, ObjectReference reference) =>
         (Kinds.TryGet(reference.Kind, out var kind) ? snapshot.Find(kind.Case, reference.Name) : null)

@@ -37,7 +37,7 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
     private bool IsUnfenced => node.Member.State == MemberState.Online
         || (!UnfencingPolicy.MustReboot(Snapshot, node.Node) && !UnfencingPolicy.Missing(Snapshot, node.Node).Any());
 
-    /// <summary>A node that a device was to fence, even in vain, is believed again only with a new core.</summary>
+    /// <summary>After a fence request, or a failed attempt of its fence devices, only a new core may rejoin.</summary>
     private bool WasFenced => Snapshot.FenceRequests.ContainsKey(node.Node)
         || (Snapshot.FenceResults.GetValueOrDefault(node.Node)?.Failures > 0
             && Snapshot.FencingLevelsOf(node.Node).Any());

@@ -101,7 +101,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         AwaitSiblings(step, copy => copy.Started);
     }
 
-    /// <summary>Where a migration has taken it can only be probed once its source is off.</summary>
+    /// <summary>The target of a migration can be probed only after its source is off.</summary>
     private bool LeavesFencedNode(Instance instance) => _state.Where(node =>
         (instance.RecordedOn & _state.Fenced).Has(node.Index) && instance.On(node.Index).MigratingTo is not null).Any;
 

@@ -36,14 +36,9 @@ internal sealed class HostImages(CommandSession session, Pool pool)
     {
         foreach (var node in pool.Nodes)
         {
-            await MeasureAsync(node, path, cancellation);
+            await StorageCalls.InstructAsync(session, Request(node, path), cancellation);
         }
     }
-
-    /// <summary>Returns the size in MiB of the disk that an image holds.</summary>
-    public async Task<long> MeasureAsync(string node, string path, CancellationToken cancellation) => long.Parse(
-        (await StorageCalls.InstructAsync(session, Request(node, path), cancellation)).Reason,
-        CultureInfo.InvariantCulture);
 
     private InstructResourceRequest Request(string node, string path) =>
         new() { Node = node, Resource = pool.Name, Command = "admin-measure", Arguments = { ["image"] = path } };
