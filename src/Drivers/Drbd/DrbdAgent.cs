@@ -3,6 +3,7 @@ using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Volumes;
 
 namespace Microkernel.Drivers.Drbd;
 
@@ -55,6 +56,9 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
         var observer = ObserverOf(resource);
         switch (operation.Action)
         {
+            // DRBD's configuration allows one primary, so it cannot be applied in the middle of a migration.
+            case ResourceAction.Monitor when new GuestAccess(_parts, resource).IsShared:
+                break;
             case ResourceAction.Monitor:
                 await AdoptAsync(resource, local, cancellationToken);
                 break;

@@ -65,6 +65,38 @@ public sealed class VolumePolicyTests
     }
 
     [Theory]
+    [InlineData("Connecting", true, false, "EndSharing")]
+    [InlineData("Connecting", false, true, "EndSharing")]
+    [InlineData("Connecting", false, false, "None")]
+    [InlineData("Connected", true, true, "None")]
+    public void GuestVolume_LosesItsPeer_ForbidsASecondPrimaryWhicheverHostHadAllowedIt(
+        string connection, bool isShared, bool wasConnected, string next)
+    {
+        var volume = new VolumeSpec("v", "fast", 16) { IsForGuest = true };
+        var state = VerificationTests.State("Secondary", size: 16 << 20) with
+        {
+            Connections = [new(0, connection, "Unknown")],
+        };
+
+        var tasks = new VolumeTasks(volume, state) { IsShared = isShared, WasConnected = wasConnected };
+
+        Assert.Equal(next, $"{tasks.Next}");
+    }
+
+    [Fact]
+    public async Task Hook_WhileAnotherChangesTheVolume_WaitsForIt()
+    {
+        using var folder = new TestFolder();
+        var first = await VolumeLock.TakeAsync(folder.File("v.lock"), TestContext.Current.CancellationToken);
+
+        var second = VolumeLock.TakeAsync(folder.File("v.lock"), TestContext.Current.CancellationToken);
+
+        Assert.False(second.IsCompleted);
+        first.Dispose();
+        (await second).Dispose();
+    }
+
+    [Theory]
     [InlineData("", "v")]
     [InlineData("a,,b", "a,v,b")]
     [InlineData(",v", ",v")]

@@ -53,21 +53,35 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
 
     public void Withdraw() => Array.ForEach([PathOf("hook"), PathOf("open"), PathOf("shared")], File.Delete);
 
-    public async Task EndSharingAsync(CancellationToken deadline)
+    /// <summary>Forbids a second primary, even if the peer has allowed it: DRBD passes that setting on.</summary>
+    public async Task ForbidSecondPrimaryAsync(CancellationToken deadline)
     {
-        if (IsShared)
+        using var turn = await VolumeLock.TakeAsync(PathOf("lock"), deadline);
+        await EndSharingAsync(deadline);
+    }
+
+    private async Task EndSharingAsync(CancellationToken deadline)
+    {
+        string[] forbid = ["net-options", "--allow-two-primaries=no", resource.Name];
+        var result = await DrbdParts.Drbdadm.TryRunAsync(deadline, forbid);
+        // DRBD 8.4 drops the options of a connection that stands alone, and takes them from the file when it connects.
+        if (result.ExitCode != 0 && await parts.Module.LookAsync(resource.Name, deadline) is { } state
+            && !state.Connections.All(peer => peer.IsStandingAlone))
         {
-            await DrbdParts.Drbdadm.RunAsync(deadline, "net-options", "--allow-two-primaries=no", resource.Name);
-            File.Delete(PathOf("shared"));
+            throw DrbdParts.Drbdadm.Failure(result, forbid);
         }
+
+        File.Delete(PathOf("shared"));
     }
 
     private async Task ObeyAsync(string verb, CancellationToken deadline)
     {
+        using var turn = await VolumeLock.TakeAsync(PathOf("lock"), deadline);
         switch (verb)
         {
             case "open":
                 await WaitForPeerAsync(deadline);
+                // DRBD's refusal of a second primary is the last guard of a start, so no file is trusted here.
                 await EndSharingAsync(deadline);
                 await PromoteAsync(deadline);
                 break;
@@ -90,7 +104,11 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
                     File.Delete(PathOf("open"));
                 }
 
-                await EndSharingAsync(deadline);
+                if (IsShared)
+                {
+                    await EndSharingAsync(deadline);
+                }
+
                 break;
             default:
                 throw new ResourceActionException($"got \"{verb}\", expected open, share or close");

@@ -22,6 +22,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     private (VolumeTask Task, long Time) _last;
     private volatile FirstContent? _content;
     private volatile string? _failure;
+    private volatile bool _wasConnected;
     private long _copyMiB;
     private long _fileSystemMiB;
 
@@ -41,10 +42,16 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         {
             IsSource = (Volume.Source ?? resource.Spec.Hosts[0].Node) == resource.Node,
             IsShared = new GuestAccess(parts, resource).IsShared,
+            WasConnected = _wasConnected,
             IsMounted = Volume.HasFileSystem && IsMounted(resource),
             CopyMiB = _copyMiB,
             FileSystemMiB = _fileSystemMiB,
         };
+        if (tasks.IsConnected)
+        {
+            _wasConnected = true;
+        }
+
         Start(tasks, resource);
         attributes["volume"].Value = $"{tasks.DeviceMiB} {state.Role} {(state.IsUpToDate ? "complete" : "partial")}";
         var content = _content;
@@ -140,7 +147,8 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         switch (tasks.Next)
         {
             case VolumeTask.EndSharing:
-                await new GuestAccess(parts, resource).EndSharingAsync(ended);
+                await new GuestAccess(parts, resource).ForbidSecondPrimaryAsync(ended);
+                _wasConnected = false;
                 break;
             // A copy that DRBD has dropped for its errors is not attached again.
             case VolumeTask.Refill when await pool.ProvideAsync(name, sizeMiB, MinorOf(resource), ended):

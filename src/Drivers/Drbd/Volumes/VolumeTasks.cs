@@ -32,6 +32,9 @@ internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 
     public bool IsShared { get; init; }
 
+    /// <summary>Whether it was connected after sharing last ended, so that the peer may have shared it.</summary>
+    public bool WasConnected { get; init; }
+
     public bool IsMounted { get; init; }
 
     /// <summary>The size that this host's copy is known to have at least.</summary>
@@ -42,9 +45,13 @@ internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 
     public long DeviceMiB => State.SizeBytes >> 20;
 
+    public bool IsConnected => State.Connections.All(peer => peer.IsConnected);
+
+    private bool MayBeShared => IsShared || (Volume.IsForGuest && WasConnected);
+
     public VolumeTask Next => State switch
     {
-        _ when IsShared && !State.Connections.All(peer => peer.IsConnected) => VolumeTask.EndSharing,
+        _ when MayBeShared && !IsConnected => VolumeTask.EndSharing,
         _ when State.Disks.Any(disk => disk.IsLost) => VolumeTask.Refill,
         { IsNewEverywhere: true } when IsSource => VolumeTask.Fill,
         _ when Math.Max(CopyMiB, DeviceMiB) < Volume.SizeMiB => VolumeTask.GrowCopy,
