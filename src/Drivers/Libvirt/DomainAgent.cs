@@ -3,14 +3,31 @@ using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.Drivers.Libvirt.Migration;
+using Microsoft.Extensions.Logging;
 
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Runs guests as transient domains, which libvirt never starts by itself.</summary>
-internal sealed class DomainAgent(GuestFiles files, VolumeHooks volumes, DriverSetup setup) : IResourceAgent
+internal sealed class DomainAgent : IResourceAgent
 {
+    private readonly GuestFiles _files;
+    private readonly VolumeHooks _volumes;
+    private readonly DriverSetup _setup;
+    private readonly Hypervisor _hypervisor = new();
+    private readonly MigrationRecovery _recovery;
+
     /// <summary>The size of each volume that its guest has been told.</summary>
     private readonly ConcurrentDictionary<string, long> _knownBytes = [];
+
+    public DomainAgent(GuestFiles files, VolumeHooks volumes, DriverSetup setup)
+    {
+        _files = files;
+        _volumes = volumes;
+        _setup = setup;
+        _recovery = new(files.Migrations, volumes, _hypervisor);
+        _ = new MigrationWatch(files.Migrations, _recovery, setup.Time, setup.Loggers.CreateLogger<MigrationWatch>())
+            .RunAsync(setup.Session);
+    }
 
     public string Name => LibvirtCatalogue.Domain.Name;
 
@@ -51,13 +68,18 @@ internal sealed class DomainAgent(GuestFiles files, VolumeHooks volumes, DriverS
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
-        var guest = new GuestSpec(setup.Session.Cluster, operation.Resource, operation.Parameters);
+        var guest = new GuestSpec(_setup.Session.Cluster, operation.Resource, operation.Parameters);
         var process = new GuestProcess(guest.Name, guest.Id);
         var stopped = new ResourceResult(Outcome.Ok, ResourceState.Stopped)
         {
             Attributes = [ResourceProblem.Attribute(guest.Name, null)],
             Utilization = new Dictionary<string, int> { [LibvirtCatalogue.Memory] = guest.MemoryMiB },
         };
+        // The looks of a swap change nothing, and may come in the middle of a migration.
+        var mayChange = _setup.Session.IsActive && operation.OperationId != "adopt";
+        using var turn = mayChange
+            ? await _recovery.AdmitAsync(process, operation.Action, operation.Timeout / 12, cancellationToken)
+            : null;
         switch (operation.Action)
         {
             case ResourceAction.Start when !process.Runs:
@@ -65,29 +87,37 @@ internal sealed class DomainAgent(GuestFiles files, VolumeHooks volumes, DriverS
                 break;
             case ResourceAction.Stop:
                 await process.StopAsync(operation.Timeout, cancellationToken);
-                await volumes.CloseAsync(guest.Volumes, cancellationToken);
+                await _volumes.CloseAsync(guest.Volumes, cancellationToken);
                 Forget(guest);
                 return stopped;
             case ResourceAction.MigrateTo:
-                await new OutgoingMigration(guest, files, volumes, setup.Session)
-                    .RunAsync(operation.PeerNode, cancellationToken);
-                await volumes.TidyAsync(guest.Volumes, isGuestHere: false, cancellationToken);
+                await MigrateAsync(guest, operation, cancellationToken);
                 return stopped;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-console":
-                return new(
-                    Outcome.Ok, ResourceState.Started,
-                    TunnelOffer.Make(operation, stream => TunnelOffer.JoinAsync(stream, files.ConsoleOf(guest.Name))));
+                var offer = TunnelOffer.Make(
+                    operation, connections: 1,
+                    streams => TunnelOffer.JoinAsync(streams[0], _files.ConsoleOf(guest.Name), CancellationToken.None));
+                return new(Outcome.Ok, ResourceState.Started, offer);
             default:
                 break;
         }
 
-        return await LookAsync(guest, process, operation.Timeout / 4, cancellationToken) is { } seen
-            ? seen with { Utilization = stopped.Utilization }
-            : stopped with
-            {
-                Outcome = operation.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Failed,
-                Reason = $"{guest.Name} has no QEMU process",
-            };
+        if (await LookAsync(guest, process, operation.Timeout / 4, cancellationToken) is { } seen)
+        {
+            return seen with { Utilization = stopped.Utilization };
+        }
+
+        if (mayChange)
+        {
+            // No stop follows a probe that finds nothing.
+            await _volumes.TryCloseAsync(guest.Volumes, cancellationToken);
+        }
+
+        return stopped with
+        {
+            Outcome = operation.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Failed,
+            Reason = $"{guest.Name} has no QEMU process",
+        };
     }
 
     private async Task StartAsync(GuestSpec guest, CancellationToken deadline)
@@ -106,32 +136,41 @@ internal sealed class DomainAgent(GuestFiles files, VolumeHooks volumes, DriverS
                 $"libvirt has its own {guest.Name}, which it could start as well: virsh undefine {guest.Name}");
         }
 
-        var definition = files.PrivateOf(guest.Name, "domain.xml");
-        await File.WriteAllTextAsync(definition, DomainXml.Of(guest, files), deadline);
-        await CloudInitSeed.WriteAsync(guest, files, deadline);
-        await volumes.OpenAsync(guest.Volumes, deadline);
+        var definition = _files.PrivateOf(guest.Name, "domain.xml");
+        await File.WriteAllTextAsync(definition, DomainXml.Of(guest, _files), deadline);
+        await CloudInitSeed.WriteAsync(guest, _files, deadline);
+        await _volumes.OpenAsync(guest.Volumes, deadline);
         await Virsh.RunAsync(deadline, "create", definition);
+    }
+
+    private async Task MigrateAsync(GuestSpec guest, ResourceOperation operation, CancellationToken deadline)
+    {
+        using var destination = new Destination(operation.PeerNode, guest, _setup.Session);
+        await new OutgoingMigration(guest, _files, _volumes, _hypervisor, _setup.Time).RunAsync(
+            operation.PeerNode, () => destination.ConnectAsync(operation.Timeout, deadline), operation.Timeout,
+            deadline);
     }
 
     /// <summary>Returns null when the guest is not on this host.</summary>
     private async Task<ResourceResult?> LookAsync(
         GuestSpec guest, GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
+        if (_recovery.IsArriving(guest.Name))
+        {
+            return null;
+        }
+
         var state = process.Runs ? await Virsh.TryAsync(patience, "domstate", "--reason", guest.Name) : null;
         if (state is "paused (migrating)" or "paused (starting up)")
         {
-            // libvirt is about to end the half of a migration that broke off. It must not count as a second guest.
+            // libvirt may be about to end it: the source of a migration, or a copy that was started too late.
             await process.WaitForEndAsync(patience, deadline);
         }
 
         var runs = process.Runs;
-        if (setup.Session.IsActive)
+        if (_setup.Session.IsActive && runs && state is not null)
         {
-            await volumes.TidyAsync(guest.Volumes, runs, deadline);
-            if (runs && state is not null)
-            {
-                await AnnounceSizesAsync(guest, patience / guest.Volumes.Count);
-            }
+            await AnnounceSizesAsync(guest, patience / guest.Volumes.Count);
         }
 
         return runs ? Judge(guest.Name, state) : null;
@@ -153,7 +192,7 @@ internal sealed class DomainAgent(GuestFiles files, VolumeHooks volumes, DriverS
 
     private void Forget(GuestSpec guest)
     {
-        files.Remove(guest.Name);
+        _files.Remove(guest.Name);
         foreach (var volume in guest.Volumes)
         {
             _knownBytes.TryRemove(volume, out _);

@@ -1,9 +1,13 @@
+using Microkernel.Drivers.Libvirt.Migration;
+
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>The driver's files on this host. They are gone at each boot.</summary>
 internal sealed class GuestFiles(string folder)
 {
     private const UnixFileMode ReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    public MigrationRecords Migrations { get; } = new(folder);
 
     /// <summary>The guest's cloud-init disk, which libvirt hands to QEMU's user.</summary>
     public string SeedOf(string guest) => Path.Combine(folder, $"{guest}.iso");

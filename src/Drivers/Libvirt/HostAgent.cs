@@ -47,7 +47,12 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes) : IResour
                 files.Write(mark, []);
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == IncomingMigration.Command:
-                return new(Outcome.Ok, ResourceState.Started, new IncomingMigration(files, volumes).Offer(operation));
+                // Nothing changes on this host until the source connects.
+                var receive = new IncomingMigration(files, volumes, new Hypervisor(), TimeProvider.System)
+                    .Expect(operation.Meta);
+                return new(
+                    Outcome.Ok, ResourceState.Started,
+                    TunnelOffer.Make(operation, connections: 2, streams => receive(streams[0], streams[1])));
             default:
                 break;
         }

@@ -5,7 +5,7 @@ using Microkernel.Rpc;
 
 namespace Microkernel.Drivers.Libvirt;
 
-/// <summary>Listens for the one connection that an administrator's command has asked for.</summary>
+/// <summary>Listens for the connections that an administrator's command has asked for.</summary>
 internal static class TunnelOffer
 {
     private const int FirstPort = 7420, Ports = 20;
@@ -14,25 +14,26 @@ internal static class TunnelOffer
 
     /// <summary>Starts to listen, and returns the command's answer: "PORT FINGERPRINT ADDRESS...".</summary>
     /// <param name="order">The command, with the caller's "fingerprint".</param>
-    /// <param name="serve">Uses the connection, after the command has ended.</param>
-    public static string Make(ResourceOperation order, Func<Stream, Task> serve)
+    /// <param name="connections">How many the caller opens, one after the other.</param>
+    /// <param name="serve">Uses them, after the command has ended.</param>
+    public static string Make(ResourceOperation order, int connections, Func<IReadOnlyList<Stream>, Task> serve)
     {
         var caller = order.Meta.GetValueOrDefault("fingerprint")
             ?? throw new AgentArgumentException("meta[\"fingerprint\"]", "must be given");
         var listener = Listen();
         var tunnel = new Tunnel();
         var answer = $"{((IPEndPoint)listener.LocalEndpoint).Port} {tunnel.Fingerprint}";
-        _ = ServeAsync(listener, tunnel, caller, serve);
+        _ = ServeAsync(listener, tunnel, caller, connections, serve);
         return string.Join(' ', order.Nodes.SelectMany(node => node.Addresses).Prepend(answer));
     }
 
     /// <summary>Joins a connection with a Unix socket of this host until either ends.</summary>
-    public static async Task JoinAsync(Stream remote, string path)
+    public static async Task JoinAsync(Stream remote, string path, CancellationToken ended)
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        await socket.ConnectAsync(new UnixDomainSocketEndPoint(path));
+        await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), ended);
         await using var local = new NetworkStream(socket);
-        await Tunnel.JoinAsync(remote, local, CancellationToken.None);
+        await Tunnel.JoinAsync(remote, local, ended);
     }
 
     private static TcpListener Listen()
@@ -53,14 +54,20 @@ internal static class TunnelOffer
         throw new ResourceActionException($"none of the TCP ports {FirstPort} to {FirstPort + Ports - 1} is free");
     }
 
-    private static async Task ServeAsync(TcpListener listener, Tunnel tunnel, string caller, Func<Stream, Task> serve)
+    private static async Task ServeAsync(
+        TcpListener listener, Tunnel tunnel, string caller, int connections, Func<IReadOnlyList<Stream>, Task> serve)
     {
+        var streams = new List<Stream>();
         try
         {
-            using var limit = new CancellationTokenSource(Patience);
-            await using var stream = await tunnel.AcceptAsync(listener, caller, limit.Token);
+            while (streams.Count < connections)
+            {
+                using var limit = new CancellationTokenSource(Patience);
+                streams.Add(await tunnel.AcceptAsync(listener, caller, limit.Token));
+            }
+
             listener.Stop();
-            await serve(stream);
+            await serve(streams);
         }
         catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
         {
@@ -68,6 +75,7 @@ internal static class TunnelOffer
         }
         finally
         {
+            streams.ForEach(stream => stream.Dispose());
             listener.Dispose();
             tunnel.Dispose();
         }

@@ -26,22 +26,23 @@ internal sealed class VolumeHooks(string folder)
 
     /// <summary>Gives them up. It fails while a process has one open.</summary>
     public Task CloseAsync(IEnumerable<string> volumes, CancellationToken deadline) =>
-        RunAsync("close", volumes.Where(volume => Has(volume, "open") || Has(volume, "shared")), deadline);
+        RunAsync("close", volumes.Where(volume => Has(volume, "open") || IsShared(volume)), deadline);
 
-    /// <summary>Ends what a migration has left, as far as that is possible yet.</summary>
-    public async Task TidyAsync(IEnumerable<string> volumes, bool isGuestHere, CancellationToken deadline)
+    /// <summary>The same for a look, which must not fail for it. The next look or stop tries again.</summary>
+    public async Task TryCloseAsync(IEnumerable<string> volumes, CancellationToken deadline)
     {
         try
         {
-            await (isGuestHere
-                ? OpenAsync(volumes.Where(volume => Has(volume, "shared")), deadline)
-                : CloseAsync(volumes, deadline));
+            await CloseAsync(volumes, deadline);
         }
         catch (ResourceActionException)
         {
-            // The other host has not let go yet, or a process here. The next monitor or stop tries again.
+            // Another process has one open.
         }
     }
+
+    /// <summary>Whether this host has allowed a second writer, and has not yet taken that back.</summary>
+    public bool IsShared(string volume) => Has(volume, "shared");
 
     private bool Has(string volume, string suffix) => File.Exists($"{folder}/{volume}.{suffix}");
 

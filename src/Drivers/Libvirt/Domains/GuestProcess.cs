@@ -27,7 +27,13 @@ internal sealed record GuestProcess(string Name, Guid Id)
             await Task.WhenAll(Virsh.TryAsync(step, "shutdown", $"{Id}"), WaitForEndAsync(step, deadline));
         }
 
-        if (Runs && await Virsh.TryAsync(step, "destroy", $"{Id}") is null)
+        await PowerOffAsync(step, deadline);
+    }
+
+    /// <summary>Ends the process, and does so without libvirt if that takes longer than the patience.</summary>
+    public async Task PowerOffAsync(TimeSpan patience, CancellationToken deadline)
+    {
+        if (Runs && await Virsh.TryAsync(patience, "destroy", $"{Id}") is null)
         {
             Kill();
         }

@@ -2,9 +2,12 @@ using System.Buffers.Binary;
 
 namespace Microkernel.Drivers.Libvirt.Migration;
 
-/// <summary>The messages that two drivers exchange before they leave a tunnel to libvirt.</summary>
+/// <summary>The messages of two drivers: the cloud-init disk, a refusal or nothing, and at last the handover.</summary>
 internal static class Frames
 {
+    /// <summary>The source's process has ended, and the guest was running or paused before the migration.</summary>
+    public const byte HandedOverRunning = 1, HandedOverPaused = 2;
+
     private const int BytesMax = 8 << 20;
 
     public static async Task WriteAsync(Stream stream, byte[] content, CancellationToken deadline)

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Net.Sockets;
 using System.Text;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
@@ -5,45 +7,122 @@ using Microkernel.Drivers.Libvirt.Domains;
 namespace Microkernel.Drivers.Libvirt.Migration;
 
 /// <summary>The destination's part of a live migration.</summary>
-internal sealed class IncomingMigration(GuestFiles files, VolumeHooks volumes)
+internal sealed class IncomingMigration(
+    GuestFiles files, VolumeHooks volumes, IHypervisor hypervisor, TimeProvider time)
 {
     public const string Command = "admin-receive";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private const int SecondsMax = 30 * 24 * 3600;
 
-    /// <summary>Answers the source's command. Nothing changes on this host until the source connects.</summary>
-    public string Offer(ResourceOperation order)
+    private readonly MigrationRecovery _recovery = new(files.Migrations, volumes, hypervisor);
+
+    /// <summary>Returns the arguments of the source's command, without its fingerprint.</summary>
+    public static Dictionary<string, string> ArgumentsOf(GuestSpec guest, TimeSpan timeout) => new()
     {
-        var name = GuestSpec.CheckName("meta[\"guest\"]", order.Meta.GetValueOrDefault("guest", ""));
-        var disks = order.Meta.GetValueOrDefault("volumes", "").Split(',')
+        ["guest"] = guest.Name,
+        ["uuid"] = $"{guest.Id}",
+        ["volumes"] = string.Join(',', guest.Volumes),
+        ["seconds"] = $"{(int)Math.Min(Math.Ceiling(timeout.TotalSeconds), SecondsMax)}",
+    };
+
+    /// <summary>Reads them, and returns what serves the source's two connections.</summary>
+    /// <exception cref="AgentArgumentException">One is missing or malformed.</exception>
+    public Func<Stream, Stream, Task> Expect(IReadOnlyDictionary<string, string> arguments)
+    {
+        var name = GuestSpec.CheckName("meta[\"guest\"]", arguments.GetValueOrDefault("guest", ""));
+        var disks = arguments.GetValueOrDefault("volumes", "").Split(',')
             .Select(volume => GuestSpec.CheckName("meta[\"volumes\"]", volume)).ToList();
-        return TunnelOffer.Make(order, stream => ReceiveAsync(stream, name, disks));
+        if (!Guid.TryParse(arguments.GetValueOrDefault("uuid"), out var id))
+        {
+            throw new AgentArgumentException("meta[\"uuid\"]", "must be the guest's UUID");
+        }
+
+        if (!int.TryParse(arguments.GetValueOrDefault("seconds"), CultureInfo.InvariantCulture, out var seconds)
+            || seconds is < 1 or > SecondsMax)
+        {
+            throw new AgentArgumentException("meta[\"seconds\"]", $"must be 1 to {SecondsMax}");
+        }
+
+        var migration = new MigrationRecord(new(name, id), disks, MigrationPhase.Arriving);
+        return (control, data) => RunAsync(migration, TimeSpan.FromSeconds(seconds), control, data);
     }
 
-    /// <summary>What a failed attempt leaves here is ended by the cluster's probe or stop, which follows it.</summary>
-    private async Task ReceiveAsync(Stream source, string guest, List<string> disks)
+    /// <summary>The time limit is the source's, and holds even if the source stands still.</summary>
+    private async Task RunAsync(MigrationRecord migration, TimeSpan timeout, Stream control, Stream data)
     {
-        using var limit = new CancellationTokenSource(Patience);
-        files.Write(files.SeedOf(guest), await Frames.ReadAsync(source, limit.Token));
+        using var limit = new CancellationTokenSource(timeout, time);
+        using var turn = await files.Migrations.Turns.TakeAsync(migration.Guest, interrupts: true, limit.Token);
+        await using var interruption = turn.Interrupted.Register(limit.Cancel);
         try
         {
-            await volumes.ShareAsync(disks, limit.Token);
+            await ReceiveAsync(migration, control, data, limit.Token);
+        }
+        catch (Exception e) when (e is IOException or OperationCanceledException)
+        {
+            // The source reports the failure.
+        }
+
+        await limit.CancelAsync();
+        await control.DisposeAsync();
+        if (!turn.Interrupted.IsCancellationRequested)
+        {
+            using var attempt = CancellationTokenSource.CreateLinkedTokenSource(turn.Interrupted);
+            attempt.CancelAfter(MigrationRecovery.AttemptTimeout);
+            await _recovery.TrySettleAsync(migration.Guest, MigrationRecovery.Patience, attempt.Token);
+        }
+    }
+
+    private async Task ReceiveAsync(MigrationRecord migration, Stream control, Stream data, CancellationToken ended)
+    {
+        var seed = await Frames.ReadAsync(control, ended);
+        try
+        {
+            await PrepareAsync(migration, seed, ended);
         }
         catch (ResourceActionException e)
         {
-            await Frames.WriteAsync(source, Encoding.UTF8.GetBytes(e.Message), limit.Token);
+            await Frames.WriteAsync(control, Encoding.UTF8.GetBytes(e.Message), ended);
             return;
         }
 
-        try
+        await Frames.WriteAsync(control, [], ended);
+        _ = ForwardAsync(data, ended);
+        var phase = await Frames.ReadAsync(control, ended) switch
         {
-            await Frames.WriteAsync(source, [], limit.Token);
-            await TunnelOffer.JoinAsync(source, Virsh.Socket);
+            [Frames.HandedOverRunning] => MigrationPhase.Arrived,
+            [Frames.HandedOverPaused] => MigrationPhase.Ended,
+            _ => throw new IOException("the source has sent an unknown message"),
+        };
+        files.Migrations.Write(migration with { Phase = phase });
+    }
+
+    private async Task PrepareAsync(MigrationRecord migration, byte[] seed, CancellationToken ended)
+    {
+        await _recovery.TrySettleAsync(migration.Guest, MigrationRecovery.Patience, ended);
+        if (hypervisor.Has(migration.Process))
+        {
+            // The recovery would take it for the copy, and end it.
+            throw new ResourceActionException($"{migration.Guest} already has a QEMU process there");
         }
-        catch (Exception e) when (e is IOException or System.Net.Sockets.SocketException)
+
+        files.Write(files.SeedOf(migration.Guest), seed);
+        files.Migrations.Begin(migration);
+        await volumes.ShareAsync(migration.Volumes, ended);
+    }
+
+    /// <summary>Each libvirt learns that the other has gone from the end of its connection.</summary>
+    private async Task ForwardAsync(Stream data, CancellationToken ended)
+    {
+        await using (data)
         {
-            // The source gave up meanwhile, so that probe may have come too early.
-            await volumes.TidyAsync(disks, isGuestHere: false, CancellationToken.None);
+            try
+            {
+                await TunnelOffer.JoinAsync(data, hypervisor.Socket, ended);
+            }
+            catch (SocketException)
+            {
+                // libvirt is down, which the source's libvirt reports.
+            }
         }
     }
 }

@@ -1,84 +1,114 @@
-using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
-using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.Rpc;
-using Microkernel.V1;
 
 namespace Microkernel.Drivers.Libvirt.Migration;
 
 /// <summary>The source's part of a live migration: libvirt reaches its peer through a tunnel of the drivers.</summary>
-internal sealed class OutgoingMigration(GuestSpec guest, GuestFiles files, VolumeHooks volumes, IDriverSession session)
+internal sealed class OutgoingMigration(
+    GuestSpec guest, GuestFiles files, VolumeHooks volumes, IHypervisor hypervisor, TimeProvider time)
 {
-    /// <summary>A failed migration restarts the guest, so a busy core is asked again.</summary>
-    private const int AttemptsMax = 6;
+    /// <summary>The rest of the timeout is for the handover, or for undoing the migration.</summary>
+    private const double ShareForCopying = 0.9;
 
-    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMinutes(2);
+    private GuestProcess Process => new(guest.Name, guest.Id);
 
-    /// <summary>Moves the guest. The tunnel ends with this call, and an unfinished migration with it.</summary>
-    public async Task RunAsync(string peer, CancellationToken deadline)
+    /// <summary>Moves the guest. The caller has the guest's turn.</summary>
+    /// <param name="peer">Name of the destination.</param>
+    /// <param name="connect">Returns the connections to it: one for the two drivers, and one for libvirt.</param>
+    /// <param name="timeout">Of the action.</param>
+    /// <param name="deadline">Fires at that timeout.</param>
+    public async Task RunAsync(
+        string peer, Func<Task<(Stream Control, Stream Data)>> connect, TimeSpan timeout, CancellationToken deadline)
     {
-        using var tunnel = new Tunnel();
-        var offer = (await AskAsync(peer, tunnel.Fingerprint, deadline)).Split(' ');
-        await using var remote = await tunnel.ConnectAsync(
-            offer[2..], int.Parse(offer[0], CultureInfo.InvariantCulture), offer[1], deadline);
+        using var copying = new CancellationTokenSource(timeout * ShareForCopying, time);
+        try
+        {
+            var (control, data) = await connect();
+            await using (control)
+            await using (data)
+            {
+                await PrepareAsync(peer, control, deadline);
+                var state = await hypervisor.VirshAsync(deadline, "domstate", "--reason", guest.Name);
+                await MigrateAsync(data, copying.Token, deadline);
+                var isPaused = state.StartsWith("paused", StringComparison.Ordinal);
+                // This host's process has ended, so the deadline must not keep the guest from running there.
+                await Frames.WriteAsync(
+                    control, [isPaused ? Frames.HandedOverPaused : Frames.HandedOverRunning], CancellationToken.None);
+            }
+        }
+        catch (ResourceActionException e) when (copying.IsCancellationRequested)
+        {
+            throw new ResourceActionException(
+                $"the migration to {peer} was too slow for its timeout of {AgentDuration.Format(timeout)}, and was"
+                + " cancelled: give the operation MigrateTo of the guest a longer timeout", e);
+        }
+        catch (IOException e)
+        {
+            throw new ResourceActionException($"the migration to {peer} broke off: {e.Message}", e);
+        }
+        finally
+        {
+            if (!deadline.IsCancellationRequested)
+            {
+                await new MigrationRecovery(files.Migrations, volumes, hypervisor)
+                    .TrySettleAsync(guest.Name, MigrationRecovery.Patience, deadline);
+            }
+        }
+    }
+
+    private async Task PrepareAsync(string peer, Stream control, CancellationToken deadline)
+    {
+        var seed = await File.ReadAllBytesAsync(files.SeedOf(guest.Name), deadline);
+        files.Migrations.Begin(new(Process, guest.Volumes, MigrationPhase.Leaving));
         await volumes.ShareAsync(guest.Volumes, deadline);
-        await Frames.WriteAsync(remote, await File.ReadAllBytesAsync(files.SeedOf(guest.Name), deadline), deadline);
-        if (await Frames.ReadAsync(remote, deadline) is [_, ..] refusal)
+        await Frames.WriteAsync(control, seed, deadline);
+        if (await Frames.ReadAsync(control, deadline) is [_, ..] refusal)
         {
             throw new ResourceActionException($"{peer}: {Encoding.UTF8.GetString(refusal)}");
         }
+    }
 
+    /// <summary>Returns once the destination has the guest, paused, and this host's process has ended.</summary>
+    /// <remarks>
+    /// libvirt resumes the source whenever the destination's last answer is lost. Without --suspend, the guest would
+    /// then run on both hosts. Killing virsh does not cancel a migration, but cutting its connection does.
+    /// </remarks>
+    private async Task MigrateAsync(Stream data, CancellationToken copying, CancellationToken deadline)
+    {
         var path = files.PrivateOf(guest.Name, "migration");
         File.Delete(path);
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         listener.Bind(new UnixDomainSocketEndPoint(path));
         listener.Listen();
-        _ = ForwardAsync(listener, remote, deadline);
-        await Virsh.RunAsync(
-            deadline, "migrate", "--live", "--p2p", "--tunnelled", "--auto-converge", guest.Name,
-            $"qemu+unix:///system?socket={path}");
+        using var cut = CancellationTokenSource.CreateLinkedTokenSource(copying);
+        _ = ForwardAsync(listener, data, cut.Token);
+        try
+        {
+            await hypervisor.VirshAsync(
+                deadline, "migrate", "--live", "--p2p", "--tunnelled", "--auto-converge", "--suspend", guest.Name,
+                $"qemu+unix:///system?socket={path}");
+        }
+        finally
+        {
+            await cut.CancelAsync();
+        }
+
+        // virsh reports success even if libvirt has failed in its last step, which ends the source.
+        if (hypervisor.Has(Process))
+        {
+            throw new ResourceActionException($"libvirt has copied {guest.Name}, but has not ended its process here");
+        }
     }
 
-    private static async Task ForwardAsync(Socket listener, Stream remote, CancellationToken deadline)
+    private static async Task ForwardAsync(Socket listener, Stream data, CancellationToken cut)
     {
-        await using var local = new NetworkStream(await listener.AcceptAsync(deadline), ownsSocket: true);
-        await Tunnel.JoinAsync(local, remote, deadline);
-    }
-
-    private async Task<string> AskAsync(string peer, string fingerprint, CancellationToken deadline)
-    {
-        var request = new InstructResourceRequest
+        using (listener)
         {
-            Node = peer,
-            Resource = guest.Host,
-            Command = IncomingMigration.Command,
-            Arguments =
-            {
-                ["guest"] = guest.Name,
-                ["volumes"] = string.Join(',', guest.Volumes),
-                ["fingerprint"] = fingerprint,
-            },
-        };
-        using var channel = DriverSocketChannel.Open(session.CoreSocket);
-        for (var attempt = 1; ; attempt++)
-        {
-            try
-            {
-                var answer = await new NodeDriverService.NodeDriverServiceClient(channel).InstructResourceAsync(
-                    request, deadline: DateTime.UtcNow + AnswerTimeout, cancellationToken: deadline);
-                return answer.Succeeded ? answer.Reason : throw new ResourceActionException($"{peer}: {answer.Reason}");
-            }
-            catch (RpcException e) when (e.StatusCode == StatusCode.Unavailable && attempt < AttemptsMax)
-            {
-                await Task.Delay(TimeSpan.FromSeconds(attempt), deadline);
-            }
-            catch (RpcException e)
-            {
-                throw new ResourceActionException($"{peer} cannot receive it ({e.StatusCode}): {e.Status.Detail}", e);
-            }
+            await using var local = new NetworkStream(await listener.AcceptAsync(cut), ownsSocket: true);
+            await Tunnel.JoinAsync(local, data, cut);
         }
     }
 }
