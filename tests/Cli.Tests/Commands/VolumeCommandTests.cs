@@ -45,6 +45,81 @@ public class VolumeCommandTests
         Assert.Matches(@"old +fast +1\.5G +- +deleted, data kept", (await cluster.RunAsync("volume", "list")).Output);
     }
 
+    [Theory]
+    [InlineData("files", "data data-files")]
+    [InlineData("nfs", "data data-files data-nfs data-ip")]
+    [InlineData("iscsi", "data data-ip data-target")]
+    public async Task Destroy_DeletesWhatWasCreatedWithTheVolume(string use, string deleted)
+    {
+        await using var cluster = await StartAsync(UsersOfData(use));
+
+        await cluster.RunAsync("volume", "destroy", "data", "--yes");
+
+        Assert.Equal(deleted.Split(' '), Deleted(cluster).Where(name => !IsConstraint(name)));
+
+        static bool IsConstraint(string name) => name.Split('-').Any(word => word is "with" or "after");
+    }
+
+    [Theory]
+    [InlineData("files", "data-files", "device", "/dev/sdc1", "data-files uses data")]
+    [InlineData("nfs", "data-nfs", "directory", "/srv/other", "data-nfs uses data")]
+    [InlineData("nfs", "data-ip", "ip", "10.0.0.80", "data-ip uses data")]
+    [InlineData("iscsi", "data-ip", "ip", "10.0.0.80", "data-ip uses data")]
+    [InlineData("iscsi", "data-target", "lun.2.device", "/dev/sdc1", "data-ip uses data")]
+    public async Task Destroy_AResourceOfAFittingNameServesSomethingElse_IsRefused(
+        string use, string resource, string parameter, string value, string words)
+    {
+        var users = UsersOfData(use);
+        users.First(o => o.Metadata.Name == resource).Resource.Parameters[parameter] = value;
+
+        await AssertDestroyIsRefusedAsync(users, words);
+    }
+
+    [Theory]
+    [InlineData("data-ip", "ocf:heartbeat:IPaddr2")]
+    [InlineData("data-files", "systemd:smbd")]
+    [InlineData("data-nfs", "systemd:nfs-server")]
+    [InlineData("data-target", "systemd:backup")]
+    public Task Destroy_AUsersOwnResourceHasAFittingName_IsRefused(string name, string agent) =>
+        AssertDestroyIsRefusedAsync(
+            [
+                StorageObjects.Resource(name, agent, new() { ["ip"] = "10.0.0.9" }),
+                .. StorageObjects.Needs(name, "data"),
+            ],
+            $"{name} uses data");
+
+    [Fact]
+    public async Task DeleteGuest_KeepsASecretOfAFittingNameThatItDoesNotUse()
+    {
+        await using var cluster = await StartAsync(
+            new V1.Object { Metadata = new() { Name = GuestObjects.SecretOf("web") }, Secret = new() });
+
+        await cluster.RunAsync("vm", "delete", "web");
+
+        Assert.Contains("web", Deleted(cluster));
+        Assert.DoesNotContain(GuestObjects.SecretOf("web"), Deleted(cluster));
+    }
+
+    private static async Task AssertDestroyIsRefusedAsync(V1.Object[] users, string words)
+    {
+        await using var cluster = await StartAsync(users);
+
+        var run = await cluster.RunAsync("volume", "destroy", "data", "--yes");
+
+        Assert.Contains($"{words};", run.Error, StringComparison.Ordinal);
+        Assert.Empty(Deleted(cluster));
+    }
+
+    private static IEnumerable<string> Deleted(ScriptedCluster cluster) =>
+        cluster.Requests.OfType<DeleteRequest>().SelectMany(request => request.Objects).Select(one => one.Name);
+
+    private static V1.Object[] UsersOfData(string use) => use switch
+    {
+        "nfs" => VolumeExport.At("data", "10.0.0.9/24").Nfs("/srv", "client"),
+        "iscsi" => VolumeExport.At("data", "10.0.0.9/24").Iscsi("client"),
+        _ => StorageObjects.Mount("data", "/srv"),
+    };
+
     private static NodeStatus Node(string name) => new()
     {
         Name = name,
@@ -53,11 +128,12 @@ public class VolumeCommandTests
         Attributes = { ["pool:fast"] = "1680 100 data=16 old=1536 web-disk0=16" },
     };
 
-    private static async Task<ScriptedCluster> StartAsync()
+    private static async Task<ScriptedCluster> StartAsync(params V1.Object[] more)
     {
         var cluster = await ScriptedCluster.StartAsync();
         cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Nodes = { Node("a"), Node("b") } });
         cluster.Answer<InstructResourceRequest>(_ => new InstructResourceResponse { Succeeded = true, Reason = "24" });
+        cluster.Answer<DeleteRequest>(_ => new DeleteResponse());
         cluster.Answer<ListRequest>(_ => new ListResponse
         {
             Objects =
@@ -67,6 +143,7 @@ public class VolumeCommandTests
                 StorageObjects.Volume("data", Storage.ParseSpace("", "fast:16M")),
                 StorageObjects.Volume("web-disk0", Storage.ParseSpace("", "fast:16M")),
                 GuestObjects.Guest("web", new() { ["volumes"] = "web-disk0" }),
+                more,
             },
         });
         return cluster;

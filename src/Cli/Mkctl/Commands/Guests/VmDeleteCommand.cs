@@ -31,7 +31,12 @@ internal sealed class VmDeleteCommand : ClusterCommand
         var name = guest.Name();
         var volumes = GuestObjects.VolumesOf(guest);
         var objects = StorageObjects.WithConstraints(storage.All, [name, .. volumes]);
-        objects.AddRange(storage.All.Where(o => o.Secret is not null && o.Name() == GuestObjects.SecretOf(name)));
+        var secret = GuestObjects.SecretOf(name);
+        if (guest.Resource.SecretParameters.GetValueOrDefault("user-data")?.Secret == secret)
+        {
+            objects.AddRange(storage.All.Where(o => o.Secret is not null && o.Name() == secret));
+        }
+
         var answer = await StorageCalls.DeleteAsync(session, objects, cancellation);
         session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine(
             $"{name} is deleted. The data of {string.Join(", ", volumes)} is kept; see 'mkctl volume list'."));

@@ -41,8 +41,10 @@ internal sealed class VolumeDestroyCommand : ClusterCommand
             ?? storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name)));
         pool.RequireWhole();
         var objects = declared is null ? [] : ObjectsOf(storage, name);
-        var question =
-            $"All data of {name} on {string.Join(" and ", pool.Nodes)} will be lost. Type its name to confirm: ";
+        var users = objects.Where(o => o.Resource is not null && o.Name() != name).Select(o => o.Name()).ToList();
+        var question = $"All data of {name} on {string.Join(" and ", pool.Nodes)} will be lost"
+            + (users.Count > 0 ? $", and {string.Join(", ", users)} will be deleted" : "")
+            + ". Type its name to confirm: ";
         if (!session.Value(_yes) && !Confirmation.Confirms(session, question, name, _yes.Name))
         {
             throw new CommandFailure(ExitCodes.Refused, "That is not its name; nothing was changed.");
@@ -70,15 +72,7 @@ internal sealed class VolumeDestroyCommand : ClusterCommand
     /// <exception cref="CommandFailure">Something else depends on it.</exception>
     private static List<V1.Object> ObjectsOf(Storage storage, string name)
     {
-        string[] own = [name];
-        foreach (var user in (string[])[$"{name}-files", $"{name}-nfs", $"{name}-ip", $"{name}-target"])
-        {
-            if (storage.All.Any(o => o.Colocation?.Resource == user && own.Contains(o.Colocation.With)))
-            {
-                own = [.. own, user];
-            }
-        }
-
+        string[] own = [name, .. new VolumeUsers(storage.All, name).Names];
         var objects = StorageObjects.WithConstraints(storage.All, own);
         return storage.All.Except(objects).FirstOrDefault(o => own.Contains(o.Colocation?.With)) is { } use
             ? throw new CommandFailure(

@@ -8,6 +8,7 @@ namespace Microkernel.Cli.Commands.Volumes;
 internal sealed record VolumeExport(string Volume, IPAddress Address, string? PrefixLength)
 {
     public const string NfsAgent = "ocf:microkernel:nfs";
+    public const int IscsiPort = 3260;
 
     /// <exception cref="CommandFailure">The address is missing or malformed.</exception>
     public static VolumeExport At(string volume, string? address)
@@ -31,7 +32,7 @@ internal sealed record VolumeExport(string Volume, IPAddress Address, string? Pr
         StorageObjects.Resource($"{Volume}-target", "iscsi:target", new()
         {
             ["iqn"] = $"iqn.2026-01.invalid.microkernel:{Volume}".ToLowerInvariant(),
-            ["portals"] = $"{new IPEndPoint(Address, 3260)}",
+            ["portals"] = $"{new IPEndPoint(Address, IscsiPort)}",
             ["lun.1.device"] = $"/dev/microkernel/{Volume}",
             ["initiators"] = initiators,
         }));
