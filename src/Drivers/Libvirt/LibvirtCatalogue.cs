@@ -42,6 +42,7 @@ internal static class LibvirtCatalogue
                 Required = true,
             },
             Text("bridges", "Bridges of the hosts, with commas between. It gets a network card on each."),
+            Text("mac-addresses", "One for each bridge, with commas between. Default: derived from the guest's name."),
             Text("iso", "Path of a CD image on the hosts, from which it boots while its disk is empty."),
             Text("ssh-keys", "Public ssh keys for cloud-init, one on each line."),
             new Parameter(Text("user-data", "User data for cloud-init.")) { Secret = true },

@@ -16,6 +16,10 @@ public sealed class GuestDefinitionTests
         Assert.NotEqual($"{Card(Guest("cpus", "1"))}", $"{Card(Guest("cpus", "1", cluster: "other"))}");
 
     [Fact]
+    public void NetworkCard_OfAnAdoptedGuest_KeepsItsAddress() => Assert.Equal(
+        "52:54:00:ea:0b:61", Card(Guest("mac-addresses", "52:54:00:ea:0b:61")).Element("mac")!.FirstAttribute!.Value);
+
+    [Fact]
     public void Path_WithCharactersOfXml_ArrivesUnchanged() => Assert.Contains(
         "/a&\"<b>.iso", Xml(Guest("iso", "/a&\"<b>.iso")).Descendants("source").Attributes().Select(one => one.Value));
 
@@ -25,6 +29,8 @@ public sealed class GuestDefinitionTests
     [InlineData("volumes", "a,a")]
     [InlineData("volumes", "../a")]
     [InlineData("bridges", "br 0")]
+    [InlineData("mac-addresses", "53:54:00:ea:0b:61")]
+    [InlineData("mac-addresses", "52:54:00:ea:0b:61,52:54:00:ea:0b:62")]
     [InlineData("iso", "a.iso")]
     public void Parameter_Malformed_IsRefusedByName(string name, string value) => Assert.Contains(
         name, Assert.Throws<AgentArgumentException>(() => Guest(name, value)).Message, StringComparison.Ordinal);

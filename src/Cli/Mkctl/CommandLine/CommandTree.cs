@@ -146,6 +146,7 @@ internal static class CommandTree
         });
         root.Add(new Command("vm", "KVM guests on volumes; see also 'mkctl create vm'.")
         {
+            new VmAdoptCommand(environment),
             new VmConsoleCommand(environment),
             new VmAddDiskCommand(environment),
             new VmDeleteCommand(environment),

@@ -64,9 +64,12 @@ internal static class DomainXml
         </disk>
         """;
 
+    private static string MacAddress(GuestSpec guest, int card) => guest.MacAddresses.ElementAtOrDefault(card)
+        ?? $"{card:x}2:{BitConverter.ToString(guest.Id.ToByteArray(), 0, 5).Replace('-', ':')}";
+
     private static string Card(GuestSpec guest, string bridge, int index) => $"""
         <interface type="bridge">
-          <mac address="{index:x}2:{BitConverter.ToString(guest.Id.ToByteArray(), 0, 5).Replace('-', ':')}"/>
+          <mac address="{MacAddress(guest, index)}"/>
           <source bridge="{bridge}"/><model type="virtio"/><rom enabled="no"/>
           <address type="pci" slot="{FirstCardSlot + index}"/>
         </interface>

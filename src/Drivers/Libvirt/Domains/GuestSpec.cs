@@ -32,6 +32,12 @@ internal sealed partial class GuestSpec
             throw reader.Wrong("bridges", $"the names of up to {DevicesMax} bridges");
         }
 
+        MacAddresses = reader.List("mac-addresses");
+        if (MacAddresses.Count > 0 && (MacAddresses.Count != Bridges.Count || !MacAddresses.All(MacForm().IsMatch)))
+        {
+            throw reader.Wrong("mac-addresses", "one unicast address for each bridge, such as 52:54:00:12:34:56");
+        }
+
         Iso = reader.Text("iso") is null or ['/', ..]
             ? reader.Text("iso")
             : throw reader.Wrong("iso", "an absolute path");
@@ -55,6 +61,9 @@ internal sealed partial class GuestSpec
 
     public IReadOnlyList<string> Bridges { get; }
 
+    /// <summary>Empty when they follow from the <see cref="Id"/>.</summary>
+    public IReadOnlyList<string> MacAddresses { get; }
+
     public string? Iso { get; }
 
     public string SshKeys { get; }
@@ -76,4 +85,7 @@ internal sealed partial class GuestSpec
 
     [GeneratedRegex(@"^[A-Za-z0-9_.-]{1,15}\z")]
     private static partial Regex InterfaceForm();
+
+    [GeneratedRegex(@"^[0-9A-Fa-f][02468ACEace](:[0-9A-Fa-f]{2}){5}\z")]
+    private static partial Regex MacForm();
 }

@@ -32,6 +32,11 @@ internal sealed class HostImages(CommandSession session, Pool pool)
             "Copy it to one of them, and give its path there.", refusals);
     }
 
+    /// <summary>Returns the size of the disk in a node's image, in MiB.</summary>
+    public async Task<long> MeasureAsync(string node, string path, CancellationToken cancellation) => long.Parse(
+        (await StorageCalls.InstructAsync(session, Request(node, path), cancellation)).Reason,
+        CultureInfo.InvariantCulture);
+
     public async Task RequireEverywhereAsync(string path, CancellationToken cancellation)
     {
         foreach (var node in pool.Nodes)

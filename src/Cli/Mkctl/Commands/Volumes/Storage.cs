@@ -38,9 +38,9 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
     ];
 
     /// <summary>Returns a new name, which leaves room for suffixes within the drivers' limit of 40.</summary>
-    public static string CheckName(string name) => NameForm().IsMatch(name)
+    public static string CheckName(string name, string option = "NAME") => NameForm().IsMatch(name)
         ? name
-        : throw CommandFailure.Usage("NAME", name, "1 to 32 letters, digits and dashes");
+        : throw CommandFailure.Usage(option, name, "1 to 32 letters, digits and dashes");
 
     /// <summary>Reads "POOL:SIZE" as the parameters of a volume.</summary>
     public static Dictionary<string, string> ParseSpace(string option, string text) =>

@@ -1,0 +1,102 @@
+using System.CommandLine;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Volumes;
+using Microkernel.Cli.Failures;
+
+namespace Microkernel.Cli.Commands.Guests;
+
+/// <summary><c>mkctl vm adopt</c>.</summary>
+internal sealed class VmAdoptCommand : StorageChangeCommand
+{
+    private readonly Argument<string> _file = new("FILE")
+    {
+        Description = "A local file with the output of 'virsh dumpxml' for the guest, which is shut down.",
+    };
+
+    private readonly Option<string> _pool = new("--pool")
+    {
+        Description = "The pool to which its disks are copied. The originals are left as they are.",
+        HelpName = "POOL",
+        Required = true,
+    };
+
+    /// <summary>It is not guessed: the other host may have an old image at the same path.</summary>
+    private readonly Option<string> _from = new("--from")
+    {
+        Description = "The host of the pool that has the guest's disks.",
+        HelpName = "NODE",
+        Required = true,
+    };
+
+    private readonly Option<string?> _name = new("--name")
+    {
+        Description = "Its name in the cluster. Default: the name that it has in libvirt.",
+        HelpName = "NAME",
+    };
+
+    /// <summary>Creates the command.</summary>
+    public VmAdoptCommand(CommandEnvironment environment)
+        : base("adopt", "Copy an existing libvirt guest to replicated volumes, and start it.", environment)
+    {
+        Add(_file);
+        Add(_pool);
+        Add(_from);
+        Add(_name);
+        AddCommonOptions();
+    }
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<(string Line, string Remark)> Examples =>
+    [
+        ("mkctl vm adopt mail.xml --pool fast --from vapp1",
+            "Shut the guest down, export it and undefine it first."),
+    ];
+
+    /// <inheritdoc/>
+    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
+        CommandSession session, CancellationToken cancellation)
+    {
+        var definition = await ReadAsync(session.Value(_file), cancellation);
+        var name = Storage.CheckName(session.Value(_name) ?? definition.Name, _name.Name);
+        var storage = await Storage.ReadAsync(session, cancellation);
+        var pool = storage.PoolNamed(session.Value(_pool)!);
+        var source = session.Value(_from)!;
+        if (!pool.Nodes.Contains(source))
+        {
+            throw CommandFailure.Usage(_from.Name, source, string.Join(" or ", pool.Nodes));
+        }
+
+        storage.RequireDriver("libvirt", pool.Nodes);
+        var volumes = definition.Images.Select((_, index) => $"{name}-disk{index}").ToList();
+        var parameters = definition.Parameters;
+        parameters["volumes"] = string.Join(',', volumes);
+        var objects = GuestObjects.Guest(name, parameters).Concat(GuestObjects.Hosts(storage.All, pool.Nodes)).ToList();
+        foreach (var (volume, image) in volumes.Zip(definition.Images))
+        {
+            objects.AddRange(StorageObjects.Volume(volume, new()
+            {
+                ["pool"] = pool.Name,
+                ["size"] = $"{await new HostImages(session, pool).MeasureAsync(source, image, cancellation)}M",
+                ["promoted-by"] = "guest",
+                ["image"] = image,
+                ["source"] = source,
+            }));
+        }
+
+        storage.RequireNew(objects, mayReuse: false);
+        storage.RequireRoom(objects);
+        return objects;
+    }
+
+    private async Task<LibvirtDefinition> ReadAsync(string file, CancellationToken cancellation)
+    {
+        try
+        {
+            return LibvirtDefinition.Read(file, await File.ReadAllTextAsync(file, cancellation));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw CommandFailure.Usage(_file.Name, file, $"a file that can be read: {e.Message}");
+        }
+    }
+}
