@@ -1,36 +1,46 @@
 using System.CommandLine;
 using Microkernel.Driver;
-using Microkernel.Drivers.Fencing;
 
-var agentDirectories = new Option<string[]>("--agent-dir")
-{
-    Description =
-        "Directory of fence agents (programs named fence_*). May be given several times; the first match wins.",
-    HelpName = "DIR",
-    DefaultValueFactory = _ => ["/usr/sbin"],
-};
+namespace Microkernel.Drivers.Fencing;
 
-var externalDirectories = new Option<string[]>("--external-dir")
+/// <summary>The program <c>microkernel-driver-fencing</c>.</summary>
+public static class Program
 {
-    Description = "Directory of external STONITH plugins. May be given several times; the first match wins.",
-    HelpName = "DIR",
-    DefaultValueFactory = _ => ["/usr/lib/stonith/plugins/external", "/usr/lib64/stonith/plugins/external"],
-};
+    /// <summary>Runs it, and returns its exit code.</summary>
+    public static async Task<int> Main(string[] args)
+    {
+        var agentDirectories = new Option<string[]>("--agent-dir")
+        {
+            Description =
+                "Directory of fence agents (programs named fence_*). May be given several times; the first match wins.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => ["/usr/sbin"],
+        };
 
-var passedVariables = new Option<string[]>("--pass-env")
-{
-    Description = "Environment variable to pass on to fence agents, such as https_proxy. May be given several times.",
-    HelpName = "NAME",
-    DefaultValueFactory = _ => [],
-};
+        var externalDirectories = new Option<string[]>("--external-dir")
+        {
+            Description = "Directory of external STONITH plugins. May be given several times; the first match wins.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => ["/usr/lib/stonith/plugins/external", "/usr/lib64/stonith/plugins/external"],
+        };
 
-var builder = new DriverHostBuilder("fencing", "Runs fence agents for Microkernel.");
-builder.AddOption(agentDirectories);
-builder.AddOption(externalDirectories);
-builder.AddOption(passedVariables);
-builder.AddFencing(setup => new FenceAgentClass(
-    setup.Value(agentDirectories), setup.Value(externalDirectories), setup.Session, setup.Time)
-{
-    Environment = new(setup.Value(passedVariables)),
-});
-return await builder.AllowIdle().RunAsync(args);
+        var passedVariables = new Option<string[]>("--pass-env")
+        {
+            Description =
+                "Environment variable to pass on to fence agents, such as https_proxy. May be given several times.",
+            HelpName = "NAME",
+            DefaultValueFactory = _ => [],
+        };
+
+        var builder = new DriverHostBuilder("fencing", "Runs fence agents for Microkernel.");
+        builder.AddOption(agentDirectories);
+        builder.AddOption(externalDirectories);
+        builder.AddOption(passedVariables);
+        builder.AddFencing(setup => new FenceAgentClass(
+            setup.Value(agentDirectories), setup.Value(externalDirectories), setup.Session, setup.Time)
+        {
+            Environment = new(setup.Value(passedVariables)),
+        });
+        return await builder.AllowIdle().RunAsync(args);
+    }
+}

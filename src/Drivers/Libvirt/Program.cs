@@ -1,29 +1,39 @@
 using System.CommandLine;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt;
 
-var stateFolder = new Option<string>("--state-dir")
-{
-    Description = "Folder for the definitions and cloud-init disks of running guests; QEMU must be able to enter it.",
-    HelpName = "DIR",
-    DefaultValueFactory = _ => "/run/microkernel-guests",
-};
-var volumeFolder = new Option<string>("--volume-dir")
-{
-    Description = "The DRBD driver's --state-dir, which has the hooks that open volumes.",
-    HelpName = "DIR",
-    DefaultValueFactory = _ => "/run/microkernel/drbd",
-};
+namespace Microkernel.Drivers.Libvirt;
 
-return await new DriverHostBuilder("libvirt", "Creates, runs and migrates KVM guests for Microkernel.")
-    .AddOption(stateFolder)
-    .AddOption(volumeFolder)
-    .AddResources(setup =>
+/// <summary>The program <c>microkernel-driver-libvirt</c>.</summary>
+public static class Program
+{
+    /// <summary>Runs it, and returns its exit code.</summary>
+    public static async Task<int> Main(string[] args)
     {
-        var files = new GuestFiles(setup.Value(stateFolder));
-        var volumes = new VolumeHooks(setup.Value(volumeFolder));
-        return new FixedAgentClass<IResourceAgent>(
-            "libvirt", new HostAgent(files, volumes), new DomainAgent(files, volumes, setup));
-    })
-    .AllowIdle()
-    .RunAsync(args);
+        var stateFolder = new Option<string>("--state-dir")
+        {
+            Description =
+                "Folder for the definitions and cloud-init disks of running guests; QEMU must be able to enter it.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "/run/microkernel-guests",
+        };
+        var volumeFolder = new Option<string>("--volume-dir")
+        {
+            Description = "The DRBD driver's --state-dir, which has the hooks that open volumes.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "/run/microkernel/drbd",
+        };
+
+        return await new DriverHostBuilder("libvirt", "Creates, runs and migrates KVM guests for Microkernel.")
+            .AddOption(stateFolder)
+            .AddOption(volumeFolder)
+            .AddResources(setup =>
+            {
+                var files = new GuestFiles(setup.Value(stateFolder));
+                var volumes = new VolumeHooks(setup.Value(volumeFolder));
+                return new FixedAgentClass<IResourceAgent>(
+                    "libvirt", new HostAgent(files, volumes), new DomainAgent(files, volumes, setup));
+            })
+            .AllowIdle()
+            .RunAsync(args);
+    }
+}

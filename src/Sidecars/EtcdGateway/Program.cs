@@ -1,20 +1,29 @@
 using System.CommandLine;
 using Microkernel.Driver;
-using Microkernel.EtcdGateway;
 
-var stateDirectory = new Option<string>("--state-dir")
+namespace Microkernel.EtcdGateway;
+
+/// <summary>The program <c>microkernel-etcd-gateway</c>.</summary>
+public static class Program
 {
-    Description = "Folder for the settings of the gateways that run; it must be emptied when the host boots.",
-    HelpName = "DIR",
-    DefaultValueFactory = _ => "/run/microkernel/etcd-gateway",
-};
+    /// <summary>Runs it, and returns its exit code.</summary>
+    public static async Task<int> Main(string[] args)
+    {
+        var stateDirectory = new Option<string>("--state-dir")
+        {
+            Description = "Folder for the settings of the gateways that run; it must be emptied when the host boots.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "/run/microkernel/etcd-gateway",
+        };
 
-Gateways? gateways = null;
-return await new DriverHostBuilder("etcd", "Serves a part of a Microkernel cluster's store by etcd's JSON API.")
-    .AddOption(stateDirectory)
-    .AddResources(setup => new FixedAgentClass<IResourceAgent>("etcd", new GatewayAgent(GatewaysOf(setup))))
-    .AddBackground(GatewaysOf)
-    .AllowIdle(unless: () => gateways is { AnyRuns: true })
-    .RunAsync(args);
+        Gateways? gateways = null;
+        return await new DriverHostBuilder("etcd", "Serves a part of a Microkernel cluster's store by etcd's JSON API.")
+            .AddOption(stateDirectory)
+            .AddResources(setup => new FixedAgentClass<IResourceAgent>("etcd", new GatewayAgent(GatewaysOf(setup))))
+            .AddBackground(GatewaysOf)
+            .AllowIdle(unless: () => gateways is { AnyRuns: true })
+            .RunAsync(args);
 
-Gateways GatewaysOf(DriverSetup setup) => gateways ??= new Gateways(setup.Value(stateDirectory), setup);
+        Gateways GatewaysOf(DriverSetup setup) => gateways ??= new Gateways(setup.Value(stateDirectory), setup);
+    }
+}

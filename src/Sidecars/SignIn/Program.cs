@@ -1,20 +1,30 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
-using Microkernel.SignIn;
 using Microkernel.SignIn.Passwords;
 
-if (args is [PasswordProcess.Argument])
-{
-    return PasswordProcess.Serve();
-}
+namespace Microkernel.SignIn;
 
-var arguments = new SignInArguments();
-var builder = new DriverHostBuilder(
-    "signin",
-    "Lets people sign in to the console of a Microkernel cluster: by the accounts of this host (PAM), or by OpenID Connect.");
-foreach (var option in arguments.All)
+/// <summary>The program <c>microkernel-signin</c>.</summary>
+public static class Program
 {
-    builder.AddOption(option);
-}
+    /// <summary>Runs it, and returns its exit code.</summary>
+    public static async Task<int> Main(string[] args)
+    {
+        if (args is [PasswordProcess.Argument])
+        {
+            return PasswordProcess.Serve();
+        }
 
-return await builder.AddService(Capability.Authentication, arguments.CreateService).RunAsync(args);
+        var arguments = new SignInArguments();
+        var builder = new DriverHostBuilder(
+            "signin",
+            "Lets people sign in to the console of a Microkernel cluster: "
+                + "by the accounts of this host (PAM), or by OpenID Connect.");
+        foreach (var option in arguments.All)
+        {
+            builder.AddOption(option);
+        }
+
+        return await builder.AddService(Capability.Authentication, arguments.CreateService).RunAsync(args);
+    }
+}
