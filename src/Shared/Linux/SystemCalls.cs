@@ -14,6 +14,10 @@ public static partial class SystemCalls
     [LibraryImport(C, EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     public static partial int Open(string path, int flags);
 
+    /// <summary>realpath(3), with 0 for <paramref name="resolved"/>; the marshaller frees the result.</summary>
+    [LibraryImport(C, EntryPoint = "realpath", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    public static partial string? RealPath(string path, nint resolved);
+
     /// <summary>read(2).</summary>
     [LibraryImport(C, EntryPoint = "read", SetLastError = true)]
     public static partial nint Read(SafeHandle file, Span<byte> buffer, nuint count);

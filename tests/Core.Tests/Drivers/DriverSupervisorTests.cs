@@ -76,6 +76,21 @@ public sealed class DriverSupervisorTests : IDisposable
     }
 
     [Fact]
+    public async Task Driver_NewerFileBehindTheSameLink_IsSwappedIn()
+    {
+        Install("1.0.0");
+        Install("1.10.0");
+        var file = Path.Combine(Versions, "1.0.0", "microkernel-driver-test");
+        var link = File.CreateSymbolicLink(Path.Combine(_folder, "link"), file).FullName;
+        var manifests = Directory.CreateDirectory(Path.Combine(_folder, "drivers.d")).FullName;
+        File.WriteAllText(Path.Combine(manifests, "test.yaml"), $"program: {link}\n");
+        await using var core = await CoreBench.StartAsync(_folder);
+        await ActsAsync(core, "1.0.0");
+        File.Move(Path.Combine(Versions, "1.10.0", "microkernel-driver-test"), file, overwrite: true);
+        await ActsAsync(core, "1.10.0");
+    }
+
+    [Fact]
     public async Task Driver_NewerVersionAndManualSwap_WaitsForTheOperatorWhoCanAlsoGoBack()
     {
         Install("1.0.0");

@@ -82,7 +82,7 @@ internal static partial class Files
     public static void AwaitFileSystem(string path) => _ = LacksInodes(path);
 
     /// <summary>The path without links; as it is where it leads nowhere.</summary>
-    public static string Resolve(string path) => RealPath(path, 0) ?? path;
+    public static string Resolve(string path) => SystemCalls.RealPath(path, 0) ?? path;
 
     /// <summary>The content of a small text file; empty for anything else.</summary>
     public static string Text(string path) => OrElse(
@@ -146,7 +146,7 @@ internal static partial class Files
     private static (string MountPoint, bool IsReadOnly) MountOf(string path)
     {
         string? real;
-        while ((real = RealPath(path, 0)) is null)
+        while ((real = SystemCalls.RealPath(path, 0)) is null)
         {
             path = Path.GetDirectoryName(path) ?? "/";
         }
@@ -173,8 +173,4 @@ internal static partial class Files
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int OpenFile(string path, int flags);
-
-    /// <summary>The marshaller frees what realpath(3) has allocated.</summary>
-    [LibraryImport("libc", EntryPoint = "realpath", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial string? RealPath(string path, nint resolved);
 }

@@ -12,8 +12,9 @@ internal sealed record DriverProgram(string Path, long Size, DateTimeOffset Writ
     /// <exception cref="FileNotFoundException">There is no executable file.</exception>
     public static DriverProgram At(string path)
     {
-        var file = new FileInfo(path);
-        if (!file.Exists)
+        // A packaged driver is a link, which stays the same when the file behind it is replaced.
+        var file = SystemCalls.RealPath(path, 0) is { } real ? new FileInfo(real) : null;
+        if (file is not { Exists: true })
         {
             throw new FileNotFoundException($"{path}: no such program", path);
         }
