@@ -79,7 +79,9 @@ public sealed class ProjectReferenceTests
     private static IEnumerable<string> Items(string project, string kind) =>
         XDocument.Load(project).Descendants(kind).Select(item => item.Attribute("Include")?.Value).OfType<string>();
 
-    private static string NameOf(string project) => Path.GetFileName(Path.GetDirectoryName(project)!);
+    /// <summary>The project's folder; a reference to <c>Drivers/*/*.csproj</c> is named Drivers.</summary>
+    private static string NameOf(string project) =>
+        Path.GetFileName(Path.GetDirectoryName(project)!.TrimEnd('*', '/'));
 
     private static string[] Words(string cell) => cell.Split([',', ' ', '`'], StringSplitOptions.RemoveEmptyEntries);
 }

@@ -115,6 +115,7 @@ public sealed class Arm64Tests : ClusterTest
         string[] settings = ["env", LastingDisk, "MICROKERNEL_REALTIME_PRIORITY=0"];
         var core = Arm64Packages.Install(node.Host, "microkernel-core", "/usr/sbin/microkerneld");
         node.Core.Install([.. settings, .. core, "--config", "/run/host/microkerneld.yaml"]);
+        Arm64Packages.Unpack(node.Host, "microkernel-sidecars");
         var driver = Arm64Packages.Install(node.Host, Heartbeat, $"/usr/lib/microkernel/{Heartbeat}");
         node.Drivers[Heartbeat].Install([.. settings, .. driver, "--driver-dir", CoreConfiguration.DriverDirectory]);
         return Arm64Packages.Install(node.Host, "mkctl", "/usr/bin/mkctl");

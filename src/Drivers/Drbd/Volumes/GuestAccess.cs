@@ -40,8 +40,8 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
     {
         string[] words =
         [
-            Environment.ProcessPath!, Command, parts.Client, parts.StateFolder, parts.DataFolder, resource.Node,
-            resource.Name,
+            ProgramReplacement.OwnPath, Command, parts.Client, parts.StateFolder, parts.DataFolder,
+            resource.Node, resource.Name,
         ];
         var quoted = words.Select(word => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'");
         var script = $"exec {string.Join(' ', quoted)} \"$1\"\n";

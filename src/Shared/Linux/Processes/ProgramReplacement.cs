@@ -12,16 +12,11 @@ public static unsafe partial class ProgramReplacement
     /// <summary>Exit code when the program could not be replaced (sysexits.h, EX_TEMPFAIL).</summary>
     public const int FailedExitCode = 75;
 
-    /// <summary>Path of the program that runs; where a package has replaced it, that of the new file.</summary>
-    public static string OwnPath
-    {
-        get
-        {
-            const string Deleted = " (deleted)";
-            var path = Environment.ProcessPath ?? "";
-            return path.EndsWith(Deleted, StringComparison.Ordinal) ? path[..^Deleted.Length] : path;
-        }
-    }
+    /// <summary>
+    /// Path of the program that runs; where a package has replaced it, that of the new file. For a packaged driver or
+    /// sidecar it is the path of its link, whose name tells the file that they share what to run.
+    /// </summary>
+    public static string OwnPath { get; } = OwnProgram.Find();
 
     /// <summary>Does not return when it succeeds.</summary>
     /// <returns>The system's reason why it failed.</returns>

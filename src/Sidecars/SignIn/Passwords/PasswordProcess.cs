@@ -27,7 +27,6 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
     private static readonly TimeSpan RefusalDelay = TimeSpan.FromSeconds(2);
 
     private readonly SemaphoreSlim _room = new(AtOnceMax);
-    private readonly string _program = Environment.ProcessPath!;
 
     /// <summary>
     /// In the checking process: writes name and role, or why not, as the last line, and returns the exit code.
@@ -112,7 +111,7 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
         {
             var run = new ToolRun
             {
-                Path = _program,
+                Path = ProgramReplacement.OwnPath,
                 Arguments = [Argument],
                 Input = input,
                 SeparateOutput = true,
