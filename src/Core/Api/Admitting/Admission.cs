@@ -58,7 +58,7 @@ internal sealed class Admission(
         Enforce(await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)], force));
         if (!force)
         {
-            Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan));
+            Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan, plans));
             Enforce(await HostAddressRule.CheckAsync(change));
         }
 

@@ -1,3 +1,4 @@
+using Microkernel.Api.Planning;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
@@ -22,7 +23,7 @@ internal static class StartFollowsRule
             select KeyValuePair.Create(node.Metadata.Name, new MemberRecord { State = MemberState.Unclean })),
     };
 
-    public static async Task<Objection?> CheckAsync(Change change, Plan plan, Lazy<Plan?> earlierPlan)
+    public static async Task<Objection?> CheckAsync(Change change, Plan plan, Lazy<Plan?> earlierPlan, PlanQuery plans)
     {
         var after = change.After;
         var ends = plan.Actions.Where(action =>
@@ -37,10 +38,11 @@ internal static class StartFollowsRule
         // A node counts as online for a while without its core.
         var silent = NodesIn(after, MemberState.Online).Except((await change.Answers.Value).Keys).ToList();
 
+        var lost = new LostNodes(WithNewNodesLost(after), plans);
         var anyway = new Lazy<HashSet<ActionKey>>(() => [.. earlierPlan.Value?.Actions.Select(ActionKey.Of) ?? []]);
         return (
             from end in ends
-            let obstacle = ObstacleAfter(end, change, plan, silent)
+            let obstacle = ObstacleAfter(end, change, plan, silent, lost)
             where obstacle is not null && !anyway.Value.Contains(ActionKey.Of(end))
             select new Objection(
                 $"{end.Resource} would be {(end.Kind == ActionKind.Stop ? "stopped" : "demoted")} on {end.Node} and could not come back: {obstacle}"))
@@ -48,20 +50,20 @@ internal static class StartFollowsRule
     }
 
     /// <summary>What the start or promotion after an action would wait for; null for nothing.</summary>
-    private static string? ObstacleAfter(PlannedAction end, Change change, Plan plan, List<string> silent)
+    private static string? ObstacleAfter(
+        PlannedAction end, Change change, Plan plan, List<string> silent, LostNodes lost)
     {
         var snapshot = change.After;
         if (snapshot.HostCount > 1 && HasUsableNode(change.Before) && !HasUsableNode(snapshot))
         {
             return "no other node can run resources now. Bring one back first, shut all down with 'mkctl cluster stop'";
         }
-        var kind = end.Kind == ActionKind.Stop ? ActionKind.Start : ActionKind.Promote;
-        if (plan.Actions.FirstOrDefault(one => one.Kind == kind && one.Resource == end.Resource) is not { } start)
+        if (StartAfter(end, plan) is not { } start)
         {
-            // A start that waits for a node which is not being fenced is left out of the plan.
-            return plan.Notices.Any(notice => notice.Kind == NoticeKind.Blocked && notice.Resource == end.Resource)
-                ? NodesIn(snapshot, MemberState.Unclean, MemberState.Unspecified)
-                    .Where(node => Claims.IsUnknown(snapshot, new(node, end.Resource))).Select(Lost).FirstOrDefault()
+            // What waits for a node that is not being fenced is left out of the plan, and so is all that depends on it.
+            return lost.PlanOnceOff is { } other && (StartAfter(end, other) is not null
+                || other.Actions.All(action => ActionKey.Of(action) != ActionKey.Of(end)))
+                ? Lost(lost.Names[0])
                 : null;
         }
         if (plan.Actions is [{ Kind: ActionKind.Fence } fencing, ..] && start.After.Contains(fencing.Id))
@@ -80,11 +82,15 @@ internal static class StartFollowsRule
 
         // An error of a File that this change replaces says nothing about the new one.
         var resource = InstanceNames.ResourceOf(end.Resource);
-        return kind == ActionKind.Start && LocalFiles.WhyUnfit(snapshot, start.Node, resource) is { } error
+        return start.Kind == ActionKind.Start && LocalFiles.WhyUnfit(snapshot, start.Node, resource) is { } error
             && snapshot.FilesOf(resource).All(one => one.File.Equals(change.Before.Find(Kind.File, one.Name())?.File))
             ? $"{error}. Fix that first"
             : null;
     }
+
+    private static PlannedAction? StartAfter(PlannedAction end, Plan plan) => plan.Actions.FirstOrDefault(action =>
+        action.Resource == end.Resource
+        && action.Kind == (end.Kind == ActionKind.Stop ? ActionKind.Start : ActionKind.Promote));
 
     private static bool HasUsableNode(ClusterSnapshot snapshot) => NodesIn(snapshot, MemberState.Online).Any(node =>
         !EmptyNodeRule.IsDrained(snapshot, node)
@@ -95,4 +101,17 @@ internal static class StartFollowsRule
 
     private static IEnumerable<string> NodesIn(ClusterSnapshot snapshot, params MemberState[] states) =>
         snapshot.Members.Where(member => states.Contains(member.Value.State)).Select(member => member.Key);
+
+    /// <summary>The nodes that are neither online nor known to be off.</summary>
+    private sealed class LostNodes(ClusterSnapshot snapshot, PlanQuery plans)
+    {
+        public List<string> Names { get; } = [.. NodesIn(snapshot, MemberState.Unclean, MemberState.Unspecified)];
+
+        /// <summary>What would be done if they were all confirmed to be off; null where there are none.</summary>
+        public Plan? PlanOnceOff => Names.Count == 0 ? null : field ??= plans.TryPlan(snapshot with
+        {
+            Members = snapshot.Members.SetItems(Names.Select(node =>
+                KeyValuePair.Create(node, new MemberRecord { State = MemberState.Offline, Proof = new() }))),
+        });
+    }
 }

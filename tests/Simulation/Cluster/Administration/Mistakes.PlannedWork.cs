@@ -1,9 +1,11 @@
 using Microkernel.Api.Services;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 using static Simulation.Cluster.Scenarios.Script;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
+using MemberState = Microkernel.Node.V1.MemberState;
 
 namespace Simulation.Cluster.Administration;
 
@@ -72,6 +74,39 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void Edit_OfAPrimaryWhileAHostInMaintenanceIsLost_IsRefusedUntilThatIsConfirmedOff(Script script)
+    {
+        const string Roles = "clone: { promotable: { max: 1 } }";
+        var site = new Mistakes(script, $"parameters: {{ id: x }}, {Roles}");
+        var primary = site.Services.Copies.Single(copy => copy.IsPromoted);
+        var lost = primary.Host == site.Second ? site.First : site.Second;
+        site.LoseInMaintenance(lost);
+
+        Expect(!site.Apply($"Resource db = parameters: {{ id: x, other: y }}, {Roles}"));
+        Expect(primary.IsPromoted && site.Services.Copies.Contains(primary));
+        Expect(site.Call(new ConfirmFencedRequest { Node = lost.Name }));
+        Expect(site.Apply($"Resource db = parameters: {{ id: x, other: y }}, {Roles}"));
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Dependency_ThatCannotStartWhileAHostInMaintenanceIsLost_IsRefused(Script script)
+    {
+        var site = new Mistakes(script);
+        site.LoseInMaintenance(site.Second);
+
+        foreach (var tie in (string[])
+            [
+                "Group both = members: [disk, db]", "Order after = first: disk, then: db",
+                "Colocation with = resource: db, with: disk, score: INFINITY",
+            ])
+        {
+            site.Apply($"Resource disk = parameters: {{ id: y }}; {tie}");
+            Expect(site.Places == "x@n1");
+        }
+        Expect(site.Apply("Resource db = parameters: { id: x }, targetRole: Stopped") && site.Places == "");
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void Deletion_OfTheLastRingOrFencingLevel_Warns(Script script)
     {
         var site = new Mistakes(script);
@@ -81,6 +116,13 @@ internal sealed partial class Mistakes
             var answer = script.Ask(site.First, core => core.Create<ObjectServiceImpl>().Delete(request, Script.Call));
             Expect(answer.Warnings.Count == 1);
         }
+    }
+
+    private void LoseInMaintenance(SimulatedHost host)
+    {
+        Expect(Apply($"Node {host.Name} = maintenance: true"));
+        Break(host);
+        _site.Script.Within(60, () => _site.Leader?.Snapshot.Members[host.Name].State == MemberState.Unclean);
     }
 
     private bool WouldRefuse(GetPlanRequest request) => _site.Script
