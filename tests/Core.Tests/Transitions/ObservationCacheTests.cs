@@ -22,6 +22,19 @@ public sealed class ObservationCacheTests
         Assert.Same(_first, Observe(_snapshot.Run("n2", "r")));
 
     [Fact]
+    public void StoppedResource_AnotherIsProbedOnItsNode_IsNotConvertedAgain() =>
+        Assert.Same(_first, Observe(_snapshot.Record("n1", "s", new() { State = RecordedState.Stopped })));
+
+    [Fact]
+    public void StoppedResource_IsFoundStoppedAsAnotherDefinition_IsUnknown()
+    {
+        var stopped = new ResourceRecord { State = RecordedState.Stopped, StoppedAs = 1 };
+        _snapshot.Reports["n1"].KeepsClaims = true;
+
+        Assert.Equal(ObservedState.Unknown, Observe(_snapshot.Record("n1", "r", stopped)).State);
+    }
+
+    [Fact]
     public void StoppedResource_Starts_IsStarted() =>
         Assert.Equal(ObservedState.Started, Observe(_snapshot.Run("n1", "r")).State);
 
@@ -46,5 +59,6 @@ public sealed class ObservationCacheTests
     }
 
     private ResourceObservation Observe(ClusterSnapshot snapshot, params ActionKey[] underWay) =>
-        _inputs.Build(snapshot, quorate: true, underWay, DateTimeOffset.UnixEpoch).Nodes[0].Resources.Single();
+        _inputs.Build(snapshot, quorate: true, underWay, DateTimeOffset.UnixEpoch).Nodes[0].Resources
+            .Single(seen => seen.Resource == "r");
 }

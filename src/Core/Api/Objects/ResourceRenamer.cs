@@ -109,8 +109,8 @@ internal sealed class ResourceRenamer(ObjectWriter writer)
             yield return Tables.Cleanups.Delete(at);
             yield return Tables.Cleanups.Put(new(at.Node, to + at.Resource[from.Length..]), cleanup);
         }
-        var due = snapshot.Resources.Where(pair => InstanceNames.ResourceOf(pair.Key.Resource) == from
-            && Refreshes.IsDue(snapshot, pair.Key, pair.Value));
+        var due = snapshot.Resources.OfResources(resource => resource == from)
+            .Where(pair => Refreshes.IsDue(snapshot, pair.Key, pair.Value));
         foreach (var write in Refreshes.Writes([.. due.Select(pair => pair.Key with { Resource = to }).Distinct()]))
         {
             yield return write;

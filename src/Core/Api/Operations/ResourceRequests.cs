@@ -104,9 +104,9 @@ internal sealed class ResourceRequests(
             RequestedNames.NodeOf(snapshot, request.Node);
         }
 
-        var failed = snapshot.Resources.Where(pair => members.Contains(InstanceNames.ResourceOf(pair.Key.Resource)) &&
-            (request.Node.Length == 0 || pair.Key.Node == request.Node) && ResourceOutcome.NeedsCleanup(pair.Value))
-                .ToList();
+        var failed = snapshot.Resources.OfResources(members.Contains)
+            .Where(pair => request.Node.Length == 0 || pair.Key.Node == request.Node)
+            .Where(pair => ResourceOutcome.NeedsCleanup(pair.Value)).ToList();
         var cleanup = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
         var writes = failed.ConvertAll(one => Tables.Cleanups.Put(one.Key, cleanup));
         await WriteAllAsync(await admission.AdmitAsync(snapshot, writes, force: true, CancellationToken.None));

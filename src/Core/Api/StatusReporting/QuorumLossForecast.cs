@@ -65,7 +65,7 @@ internal static class QuorumLossForecast
                 : $"{node} stops or demotes {actions.Count} of its {active.Count} resources {when}.";
         }
 
-        var ran = snapshot.Resources.On(node).Count(pair => ActiveState.IsPossible(pair.Value)
+        var ran = snapshot.Resources.NotableOn(node).Count(pair => ActiveState.IsPossible(pair.Value)
             && !StaleRecordFilter.IsOfOtherBoot(pair.Value, self.BootId));
         if (active.Count > 0)
         {

@@ -43,8 +43,7 @@ internal sealed class RenamedResources
             return stored;
         }
 
-        var affected = stored.Where(pair => IsLeftOver(pair.Key.Resource)
-            || _names.ContainsKey(InstanceNames.ResourceOf(pair.Key.Resource))).ToList();
+        var affected = stored.OfResources(resource => IsLeftOver(resource) || _names.ContainsKey(resource)).ToList();
         return affected.Where(pair => !IsLeftOver(pair.Key.Resource)).Aggregate(
             affected.Aggregate(stored, (records, pair) => records.Remove(pair.Key)),
             (records, pair) => records.SetItem(pair.Key with { Resource = NameOf(pair.Key.Resource) }, pair.Value));

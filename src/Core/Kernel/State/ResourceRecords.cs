@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using Google.Protobuf;
 using Microkernel.Node.V1;
 
 using Entry = System.Collections.Generic.KeyValuePair<
@@ -9,77 +10,115 @@ using Entry = System.Collections.Generic.KeyValuePair<
 namespace Microkernel.Kernel.State;
 
 /// <summary>
+/// A record that says only that a resource is stopped, as its bytes: parsed, it takes twelve times the memory. Two are
+/// equal only if they come from the same write.
+/// </summary>
+internal readonly record struct PlainRecord(byte[] Bytes)
+{
+    public ResourceRecord Parse() => ResourceRecord.Parser.ParseFrom(Bytes);
+}
+
+/// <summary>
 /// What all nodes recorded of resources. Immutable. Each resource is probed on each node, so there can be 100,000
-/// records, and nearly all say only that it does not run there. They are kept by node: a change costs the others
-/// nothing.
+/// records, and nearly all are <see cref="PlainRecord"/>s, which are parsed whenever they are read. They are kept by
+/// node: a change costs the others nothing.
 /// </summary>
 internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, ResourceRecord>
 {
-    public static readonly ResourceRecords Empty = new(ImmutableDictionary<string, OfNode>.Empty);
+    public static readonly ResourceRecords Empty = new([]);
+
+    private static readonly OfNode None = new("", [], []);
 
     private readonly ImmutableDictionary<string, OfNode> _nodes;
 
     private ResourceRecords(ImmutableDictionary<string, OfNode> nodes) => _nodes = nodes;
 
     /// <summary>The records that say more than that a resource is stopped.</summary>
-    public IEnumerable<Entry> Notable => _nodes.Values.SelectMany(node => node.Notable);
+    public IEnumerable<Entry> Notable => _nodes.Values.SelectMany(node => node.NotableEntries);
 
-    public int Count => _nodes.Values.Sum(node => node.Records.Count);
+    public int Count => _nodes.Values.Sum(node => node.Count);
 
-    public IEnumerable<ResourceOnNode> Keys => this.Select(entry => entry.Key);
+    public IEnumerable<ResourceOnNode> Keys => _nodes.Values.SelectMany(node => node.Keys);
 
     public IEnumerable<ResourceRecord> Values => this.Select(entry => entry.Value);
 
-    public ResourceRecord this[ResourceOnNode key] => _nodes[key.Node].Records[key.Resource];
+    public ResourceRecord this[ResourceOnNode key] =>
+        TryGetValue(key, out var record) ? record : throw new KeyNotFoundException($"{key} has no record");
 
-    /// <summary>The records of one node.</summary>
-    public IReadOnlyList<Entry> On(string node) => _nodes.GetValueOrDefault(node)?.All ?? [];
+    /// <summary>The records of one node; the same object for as long as none of them changes.</summary>
+    public IReadOnlyCollection<Entry> On(string node) => NodeOf(node);
 
     /// <summary>Those of <see cref="Notable"/> that are of one node.</summary>
-    public IReadOnlyList<Entry> NotableOn(string node) => _nodes.GetValueOrDefault(node)?.Notable ?? [];
+    public IReadOnlyList<Entry> NotableOn(string node) => NodeOf(node).NotableEntries;
 
-    /// <summary>The other records of a node; the same list for as long as none of the node's changes.</summary>
-    public IReadOnlyList<Entry> PlainOn(string node) => _nodes.GetValueOrDefault(node)?.Plain ?? [];
+    /// <summary>The other records of a node, by instance; the same object for as long as none of them changes.</summary>
+    public ImmutableDictionary<string, PlainRecord> PlainOn(string node) => NodeOf(node).Plain;
 
-    public bool ContainsKey(ResourceOnNode key) => TryGetValue(key, out _);
+    /// <summary>The records of the instances of some resources, on all nodes. It parses no others.</summary>
+    public IEnumerable<Entry> OfResources(Func<string, bool> isWanted) =>
+        Keys.Where(at => isWanted(InstanceNames.ResourceOf(at.Resource))).Select(at => new Entry(at, this[at]));
+
+    public bool IsNotable(ResourceOnNode at) => NodeOf(at.Node).Notable.ContainsKey(at.Resource);
+
+    public bool ContainsKey(ResourceOnNode key) => IsNotable(key) || PlainOn(key.Node).ContainsKey(key.Resource);
 
     public bool TryGetValue(ResourceOnNode key, [MaybeNullWhen(false)] out ResourceRecord value)
     {
-        value = null;
-        return _nodes.TryGetValue(key.Node, out var node) && node.Records.TryGetValue(key.Resource, out value);
+        var node = NodeOf(key.Node);
+        value = node.Plain.TryGetValue(key.Resource, out var plain)
+            ? plain.Parse()
+            : node.Notable.GetValueOrDefault(key.Resource);
+        return value is not null;
     }
 
-    public ResourceRecords SetItem(ResourceOnNode at, ResourceRecord record) =>
-        With(at.Node, RecordsOf(at.Node).SetItem(at.Resource, record));
+    public ResourceRecords SetItem(ResourceOnNode at, ResourceRecord record)
+    {
+        var node = NodeOf(at.Node);
+        return With(IsPlain(record)
+            ? new(at.Node, node.Notable.Remove(at.Resource), node.Plain.SetItem(at.Resource, new(record.ToByteArray())))
+            : new(at.Node, node.Notable.SetItem(at.Resource, record), node.Plain.Remove(at.Resource)));
+    }
 
-    public ResourceRecords Remove(ResourceOnNode at) => With(at.Node, RecordsOf(at.Node).Remove(at.Resource));
+    public ResourceRecords Remove(ResourceOnNode at) =>
+        With(new(at.Node, NodeOf(at.Node).Notable.Remove(at.Resource), PlainOn(at.Node).Remove(at.Resource)));
 
-    public IEnumerator<Entry> GetEnumerator() => _nodes.Values.SelectMany(node => node.All).GetEnumerator();
+    public IEnumerator<Entry> GetEnumerator() => _nodes.Values.SelectMany(node => node).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    private static bool IsNotable(ResourceRecord record) => record is not
+    private static bool IsPlain(ResourceRecord record) => record is
     {
         State: RecordedState.Stopped, Pending: PendingOrder.Unspecified, Unfinished: null, ExpectedFrom: "",
         LastFailure: null, LeftAt: null, FencedForStop: null,
         Kept: KeptClaim.Unspecified,
     };
 
-    private ImmutableDictionary<string, ResourceRecord> RecordsOf(string node) =>
-        _nodes.GetValueOrDefault(node)?.Records ?? ImmutableDictionary<string, ResourceRecord>.Empty;
+    private OfNode NodeOf(string node) => _nodes.GetValueOrDefault(node, None);
 
-    private ResourceRecords With(string node, ImmutableDictionary<string, ResourceRecord> records) =>
-        new(records.IsEmpty ? _nodes.Remove(node) : _nodes.SetItem(node, new OfNode(node, records)));
+    private ResourceRecords With(OfNode node) =>
+        new(node.Count == 0 ? _nodes.Remove(node.Name) : _nodes.SetItem(node.Name, node));
 
-    private sealed class OfNode(string node, ImmutableDictionary<string, ResourceRecord> records)
+    private sealed class OfNode(
+        string name, ImmutableDictionary<string, ResourceRecord> notable,
+        ImmutableDictionary<string, PlainRecord> plain) : IReadOnlyCollection<Entry>
     {
-        public ImmutableDictionary<string, ResourceRecord> Records => records;
+        public string Name => name;
 
-        public Entry[] All =>
-            field ??= [.. records.Select(pair => new Entry(new ResourceOnNode(node, pair.Key), pair.Value))];
+        public ImmutableDictionary<string, ResourceRecord> Notable => notable;
 
-        public Entry[] Notable => field ??= Array.FindAll(All, entry => IsNotable(entry.Value));
+        public ImmutableDictionary<string, PlainRecord> Plain => plain;
 
-        public Entry[] Plain => field ??= Array.FindAll(All, entry => !IsNotable(entry.Value));
+        public int Count => Notable.Count + Plain.Count;
+
+        public IEnumerable<ResourceOnNode> Keys =>
+            Notable.Keys.Concat(Plain.Keys).Select(instance => new ResourceOnNode(Name, instance));
+
+        public Entry[] NotableEntries =>
+            field ??= [.. Notable.Select(pair => new Entry(new(Name, pair.Key), pair.Value))];
+
+        public IEnumerator<Entry> GetEnumerator() => NotableEntries
+            .Concat(Plain.Select(pair => new Entry(new(Name, pair.Key), pair.Value.Parse()))).GetEnumerator();
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
     }
 }

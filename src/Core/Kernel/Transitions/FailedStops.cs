@@ -22,7 +22,7 @@ internal static class FailedStops
 
         var resource = InstanceNames.ResourceOf(at.Resource);
         var timeout = FailureCounts.TimeoutOf(snapshot, at.Resource);
-        var records = snapshot.Resources
+        var records = snapshot.Resources.Notable
             .Where(pair => InstanceNames.ResourceOf(pair.Key.Resource) == resource
                 && (pair.Key == at || !snapshot.Cleanups.ContainsKey(pair.Key)))
             .ToList();
