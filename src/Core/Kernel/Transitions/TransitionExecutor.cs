@@ -39,9 +39,11 @@ internal sealed partial class TransitionExecutor(
         var holds = _backOff.Waiting(snapshot).Select(key =>
             new Hold(key.Kind, key.Node, key.Resource,
                 "its last action could not be carried out, and is repeated after a pause")).ToHashSet();
+        var answering = snapshot.Members.Keys.Where(other => other != self.Node && quorum.Votes(other)
+            && quorum.SinceAnswer(other) < 2 * snapshot.Cluster.HeartbeatTimeout).ToList();
         foreach (var node in snapshot.Members.Keys)
         {
-            if (AgainstFencing(node, snapshot) is { } reason)
+            if (AgainstFencing(node, snapshot, answering) is { } reason)
             {
                 holds.Add(new Hold(ActionKind.Fence, node, "", reason));
             }
@@ -92,18 +94,15 @@ internal sealed partial class TransitionExecutor(
     private static IEnumerable<PlannedAction> Bounded(IEnumerable<PlannedAction> actions, int limit, int underWay) =>
         limit == 0 ? actions : actions.Where(action => action.Kind == ActionKind.Fence || underWay++ < limit);
 
-    private string? AgainstFencing(string node, ClusterSnapshot snapshot) =>
+    private string? AgainstFencing(string node, ClusterSnapshot snapshot, List<string> answering) =>
         fencing.IsBeingFenced(node) ? "another fencing of it is under way"
         : fencings.Wait(node) > TimeSpan.Zero ? "its last fencing failed, and is tried again after a pause"
-        : HasDecidingVote(node, snapshot) ? "it answers again, and without its vote there is no quorum" : null;
+        : HasDecidingVote(node, snapshot, answering) ? "it answers again, and without its vote there is no quorum"
+        : null;
 
     /// <summary>What an operator or a driver asked for is done all the same.</summary>
-    private bool HasDecidingVote(string node, ClusterSnapshot snapshot) =>
-        !snapshot.FenceRequests.ContainsKey(node) && QuorumCriticalNode.IsOf(
-            node,
-            [.. snapshot.Members.Keys.Where(other => other != self.Node && quorum.Votes(other)
-                && quorum.SinceAnswer(other) < 2 * snapshot.Cluster.HeartbeatTimeout)],
-            quorum.Voters);
+    private bool HasDecidingVote(string node, ClusterSnapshot snapshot, List<string> answering) =>
+        !snapshot.FenceRequests.ContainsKey(node) && QuorumCriticalNode.IsOf(node, answering, quorum.Voters);
 
     /// <summary>Runs the first kind of action on all instances of a clone at once, with notifications.</summary>
     private void Accompany(
