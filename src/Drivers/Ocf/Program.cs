@@ -52,7 +52,10 @@ public static class Program
         };
 
         var builder = new DriverHostBuilder("ocf",
-            "Runs OCF resource agents, LSB init scripts and units of systemd for Microkernel.");
+            "Runs OCF resource agents, LSB init scripts and units of systemd for Microkernel.")
+        {
+            AsksForFacts = true,
+        };
         builder.AddOption(ocfRoot).AddOption(initDirectory).AddOption(stateDirectory)
             .AddOption(systemdDirectory).AddOption(systemBus);
         SystemdAgentClass? units = null;

@@ -88,7 +88,10 @@ internal sealed class AgentCaller(
             Resource = definition.InstanceName,
             SpecGeneration = definition.Generation,
             Agent = definition.Agent,
-            Nodes = { AgentClusterView.Of(snapshot, definition, self.Node, call.PeerNode) },
+            Nodes =
+            {
+                AgentClusterView.Of(snapshot, definition, self.Node, call.PeerNode, driver.Handshake!.AsksForFacts),
+            },
         };
         if (request.Nodes.FirstOrDefault(node => node.Name == self.Node) is { } own)
         {

@@ -13,24 +13,32 @@ internal static class AgentClusterView
     /// <summary>
     /// Facts of each node, as an operation on a resource sees them. Attributes of all nodes go to clones alone:
     /// there are many, and others only ask for those of the nodes that the operation is about.
+    /// In a large cluster, a driver that <paramref name="asksForFacts"/> does not get the nodes that have no part in it.
     /// </summary>
     public static IEnumerable<NodeFacts> Of(
-        ClusterSnapshot snapshot, ResourceDefinition definition, string self, string peer)
+        ClusterSnapshot snapshot, ResourceDefinition definition, string self, string peer, bool asksForFacts)
     {
         var reported = NodeAttributes.Reported(snapshot);
+        var needsAll = !asksForFacts || !ClusterSize.IsLarge(snapshot);
         foreach (var node in snapshot.OfKind(Object.SpecOneofCase.Node))
         {
             var name = node.Name();
+            var at = new ResourceOnNode(name, definition.Name);
+            var takesPart = definition.Cloned is not null || name == self || name == peer;
+            if (!needsAll && !takesPart && !snapshot.Resources.IsNotable(at))
+            {
+                continue;
+            }
+
             var online = snapshot.Members.GetValueOrDefault(name)?.State == MemberState.Online;
             var facts = new NodeFacts { Name = name, Id = node.Node.Id, Online = online };
-            if (online && snapshot.Resources.GetValueOrDefault(new ResourceOnNode(name, definition.Name)) is { } record
-                &&
-                !StaleRecordFilter.IsOfEarlierBoot(snapshot, name, record))
+            if (online && snapshot.Resources.GetValueOrDefault(at) is { } record
+                && !StaleRecordFilter.IsOfEarlierBoot(snapshot, name, record))
             {
                 facts.State = StateOf(record);
             }
 
-            if (definition.Cloned is not null || name == self || name == peer)
+            if (takesPart)
             {
                 foreach (var (attribute, value) in NodeAttributes.Merge(
                     node, reported[name].Select(one => (one.Name, one.Record.Value))))

@@ -36,6 +36,7 @@ internal sealed class DriverGrpcService(
             Generation = generation,
             Activation = activation,
             CanIdle = idleLine.IsAllowed,
+            AsksForFacts = description.AsksForFacts,
         });
     }
 
