@@ -7,19 +7,26 @@ namespace Microkernel.Drill;
 /// <summary>The API of this node's core. Other nodes are reached through it.</summary>
 internal sealed class CoreClients(IDriverSession session) : IDisposable
 {
-    private readonly GrpcChannel _channel = DriverSocketChannel.Open(session.CoreSocket);
+    /// <summary>Opened at the first call, since only the core's handshake names its socket.</summary>
+    private readonly Lazy<GrpcChannel> _channel = new(() => DriverSocketChannel.Open(session.CoreSocket));
 
-    public DrillService.DrillServiceClient Drills => new(_channel);
+    public DrillService.DrillServiceClient Drills => new(_channel.Value);
 
-    public ClusterService.ClusterServiceClient Cluster => new(_channel);
+    public ClusterService.ClusterServiceClient Cluster => new(_channel.Value);
 
-    public ObjectService.ObjectServiceClient Objects => new(_channel);
+    public ObjectService.ObjectServiceClient Objects => new(_channel.Value);
 
-    public OperationService.OperationServiceClient Operations => new(_channel);
+    public OperationService.OperationServiceClient Operations => new(_channel.Value);
 
-    public NodeDriverService.NodeDriverServiceClient Drivers => new(_channel);
+    public NodeDriverService.NodeDriverServiceClient Drivers => new(_channel.Value);
 
-    public FencingService.FencingServiceClient Fencings => new(_channel);
+    public FencingService.FencingServiceClient Fencings => new(_channel.Value);
 
-    public void Dispose() => _channel.Dispose();
+    public void Dispose()
+    {
+        if (_channel.IsValueCreated)
+        {
+            _channel.Value.Dispose();
+        }
+    }
 }

@@ -38,6 +38,7 @@ internal sealed partial class Schedule(
         Func<CoreClients, GetDrillResponse, CancellationToken, Task> turn, CancellationToken ct)
     {
         var lastFailure = "";
+        using var core = new CoreClients(session);
         using var timer = new PeriodicTimer(LookInterval, time);
         while (await timer.WaitForNextTickAsync(ct))
         {
@@ -48,7 +49,6 @@ internal sealed partial class Schedule(
 
             try
             {
-                using var core = new CoreClients(session);
                 var last = await core.Drills.GetDrillAsync(
                     new GetDrillRequest(), deadline: Soon, cancellationToken: ct);
                 await turn(core, last, ct);
