@@ -1,5 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
+using Microkernel.EndToEnd.Load.Watching;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Size;
@@ -65,6 +66,20 @@ internal sealed class JoinedCluster(Lab lab, bool isWholePackage = false)
             Path.Combine(lab.Directory, "shared", "size.yaml"), string.Join("\n---\n", documents) + '\n', ct);
         await ShellAsync(Hosts[0], "mkctl apply -f /run/lab/size.yaml", ct);
     }
+
+    /// <summary>Gives each host a fence device that leaves it off.</summary>
+    public Task FenceByLabAsync(CancellationToken ct) => ApplyAsync(Hosts.SelectMany(host => (string[])
+    [
+        $"kind: FenceDevice\nmetadata: {{ name: bmc{host.Spec.Number} }}\nspec: {{ agent: fence_lab }}",
+        $"kind: FencingLevel\nmetadata: {{ name: {host.Name} }}\n"
+            + $"spec: {{ node: {host.Name}, level: 1, devices: [{{ device: bmc{host.Spec.Number} }}], powerOn: false }}",
+    ]), ct);
+
+    /// <summary>Declares resources that keep one of the <see cref="ServiceFiles"/> while they run.</summary>
+    public Task DeclareAsync(int resources, string agent, CancellationToken ct) => ApplyAsync(
+        Enumerable.Range(1, resources).Select(number => $"kind: Resource\nmetadata: {{ name: r{number} }}\n"
+            + $"spec: {{ agent: '{agent}', parameters: {{ state: {ServiceFiles.PathOf(number, 1)} }} }}"),
+        ct);
 
     private static IEnumerable<string> RingsOf(HostSpec host) =>
         host.Networks.Intersect([LabTopology.FirstRing, LabTopology.SecondRing]);

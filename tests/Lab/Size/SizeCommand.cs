@@ -35,9 +35,10 @@ internal static class SizeCommand
                 return 1;
             }
 
+            var baseline = await SizeBaseline.MeasureAsync(hosts, count, parsed.GetValue(agent)!, cancellationToken);
             await using var lab = await Lab.StartAsync(
                 new LabOptions { Topology = JoinedCluster.Topology(hosts), KeepDirectory = true }, cancellationToken);
-            using var trial = new SizeTrial(new JoinedCluster(lab), count, parsed.GetValue(agent)!);
+            using var trial = new SizeTrial(new JoinedCluster(lab), count, parsed.GetValue(agent)!, baseline);
             await trial.RunAsync(cancellationToken);
             lab.KeepDirectory = trial.Missed.Count > 0;
             foreach (var missed in trial.Missed)

@@ -9,13 +9,15 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Size;
 
 /// <summary>Measures a large cluster by what its hosts show, and prints each row as soon as it is known.</summary>
-internal sealed class SizeTrial(JoinedCluster cluster, int resources, string agent) : IDisposable
+internal sealed class SizeTrial(JoinedCluster cluster, int resources, string agent, SizeBaseline baseline)
+    : IDisposable
 {
-    private const double RestPercentMax = 60;
+    public static readonly TimeSpan Settling = TimeSpan.FromSeconds(12), Rest = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(30);
+
+    private const double RestPercentMax = 60, StartRatioMax = 1.5, MemoryRatioMax = 1.25;
 
     private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(12), Rest = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(30);
 
     private readonly ServiceFiles _files = new();
 
@@ -53,22 +55,18 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
 
         await SettleAsync(ct);
         Row("booted and joined, one after the other", $"{took.Elapsed.TotalSeconds:0} s");
-        await cluster.ApplyAsync(cluster.Hosts.SelectMany(host => (string[])
-        [
-            $"kind: FenceDevice\nmetadata: {{ name: bmc{host.Spec.Number} }}\nspec: {{ agent: fence_lab }}",
-            $"kind: FencingLevel\nmetadata: {{ name: {host.Name} }}\n"
-                + $"spec: {{ node: {host.Name}, level: 1, devices: [{{ device: bmc{host.Spec.Number} }}], powerOn: false }}",
-        ]), ct);
+        await cluster.FenceByLabAsync(ct);
     }
 
     private async Task StartAsync(CancellationToken ct)
     {
         var took = Stopwatch.StartNew();
-        await cluster.ApplyAsync(Enumerable.Range(1, resources).Select(number =>
-            $"kind: Resource\nmetadata: {{ name: r{number} }}\n"
-            + $"spec: {{ agent: '{agent}', parameters: {{ state: {ServiceFiles.PathOf(number, 1)} }} }}"), ct);
+        await cluster.DeclareAsync(resources, agent, ct);
         await WaitAsync(() => _files.CountRunning(1) == resources, "all resources run", Patience, ct);
+        var ratio = took.Elapsed / baseline.AgentsAlone;
         Row("each resource probed on each node, and started", $"{took.Elapsed.TotalSeconds:0} s");
+        Row("the same calls of the agent by a shell", $"{baseline.AgentsAlone.TotalSeconds:0} s; ratio {ratio:0.0}");
+        Demand(ratio <= StartRatioMax, $"the start within {StartRatioMax} times what the agents need");
     }
 
     private async Task RestAsync(CancellationToken ct)
@@ -82,6 +80,9 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
         Row("processor of all nodes at rest, with monitors every 10 s", $"{percent:0} % of a core");
         Row("memory of a node: resident; anonymous",
             $"{after.ResidentBytes / 1e6 / _on.Count:0}; {after.AnonymousBytes / 1e6 / _on.Count:0} MB");
+        var ratio = after.ResidentBytes / baseline.ResidentBytes / _on.Count;
+        Row("resident memory of one of three nodes", $"{baseline.ResidentBytes / 1e6:0} MB; ratio {ratio:0.00}");
+        Demand(ratio <= MemoryRatioMax, $"a node's memory within {MemoryRatioMax} times that of one of three");
         Demand(percent < RestPercentMax, $"under {RestPercentMax} % of a core at rest");
     }
 
