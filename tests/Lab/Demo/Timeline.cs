@@ -24,8 +24,9 @@ public sealed class Timeline
         // By the machine's clock, which all nodes share.
         _killed = TimeProvider.System.GetUtcNow() - Stopwatch.GetElapsedTime(killedAt);
         Event[] later = [.. events.Where(e => e.Time.ToDateTimeOffset() >= _killed).OrderBy(e => e.Time)];
-        _rows.Add(("silent", First(later, "NodeSilent", node)));
-        _rows.Add(("lost", First(later, "NodeLost", node)));
+        _rows.Add(("silent", First(later, "NodeSuspect", node)));
+        // The node is lost as soon as its fence device says that it is off.
+        _rows.Add(("seen off", First(later, "NodeLost", node)));
         _rows.Add(("fencing", First(later, "FencingStarted", node)));
         _rows.Add(("fenced", First(later, "FencingSucceeded", node)));
         foreach (var resource in resources)
