@@ -70,14 +70,14 @@ internal static class StartFollowsRule
         {
             return Lost(fencing.Node);
         }
-        if (silent.Contains(start.Node) && !silent.Contains(end.Node))
+        if (Defect(start.Node) is { } defect && Defect(end.Node) is null)
         {
-            return $"it would move to {start.Node}, which does not respond. Start its core";
+            return $"it would move to {start.Node}, which {defect}";
         }
-        if (silent.Where(snapshot.HasOwnMaintenance)
-            .FirstOrDefault(node => Claims.IsLookedFor(snapshot, new(node, end.Resource))) is { } unasked)
+        if (NodesIn(snapshot, MemberState.Online).Where(snapshot.HasOwnMaintenance).FirstOrDefault(node =>
+            Claims.IsLookedFor(snapshot, new(node, end.Resource)) && Defect(node) is not null) is { } unasked)
         {
-            return $"{unasked} is in maintenance and has to be probed first, but does not respond. Start its core";
+            return $"{unasked} is in maintenance and has to be probed first, but {Defect(unasked)}";
         }
 
         // An error of a File that this change replaces says nothing about the new one.
@@ -86,7 +86,19 @@ internal static class StartFollowsRule
             && snapshot.FilesOf(resource).All(one => one.File.Equals(change.Before.Find(Kind.File, one.Name())?.File))
             ? $"{error}. Fix that first"
             : null;
+
+        string? Defect(string node) => silent.Contains(node) ? "does not respond. Start its core"
+            : HasLostDriver(snapshot, node, end.Resource) ? "has no working driver for it. Start that driver"
+            : null;
     }
+
+    /// <summary>A report does not say which agents a driver ran, once that no longer works.</summary>
+    private static bool HasLostDriver(ClusterSnapshot snapshot, string node, string instance) =>
+        snapshot.Reports.GetValueOrDefault(node) is { Drivers: var drivers }
+        && snapshot.DeclarationOf(instance)?.Resource.Agent.Split(':')[0] is { } agentClass
+        && !drivers.Any(driver => driver.AgentClasses.Contains(agentClass))
+        && drivers.Any(driver => driver.State != (int)V1.DriverState.Active
+            && driver.Capabilities.Contains((int)Driver.V1.Capability.Resources));
 
     private static PlannedAction? StartAfter(PlannedAction end, Plan plan) => plan.Actions.FirstOrDefault(action =>
         action.Resource == end.Resource

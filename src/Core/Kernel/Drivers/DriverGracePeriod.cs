@@ -53,6 +53,10 @@ internal sealed class DriverGracePeriod(DriverRegistry drivers, TimeProvider tim
         return Judge([.. absent], time.GetElapsedTime(_began), now);
     }
 
+    /// <summary>Whether this core has met a driver for an agent, even one that has ended since.</summary>
+    public bool HadDriver(string agent) =>
+        drivers.Drivers.Any(driver => driver.Handshake?.AgentClasses.Contains(agent.Split(':')[0]) == true);
+
     /// <summary>Judges by the drivers that may be the one that is missed. Pure.</summary>
     public static AbsenceKind Judge(IReadOnlyCollection<AbsentDriver> absent, TimeSpan coreAge, DateTimeOffset now)
     {

@@ -187,18 +187,18 @@ internal static class ResourceOutcome
     public static string Name<T>(T kind)
         where T : struct, System.Enum => JsonNamingPolicy.SnakeCaseLower.ConvertName(kind.ToString());
 
-    /// <summary>What a guest needs is in its file, which may have changed since it was read.</summary>
-    private static bool HasStaleNeeds(ResourceRecord record) =>
-        record is { State: RecordedState.Stopped, Utilization.Count: > 0 };
-
     /// <summary>
     /// Whether something of it may run since an earlier moment of this boot. An agent that was removed meanwhile proves
     /// nothing then.
     /// </summary>
-    private static bool MayHaveRun(ResourceRecord record, string bootId) => record.BootId.Length > 0
+    public static bool MayHaveRun(ResourceRecord record, string bootId) => record.BootId.Length > 0
         ? record.BootId == bootId
         // As an earlier version of this program wrote it.
         : record.State is RecordedState.Started or RecordedState.Failed or RecordedState.StopFailed;
+
+    /// <summary>What a guest needs is in its file, which may have changed since it was read.</summary>
+    private static bool HasStaleNeeds(ResourceRecord record) =>
+        record is { State: RecordedState.Stopped, Utilization.Count: > 0 };
 
     private static (RecordedState State, bool Failed) Judge(
         Order kind, ExecuteResponse response, RecordedState before, bool mayHaveRun) =>

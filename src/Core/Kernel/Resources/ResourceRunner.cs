@@ -158,7 +158,7 @@ internal sealed partial class ResourceRunner(
             var response = await agents.CallAsync(step.Definition, call, wait, CancellationToken.None);
             return ResourceOutcome.WithoutFile(step.Kind, step.FileError, response);
         }
-        catch (RpcException e) when (unanswered.EndOf(step.Definition.Agent, step.Kind, e) is { } end)
+        catch (RpcException e) when (unanswered.EndOf(step, e) is { } end)
         {
             return end;
         }

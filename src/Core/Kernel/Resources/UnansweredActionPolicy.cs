@@ -9,7 +9,7 @@ namespace Microkernel.Kernel.Resources;
 
 /// <summary>
 /// Decides the result of an action that no agent answered, so that none is repeated for ever: a probe finds the agent
-/// not installed or the state unknown; a stop has failed.
+/// not installed or the state unknown; a stop has failed. Only a probe waits for a driver that has ended.
 /// </summary>
 internal sealed class UnansweredActionPolicy(DriverGracePeriod gracePeriod, NodeIdentity self)
 {
@@ -17,13 +17,20 @@ internal sealed class UnansweredActionPolicy(DriverGracePeriod gracePeriod, Node
     public const int NotInstalled = 5;
 
     /// <summary>The end of the action; null when it has none yet, and is given again.</summary>
-    public ExecuteResponse? EndOf(string agent, Order kind, RpcException error) => kind switch
+    public ExecuteResponse? EndOf(ActionStep step, RpcException error)
     {
-        Order.Probe or Order.Start or Order.Stop or Order.Demote => Judge(
-            kind, error, error is NoDriverException ? gracePeriod.Of(agent) : null,
-            $"{agent} is not installed on {self.Node}"),
-        _ => null,
-    };
+        var agent = step.Definition.Agent;
+        AbsenceKind? absence = error is NoDriverException ? gracePeriod.Of(agent) : null;
+        return step.Kind switch
+        {
+            // Its agents are on this host, so "not installed" would pass for "not running" although nobody has looked.
+            Order.Probe when absence == AbsenceKind.Missing && gracePeriod.HadDriver(agent)
+                && !ResourceOutcome.MayHaveRun(step.Before, self.BootId) => null,
+            Order.Probe or Order.Start or Order.Stop or Order.Demote =>
+                Judge(step.Kind, error, absence, $"{agent} is not installed on {self.Node}"),
+            _ => null,
+        };
+    }
 
     /// <summary>Whether the agent was not even called.</summary>
     public static bool NeverBegan(ExecuteResponse response) =>

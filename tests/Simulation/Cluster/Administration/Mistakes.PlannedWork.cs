@@ -106,6 +106,35 @@ internal sealed partial class Mistakes
         Expect(site.Apply("Resource db = parameters: { id: x }, targetRole: Stopped") && site.Places == "");
     }
 
+    [Scenario(3, Hazards.Administration | Hazards.SeparateDrivers)]
+    public static void Move_ToAHostWhoseDriverHasEnded_IsRefused(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Second.BreakDriver(DriverKind.Agents);
+        script.Wait(5);
+
+        Expect(!site.Call(new MoveRequest { Resource = "db", Node = "n2" }));
+        Expect(site.Apply("Node n2 = maintenance: true") && !site.Call(new RestartRequest { Resources = { "db" } }));
+        Expect(site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration | Hazards.SeparateDrivers)]
+    public static void Service_MovedByHandToAHostWhoseDriverHasEnded_StartsNowhereUntilThatHasLooked(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource db = parameters: { id: x }, maintenance: true");
+        site.Second.BreakDriver(DriverKind.Agents);
+        site.Services.End(site.Services.Copies.Single());
+        site.Services.Start(site.Second, "db", "x");
+        script.Wait(70);
+
+        site.Apply("Resource db = parameters: { id: x }");
+        script.Throughout(90, () => site.Places == "x@n2");
+        Expect(Reports(site.First, "MK-DRIVER-UNREACHABLE"));
+        site.Second.BreakDriver(null);
+        script.Within(60, () => Status(site.First).Resources.Single().Nodes is ["n2"]);
+    }
+
     [Scenario(3, Hazards.Administration)]
     public static void Deletion_OfTheLastRingOrFencingLevel_Warns(Script script)
     {
