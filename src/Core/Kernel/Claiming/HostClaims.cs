@@ -88,7 +88,7 @@ internal sealed partial class HostClaims(
         foreach (var digest in record.Files)
         {
             var file = declared.FirstOrDefault(one => Fingerprints.OfFile(one) == digest)?.File
-                ?? snapshot.EarlierFiles.GetValueOrDefault(digest);
+                ?? snapshot.EarlierFiles.GetValueOrDefault(digest) ?? reloaded?.Claim.Files.GetValueOrDefault(digest);
             if (file is not null)
             {
                 claim.Files[digest] = file;

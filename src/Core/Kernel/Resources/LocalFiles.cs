@@ -139,7 +139,7 @@ internal sealed class LocalFiles(
             from file in definition.Files.Count == 0 ? [] : snapshot.OfKind(Object.SpecOneofCase.File)
             let declared = Fingerprints.OfFile(file)
             from digest in definition.Files
-            let earlier = VersionOf(file, definition, digest)
+            let earlier = VersionOf(file, definition.InstanceName, digest)
             where earlier?.Path == file.File.Path
             let secret = earlier.Secret is null ? null : secrets.GetValueOrDefault(earlier.Secret)
             where secret is not null || digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
@@ -150,13 +150,18 @@ internal sealed class LocalFiles(
             };
     }
 
+    /// <summary>The digests of the Files that a resource has come to need since it was started.</summary>
+    public IEnumerable<string> AddedSince(string instance, ResourceRecord started) =>
+        tracker.Current.FilesOf(tracker.Current.Renamed.NameOf(instance))
+            .Where(file => !HasVersionOf(file, instance, started.Files)).Select(Fingerprints.OfFile);
+
     /// <summary>Waits until an agent may read its Files, and until no other reads those that get replaced.</summary>
     public Task<IDisposable?> UseAsync(ResourceDefinition definition, List<Object> replaced, CancellationToken ct)
     {
         var snapshot = tracker.Current;
         var read = snapshot.OfKind(Object.SpecOneofCase.File)
             .Where(file => definition.Parameters.Values.Contains(file.File.Path)
-                || definition.Files.Any(digest => VersionOf(file, definition, digest)?.Path == file.File.Path))
+                || HasVersionOf(file, definition.InstanceName, definition.Files))
             .Concat(snapshot.FilesOf(definition.Name));
         return _agents.EnterAsync(
             definition.Name, [.. read.Select(one => one.File.Path)], [.. replaced.Select(one => one.File.Path)], ct);
@@ -214,10 +219,13 @@ internal sealed class LocalFiles(
             deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
     }
 
-    private V1.FileSpec? VersionOf(Object file, ResourceDefinition definition, string digest) =>
+    private V1.FileSpec? VersionOf(Object file, string instance, string digest) =>
         digest == Fingerprints.OfFile(file)
             ? file.File
-            : tracker.Current.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(definition.InstanceName, digest);
+            : tracker.Current.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(instance, digest);
+
+    private bool HasVersionOf(Object file, string instance, IEnumerable<string> digests) =>
+        digests.Any(digest => VersionOf(file, instance, digest)?.Path == file.File.Path);
 
     private FifoLock TurnOf(Object file)
     {

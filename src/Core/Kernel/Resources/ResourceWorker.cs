@@ -14,9 +14,9 @@ namespace Microkernel.Kernel.Resources;
 /// <param name="instance">The name that its agent and the store know. A rename does not change it.</param>
 /// <param name="stopping">Ends its monitors. An action that has begun is always carried to its end.</param>
 internal sealed partial class ResourceWorker(
-    string instance, ResourceRunner runner, LocalResources local, HostClaims claims, ClusterTracker tracker,
-    EventRecorder events, NodeIdentity self, KernelContext context, TimeProvider time, ILogger<ResourceWorker> logger,
-    CancellationToken stopping)
+    string instance, ResourceRunner runner, LocalResources local, LocalFiles files, HostClaims claims,
+    ClusterTracker tracker, EventRecorder events, NodeIdentity self, KernelContext context, TimeProvider time,
+    ILogger<ResourceWorker> logger, CancellationToken stopping)
 {
     private readonly FifoLock _mailbox = new();
     private bool _isHandling;
@@ -31,6 +31,9 @@ internal sealed partial class ResourceWorker(
     private ResourceRecord Record =>
         ResourceOutcome.Inherited(local.RecordOf(instance), self, tracker.Current.DeclarationOf(Name) is not null)
         ?? new ResourceRecord();
+
+    private List<string> AddedFiles =>
+        Own is { State: RecordedState.Started } running ? [.. files.AddedSince(instance, running)] : [];
 
     /// <summary>
     /// Clears the failures so far, and waits until the store has the record. If an operation that is under way fails,
@@ -80,11 +83,11 @@ internal sealed partial class ResourceWorker(
         await local.FlushAsync(instance, stopping);
     }
 
-    /// <summary>The configuration has changed, and with it perhaps the monitors or the data key.</summary>
+    /// <summary>The configuration has changed, and with it perhaps the monitors, the Files or the data key.</summary>
     public void Reconfigure()
     {
         ScheduleMonitors();
-        if (claims.HasOldKey(instance))
+        if (claims.HasOldKey(instance) || AddedFiles.Count > 0)
         {
             context.Spawn(HandleAsync(() => { }));
         }
@@ -103,7 +106,14 @@ internal sealed partial class ResourceWorker(
         _isHandling = true;
         try
         {
-            return await message();
+            var answer = await message();
+            // The first contents of a File stand for the file that the copy was started with, so a stop finds it by them.
+            if (AddedFiles is { Count: > 0 } added)
+            {
+                Write(new ResourceRecord(Own) { Files = { added } });
+            }
+
+            return answer;
         }
         catch (Exception) when (Own is { Pending: not PendingOrder.Unspecified })
         {

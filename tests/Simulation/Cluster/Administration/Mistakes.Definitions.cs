@@ -99,6 +99,24 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void File_DeclaredForARunningServiceAndThenChanged_TheServiceIsStoppedWithItsFirstContents(
+        Script script)
+    {
+        var site = new Mistakes(script);
+        foreach (var host in script.World.Hosts)
+        {
+            host.Files["/etc/two"] = "k";
+        }
+        site.Apply("Resource guest = parameters: { config: /etc/two }");
+        site.Apply("File b = path: /etc/two, text: k");
+        site.Apply("File b = path: /etc/two, text: m");
+
+        site.Delete("Resource guest");
+
+        script.Within(30, () => site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void File_NotWrittenOnANodeInMaintenance_ItsServiceIsFoundThere(Script script)
     {
         var site = new Mistakes(script);
