@@ -118,6 +118,16 @@ public class ResourceOutcomeTests
         Assert.Empty(failed.Reloadable);
     }
 
+    [Fact]
+    public void Reload_AfterAFileHasChanged_KeepsTheFileThatItWasStartedWith()
+    {
+        var (reloaded, _) = ResourceOutcome.Apply(
+            new(Started()) { Files = { "old" } }, Promotable with { Digest = "changed", Files = ["new"] }, Order.Reload,
+            new ExecuteResponse { Outcome = Outcome.Ok }, new(Boot, Now));
+
+        Assert.Equal(("changed", "old"), (reloaded.Digest, Assert.Single(reloaded.Files)));
+    }
+
     [Theory]
     [InlineData(true, ResourceState.Started, "it is no longer promoted")]
     [InlineData(false, ResourceState.Promoted, "it is promoted, but not by the cluster")]

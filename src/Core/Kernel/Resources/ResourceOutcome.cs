@@ -230,9 +230,14 @@ internal static class ResourceOutcome
 
     private static void ApplyDefinition(ResourceRecord next, ResourceDefinition definition, Order kind, bool failed)
     {
-        if (kind is Order.Start or Order.MigrateFrom || (kind == Order.Reload && !failed))
+        if (kind is Order.Start or Order.MigrateFrom)
         {
             StartWith(next, definition);
+        }
+        else if (kind == Order.Reload && !failed)
+        {
+            // It is still the copy that was started with those Files.
+            StartWith(next, definition with { Files = [.. next.Files] });
         }
         else if (next.State != RecordedState.Stopped
             && (next.Agent.Length == 0

@@ -96,11 +96,26 @@ internal sealed partial class ResourceRunner(
             : (declared, await FindAsync(declared));
     }
 
+    /// <summary>An agent that does not see the copy with today's Files and secret values has demoted nothing.</summary>
+    public async Task<ExecuteResponse> DemoteAsync(ActionStep demote)
+    {
+        var response = await CallAsync(demote);
+        return response.Outcome == Outcome.Ok
+            && await hidden.FindEarlierAsync(demote.Definition, CallOf(demote, Order.Probe))
+                is { State: ResourceState.Promoted } earlier
+            ? new ExecuteResponse(earlier)
+            {
+                Outcome = Outcome.Failed,
+                Reason = "it is still promoted with the Files or secret values that it was started with",
+            }
+            : response;
+    }
+
     public async Task<ExecuteResponse> StopAsync(ActionStep stop, ResourceRecord record)
     {
         if (record.Promoted)
         {
-            await DemoteAsync(stop.Then(Order.Demote));
+            await DemoteBeforeStopAsync(stop.Then(Order.Demote));
         }
 
         var response = await CallAsync(stop);
@@ -180,7 +195,7 @@ internal sealed partial class ResourceRunner(
         (definition, name) => CallAsync(step.Then(kind, name, definition));
 
     /// <summary>No agent has to stop what is promoted. Whether this works or not, a stop follows.</summary>
-    private async Task DemoteAsync(ActionStep demote)
+    private async Task DemoteBeforeStopAsync(ActionStep demote)
     {
         try
         {

@@ -81,7 +81,12 @@ internal sealed partial class ResourceWorker
         await BeginAsync(step);
         try
         {
-            return await (step.Kind == Order.Stop ? runner.StopAsync(step, Record) : runner.CallAsync(step));
+            return await (step.Kind switch
+            {
+                Order.Stop => runner.StopAsync(step, Record),
+                Order.Demote => runner.DemoteAsync(step),
+                _ => runner.CallAsync(step),
+            });
         }
         catch (NoDriverException) when (!before.Promoted)
         {

@@ -117,6 +117,24 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void File_ChangedUnderAPrimary_NoOtherIsPromotedUntilThatOneHasStopped(Script script)
+    {
+        var site = new Mistakes(script, $"{ByFile}, clone: {{ promotable: {{ max: 1 }} }}, "
+            + "operations: [{ operation: Monitor, interval: 1h }]");
+        script.World.Agents!.DemotesWhatIsNotThere = true;
+        site.Delete("Location home");
+        var primary = site.Services.Copies.Single(copy => copy.IsPromoted);
+        var other = (primary.Host == site.First ? site.Second : site.First).Name;
+        site.Apply("File a = path: /etc/one, text: y");
+        Expect(site.Apply($"Node {other} = standby: true") && site.Apply($"Node {other} ="));
+
+        site._commands.Call(site._site.Leader!, new MoveRequest { Resource = "db", Node = other });
+
+        script.Within(60, () => site.Services.Copies.Any(copy => copy is { IsPromoted: true, Id: "y" }));
+        Expect(site.Services.Copies.Count(copy => copy.IsPromoted) == 1);
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void File_NotWrittenOnANodeInMaintenance_ItsServiceIsFoundThere(Script script)
     {
         var site = new Mistakes(script);

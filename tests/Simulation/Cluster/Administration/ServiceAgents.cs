@@ -23,6 +23,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>The instance whose agent takes seconds for each action.</summary>
     public string? Slow { get; set; }
 
+    /// <summary>Whether a demotion that finds no service reports success.</summary>
+    public bool DemotesWhatIsNotThere { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
@@ -97,7 +100,8 @@ internal sealed class ServiceAgents(ClusterWorld world)
             case ResourceAction.MigrateFrom:
                 return copy is not null;
             default:
-                return request.Action is ResourceAction.Monitor or ResourceAction.Stop or ResourceAction.Notify;
+                return request.Action is ResourceAction.Monitor or ResourceAction.Stop or ResourceAction.Notify
+                    || (request.Action == ResourceAction.Demote && DemotesWhatIsNotThere);
         }
     }
 
