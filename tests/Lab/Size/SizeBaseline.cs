@@ -4,9 +4,9 @@ using Microkernel.EndToEnd.Comparison;
 namespace Microkernel.EndToEnd.Size;
 
 /// <summary>What a large cluster is compared with.</summary>
-/// <param name="AgentsAlone">How long the calls of its start take when a shell makes them, one on each processor.</param>
-/// <param name="ResidentBytes">The memory of a node in a cluster of three, with as many resources for each node.</param>
-internal sealed record SizeBaseline(TimeSpan AgentsAlone, double ResidentBytes)
+/// <param name="AgentsAlone">How long a shell takes for the calls of its start, one on each processor.</param>
+/// <param name="MemoryBytes">The PSS of a node in a cluster of three, with as many resources for each node.</param>
+internal sealed record SizeBaseline(TimeSpan AgentsAlone, double MemoryBytes)
 {
     private const int Nodes = 3;
 
@@ -29,6 +29,6 @@ internal sealed record SizeBaseline(TimeSpan AgentsAlone, double ResidentBytes)
             """;
         var took = Stopwatch.StartNew();
         (await cluster.Hosts[0].ExecuteAsync(["sh", "-c", script], SizeTrial.Patience, ct)).EnsureSuccess();
-        return new SizeBaseline(took.Elapsed, (double)usage.ResidentBytes / Nodes);
+        return new SizeBaseline(took.Elapsed, (double)usage.ProportionalBytes / Nodes);
     }
 }

@@ -80,8 +80,10 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
         Row("processor of all nodes at rest, with monitors every 10 s", $"{percent:0} % of a core");
         Row("memory of a node: resident; anonymous",
             $"{after.ResidentBytes / 1e6 / _on.Count:0}; {after.AnonymousBytes / 1e6 / _on.Count:0} MB");
-        var ratio = after.ResidentBytes / baseline.ResidentBytes / _on.Count;
-        Row("resident memory of one of three nodes", $"{baseline.ResidentBytes / 1e6:0} MB; ratio {ratio:0.00}");
+        var memory = (double)after.ProportionalBytes / _on.Count;
+        var ratio = memory / baseline.MemoryBytes;
+        Row("PSS of a node", $"{memory / 1e6:0} MB");
+        Row("PSS of one of three nodes", $"{baseline.MemoryBytes / 1e6:0} MB; ratio {ratio:0.00}");
         Demand(ratio <= MemoryRatioMax, $"a node's memory within {MemoryRatioMax} times that of one of three");
         Demand(percent < RestPercentMax, $"under {RestPercentMax} % of a core at rest");
     }
