@@ -91,9 +91,7 @@ lab-image: deps publish ## Build the image of the lab's virtual machines, once; 
 	@$(LAB_PROGRAM) image
 
 lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME runs the tests of that name.
-	@echo "Building the programs of the packages (artifacts/dist), as emulated processors are slow to compile ..."
-	@dotnet msbuild packaging/dist.proj -nologo -maxCpuCount -verbosity:quiet
-	@MICROKERNEL_PROGRAMS="$$(ls -d $(CURDIR)/artifacts/dist/publish/*/* | paste -sd:)" $(MACHINE_TESTS) --explicit on \
+	@programs=$$(packaging/dist) && MICROKERNEL_PROGRAMS=$$programs $(MACHINE_TESTS) --explicit on \
 		$(if $(ONLY),--filter-method "*$(ONLY)*")
 
 released: deps-runner ## Upgrade running clusters of the released versions, which are built first; some minutes.
@@ -162,8 +160,10 @@ ansible: ## Build the collection for Ansible: artifacts/ansible.
 	@packaging/deps ansible-core
 	@packaging/build-ansible
 
-demo: deps-demo publish ## Fail an imported cluster over, on three hosts made of namespaces, and time it; STORE=etcd on etcd.
-	@$(LAB_PROGRAM) demo $(if $(STORE),--store $(STORE))
+# Those of `make publish` compile code when they first need it, which is in the middle of the first failover.
+demo: deps-demo ## Fail an imported cluster over with the programs of the packages, and time it; STORE=etcd on etcd.
+	@programs=$$(packaging/dist) && dotnet build tests/Lab -p:RunAnalyzers=false -nologo -verbosity:quiet -clp:NoSummary && \
+		MICROKERNEL_PROGRAMS=$$programs dotnet artifacts/bin/Lab/debug/lab.dll demo $(if $(STORE),--store $(STORE))
 
 up: deps-demo publish ## The same cluster, left running to play with.
 	@$(LAB_PROGRAM) up
