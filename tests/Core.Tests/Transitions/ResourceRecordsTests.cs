@@ -9,7 +9,7 @@ public sealed class ResourceRecordsTests
     private static readonly ResourceOnNode At = new("n1", "db");
 
     private static readonly ResourceRecord Stopped =
-        new() { State = RecordedState.Stopped, Incarnation = "1", StoppedAs = 7, LookedRevision = 9, StartSequence = 3 };
+        new() { State = RecordedState.Stopped, Incarnation = "1", StoppedAs = 7, LookedRevision = 9 };
 
     [Fact]
     public void StoppedRecord_IsReadAsItWasWritten()

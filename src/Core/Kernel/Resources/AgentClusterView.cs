@@ -13,7 +13,7 @@ internal static class AgentClusterView
     /// <summary>
     /// Facts of each node, as an operation on a resource sees them. Attributes of all nodes go to clones alone:
     /// there are many, and others only ask for those of the nodes that the operation is about.
-    /// In a large cluster, a driver that <paramref name="asksForFacts"/> does not get the nodes that have no part in it.
+    /// In a large cluster, a driver that <paramref name="asksForFacts"/> gets only the nodes that take part.
     /// </summary>
     public static IEnumerable<NodeFacts> Of(
         ClusterSnapshot snapshot, ResourceDefinition definition, string self, string peer, bool asksForFacts)

@@ -107,7 +107,7 @@ internal sealed partial class ResourceWorker(
         try
         {
             var answer = await message();
-            // The first contents of a File stand for the file that the copy was started with, so a stop finds it by them.
+            // The first contents of a File stand for the file that the copy was started with.
             if (AddedFiles is { Count: > 0 } added)
             {
                 Write(new ResourceRecord(Own) { Files = { added } });

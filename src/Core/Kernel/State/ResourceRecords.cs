@@ -51,7 +51,7 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     /// <summary>Those of <see cref="Notable"/> that are of one node.</summary>
     public IReadOnlyList<Entry> NotableOn(string node) => NodeOf(node).NotableEntries;
 
-    /// <summary>The other records of a node, by instance; the same object for as long as none of them changes.</summary>
+    /// <summary>The other records of a node, by instance; the same object until one of them changes.</summary>
     public ImmutableDictionary<string, PlainRecord> PlainOn(string node) => NodeOf(node).Plain;
 
     /// <summary>The records of the instances of some resources, on all nodes. It parses no others.</summary>

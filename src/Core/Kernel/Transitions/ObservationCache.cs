@@ -40,8 +40,8 @@ internal sealed class ObservationCache
 
         return kept.Observations.Values;
 
-        ResourceObservation Observe(string instance, PlainRecord record) =>
-            ResourceObservations.Of(snapshot, new(node, instance), record.Parse(), member, attributes, [], now: default);
+        ResourceObservation Observe(string instance, PlainRecord record) => ResourceObservations.Of(
+            snapshot, new(node, instance), record.Parse(), member, attributes, [], now: default);
     }
 
     private sealed record Kept(
