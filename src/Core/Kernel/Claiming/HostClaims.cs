@@ -32,6 +32,9 @@ internal sealed partial class HostClaims(
     /// <summary>Whether this host has had any resource's record in this boot, which a witness has not.</summary>
     public bool HasServed => _entries.Count > 0;
 
+    /// <summary>The Files that any instance was started with, by their digests.</summary>
+    public IEnumerable<KeyValuePair<string, FileSpec>> Files => _entries.Values.SelectMany(entry => entry.Claim.Files);
+
     /// <summary>A File that an instance was started with; null where it had none with that digest.</summary>
     public FileSpec? FileOf(string instance, string digest) =>
         _entries.GetValueOrDefault(instance)?.Claim.Files.GetValueOrDefault(digest);

@@ -23,7 +23,8 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
     {
         var secrets = claims.ReplacedSecrets(tracker.Current, definition.InstanceName);
         var changed = files.EarlierOf(definition, secrets).ToList();
-        if (secrets.Count == 0 && changed.Count == 0)
+        var deleted = files.DeletedOf(definition, secrets).ToList();
+        if (secrets.Count == 0 && changed.Count == 0 && deleted.Count == 0)
         {
             return null;
         }
@@ -36,10 +37,11 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
 
         var started = definition with { SecretParameters = values };
         using var turn = changed.Count == 0 ? null : await files.UseAsync(definition, changed, CancellationToken.None);
-        // A revoked password fails every action, and no node is fenced for that.
+        // A revoked password, or a file in another place, can fail every action, and no node is fenced for that.
+        Func<ExecuteResponse, bool> isFound = secrets.Count > 0 || deleted.Count > 0 ? Runs : MayRun;
         return await files.WithEarlierAsync(changed, async () => await FindAsync(
-            await files.WithStandInsAsync(started, changed) ?? started, "earlier", secrets.Count > 0 ? Runs : MayRun,
-            probe, stop));
+            await files.WithStandInsAsync(started, [.. changed, .. deleted]) ?? started, "earlier", isFound, probe,
+            stop));
     }
 
     /// <summary>The same with stand-ins for the declared Files that are not in place.</summary>

@@ -143,11 +143,23 @@ internal sealed class LocalFiles(
             where earlier?.Path == file.File.Path
             let secret = earlier.Secret is null ? null : secrets.GetValueOrDefault(earlier.Secret)
             where secret is not null || digest != declared || _placed.GetValueOrDefault(file.Name(), digest) != digest
-            select new Object
-            {
-                Metadata = file.Metadata,
-                File = secret is null ? earlier : new(earlier) { Text = secret, Mode = earlier.EffectiveMode() },
-            };
+            select new Object { Metadata = file.Metadata, File = WithSecret(earlier, secret) };
+    }
+
+    /// <summary>
+    /// The Files that a parameter named at a resource's start, and whose paths the cluster has given up since. They are
+    /// named by their digests, and can only get stand-ins.
+    /// </summary>
+    public IEnumerable<Object> DeletedOf(ResourceDefinition definition, Dictionary<V1.SecretReference, string> secrets)
+    {
+        var snapshot = tracker.Current;
+        return
+            from digest in definition.Files
+            let earlier = EarlierVersion(definition.InstanceName, digest)
+            where earlier is not null && definition.Parameters.Values.Contains(earlier.Path)
+                && snapshot.OfKind(Object.SpecOneofCase.File).All(file => file.File.Path != earlier.Path)
+            select Unnamed(
+                digest, WithSecret(earlier, earlier.Secret is null ? null : secrets.GetValueOrDefault(earlier.Secret)));
     }
 
     /// <summary>The digests of the Files that a resource has come to need since it was started.</summary>
@@ -206,6 +218,8 @@ internal sealed class LocalFiles(
 
         var keep = snapshot.OfKind(Object.SpecOneofCase.File)
             .SelectMany(file => new[] { file.File.Path, StandInOf(file), StandInOf(file, isEarlier: true) })
+            .Concat(snapshot.EarlierFiles.Concat(claims.Files)
+                .Select(earlier => StandInOf(Unnamed(earlier.Key, earlier.Value), isEarlier: true)))
             .Concat(inUse)
             .Concat(snapshot.OfKind(Object.SpecOneofCase.Resource)
                 .SelectMany(resource => resource.Resource.Parameters.Values));
@@ -219,10 +233,17 @@ internal sealed class LocalFiles(
             deadline: time.DeadlineAfter(CallTimeout), cancellationToken: ct);
     }
 
+    private static V1.FileSpec WithSecret(V1.FileSpec file, string? value) =>
+        value is null ? file : new(file) { Text = value, Mode = file.EffectiveMode() };
+
+    private static Object Unnamed(string digest, V1.FileSpec file) =>
+        new() { Metadata = new() { Name = digest }, File = file };
+
     private V1.FileSpec? VersionOf(Object file, string instance, string digest) =>
-        digest == Fingerprints.OfFile(file)
-            ? file.File
-            : tracker.Current.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(instance, digest);
+        digest == Fingerprints.OfFile(file) ? file.File : EarlierVersion(instance, digest);
+
+    private V1.FileSpec? EarlierVersion(string instance, string digest) =>
+        tracker.Current.EarlierFiles.GetValueOrDefault(digest) ?? claims.FileOf(instance, digest);
 
     private bool HasVersionOf(Object file, string instance, IEnumerable<string> digests) =>
         digests.Any(digest => VersionOf(file, instance, digest)?.Path == file.File.Path);
@@ -234,8 +255,10 @@ internal sealed class LocalFiles(
         return _turns[file.Name()];
     }
 
-    private bool IsInPlace(Object file) => LastError([file]) is null && (!tracker.Current.IsInMaintenance(self.Node)
-        || _placed.GetValueOrDefault(file.Name()) == Fingerprints.OfFile(file));
+    private bool IsInPlace(Object file) =>
+        tracker.Current.Find(Object.SpecOneofCase.File, file.Name()) is not null && LastError([file]) is null
+        && (!tracker.Current.IsInMaintenance(self.Node)
+            || _placed.GetValueOrDefault(file.Name()) == Fingerprints.OfFile(file));
 
     /// <summary>It keeps its name, from which some agents take that of the service.</summary>
     private string StandInOf(Object file, bool isEarlier = false) => Path.Join(

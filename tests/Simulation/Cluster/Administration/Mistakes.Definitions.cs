@@ -135,6 +135,17 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void File_ChangedAndThenDeleted_ItsServiceIsStillStopped(Script script)
+    {
+        var site = new Mistakes(script, $"{ByFile}, operations: [{{ operation: Monitor, interval: 1h }}]");
+        Expect(site.Apply("File a = path: /etc/one, text: y") && site.Delete("File a") && site.Places == "x@n1");
+
+        site.Apply("Node n1 = standby: true");
+
+        script.Within(30, () => site.Places is "y@n2" or "y@n3");
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void File_NotWrittenOnANodeInMaintenance_ItsServiceIsFoundThere(Script script)
     {
         var site = new Mistakes(script);
