@@ -34,6 +34,14 @@ internal static class Program
             return await program(args);
         }
 
+        // A swap may name the file that /proc/PID/exe shows, instead of the link to it.
+        var driver = Environment.GetEnvironmentVariable("MICROKERNEL_DRIVER");
+        if (Programs.Keys.FirstOrDefault(one => one.EndsWith($"-{driver}", StringComparison.Ordinal)) is { } link
+            && name == "microkernel-sidecars")
+        {
+            ProgramReplacement.Execute(Path.Join(Path.GetDirectoryName(ProgramReplacement.OwnPath), link), args);
+        }
+
         await Console.Error.WriteLineAsync(
             $"'{name}' is not the name of a driver or sidecar. This program runs the one that it is named after. "
             + "Start it through a link in its own folder, or as a copy, with one of these names:\n  "

@@ -57,5 +57,15 @@ public sealed class SharedProgramTests : IDisposable
         Assert.Contains(MdSummary, ended.Succeeded(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Start_ByACoreAsTheSharedFileItself_RunsTheDriverThatTheCoreNames()
+    {
+        var start = new ProcessStartInfo(Shared, ["--help"]) { Environment = { ["MICROKERNEL_DRIVER"] = "md" } };
+
+        var ended = await Subprocess.RunAsync(start);
+
+        Assert.Contains(MdSummary, ended.Succeeded(), StringComparison.Ordinal);
+    }
+
     private string Link(string name, string target) => File.CreateSymbolicLink(_folder.File(name), target).FullName;
 }

@@ -18,6 +18,7 @@ internal sealed partial class DriverLauncher(
         Directory.CreateDirectory(Path.Combine(registry.Folder, name), DriverDirectory.FolderMode);
         var instance = $"core-{Guid.NewGuid().ToString("N")[..8]}";
         var environment = ToolEnvironment.CreateForDotNet();
+        environment["MICROKERNEL_DRIVER"] = name;
         foreach (var (variable, value) in manifest?.Environment ?? new Dictionary<string, string>())
         {
             environment[variable] = value;
