@@ -141,6 +141,17 @@ internal static class Claims
            select scope,
     ];
 
+    /// <summary>
+    /// The records of witnesses whose claims have ended. No probe replaces them, and they would count again once a
+    /// restore has made their proof void.
+    /// </summary>
+    public static IEnumerable<ResourceOnNode> LapsedOnWitnesses(ClusterSnapshot snapshot) =>
+        from node in snapshot.Members.Keys
+        where !snapshot.RunsResources(node) && !snapshot.HasOwnMaintenance(node)
+        from pair in snapshot.Resources.NotableOn(node)
+        where IsMade(pair.Value) && !IsHeld(snapshot, pair.Key)
+        select pair.Key;
+
     private static bool KeepsClaims(ClusterSnapshot snapshot, string node) =>
         snapshot.Reports.GetValueOrDefault(node) is not { KeepsClaims: false };
 }

@@ -1,4 +1,5 @@
 using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.Resources;
@@ -10,7 +11,7 @@ namespace Microkernel.Kernel.Membership;
 
 /// <summary>
 /// While this node leads: advances the rotation of the heartbeat key, records how the cluster formed, clears the
-/// attributes that drivers reported of nodes that are off, and trims events.
+/// attributes that drivers reported of nodes that are off, and deletes the records that nothing needs any more.
 /// </summary>
 internal sealed partial class LeaderHousekeeping(
     LeaderWriter writer, SecretVault vault, EventRecorder events, TimeProvider time,
@@ -44,6 +45,12 @@ internal sealed partial class LeaderHousekeeping(
         changes.Add(snapshot.Attributes
             .Where(attribute => !NodeAttributes.IsCurrent(snapshot, attribute.Key.Node, attribute.Value))
             .Select(attribute => Tables.Attributes.Delete(attribute.Key)));
+        foreach (var lapsed in Claims.LapsedOnWitnesses(snapshot).Take(Transaction.BatchMax))
+        {
+            var stored = lapsed with { Resource = snapshot.Renamed.InstanceNameOf(lapsed.Resource) };
+            changes.If(Tables.Resources.NotAfter(stored, snapshot.Revision)).Delete(Tables.Resources, stored);
+        }
+
         changes.Add(EarlierFiles.Forget(snapshot));
         changes.Add(EarlierDefinitions.Forget(snapshot));
         if (changes.Writes.Count == 0 || await writer.CommitAndWaitAsync(changes, ct) is null || key is null)

@@ -146,6 +146,23 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void Backup_InWhichAFencedNodeIsAWitness_ItsOldClaimBlocksNoStart(Script script)
+    {
+        var site = new Mistakes(script);
+        var disasters = new Disasters(site._site, site._commands);
+        Break(site.First);
+        script.Within(60, () => site.Places is "x@n2" or "x@n3" && site._site.IsSteady);
+        Expect(site.Delete("Location home") && site.Apply("Node n1 = role: Witness"));
+        disasters.BackUp();
+        disasters.Restore(_ => 0);
+        script.Within(60, () => site._site.IsSteady);
+
+        Expect(site.Apply("Resource db = parameters: { id: y }"));
+
+        script.Within(30, () => site.Places is "y@n2" or "y@n3");
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void File_NotWrittenOnANodeInMaintenance_ItsServiceIsFoundThere(Script script)
     {
         var site = new Mistakes(script);
