@@ -31,7 +31,7 @@ internal sealed class Consequences
         _request = request;
         _before = site.Leader!.Snapshot;
         _idle = site.Plan(new GetPlanRequest());
-        _isForeseeable = site.World.Agents!.Failures.Count == 0 && !site.Services.Copies.Any(copy => copy.IsUnseen)
+        _isForeseeable = site.World.Agents!.Failures.Count == 0 && site.Services.Copies.All(IsKnown)
             && _before.Resources.Values.All(record => record is { LastFailure: null, UnmanagedFinding: "" });
         site.Services.Stopped.Clear();
         try
@@ -63,6 +63,10 @@ internal sealed class Consequences
     }
 
     private static bool IsLeaving(Microkernel.V1.Object found) => found.Node is { Leave: true };
+
+    /// <summary>A copy that was found stopped in maintenance, and started by hand since, is not monitored.</summary>
+    private bool IsKnown(Copy copy) => !copy.IsUnseen && _before.StoredResources
+        .GetValueOrDefault(new(copy.Host.Name, copy.Instance)) is not { Kept: KeptClaim.Active };
 
     private void CheckStops(ClusterSnapshot after)
     {
