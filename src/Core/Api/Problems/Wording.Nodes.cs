@@ -103,7 +103,8 @@ internal static partial class Wording
     public static Problem DriverUnreachable(string node, string driver, string reason) =>
         ProblemKind.DriverUnreachable.About("Node", node,
             $"Driver {driver} on {node} does not answer: {reason}",
-            "Start it again there; what it manages keeps running, but is not monitored.");
+            "Start it again there; what it manages keeps running, but is not monitored. "
+            + "If you removed it on purpose, restart the core there.");
 
     public static Problem DriverUnwell(string node, string driver, string reason) =>
         ProblemKind.DriverUnwell.About("Node", node,
