@@ -48,7 +48,7 @@ public sealed partial class DriverHost : IAsyncDisposable
         session.Activated += instance.Record;
         web.Services.AddSingleton(new ActionGuard(new ProgramRecords(options.ActionFolder(builder.Name)), instance));
         web.Services.AddSingleton(new DriverDescription(
-            builder.Name, builder.Version, Guid.NewGuid().ToString("N"), builder.Capabilities, builder.AsksForFacts));
+            builder.Name, builder.Version, Guid.NewGuid().ToString("N"), builder.Capabilities));
         web.Services.AddSingleton(_idleLine = new IdleLine(SocketPath, hasWork));
         web.Services.AddSingleton<DriverGrpcService>();
         web.Services.AddSingleton<ResourceGrpcService>();

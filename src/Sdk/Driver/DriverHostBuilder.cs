@@ -46,12 +46,6 @@ public sealed class DriverHostBuilder
     /// <summary>Version of the driver's software, semantic versioning; the program's own by default.</summary>
     public string Version { get; init; } = ProgramVersion;
 
-    /// <summary>
-    /// Whether the driver asks FactsService about other nodes. In a large cluster,
-    /// <see cref="ResourceOperation.Nodes"/> then has only the nodes that the operation concerns.
-    /// </summary>
-    public bool AsksForFacts { get; init; }
-
     internal IReadOnlyList<Capability> Capabilities => _capabilities;
 
     internal List<Func<DriverSetup, IAgentClass<IResourceAgent>>> ResourceClasses { get; } = [];

@@ -88,10 +88,7 @@ internal sealed class AgentCaller(
             Resource = definition.InstanceName,
             SpecGeneration = definition.Generation,
             Agent = definition.Agent,
-            Nodes =
-            {
-                AgentClusterView.Of(snapshot, definition, self.Node, call.PeerNode, driver.Handshake!.AsksForFacts),
-            },
+            Nodes = { AgentClusterView.Of(snapshot, definition, self.Node, call.PeerNode) },
         };
         if (request.Nodes.FirstOrDefault(node => node.Name == self.Node) is { } own)
         {

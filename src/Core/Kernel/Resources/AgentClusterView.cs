@@ -13,32 +13,28 @@ internal static class AgentClusterView
     /// <summary>
     /// Facts of each node, as an operation on a resource sees them. Attributes of all nodes go to clones alone:
     /// there are many, and others only ask for those of the nodes that the operation is about.
-    /// In a large cluster, a driver that <paramref name="asksForFacts"/> gets only the nodes that take part.
     /// </summary>
     public static IEnumerable<NodeFacts> Of(
-        ClusterSnapshot snapshot, ResourceDefinition definition, string self, string peer, bool asksForFacts)
+        ClusterSnapshot snapshot, ResourceDefinition definition, string self, string peer)
     {
         var reported = NodeAttributes.Reported(snapshot);
-        var needsAll = !asksForFacts || !ClusterSize.IsLarge(snapshot);
         foreach (var node in snapshot.OfKind(Object.SpecOneofCase.Node))
         {
             var name = node.Name();
-            var at = new ResourceOnNode(name, definition.Name);
-            var takesPart = definition.Cloned is not null || name == self || name == peer;
-            if (!needsAll && !takesPart && !snapshot.Resources.IsNotable(at))
-            {
-                continue;
-            }
-
             var online = snapshot.Members.GetValueOrDefault(name)?.State == MemberState.Online;
             var facts = new NodeFacts { Name = name, Id = node.Node.Id, Online = online };
-            if (online && snapshot.Resources.GetValueOrDefault(at) is { } record
+            if (online && snapshot.Resources.PlainOn(name).ContainsKey(definition.Name))
+            {
+                // Parsing these records would cost more than all else here.
+                facts.State = ResourceState.Stopped;
+            }
+            else if (online && snapshot.Resources.GetValueOrDefault(new(name, definition.Name)) is { } record
                 && !StaleRecordFilter.IsOfEarlierBoot(snapshot, name, record))
             {
                 facts.State = StateOf(record);
             }
 
-            if (takesPart)
+            if (definition.Cloned is not null || name == self || name == peer)
             {
                 foreach (var (attribute, value) in NodeAttributes.Merge(
                     node, reported[name].Select(one => (one.Name, one.Record.Value))))

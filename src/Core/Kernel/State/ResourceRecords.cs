@@ -58,9 +58,8 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     public IEnumerable<Entry> OfResources(Func<string, bool> isWanted) =>
         Keys.Where(at => isWanted(InstanceNames.ResourceOf(at.Resource))).Select(at => new Entry(at, this[at]));
 
-    public bool IsNotable(ResourceOnNode at) => NodeOf(at.Node).Notable.ContainsKey(at.Resource);
-
-    public bool ContainsKey(ResourceOnNode key) => IsNotable(key) || PlainOn(key.Node).ContainsKey(key.Resource);
+    public bool ContainsKey(ResourceOnNode key) =>
+        NodeOf(key.Node).Notable.ContainsKey(key.Resource) || PlainOn(key.Node).ContainsKey(key.Resource);
 
     public bool TryGetValue(ResourceOnNode key, [MaybeNullWhen(false)] out ResourceRecord value)
     {

@@ -7,6 +7,5 @@ namespace Microkernel.Driver;
 /// <param name="Version">Of the driver's software.</param>
 /// <param name="InstanceId">Random, new at each start of the process.</param>
 /// <param name="Capabilities">What it can be used for.</param>
-/// <param name="AsksForFacts">Whether its operations may leave out the nodes that they do not concern.</param>
 internal sealed record DriverDescription(
-    string Name, string Version, string InstanceId, IReadOnlyList<Capability> Capabilities, bool AsksForFacts);
+    string Name, string Version, string InstanceId, IReadOnlyList<Capability> Capabilities);

@@ -36,7 +36,6 @@ internal sealed class DriverGrpcService(
             Generation = generation,
             Activation = activation,
             CanIdle = idleLine.IsAllowed,
-            AsksForFacts = description.AsksForFacts,
         });
     }
 
