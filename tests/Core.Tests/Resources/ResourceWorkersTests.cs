@@ -47,6 +47,7 @@ public sealed class ResourceWorkersTests
             .AddSingleton(state.Tracker).AddSingleton(state.Events).AddSingleton(state.Self).AddSingleton(state.Context)
             .AddSingleton(TimeProvider.System).AddSingleton(new DataKeyRing([])).AddSingleton<SecretVault>()
             .AddSingleton<IClaimFolder>(new ClaimFolder("/dev/null/claims")).AddSingleton<HostClaims>()
+            .AddSingleton(new LocalFiles(null!, null!, state.Tracker, null!, null!, null!, null!, null!, null!))
             .BuildServiceProvider();
         var workers = new ResourceWorkers(services, null!, state.Tracker, state.Writer, state.Self, state.Context);
 
