@@ -29,23 +29,22 @@ internal static class Program
     private static async Task<int> Main(string[] args)
     {
         var name = Path.GetFileName(ProgramReplacement.OwnPath);
-        if (Programs.TryGetValue(name, out var program))
+        // A copy may be called "microkernel-driver-ocf.new", or anything if the core that starts it names the driver.
+        var meant = Programs.Keys.FirstOrDefault(one => name.Contains(one, StringComparison.Ordinal))
+            ?? OfDriver(Environment.GetEnvironmentVariable("MICROKERNEL_DRIVER"));
+        if (meant is not null)
         {
-            return await program(args);
-        }
-
-        // A swap may name the file that /proc/PID/exe shows, instead of the link to it.
-        var driver = Environment.GetEnvironmentVariable("MICROKERNEL_DRIVER");
-        if (Programs.Keys.FirstOrDefault(one => one.EndsWith($"-{driver}", StringComparison.Ordinal)) is { } link
-            && name == "microkernel-sidecars")
-        {
-            ProgramReplacement.Execute(Path.Join(Path.GetDirectoryName(ProgramReplacement.OwnPath), link), args);
+            return await Programs[meant](args);
         }
 
         await Console.Error.WriteLineAsync(
             $"'{name}' is not the name of a driver or sidecar. This program runs the one that it is named after. "
-            + "Start it through a link in its own folder, or as a copy, with one of these names:\n  "
+            + "Start it through a link in its own folder, or as a copy, whose name contains one of these:\n  "
             + string.Join("\n  ", Programs.Keys));
         return 2;
     }
+
+    private static string? OfDriver(string? driver) =>
+        Programs.Keys.FirstOrDefault(one => one.Split('-').First(word => word is not ("microkernel" or "driver"))
+            == driver);
 }

@@ -58,9 +58,20 @@ public sealed class SharedProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_ByACoreAsTheSharedFileItself_RunsTheDriverThatTheCoreNames()
+    public async Task Start_UnderADriversNameWithAVersion_RunsThatDriver()
     {
-        var start = new ProcessStartInfo(Shared, ["--help"]) { Environment = { ["MICROKERNEL_DRIVER"] = "md" } };
+        var ended = await Subprocess.RunAsync(Link($"{Md}-0.3.0", Shared), "--help");
+
+        Assert.Contains(MdSummary, ended.Succeeded(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("microkernel-sidecars")]
+    [InlineData("candidate")]
+    public async Task Start_ByACoreUnderAnyName_RunsTheDriverThatTheCoreNames(string name)
+    {
+        var start = new ProcessStartInfo(Link(name, Shared), ["--help"]);
+        start.Environment["MICROKERNEL_DRIVER"] = "md";
 
         var ended = await Subprocess.RunAsync(start);
 

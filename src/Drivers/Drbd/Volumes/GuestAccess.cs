@@ -44,7 +44,8 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
             resource.Node, resource.Name,
         ];
         var quoted = words.Select(word => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'");
-        var script = $"exec {string.Join(' ', quoted)} \"$1\"\n";
+        // A renamed copy of the packaged program knows only by this variable which driver it is.
+        var script = $"MICROKERNEL_DRIVER=drbd exec {string.Join(' ', quoted)} \"$1\"\n";
         if (!File.Exists(PathOf("hook")) || File.ReadAllText(PathOf("hook")) != script)
         {
             WholeFile.Write(PathOf("hook"), script);
