@@ -36,11 +36,17 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
         var cluster = await TakeClusterAsync();
         var first = await cluster.ServingAsync();
 
-        await first.ShellAsync(
-            "apt-get install --yes microkernel-driver-xen; apt-get remove --yes microkernel-driver-xen", Cancellation);
+        await first.ShellAsync("apt-get install --yes microkernel-driver-xen", Cancellation);
+        await cluster.Admin.WaitForAsync(first, HasXen, "the core has met the driver");
 
+        await first.ShellAsync("apt-get remove --yes microkernel-driver-xen", Cancellation);
+
+        await cluster.Admin.WaitForAsync(first, status => !HasXen(status), "the core has forgotten the driver");
         await cluster.WaitUntilWholeAsync();
         await cluster.AssertRunsOnlyOnAsync(first);
         await cluster.AssertUnhurtAsync(first);
+
+        static bool HasXen(V1.GetStatusResponse status) =>
+            status.Nodes.SelectMany(node => node.Drivers).Any(driver => driver.Name == "xen");
     }
 }

@@ -39,6 +39,10 @@ internal sealed class ClusterWorld : IDisposable
             2 * (int)Hazards.Confirmations))
             & ~(Hazards)((2 * (int)Hazards.ManyHosts) - 1);
         _hazards = options.Hazards ?? (options.Aim == ClusterAim.None ? drawn : Hazards.None);
+        if (Has(Hazards.Administration) && options.Scenario is null)
+        {
+            _hazards |= drawn & Hazards.SeparateDrivers;
+        }
         var count = options.Hosts ?? DrawHosts();
         _hazards &= ~Excluded(count);
         Consensus = new SimulationWorld(new SimulationOptions

@@ -4,6 +4,7 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
@@ -92,13 +93,9 @@ internal static class StartFollowsRule
             : null;
     }
 
-    /// <summary>A report does not say which agents a driver ran, once that no longer works.</summary>
     private static bool HasLostDriver(ClusterSnapshot snapshot, string node, string instance) =>
-        snapshot.Reports.GetValueOrDefault(node) is { Drivers: var drivers }
-        && snapshot.DeclarationOf(instance)?.Resource.Agent.Split(':')[0] is { } agentClass
-        && !drivers.Any(driver => driver.AgentClasses.Contains(agentClass))
-        && drivers.Any(driver => driver.State != (int)V1.DriverState.Active
-            && driver.Capabilities.Contains((int)Driver.V1.Capability.Resources));
+        snapshot.Reports.GetValueOrDefault(node) is { } report && snapshot.DeclarationOf(instance) is { } declared
+        && report.LostAgentClasses.Contains(AgentClass.Of(declared.Resource.Agent));
 
     private static PlannedAction? StartAfter(PlannedAction end, Plan plan) => plan.Actions.FirstOrDefault(action =>
         action.Resource == end.Resource

@@ -98,13 +98,13 @@ internal static partial class Wording
         .About("Node", node,
             $"No driver on {node} runs {agents}: their resources "
             + $"{(blocks ? "do not start before it is there" : "run on other nodes only")}.",
-            $"Start that driver on {node}, or install it there.");
+            $"Start that driver on {node}, or install it there.{(blocks ? " " + IfRemoved("NAME") : "")}");
 
     public static Problem DriverUnreachable(string node, string driver, string reason) =>
         ProblemKind.DriverUnreachable.About("Node", node,
             $"Driver {driver} on {node} does not answer: {reason}",
             "Start it again there; what it manages keeps running, but is not monitored. "
-            + "If you removed it on purpose, restart the core there.");
+            + IfRemoved(driver));
 
     public static Problem DriverUnwell(string node, string driver, string reason) =>
         ProblemKind.DriverUnwell.About("Node", node,
@@ -178,4 +178,7 @@ internal static partial class Wording
             + $"unless it is a witness.",
             "Check that the cores reach each other on their TCP port, and look at the log of microkerneld on "
             + $"{node}.");
+
+    private static string IfRemoved(string driver) =>
+        $"If you removed it on purpose, run 'touch /run/microkernel/drivers/{driver}/removed' there.";
 }

@@ -1,6 +1,7 @@
 using Microkernel.Api.Problems;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Api.StatusReporting;
@@ -13,7 +14,7 @@ internal static class DriverProblems
         from driver in report.Value.Drivers
         where driver.Problems.Count > 0 && driver.State == (int)V1.DriverState.Active
         let own = status.Resources.Where(resource => resource.Nodes.Contains(report.Key)
-            && driver.AgentClasses.Contains(MissingDrivers.ClassOf(resource.Agent))).ToList()
+            && driver.AgentClasses.Contains(AgentClass.Of(resource.Agent))).ToList()
         where own.Count > 0 || driver.Capabilities.Contains((int)Driver.V1.Capability.Journal)
         where own.All(resource => NodeAttributes.ProblemAt(snapshot, new(report.Key, resource.Name)) is null)
         select Wording.DriverUnwell(report.Key, driver.Name, driver.Problems[0]);

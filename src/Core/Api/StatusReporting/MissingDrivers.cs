@@ -1,5 +1,6 @@
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.StatusReporting;
@@ -8,10 +9,7 @@ namespace Microkernel.Api.StatusReporting;
 internal sealed class MissingDrivers(ClusterSnapshot snapshot)
 {
     private readonly ILookup<string, string> _resources = snapshot.OfKind(Object.SpecOneofCase.Resource)
-        .ToLookup(resource => ClassOf(resource.Resource.Agent), resource => resource.Name());
-
-    /// <summary>The class of an agent, as "ocf": what drivers say that they run.</summary>
-    public static string ClassOf(string agent) => agent.Split(':')[0];
+        .ToLookup(resource => AgentClass.Of(resource.Resource.Agent), resource => resource.Name());
 
     /// <summary>
     /// Classes of agents whose resources could not run on a node; those that are not looked for there do not count.

@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Api.Problems;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
@@ -39,7 +40,7 @@ internal sealed record MonitoringGaps(
 
     private DateTimeOffset? DriverGone(string node, string agent)
     {
-        var agentClass = MissingDrivers.ClassOf(agent);
+        var agentClass = AgentClass.Of(agent);
         if (agentClass.Length == 0 || Snapshot.Reports.GetValueOrDefault(node) is not { } report ||
             report.Drivers.Any(driver => driver.AgentClasses.Contains(agentClass)))
         {

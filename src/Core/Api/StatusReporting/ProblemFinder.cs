@@ -4,6 +4,7 @@ using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 using DriverState = Microkernel.V1.DriverState;
@@ -209,7 +210,7 @@ internal static class ProblemFinder
     {
         // A missing driver is told once for its node, not for each of its resources.
         var failures = resource.Failures.Where(failure => failure.Operation != "probe" ||
-            missingDrivers.GetValueOrDefault(failure.Node)?.Contains(MissingDrivers.ClassOf(resource.Agent)) != true)
+            missingDrivers.GetValueOrDefault(failure.Node)?.Contains(AgentClass.Of(resource.Agent)) != true)
                 .ToList();
         if (resource.State == RunState.Failed)
         {

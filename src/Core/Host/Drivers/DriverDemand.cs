@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
@@ -17,7 +18,7 @@ internal sealed class DriverDemand(Dictionary<Capability, Kind> sidecars)
         driver.Capabilities.Any(capability => capability switch
         {
             Capability.Resources => AgentsOn(snapshot, node).Any(
-                agent => driver.AgentClasses.Contains(agent.Split(':')[0])),
+                agent => driver.AgentClasses.Contains(AgentClass.Of(agent))),
             Capability.Fencing => snapshot.OfKind(Kind.FenceDevice).Any(
                 device => !BuiltInDevices.Has(device.FenceDevice.Agent)),
             Capability.Arbiter => snapshot.OfKind(Kind.FenceDevice).Any(

@@ -14,6 +14,9 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
 
     private const int ResponseBytesMax = 16 * 1024 * 1024;
 
+    /// <summary>These files in a driver's folder are empty, so that a full file system takes them too.</summary>
+    private const string RemovedFile = "removed", ClassExtension = ".class";
+
     private FileSystemWatcher? _watcher;
 
     public event Action? Changed;
@@ -37,15 +40,24 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
 
     public IIdleLine ListenForIdle(string path) => new IdleSocket(Path.ChangeExtension(path, ".idle"));
 
-    public IReadOnlySet<string> Scan()
+    public DriverListing Scan()
     {
         _watcher ??= CreateWatcher();
-        var found = new HashSet<string>();
+        var found = new DriverListing([], [], []);
         foreach (var driver in Directory.EnumerateDirectories(directory))
         {
             try
             {
-                found.UnionWith(Directory.EnumerateFiles(driver, "*.sock"));
+                var files = Directory.GetFiles(driver);
+                found.Sockets.UnionWith(files.Where(file => Path.GetExtension(file) == ".sock"));
+                if (files.Any(file => Path.GetFileName(file) == RemovedFile))
+                {
+                    found.Removed.Add(Path.GetFileName(driver));
+                    continue;
+                }
+
+                found.AgentClasses.UnionWith(files.Where(file => Path.GetExtension(file) == ClassExtension)
+                    .Select(file => Uri.UnescapeDataString(Path.GetFileNameWithoutExtension(file))));
             }
             catch (DirectoryNotFoundException)
             {
@@ -53,6 +65,21 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
             }
         }
         return found;
+    }
+
+    public void Remember(string driver, IEnumerable<string> agentClasses)
+    {
+        var folder = Path.Join(directory, driver);
+        var marks = agentClasses.Select(one => Path.Join(folder, Uri.EscapeDataString(one) + ClassExtension)).ToList();
+        try
+        {
+            File.Delete(Path.Join(folder, RemovedFile));
+            marks.ForEach(mark => File.WriteAllBytes(mark, []));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The driver works all the same, and this core remembers it.
+        }
     }
 
     public void Dispose() => _watcher?.Dispose();

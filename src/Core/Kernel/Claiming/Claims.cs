@@ -133,9 +133,8 @@ internal static class Claims
         .. from node in snapshot.Members.Keys
            where snapshot.HasOwnMaintenance(node)
            let lapsed = Math.Max(snapshot.Members.RevisionOf(node), snapshot.Reports.RevisionOf(node))
-           from pair in snapshot.Resources.NotableOn(node)
-           where IsMade(pair.Value) && !IsHeld(snapshot, pair.Key)
-           let scope = Refreshes.All with { Resource = InstanceNames.ResourceOf(pair.Key.Resource) }
+           from at in LapsedOn(snapshot, node)
+           let scope = Refreshes.All with { Resource = InstanceNames.ResourceOf(at.Resource) }
            where snapshot.Refreshes.GetValueOrDefault(scope) < lapsed
                && snapshot.Refreshes.GetValueOrDefault(Refreshes.All) < lapsed
            select scope,
@@ -148,6 +147,10 @@ internal static class Claims
     public static IEnumerable<ResourceOnNode> LapsedOnWitnesses(ClusterSnapshot snapshot) =>
         from node in snapshot.Members.Keys
         where !snapshot.RunsResources(node) && !snapshot.HasOwnMaintenance(node)
+        from at in LapsedOn(snapshot, node)
+        select at;
+
+    private static IEnumerable<ResourceOnNode> LapsedOn(ClusterSnapshot snapshot, string node) =>
         from pair in snapshot.Resources.NotableOn(node)
         where IsMade(pair.Value) && !IsHeld(snapshot, pair.Key)
         select pair.Key;

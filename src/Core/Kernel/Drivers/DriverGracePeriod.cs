@@ -1,3 +1,5 @@
+using Microkernel.Model.Agents;
+
 namespace Microkernel.Kernel.Drivers;
 
 /// <summary>Why no driver runs an agent.</summary>
@@ -43,7 +45,7 @@ internal sealed class DriverGracePeriod(DriverRegistry drivers, TimeProvider tim
     /// <summary>Explains why no driver runs an agent.</summary>
     public AbsenceKind Of(string agent)
     {
-        var agentClass = agent.Split(':')[0];
+        var agentClass = AgentClass.Of(agent);
         var now = time.GetUtcNow();
         var absent = drivers.Drivers
             .Where(driver => !driver.IsAttached && driver.Handshake?.AgentClasses.Contains(agentClass) != false)
@@ -52,10 +54,6 @@ internal sealed class DriverGracePeriod(DriverRegistry drivers, TimeProvider tim
                 now - time.GetElapsedTime(driver.Current.Began)));
         return Judge([.. absent], time.GetElapsedTime(_began), now);
     }
-
-    /// <summary>Whether this core has met a driver for an agent, even one that has ended since.</summary>
-    public bool HadDriver(string agent) =>
-        drivers.Drivers.Any(driver => driver.Handshake?.AgentClasses.Contains(agent.Split(':')[0]) == true);
 
     /// <summary>Judges by the drivers that may be the one that is missed. Pure.</summary>
     public static AbsenceKind Judge(IReadOnlyCollection<AbsentDriver> absent, TimeSpan coreAge, DateTimeOffset now)

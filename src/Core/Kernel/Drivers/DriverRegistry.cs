@@ -4,6 +4,7 @@ using Microkernel.Driver.V1;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Model.Agents;
 using Microkernel.Scheduling;
 using DriverState = Microkernel.V1.DriverState;
 
@@ -25,7 +26,7 @@ internal sealed partial class DriverRegistry(
     private readonly Dictionary<string, CancellationTokenSource> _connections = [];
     private ImmutableDictionary<string, DriverQueue> _queues = [];
     private ImmutableHashSet<string> _swapping = [];
-    private IReadOnlySet<string> _scanned = ImmutableHashSet<string>.Empty;
+    private DriverListing _scanned = new([], [], []);
 
     /// <summary>Above any generation that an earlier core of this node gave: the epoch is in the upper half.</summary>
     private ulong _lastGeneration = core.CoreEpoch << 32;
@@ -46,10 +47,15 @@ internal sealed partial class DriverRegistry(
     public string Folder => sockets.Folder;
 
     /// <summary>Whether the socket of an instance is still there.</summary>
-    public bool HasSocket(DriverConnection driver) => _scanned.Contains(driver.SocketPath);
+    public bool HasSocket(DriverConnection driver) => _scanned.Sockets.Contains(driver.SocketPath);
 
     /// <summary>All drivers that are attached or were and whose socket remains, by name.</summary>
     public IReadOnlyList<DriverConnection> Drivers { get; private set; } = [];
+
+    /// <summary>The classes of agents whose driver is installed on this host, but does not work now.</summary>
+    public IEnumerable<string> LostAgentClasses => _scanned.AgentClasses.Concat(Drivers.SelectMany(AgentClassesOf))
+        .Except(Drivers.Where(driver => driver.State == DriverState.Active).SelectMany(AgentClassesOf))
+        .Order(StringComparer.Ordinal);
 
     public DriverConnection? Find(string name, string instance) =>
         Drivers.FirstOrDefault(driver => driver.Name == name && driver.InstanceName == instance);
@@ -63,8 +69,7 @@ internal sealed partial class DriverRegistry(
     /// <summary>The active driver that runs an agent; null when there is none.</summary>
     public DriverConnection? ActiveFor(string agent)
     {
-        var colon = agent.IndexOf(':', StringComparison.Ordinal);
-        var agentClass = colon < 0 ? agent : agent[..colon];
+        var agentClass = AgentClass.Of(agent);
         return Newest(driver =>
             driver.Has(Capability.Resources) && driver.Handshake!.AgentClasses.Contains(agentClass));
     }
@@ -130,6 +135,7 @@ internal sealed partial class DriverRegistry(
     /// <summary>Decides whether an instance acts or observes.</summary>
     public async Task OnGreetedAsync(DriverConnection driver, CancellationToken ct)
     {
+        context.Spawn(context.OffloadAsync(() => sockets.Remember(driver.Name, AgentClassesOf(driver))));
         using var turn = await _activation.EnterAsync(ct);
         await driver.ActivateAsync(++_lastGeneration, MayAct(driver) ? Activation.Active : Activation.Observer, ct);
         if (driver.State == DriverState.Observer)
@@ -162,14 +168,15 @@ internal sealed partial class DriverRegistry(
 
     public override void Watch(Triggers on) => sockets.Changed += Wake;
 
-    /// <summary>Dials new sockets, and forgets the instances that are gone and have a successor.</summary>
+    /// <summary>Dials new sockets, and forgets the instances that are gone and were replaced or removed.</summary>
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        var before = _scanned;
         _scanned = await context.OffloadAsync(sockets.Scan);
-        var added = _scanned.Except(_connections.Keys).ToList().ConvertAll(path => Connect(path, ct));
-        var gone = Drivers.Where(driver => !driver.IsAttached && Active(driver.Name) is not null)
-            .Where(driver => driver.IsAbandoned || !HasSocket(driver)).ToList();
-        if (added.Count > 0 || gone.Count > 0)
+        var added = _scanned.Sockets.Except(_connections.Keys).ToList().ConvertAll(path => Connect(path, ct));
+        var gone = Drivers.Where(driver => !driver.IsAttached && (driver.IsAbandoned || !HasSocket(driver)))
+            .Where(driver => Active(driver.Name) is not null || _scanned.Removed.Contains(driver.Name)).ToList();
+        if (added.Count > 0 || gone.Count > 0 || !before.AgentClasses.SetEquals(_scanned.AgentClasses))
         {
             gone.ForEach(Disconnect);
             Drivers = [.. Drivers.Except(gone).Concat(added).OrderBy(one => one.Name).ThenBy(one => one.SocketPath)];
@@ -183,6 +190,8 @@ internal sealed partial class DriverRegistry(
 
         return RescanInterval;
     }
+
+    private static IEnumerable<string> AgentClassesOf(DriverConnection driver) => driver.Handshake?.AgentClasses ?? [];
 
     private DriverConnection Connect(string path, CancellationToken ct)
     {
@@ -271,7 +280,7 @@ internal sealed partial class DriverRegistry(
         }
     }
 
-    [LoggerMessage(1010, LogLevel.Information, "Driver {Name} at {SocketPath} is gone and has a successor",
+    [LoggerMessage(1010, LogLevel.Information, "Driver {Name} at {SocketPath} was replaced or removed",
         EventName = "DriverForgotten")]
     private static partial void LogForgotten(ILogger logger, string name, string socketPath);
 

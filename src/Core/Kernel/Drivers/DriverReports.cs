@@ -24,6 +24,7 @@ internal sealed class DriverReports(DriverRegistry drivers) : IReportSource
 
     public void AddTo(NodeReport report)
     {
+        report.LostAgentClasses.Add(drivers.LostAgentClasses);
         foreach (var driver in drivers.Drivers)
         {
             var handshake = driver.Handshake;

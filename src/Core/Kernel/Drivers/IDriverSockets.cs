@@ -11,8 +11,11 @@ internal interface IDriverSockets
     /// <summary>Folder of the sockets, each <c>FOLDER/name/instance.sock</c>.</summary>
     string Folder { get; }
 
-    /// <summary>Lists the sockets.</summary>
-    IReadOnlySet<string> Scan();
+    /// <summary>Reads the folder.</summary>
+    DriverListing Scan();
+
+    /// <summary>Records that a driver is installed, for later cores of this boot.</summary>
+    void Remember(string driver, IEnumerable<string> agentClasses);
 
     /// <summary>Whether a socket is there.</summary>
     bool Exists(string path);
@@ -30,6 +33,12 @@ internal interface IDriverSockets
     /// <summary>Listens beside a driver's socket, before the driver is asked to become idle.</summary>
     IIdleLine ListenForIdle(string path);
 }
+
+/// <summary>What the drivers' folder holds.</summary>
+/// <param name="Sockets">The paths of the sockets.</param>
+/// <param name="AgentClasses">Those of the drivers that a core has met in this boot, and that are not removed.</param>
+/// <param name="Removed">The drivers that a package or an operator has marked as removed on purpose.</param>
+internal sealed record DriverListing(HashSet<string> Sockets, HashSet<string> AgentClasses, HashSet<string> Removed);
 
 /// <summary>The connection on which an idle driver waits. Disposing of it starts the driver again.</summary>
 internal interface IIdleLine : IDisposable

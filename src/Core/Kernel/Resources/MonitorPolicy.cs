@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Resources;
@@ -32,7 +33,7 @@ internal static class MonitorPolicy
 
     /// <summary>Whether a driver's report contradicts the record of a resource that this driver runs.</summary>
     public static bool IsNews(ResourceChange change, ResourceRecord? record, IEnumerable<string> agentClasses) =>
-        record is { State: RecordedState.Started } && agentClasses.Contains(record.Agent.Split(':')[0])
+        record is { State: RecordedState.Started } && agentClasses.Contains(AgentClass.Of(record.Agent))
         && (change.State, record.Pending) switch
         {
             // No action's result says this, and the action under way may not see the failure.

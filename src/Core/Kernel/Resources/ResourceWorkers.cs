@@ -3,6 +3,7 @@ using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Model.Agents;
 using Microsoft.Extensions.DependencyInjection;
 using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
 
@@ -115,7 +116,7 @@ internal sealed class ResourceWorkers(
     }
 
     private string AgentClassOf(ResourceWorker worker) =>
-        tracker.Current.DeclarationOf(worker.Name)?.Resource.Agent.Split(':')[0] ?? "";
+        AgentClass.Of(tracker.Current.DeclarationOf(worker.Name)?.Resource.Agent ?? "");
 
     private void Verify(DriverConnection driver, IEnumerable<ResourceChange> changes)
     {

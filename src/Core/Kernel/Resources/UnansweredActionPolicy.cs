@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
 using Order = Microkernel.Node.V1.Order;
@@ -11,7 +12,7 @@ namespace Microkernel.Kernel.Resources;
 /// Decides the result of an action that no agent answered, so that none is repeated for ever: a probe finds the agent
 /// not installed or the state unknown; a stop has failed. Only a probe waits for a driver that has ended.
 /// </summary>
-internal sealed class UnansweredActionPolicy(DriverGracePeriod gracePeriod, NodeIdentity self)
+internal sealed class UnansweredActionPolicy(DriverRegistry drivers, DriverGracePeriod gracePeriod, NodeIdentity self)
 {
     /// <summary>Exit code of OCF agents for what is not installed (OCF_ERR_INSTALLED).</summary>
     public const int NotInstalled = 5;
@@ -24,7 +25,7 @@ internal sealed class UnansweredActionPolicy(DriverGracePeriod gracePeriod, Node
         return step.Kind switch
         {
             // Its agents are on this host, so "not installed" would pass for "not running" although nobody has looked.
-            Order.Probe when absence == AbsenceKind.Missing && gracePeriod.HadDriver(agent)
+            Order.Probe when absence == AbsenceKind.Missing && drivers.LostAgentClasses.Contains(AgentClass.Of(agent))
                 && !ResourceOutcome.MayHaveRun(step.Before, self.BootId) => null,
             Order.Probe or Order.Start or Order.Stop or Order.Demote =>
                 Judge(step.Kind, error, absence, $"{agent} is not installed on {self.Node}"),

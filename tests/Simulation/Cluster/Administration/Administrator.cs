@@ -65,6 +65,7 @@ internal sealed class Administrator
         11 => _hands.Adopt(random),
         12 => random.OneIn(3) ? _disasters.BackUp() : _disasters.Restore(random),
         13 when random.OneIn(2) => _disasters.Recover(random),
+        14 => _commands.Reload(random),
         < 24 when _site.Leader is null => _mishaps.Repair(),
         _ => _commands.Draw(random),
     };

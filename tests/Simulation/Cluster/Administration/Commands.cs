@@ -47,6 +47,16 @@ internal sealed class Commands(Site site)
         return "";
     }
 
+    /// <summary>Changes only what an agent can reload, which a drawn call seldom does.</summary>
+    public string Reload(Random random)
+    {
+        if (random.PickOrNone(site.Leader?.Snapshot.OfKind(Kind.Resource) ?? []) is { } resource)
+        {
+            Change(Kind.Resource, resource.Name(), found => found.Resource.Parameters["verbose"] = $"{random.Next(9)}");
+        }
+        return "";
+    }
+
     /// <summary>Changes a declared object on the leader; answers whether that was accepted.</summary>
     public bool Change(Kind kind, string name, Action<Object> change)
     {

@@ -91,7 +91,9 @@ internal sealed class HandWork(Site site, Commands commands, Mishaps mishaps)
         && site.Leader!.Snapshot.Find(Kind.Resource, NameOf(copy)) is { } declared
         && ServiceAgents.IdOf(copy.Host, declared.Resource.Parameters) == copy.Id;
 
-    private bool Serves(SimulatedHost host) => host.HasPower && site.Leader!.Snapshot is var snapshot
+    /// <summary>A host whose driver has not run since it booted counts as one without the software.</summary>
+    private bool Serves(SimulatedHost host) => host.AgentClasses.Contains("model")
+        && site.Leader!.Snapshot is var snapshot
         && snapshot.Find(Kind.Node, host.Name)?.Node is { Leave: false, Role: not NodeRole.Witness }
         && !snapshot.Removals.ContainsKey(host.Name);
 }

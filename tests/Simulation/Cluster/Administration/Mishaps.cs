@@ -1,5 +1,6 @@
 using Microkernel.Driver.V1;
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 
 namespace Simulation.Cluster.Administration;
@@ -31,6 +32,11 @@ internal sealed class Mishaps(Site site)
                 host.IsCoreBroken = random.OneIn(2);
                 host.StopCore();
                 return $"the core of {host.Name} is {(host.IsCoreBroken ? "stopped" : "restarted")}";
+            case 6 when world.Has(Hazards.SeparateDrivers) && random.OneIn(2):
+                host.BreakDriver(DriverKind.Agents);
+                // Long enough for the core to give it up.
+                site.Wait(random.OneIn(2) ? 60_000 : 0);
+                return $"the driver of {host.Name} ends for good";
             case 6:
                 host.KillDriver();
                 return $"the driver of {host.Name} is killed";
@@ -53,6 +59,11 @@ internal sealed class Mishaps(Site site)
         site.World.Moods.Mend();
         site.World.Agents!.Failures.Clear();
         site.Script.Heal();
+        foreach (var host in site.Hosts.Where(host => host.BrokenDriver is not null))
+        {
+            site.Disturbed();
+            host.BreakDriver(null);
+        }
         foreach (var host in site.Hosts.Where(host => !Site.Works(host)))
         {
             site.Disturbed();

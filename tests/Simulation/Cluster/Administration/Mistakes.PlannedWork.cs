@@ -131,6 +131,9 @@ internal sealed partial class Mistakes
         site.Apply("Resource db = parameters: { id: x }");
         script.Throughout(90, () => site.Places == "x@n2");
         Expect(Reports(site.First, "MK-DRIVER-UNREACHABLE"));
+        site.Second.KillCore();
+        script.Throughout(90, () => site.Places == "x@n2");
+        Expect(Reports(site.First, "MK-DRIVER-MISSING"));
         site.Second.BreakDriver(null);
         script.Within(60, () => Status(site.First).Resources.Single().Nodes is ["n2"]);
     }

@@ -9,6 +9,8 @@ namespace Simulation.Cluster.Administration;
 /// </summary>
 internal sealed class ServiceAgents(ClusterWorld world)
 {
+    public static IEnumerable<Parameter> Parameters => [new Parameter { Name = "verbose", Reloadable = true }];
+
     public Services Services { get; } = new(world);
 
     /// <summary>Actions that fail, each once.</summary>
@@ -97,7 +99,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
                 Services.End(copy);
                 Services.Start(peer, copy.Instance, copy.Id);
                 return true;
-            case ResourceAction.MigrateFrom:
+            case ResourceAction.MigrateFrom or ResourceAction.Reload:
                 return copy is not null;
             default:
                 return request.Action is ResourceAction.Monitor or ResourceAction.Stop or ResourceAction.Notify

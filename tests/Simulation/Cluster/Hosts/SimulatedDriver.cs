@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Simulation.Cluster.Administration;
 using Simulation.Cluster.Calls;
 
 namespace Simulation.Cluster.Hosts;
@@ -144,7 +145,12 @@ internal sealed partial class SimulatedDriver : DriverService.DriverServiceBase
             ? throw new RpcException(new Status(StatusCode.NotFound, $"no agent {request.Agent}"))
             : Task.FromResult(new DescribeAgentResponse
             {
-                Agent = new Agent { Name = request.Agent, Traits = _host.Traits.GetValueOrDefault(request.Agent) },
+                Agent = new Agent
+                {
+                    Name = request.Agent,
+                    Traits = _host.Traits.GetValueOrDefault(request.Agent),
+                    Parameters = { _world.Agents is null ? [] : ServiceAgents.Parameters },
+                },
             });
 
     public override async Task WatchState(

@@ -77,6 +77,9 @@ internal sealed class SimulatedHost
     /// <summary>The driver that does not start; null when all do.</summary>
     public DriverKind? BrokenDriver { get; private set; }
 
+    /// <summary>Those of the drivers that a core has met in this boot.</summary>
+    public HashSet<string> AgentClasses { get; } = [];
+
     public AgentPrograms Programs { get; }
 
     /// <summary>The contents of its files, by path.</summary>
@@ -147,6 +150,7 @@ internal sealed class SimulatedHost
         Programs.PowerOff();
         Drivers.ForEach(driver => driver.Process.End());
         Drivers.Clear();
+        AgentClasses.Clear();
         Core?.Process.End();
         Core = null;
         if (Member.IsUp)

@@ -20,7 +20,7 @@ internal sealed class SimulatedSockets(ClusterWorld world, SimulatedHost host, T
     /// <summary>Has the core see what is there.</summary>
     public void Look() => Changed?.Invoke();
 
-    public IReadOnlySet<string> Scan()
+    public DriverListing Scan()
     {
         // The socket of a driver that was killed stays.
         if (!_hasFound || world.Misreading.Mistake != PlantedMistake.DriverNotFoundAgain)
@@ -29,8 +29,10 @@ internal sealed class SimulatedSockets(ClusterWorld world, SimulatedHost host, T
             _hasFound = _left.Count > 0;
         }
 
-        return new HashSet<string>(_left);
+        return new DriverListing([.. _left], [.. host.AgentClasses], []);
     }
+
+    public void Remember(string driver, IEnumerable<string> agentClasses) => host.AgentClasses.UnionWith(agentClasses);
 
     public IIdleLine ListenForIdle(string path)
     {

@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Agents;
 
 namespace Microkernel.Core.Drivers.Swapping;
 
@@ -14,7 +15,7 @@ internal sealed class ResourceInventory(LocalResources local, ClusterTracker tra
         foreach (var (name, record) in local.MaybeActive())
         {
             // What was never started has no agent recorded; what is there is then not known, and nothing to compare.
-            if (!agentClasses.Contains(record.Agent.Split(':')[0]))
+            if (!agentClasses.Contains(AgentClass.Of(record.Agent)))
             {
                 continue;
             }

@@ -1,0 +1,44 @@
+using Microkernel.Core.Drivers;
+
+namespace Microkernel.Core.Tests.Drivers;
+
+/// <summary>A driver that has ended is still installed, unless somebody says that it was removed.</summary>
+public sealed class LostDriverTests
+{
+    [Fact]
+    public async Task Driver_ThatHasEnded_IsAlsoMissedByTheNextCore()
+    {
+        await using var bench = await WithEndedDriverAsync();
+        using var sockets = new DriverDirectory(bench.Folder, TimeProvider.System);
+        await using var state = await State.TestState.StartAsync();
+        var next = state.DriversIn(sockets, epoch: 2);
+
+        state.Run(next);
+
+        await Eventually.TrueAsync(() => next.LostAgentClasses.Contains("world"), "the next core misses it");
+    }
+
+    [Fact]
+    public async Task Driver_MarkedAsRemoved_IsForgottenUntilItIsInstalledAgain()
+    {
+        await using var bench = await WithEndedDriverAsync();
+        var mark = Path.Join(bench.Folder, "world", "removed");
+
+        File.Create(mark).Dispose();
+
+        await Eventually.TrueAsync(() => bench.Host.Drivers.Count == 0, "it is forgotten");
+        Assert.Empty(bench.Host.LostAgentClasses);
+        await bench.AddAsync("b");
+        await Eventually.TrueAsync(() => !File.Exists(mark), "the mark is gone");
+    }
+
+    private static async Task<DriverBench> WithEndedDriverAsync()
+    {
+        var bench = await DriverBench.StartAsync();
+        await bench.AddAsync("a");
+        Assert.Empty(bench.Host.LostAgentClasses);
+        await bench.RemoveAsync("a");
+        await Eventually.TrueAsync(() => bench.Host.LostAgentClasses.Contains("world"), "it is missed");
+        return bench;
+    }
+}
