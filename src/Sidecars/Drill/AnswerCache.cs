@@ -4,7 +4,7 @@ using Microkernel.V1;
 namespace Microkernel.Drill;
 
 /// <summary>
-/// Keeps what agents and fence devices answered, so that a change of the cluster does not have all of them asked again.
+/// Keeps what agents, hosts and fence devices answered, so that a change does not have all of them asked again.
 /// </summary>
 /// <param name="interval">Time between two drills, and so how long a good answer is reused.</param>
 /// <param name="time">The clock.</param>
@@ -47,6 +47,20 @@ internal sealed class AnswerCache(TimeSpan interval, TimeProvider time) : IDispo
         {
             turn.Release();
         }
+    }
+
+    /// <summary>Returns the last answer to a question that has no queue, if that will do; otherwise asks.</summary>
+    public async Task<T> LastOrAskAsync<T>(bool mayReuse, string key, Func<Task<T>> ask)
+        where T : class
+    {
+        if (mayReuse && _answers.TryGetValue(key, out var kept) && kept.Answer is T known)
+        {
+            return known;
+        }
+
+        var answer = await ask();
+        _answers[key] = (answer, time.GetTimestamp());
+        return answer;
     }
 
     /// <summary>Drops answers about what is no longer declared.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -21,6 +22,9 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
     private ulong _basis;
 
     public bool IsPreview => drill.Preview;
+
+    /// <summary>Whether what earlier drills found on the hosts is good enough.</summary>
+    public bool ReusesFacts { get; init; }
 
     public CancellationToken Cancellation => ct;
 
@@ -86,6 +90,10 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
     public async Task<HostFact> FactAsync(string node, HostQuestion question) =>
         (await FactsAsync(node, [question]))[0];
 
+    /// <summary>The same for what a declaration names. Only these facts are kept: previews ask no others.</summary>
+    public Task<HostFact> DeclaredFactAsync(string node, HostQuestion question) => answers.LastOrAskAsync(
+        ReusesFacts, $"fact {node} {question.ToByteString().ToBase64()}", () => FactAsync(node, question));
+
     /// <exception cref="RpcException">The node's core or sidecar does not answer.</exception>
     public async Task<IReadOnlyList<HostFact>> FactsAsync(string node, IReadOnlyList<HostQuestion> questions)
     {
@@ -130,8 +138,10 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
 
         try
         {
-            return _descriptions[agent] = (await core.Drivers.GetAgentAsync(
-                new GetAgentRequest { Node = node, Agent = agent }, Options)).Agent;
+            var request = new GetAgentRequest { Node = node, Agent = agent };
+            return _descriptions[agent] = (await answers.LastOrAskAsync(
+                ReusesFacts, $"description {agent}", () => core.Drivers.GetAgentAsync(request, Options).ResponseAsync))
+                .Agent;
         }
         catch (RpcException) when (!ct.IsCancellationRequested)
         {

@@ -25,21 +25,19 @@ internal sealed class DrillGrpcService(
         }
 
         // A preview has somebody waiting, and asks little.
-        if (!request.Preview)
+        if (request.Preview)
         {
-            await _turn.WaitAsync(ct);
+            return new RunDrillResponse { Report = await PreviewAsync(request, ct) };
         }
 
+        await _turn.WaitAsync(ct);
         try
         {
             return new RunDrillResponse { Report = await RunAsync(request, ct) };
         }
         finally
         {
-            if (!request.Preview)
-            {
-                _turn.Release();
-            }
+            _turn.Release();
         }
     }
 
@@ -86,6 +84,17 @@ internal sealed class DrillGrpcService(
         answers.Dispose();
     }
 
+    /// <summary>It examines the hosts again only before it blames one, which may have been repaired since.</summary>
+    private async Task<DrillReport> PreviewAsync(RunDrillRequest request, CancellationToken ct)
+    {
+        using var core = new CoreClients(session);
+        var report = await DrillRun.RunAsync(
+            new ClusterQueries(core, answers, request, ct) { ReusesFacts = true }, answers.Interval, time);
+        return report.Findings.Any(one => one is { Check: DrillCheck.Target, Weight: DrillWeight.Obstacle })
+            ? await DrillRun.RunAsync(new ClusterQueries(core, answers, request, ct), answers.Interval, time)
+            : report;
+    }
+
     /// <summary>A service that moves during a drill seems to be in its own way, so that drill is repeated.</summary>
     private async Task<DrillReport> RunAsync(RunDrillRequest request, CancellationToken ct)
     {
@@ -94,7 +103,7 @@ internal sealed class DrillGrpcService(
         {
             var queries = new ClusterQueries(core, answers, request, ct);
             var report = await DrillRun.RunAsync(queries, answers.Interval, time);
-            if (request.Preview || attempt == AttemptsMax || !report.Findings.Any(one => one.Check == DrillCheck.Target)
+            if (attempt == AttemptsMax || !report.Findings.Any(one => one.Check == DrillCheck.Target)
                 || !await queries.HasChangedAsync())
             {
                 return report;

@@ -107,8 +107,8 @@ internal sealed class Target(
         var needs = new Queue<HostRequirement>(declared);
         while (needs.TryDequeue(out var need))
         {
-            var here = await queries.FactAsync(source, need.OnSource);
-            if (comparison.Of(need, here, await queries.FactAsync(target, need.OnTarget)) is { } difference)
+            var here = await queries.DeclaredFactAsync(source, need.OnSource);
+            if (comparison.Of(need, here, await queries.DeclaredFactAsync(target, need.OnTarget)) is { } difference)
             {
                 found.Add(difference with { Subject = new Dependency(need.OnTarget, Evidence.Used).Key });
                 continue;
