@@ -10,7 +10,11 @@ namespace Microkernel.Kernel.Claiming;
 /// <summary>Why an action must not begin.</summary>
 /// <param name="By">The record that is in the way.</param>
 /// <param name="Reason">For people.</param>
-internal sealed record Refusal(ResourceOnNode By, string Reason);
+internal sealed record Refusal(ResourceOnNode By, string Reason)
+{
+    /// <summary>The further records that use up a clone's limit. The end of any one may make room.</summary>
+    public IEnumerable<ResourceOnNode> AlsoBy { get; init; } = [];
+}
 
 /// <summary>
 /// Decides from the <see cref="Claims"/> whether an action may begin, whatever was planned. The transaction that
@@ -111,7 +115,8 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         var rivals = Nodes.Where(other => needsFencing || IsOnline(other)).SelectMany(RivalsOn)
             .Where(rival => rival != _at && !(isMigration && rival == _peer))
             .Select(Against).OfType<Refusal>().ToList();
-        return rivals.Count < limit ? null : rivals.FirstOrDefault(new Refusal(_at, "its clone allows none"));
+        var first = rivals.FirstOrDefault(new Refusal(_at, "its clone allows none"));
+        return rivals.Count < limit ? null : first with { AlsoBy = [.. rivals.Skip(1).Select(rival => rival.By)] };
     }
 
     /// <summary>A deleted resource that has yet to stop can be the same service under another name.</summary>

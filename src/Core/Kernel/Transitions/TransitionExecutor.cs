@@ -213,7 +213,7 @@ internal sealed partial class TransitionExecutor(
         var check = new ClaimCheck(snapshot, expect is null ? action.Node : action.Peer, expect ?? request);
         if (check.Judge() is { } refusal)
         {
-            if (!IsBeingResolved(refusal.By, action))
+            if (!refusal.AlsoBy.Prepend(refusal.By).Any(claim => IsBeingResolved(claim, action)))
             {
                 faults.Refused(ActionKey.Of(action), refusal.Reason);
             }

@@ -1,4 +1,5 @@
 using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
 using Microkernel.Scheduling.State;
@@ -14,6 +15,8 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
     /// quadratic cost.
     /// </summary>
     private const int PassedMax = 8;
+
+    private List<InstanceChange> Claimed => field ??= [.. changes.Where(change => change.Instance.Claimed.Any)];
 
     /// <summary>Makes a step wait for the actions that orderings put before its action on a node.</summary>
     public void AwaitFirsts(Step step, ActionKind action, int node)
@@ -225,6 +228,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
         var scope = ordering.IsLocal && ordering.Enough <= 1 ? NodeSet.Of(node) : NodeSet.All;
         var missing = Math.Max(1, ordering.Enough);
         var coming = new List<Step>();
+        var joining = new List<int>();
         foreach (var declared in ordering.Firsts)
         {
             foreach (var instance in state.TiedTo(step.Instance!, declared))
@@ -237,6 +241,10 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
                     {
                         coming.Insert(at == node ? 0 : coming.Count, activation);
                     }
+                    else if (instance.HealthyOn.Has(at) && state.Nodes[at].Seen.Condition == NodeCondition.Joining)
+                    {
+                        joining.Add(at);
+                    }
                     else if (instance.HealthyOn.Has(at))
                     {
                         missing--;
@@ -245,6 +253,13 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             }
         }
 
+        // Nothing leaves a node until its claims are probed. The dependency may move then, and restart this again.
+        foreach (var at in joining.Take(missing))
+        {
+            Claimed.ForEach(change => step.AwaitProbes(change, change.Instance.Claimed & NodeSet.Of(at)));
+        }
+
+        missing -= joining.Count;
         foreach (var activation in coming.Take(missing))
         {
             step.Await(activation, DependencyStrength.Safety);

@@ -139,6 +139,36 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void Dependent_WhileTheNodeOfItsDependencyIsProbed_StartsOnlyOnce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource slow = parameters: { id: y }; Location there = resource: slow, node: n1, score: 10");
+        site.Apply("Resource slow = parameters: { id: y }, maintenance: true");
+        script.World.Agents!.Slow = "slow";
+
+        Expect(site.Apply("Resource slow = parameters: { id: y }; Node n1 = standby: true; "
+            + "Resource web = parameters: { id: z }; Order after = first: db, then: web"));
+
+        script.Within(60, () => site.Services.Copies.Count(copy => copy.Host != site.First) == 3);
+        Expect(site.Services.Stopped.All(copy => copy.Instance != "web"));
+    }
+
+    [Scenario(4, Hazards.Administration)]
+    public static void Clone_AtItsLimitUntilANodeIsFenced_WaitsWithoutBlamingThePlanner(Script script)
+    {
+        var site = new Mistakes(script, "parameters: { id: x }, clone: { max: 2 }, requires: Nothing");
+        var second = site.Services.Copies.Single(copy => copy.Host != site.First).Host;
+        script.World.Agents!.Failures.Add((second, Microkernel.Driver.V1.ResourceAction.Stop));
+        script.World.Moods.Power = PowerMood.Refuses;
+
+        Expect(site.Apply("Location there = resource: db, node: n4, score: INFINITY"));
+
+        script.Throughout(10, () => !Reports(site.First, "MK-ACTION-REFUSED"));
+        script.World.Moods.Mend();
+        script.Within(60, () => site.Places == "x@n1 x@n4");
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void Deletion_OfTheLastRingOrFencingLevel_Warns(Script script)
     {
         var site = new Mistakes(script);
