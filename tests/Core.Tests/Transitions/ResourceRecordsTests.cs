@@ -22,6 +22,32 @@ public sealed class ResourceRecordsTests
     }
 
     [Fact]
+    public void StoppedRecord_ThatSaysAnythingMore_IsNotable()
+    {
+        ResourceRecord[] records =
+        [
+            new(), new(Stopped) { Unfinished = new() }, new(Stopped) { ExpectedFrom = "n2" },
+            new(Stopped) { LastFailure = new() }, new(Stopped) { LeftAt = new() },
+            new(Stopped) { FencedForStop = new() },
+        ];
+
+        Assert.All(records, record => Assert.Single(ResourceRecords.Empty.SetItem(At, record).Notable));
+    }
+
+    [Fact]
+    public void Records_OfARenamedResource_AreTranslatedOnlyOnTheNodeThatChanged()
+    {
+        var names = new RenamedResources(
+            [new() { Metadata = new() { Name = "sql" }, Resource = new() { InstanceName = "db" } }]);
+        var before = ResourceRecords.Empty.SetItem(At, Stopped);
+
+        var after = before.SetItem(At with { Node = "n2" }, Stopped).ByName(names);
+
+        Assert.Equal(["sql", "sql"], after.Keys.Select(at => at.Resource));
+        Assert.Same(before.ByName(names).On("n1"), after.On("n1"));
+    }
+
+    [Fact]
     public void Record_ChangesBetweenStoppedAndClaimed_IsThereOnceAsLastWritten()
     {
         ResourceRecord[] steps =

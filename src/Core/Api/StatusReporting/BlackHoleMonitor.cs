@@ -46,10 +46,11 @@ internal sealed class BlackHoleMonitor(
             return null;
         }
 
+        var asksAll = !ClusterSize.IsLarge(snapshot) || quorum.IsLeader;
         var paths = await Task.WhenAll(
             from member in members.All
             where member.Name != self.Node
-            where !ClusterSize.IsLarge(snapshot) || quorum.IsLeader || quorum.Leader == member.Name
+            where asksAll || quorum.Leader == member.Name
             from address in RingAddresses.AddTo(member.Name, member.Addresses, snapshot)
             select ProbeAsync(member.Name, address, ct));
         var holes = paths.Where(path => path.Carries == false).DistinctBy(path => path.Address).ToList();

@@ -17,6 +17,7 @@ internal static class HostProblems
     public static void Add(List<Problem> problems, ClusterSnapshot snapshot)
     {
         List<(string Node, Problem Problem)> reported = [];
+        var attributes = NodeAttributes.Reported(snapshot);
         foreach (var (node, report) in OnlineNodes.Reports(snapshot))
         {
             if (report.InternalErrors.Count > 0)
@@ -29,7 +30,7 @@ internal static class HostProblems
                 problems.Add(Wording.DiskFull(node));
             }
 
-            foreach (var resource in snapshot.OfKind(Object.SpecOneofCase.Resource).Select(each => each.Name()))
+            foreach (var resource in ResourcesNamedBy(attributes[node].Select(one => one.Name), snapshot))
             {
                 if (NodeAttributes.BootRemedyAt(snapshot, new ResourceOnNode(node, resource)) is { } command)
                 {
@@ -56,6 +57,12 @@ internal static class HostProblems
 
         problems.AddRange(reported.GroupBy(one => (one.Problem.Code, one.Problem.About.Name)).Select(Merge));
     }
+
+    /// <summary>Few resources have an attribute such as "problem:web" on a node.</summary>
+    private static IEnumerable<string> ResourcesNamedBy(IEnumerable<string> attributes, ClusterSnapshot snapshot) =>
+        attributes.Select(name => snapshot.Renamed.NameOf(name.Split(':', 2)[^1])).Distinct()
+            .Where(name => snapshot.Find(Object.SpecOneofCase.Resource, name) is not null)
+            .Order(StringComparer.Ordinal);
 
     /// <summary>Makes one problem of what several nodes report of a resource with one code, the worst first.</summary>
     private static Problem Merge(IEnumerable<(string Node, Problem Problem)> reports)

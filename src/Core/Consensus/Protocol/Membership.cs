@@ -9,11 +9,13 @@ internal sealed class Membership
     public static readonly Membership Empty = new(new Configuration());
 
     private readonly HashSet<ulong> _all;
+    private readonly Dictionary<ulong, Member> _members;
 
     public Membership(Configuration configuration)
     {
         Configuration = configuration;
         _all = [.. configuration.Voters, .. configuration.OutgoingVoters, .. configuration.Learners];
+        _members = configuration.Members.DistinctBy(member => member.Id).ToDictionary(member => member.Id);
     }
 
     /// <summary>The configuration; never changed once it is here.</summary>
@@ -32,7 +34,7 @@ internal sealed class Membership
 
     public bool NeverVotes(ulong id) => Find(id)?.NeverVotes ?? false;
 
-    public Member? Find(ulong id) => Configuration.Members.FirstOrDefault(member => member.Id == id);
+    public Member? Find(ulong id) => _members.GetValueOrDefault(id);
 
     /// <summary>Returns the highest value that a majority (of both sets of voters, if joint) has reached.</summary>
     public ulong AgreedValue(Func<ulong, ulong> valueOf)

@@ -13,6 +13,9 @@ internal sealed class FileReconciler(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
+    /// <summary>Only leftovers are pruned then, which takes the parameters of all resources.</summary>
+    private static readonly TimeSpan IntervalWithoutFiles = TimeSpan.FromMinutes(2);
+
     public override TimeSpan RetryInterval => TimeSpan.FromSeconds(5);
 
     public override void Watch(Triggers on)
@@ -43,6 +46,8 @@ internal sealed class FileReconciler(
         }
 
         await files.PruneAsync(local.MaybeActive().SelectMany(active => active.Record.Parameters.Values), ct);
-        return Interval;
+        return snapshot.OfKind(Object.SpecOneofCase.File).Any() || !snapshot.EarlierFiles.IsEmpty
+            ? Interval
+            : IntervalWithoutFiles;
     }
 }

@@ -153,27 +153,30 @@ internal sealed partial record ClusterSnapshot
         return this;
     }
 
-    public static ClusterSnapshot WithResource(ClusterSnapshot before, ResourceOnNode at, Row<ResourceRecord?> row)
+    public static ClusterSnapshot WithResource(ClusterSnapshot before, ResourceOnNode at, Row<ByteString?> row)
     {
         var all = before.StoredResources;
         return before with { StoredResources = row.Record is null ? all.Remove(at) : all.SetItem(at, row.Record) };
     }
 
-    public static ClusterSnapshot WithObject(ClusterSnapshot before, string key, Row<V1.Object?> row)
+    public static ClusterSnapshot WithObject(ClusterSnapshot before, string key, Row<ByteString?> row)
     {
+        var found = row.Record is null ? null : Tables.Objects.Parse(row.Record);
         // The revision is the store's own; it is not kept in the value.
-        row.Record?.Metadata.Revision = row.Revision;
+        found?.Metadata.Revision = row.Revision;
         return before with
         {
-            Objects = row.Record is null ? before.Objects.Remove(key) : before.Objects.SetItem(key, row.Record),
+            Objects = found is null ? before.Objects.Remove(key) : before.Objects.SetItem(key, found),
             ObjectsRevision = Math.Max(before.ObjectsRevision, row.Revision),
         };
     }
 
-    public static ClusterSnapshot WithDeletion(ClusterSnapshot before, string key, Row<DeletionRecord?> row) =>
+    public static ClusterSnapshot WithDeletion(ClusterSnapshot before, string key, Row<ByteString?> row) =>
         before with
         {
-            Deletions = row.Record is null ? before.Deletions.Remove(key) : before.Deletions.SetItem(key, row.Record),
+            Deletions = row.Record is null
+                ? before.Deletions.Remove(key)
+                : before.Deletions.SetItem(key, Tables.Deletions.Parse(row.Record)),
             ObjectsRevision = Math.Max(before.ObjectsRevision, row.Revision),
         };
 

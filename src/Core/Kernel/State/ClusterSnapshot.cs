@@ -67,7 +67,7 @@ internal sealed partial record ClusterSnapshot
     /// <summary>The same by the names that they are declared with.</summary>
     public ResourceRecords Resources
     {
-        get => _resources ??= Renamed.ByName(StoredResources);
+        get => _resources ??= StoredResources.ByName(Renamed);
         init
         {
             StoredResources = value;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microkernel.Model;
 using Object = Microkernel.V1.Object;
 
@@ -22,6 +23,8 @@ internal sealed class RenamedResources
         }
     }
 
+    public bool IsEmpty => _names.Count == 0;
+
     /// <summary>The name that agents know; the number of an instance stays.</summary>
     public string InstanceNameOf(string name) => Translate(_instanceNames, name);
 
@@ -35,18 +38,12 @@ internal sealed class RenamedResources
     public bool IsLeftOver(string instance) =>
         _names.Count > 0 && _instanceNames.ContainsKey(InstanceNames.ResourceOf(instance));
 
-    /// <summary>Records as they are stored, by declared names.</summary>
-    public ResourceRecords ByName(ResourceRecords stored)
+    /// <summary>A node's records as they are stored, by declared names.</summary>
+    public ImmutableDictionary<string, T> ByName<T>(ImmutableDictionary<string, T> stored)
     {
-        if (_names.Count == 0)
-        {
-            return stored;
-        }
-
-        var affected = stored.OfResources(resource => IsLeftOver(resource) || _names.ContainsKey(resource)).ToList();
-        return affected.Where(pair => !IsLeftOver(pair.Key.Resource)).Aggregate(
-            affected.Aggregate(stored, (records, pair) => records.Remove(pair.Key)),
-            (records, pair) => records.SetItem(pair.Key with { Resource = NameOf(pair.Key.Resource) }, pair.Value));
+        var affected = stored.Keys.Where(instance => IsLeftOver(instance) || NameOf(instance) != instance).ToList();
+        return stored.RemoveRange(affected)
+            .SetItems(affected.Where(instance => !IsLeftOver(instance)).ToDictionary(NameOf, one => stored[one]));
     }
 
     private static string Translate(Dictionary<string, string> names, string name)

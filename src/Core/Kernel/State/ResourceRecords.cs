@@ -10,18 +10,9 @@ using Entry = System.Collections.Generic.KeyValuePair<
 namespace Microkernel.Kernel.State;
 
 /// <summary>
-/// A record that says only that a resource is stopped, as its bytes: parsed, it takes twelve times the memory. Two are
-/// equal only if they come from the same write.
-/// </summary>
-internal readonly record struct PlainRecord(byte[] Bytes)
-{
-    public ResourceRecord Parse() => ResourceRecord.Parser.ParseFrom(Bytes);
-}
-
-/// <summary>
 /// What all nodes recorded of resources. Immutable. Each resource is probed on each node, so there can be 100,000
-/// records, and nearly all are <see cref="PlainRecord"/>s, which are parsed whenever they are read. They are kept by
-/// node: a change costs the others nothing.
+/// records, and nearly all are <see cref="PlainRecord"/>s, which stay the store's own bytes and are parsed whenever
+/// they are read. They are kept by node: a change costs the others nothing.
 /// </summary>
 internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, ResourceRecord>
 {
@@ -52,7 +43,7 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     public IReadOnlyList<Entry> NotableOn(string node) => NodeOf(node).NotableEntries;
 
     /// <summary>The other records of a node, by instance; the same object until one of them changes.</summary>
-    public ImmutableDictionary<string, PlainRecord> PlainOn(string node) => NodeOf(node).Plain;
+    public ImmutableDictionary<string, ByteString> PlainOn(string node) => NodeOf(node).Plain;
 
     /// <summary>The records of the instances of some resources, on all nodes. It parses no others.</summary>
     public IEnumerable<Entry> OfResources(Func<string, bool> isWanted) =>
@@ -65,18 +56,24 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     {
         var node = NodeOf(key.Node);
         value = node.Plain.TryGetValue(key.Resource, out var plain)
-            ? plain.Parse()
+            ? Parse(plain)
             : node.Notable.GetValueOrDefault(key.Resource);
         return value is not null;
     }
 
-    public ResourceRecords SetItem(ResourceOnNode at, ResourceRecord record)
+    public ResourceRecords SetItem(ResourceOnNode at, ResourceRecord record) => SetItem(at, record.ToByteString());
+
+    public ResourceRecords SetItem(ResourceOnNode at, ByteString record)
     {
         var node = NodeOf(at.Node);
-        return With(IsPlain(record)
-            ? new(at.Node, node.Notable.Remove(at.Resource), node.Plain.SetItem(at.Resource, new(record.ToByteArray())))
-            : new(at.Node, node.Notable.SetItem(at.Resource, record), node.Plain.Remove(at.Resource)));
+        return With(PlainRecord.Is(record)
+            ? new(at.Node, node.Notable.Remove(at.Resource), node.Plain.SetItem(at.Resource, record))
+            : new(at.Node, node.Notable.SetItem(at.Resource, Parse(record)), node.Plain.Remove(at.Resource)));
     }
+
+    /// <summary>The same records by the declared names. Only the nodes that have changed are translated.</summary>
+    public ResourceRecords ByName(RenamedResources names) =>
+        names.IsEmpty ? this : new(_nodes.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.ByName(names)));
 
     public ResourceRecords Remove(ResourceOnNode at) =>
         With(new(at.Node, NodeOf(at.Node).Notable.Remove(at.Resource), PlainOn(at.Node).Remove(at.Resource)));
@@ -85,27 +82,26 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    private static bool IsPlain(ResourceRecord record) => record is
-    {
-        State: RecordedState.Stopped, Pending: PendingOrder.Unspecified, Unfinished: null, ExpectedFrom: "",
-        LastFailure: null, LeftAt: null, FencedForStop: null,
-        Kept: KeptClaim.Unspecified,
-    };
+    private static ResourceRecord Parse(ByteString record) => ResourceRecord.Parser.ParseFrom(record);
 
     private OfNode NodeOf(string node) => _nodes.GetValueOrDefault(node, None);
 
     private ResourceRecords With(OfNode node) =>
         new(node.Count == 0 ? _nodes.Remove(node.Name) : _nodes.SetItem(node.Name, node));
 
+    private sealed record Translation(RenamedResources Names, OfNode Node);
+
     private sealed class OfNode(
         string name, ImmutableDictionary<string, ResourceRecord> notable,
-        ImmutableDictionary<string, PlainRecord> plain) : IReadOnlyCollection<Entry>
+        ImmutableDictionary<string, ByteString> plain) : IReadOnlyCollection<Entry>
     {
+        private Translation? _byName;
+
         public string Name => name;
 
         public ImmutableDictionary<string, ResourceRecord> Notable => notable;
 
-        public ImmutableDictionary<string, PlainRecord> Plain => plain;
+        public ImmutableDictionary<string, ByteString> Plain => plain;
 
         public int Count => Notable.Count + Plain.Count;
 
@@ -115,8 +111,20 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
         public Entry[] NotableEntries =>
             field ??= [.. Notable.Select(pair => new Entry(new(Name, pair.Key), pair.Value))];
 
+        public OfNode ByName(RenamedResources names)
+        {
+            var known = _byName;
+            if (known?.Names != names)
+            {
+                known = new Translation(names, new OfNode(Name, names.ByName(Notable), names.ByName(Plain)));
+                _byName = known;
+            }
+
+            return known.Node;
+        }
+
         public IEnumerator<Entry> GetEnumerator() => NotableEntries
-            .Concat(Plain.Select(pair => new Entry(new(Name, pair.Key), pair.Value.Parse()))).GetEnumerator();
+            .Concat(Plain.Select(pair => new Entry(new(Name, pair.Key), Parse(pair.Value)))).GetEnumerator();
 
         IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
     }

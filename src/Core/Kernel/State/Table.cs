@@ -41,7 +41,7 @@ internal sealed class Table<TKey, TRecord>(string path, KeyFormat<TKey> keys, Me
     where TRecord : class, IMessage<TRecord>
 {
     /// <summary>Applies a change to a table that the snapshot keeps in a collection of its own.</summary>
-    public Func<ClusterSnapshot, TKey, Row<TRecord?>, ClusterSnapshot>? CustomApply { get; init; }
+    public Func<ClusterSnapshot, TKey, Row<ByteString?>, ClusterSnapshot>? CustomApply { get; init; }
 
     public string KeyOf(TKey key) => keys.Format(Prefix, key);
 
@@ -76,13 +76,12 @@ internal sealed class Table<TKey, TRecord>(string path, KeyFormat<TKey> keys, Me
             return snapshot;
         }
 
-        var record = value is null ? null : Parse(value);
         if (CustomApply is not null)
         {
-            return CustomApply(snapshot, key, new(record, revision));
+            return CustomApply(snapshot, key, new(value, revision));
         }
 
         var rows = snapshot.RowsOf(this);
-        return snapshot.With(this, record is null ? rows.Remove(key) : rows.SetItem(key, record, revision));
+        return snapshot.With(this, value is null ? rows.Remove(key) : rows.SetItem(key, Parse(value), revision));
     }
 }

@@ -20,7 +20,6 @@ internal sealed class SchedulerInputs
     private static readonly HashSet<ActionKey> NoActions = [];
 
     private readonly AttributeDampening _dampening = new();
-    private ObservationCache _observations = new();
     private (long Revision, ClusterConfiguration Configuration)? _cached;
 
     /// <summary>Whether a change of an attribute is to count later, which no change of the store tells of.</summary>
@@ -40,7 +39,6 @@ internal sealed class SchedulerInputs
         {
             cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
             _cached = cached;
-            _observations = new();
         }
 
         var reported = _dampening.Settle(snapshot, uptime);
@@ -87,7 +85,7 @@ internal sealed class SchedulerInputs
         var report = snapshot.Reports.GetValueOrDefault(name);
         var busy = underWay.Values.SelectMany(keys => keys).Where(key => key.Node == name)
             .Select(key => key.Resource).ToHashSet();
-        var plain = _observations.PlainOn(snapshot, name, member, attributes);
+        var plain = ObservationCache.Of(snapshot).PlainOn(snapshot, name, member, attributes);
         var isStandby = node.Node.Standby || snapshot.Removals.ContainsKey(name);
         return new NodeObservation
         {
