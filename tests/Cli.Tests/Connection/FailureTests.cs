@@ -49,7 +49,7 @@ public class FailureTests
         cluster.Answer<CleanupRequest>(_ => throw new RpcException(new Status(StatusCode.Unavailable, "no quorum")));
 
         var run = await CommandRun.StartAsync(
-            "cleanup", "web", "--timeout", "500ms", "--server", $"unix:///no/such.sock,{cluster.Address}");
+            "cleanup", "web", "--server", $"unix:///no/such.sock,{cluster.Address}");
 
         Assert.Equal(ExitCodes.Unreachable, run.ExitCode);
         Assert.Contains("  unix:///no/such.sock: no such socket\n", run.Error, StringComparison.Ordinal);
