@@ -34,6 +34,7 @@ internal sealed class Consequences
         _isForeseeable = site.World.Agents!.Failures.Count == 0 && site.Services.Copies.All(IsKnown)
             && _before.Resources.Values.All(record => record is { LastFailure: null, UnmanagedFinding: "" });
         site.Services.Stopped.Clear();
+        site.World.Agents.HasFailed = false;
         try
         {
             _preview = Supposing(request) is { } supposed ? site.Plan(supposed) : null;
@@ -76,6 +77,8 @@ internal sealed class Consequences
         // No preview knows the score that an agent reports once it has started, how it takes a new file, or
         // what the leader makes of a node that it has not met.
         var isComplete = _preview is not null && after.Resources.Values.All(record => record.LastFailure is null)
+            // The restart after a failed reload clears that failure.
+            && !_site.World.Agents!.HasFailed
             && !_preview.Actions.Any(action => action.Operation is "start" or "fence"
                 && (action.Operation == "fence" || after.CloneOf(Outlook.ResourceOf(action.Resource)) is not null))
             && after.Attributes == _before.Attributes && after.Members == _before.Members;

@@ -16,6 +16,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Actions that fail, each once.</summary>
     public List<(SimulatedHost Host, ResourceAction Action)> Failures { get; } = [];
 
+    /// <summary>Whether an action has failed since this was reset.</summary>
+    public bool HasFailed { get; set; }
+
     /// <summary>A secret value with which every action fails.</summary>
     public string? Revoked { get; set; }
 
@@ -46,6 +49,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
             || !TryAct(host, request, id)
             ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }
             : Describe(Services.Find(host, request.Resource, id), request);
+        HasFailed |= response.Outcome == Outcome.Failed;
         await Task.Delay(half, time);
         response.Started = time.GetUtcNow().ToTimestamp();
         return response;
