@@ -22,6 +22,7 @@ public sealed class DriverDemandTests
     [InlineData(Capability.Arbiter, "FenceDevice", "{agent: fence_ipmilan}", false)]
     [InlineData(Capability.Files, "File", "{path: /etc/motd}", true)]
     [InlineData(Capability.Files, "Node", "{}", false)]
+    [InlineData(Capability.Files, "Node", "{maintenance: true}", true)]
     [InlineData(Capability.Notify, "Alert", "{}", true)]
     [InlineData(Capability.Notify, "Node", "{}", false)]
     [InlineData(Capability.Heartbeat, "Node", "{}", true)]
@@ -29,7 +30,7 @@ public sealed class DriverDemandTests
     public async Task Driver_IsNeededByWhatIsDeclared(Capability capability, string kind, string spec, bool needed)
     {
         await using var state = await TestState.StartAsync();
-        var declared = ManifestReader.Read($"kind: {kind}\nmetadata: {{name: x}}\nspec: {spec}\n")[0].Object;
+        var declared = ManifestReader.Read($"kind: {kind}\nmetadata: {{name: a}}\nspec: {spec}\n")[0].Object;
         await state.DeclareAsync(declared);
 
         Assert.Equal(needed, Demand.IsNeeded(Drbd(capability), state.Tracker.Current, "a"));

@@ -23,7 +23,8 @@ internal sealed class DriverDemand(Dictionary<Capability, Kind> sidecars)
                 device => !BuiltInDevices.Has(device.FenceDevice.Agent)),
             Capability.Arbiter => snapshot.OfKind(Kind.FenceDevice).Any(
                 device => device.FenceDevice.Agent == BuiltInDevices.Arbiter),
-            Capability.Files => snapshot.OfKind(Kind.File).Any(),
+            // A File that is deleted during a maintenance is removed when that ends.
+            Capability.Files => snapshot.OfKind(Kind.File).Any() || snapshot.IsInMaintenance(node),
             _ => !sidecars.TryGetValue(capability, out var kind) || snapshot.OfKind(kind).Any(),
         });
 
