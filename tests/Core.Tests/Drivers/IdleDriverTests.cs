@@ -44,7 +44,9 @@ public sealed class IdleDriverTests : IDisposable
         {
             await IdleAsync(driver);
             Assert.Equal(DriverState.Active, driver.State);
-            Assert.Equal([_folder.File("run/test/generation")], Directory.GetFiles(_folder.File("run/test")));
+            Assert.Equal(
+                ["generation", "test.class"],
+                Directory.GetFiles(_folder.File("run/test")).Select(Path.GetFileName).Order());
 
             var listed = await driver.Control.ListAgentsAsync(new ListAgentsRequest(), cancellationToken: Cancel);
 

@@ -32,6 +32,18 @@ public sealed class LostDriverTests
         await Eventually.TrueAsync(() => !File.Exists(mark), "the mark is gone");
     }
 
+    [Fact]
+    public async Task Mark_OfADriverThatStillWorks_IsTakenBack()
+    {
+        await using var bench = await DriverBench.StartAsync();
+        await bench.AddAsync("a");
+        var mark = Path.Join(bench.Folder, "world", "removed");
+
+        File.Create(mark).Dispose();
+
+        await Eventually.TrueAsync(() => !File.Exists(mark), "the mark is gone");
+    }
+
     private static async Task<DriverBench> WithEndedDriverAsync()
     {
         var bench = await DriverBench.StartAsync();

@@ -25,7 +25,7 @@ public class ResourceObservationsTests
         var seen = See(snapshot, "a", "db");
         Assert.Equal((ObservedState.Started, ActionKind.Promote, 10), (seen.State, seen.Pending, seen.PromotionScore));
 
-        record.Pending = PendingOrder.Unspecified;
+        snapshot = snapshot.Record("a", "db", new ResourceRecord(record) { Pending = PendingOrder.Unspecified });
         Assert.Equal(ObservedState.Promoted, See(snapshot, "a", "db").State);
     }
 
@@ -50,7 +50,7 @@ public class ResourceObservationsTests
             (ActionKind.MigrateTo, null), (See(snapshot, "a", "vm").Pending, See(snapshot, "a", "vm").MigratedTo));
         Assert.Equal(ObservedState.Stopped, See(snapshot, "b", "vm").State);
 
-        source.Pending = PendingOrder.Unspecified;
+        snapshot = snapshot.Record("a", "vm", new ResourceRecord(source) { Pending = PendingOrder.Unspecified });
         Assert.Equal(
             (ObservedState.Started, "b"), (See(snapshot, "a", "vm").State, See(snapshot, "a", "vm").MigratedTo));
         Assert.Equal(ObservedState.Stopped, See(snapshot, "b", "vm").State);

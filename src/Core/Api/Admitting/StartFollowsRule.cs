@@ -41,6 +41,13 @@ internal static class StartFollowsRule
 
         var lost = new LostNodes(WithNewNodesLost(after), plans);
         var anyway = new Lazy<HashSet<ActionKey>>(() => [.. earlierPlan.Value?.Actions.Select(ActionKey.Of) ?? []]);
+        if (ends.Find(end => HasLostDriver(after, end.Node, end.Resource) && !anyway.Value.Contains(ActionKey.Of(end))
+            && after.Members.GetValueOrDefault(end.Node)?.State == MemberState.Online) is { } failing)
+        {
+            return new Objection(
+                $"{failing.Node} has no working driver for {failing.Resource}, so stopping it would fail and could get that node fenced. Start that driver");
+        }
+
         return (
             from end in ends
             let obstacle = ObstacleAfter(end, change, plan, silent, lost)
@@ -58,6 +65,13 @@ internal static class StartFollowsRule
         if (snapshot.HostCount > 1 && HasUsableNode(change.Before) && !HasUsableNode(snapshot))
         {
             return "no other node can run resources now. Bring one back first, shut all down with 'mkctl cluster stop'";
+        }
+        var driverless = NodesIn(snapshot, MemberState.Online)
+            .Where(node => HasLostDriver(snapshot, node, end.Resource)).ToList();
+        if (driverless is [var unfit, ..]
+            && plan.Notices.Any(notice => notice.Code == "no-node" && notice.Resource == end.Resource))
+        {
+            return $"{unfit} {Defect(unfit)}";
         }
         if (StartAfter(end, plan) is not { } start)
         {
@@ -79,6 +93,10 @@ internal static class StartFollowsRule
             Claims.IsLookedFor(snapshot, new(node, end.Resource)) && Defect(node) is not null) is { } unasked)
         {
             return $"{unasked} is in maintenance and has to be probed first, but {Defect(unasked)}";
+        }
+        if (driverless.Find(node => Claims.IsUnknown(snapshot, new(node, end.Resource))) is { } unprobed)
+        {
+            return $"{unprobed} has to be probed first, but {Defect(unprobed)}";
         }
 
         // An error of a File that this change replaces says nothing about the new one.

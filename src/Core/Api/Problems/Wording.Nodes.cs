@@ -180,5 +180,5 @@ internal static partial class Wording
             + $"{node}.");
 
     private static string IfRemoved(string driver) =>
-        $"If you removed it on purpose, run 'touch /run/microkernel/drivers/{driver}/removed' there.";
+        $"If you removed it after draining the node, run 'touch /run/microkernel/drivers/{driver}/removed' there.";
 }

@@ -21,7 +21,7 @@ internal sealed record LocalView(
 
 /// <summary>Reads what only this node's kernel knows. It runs on the kernel's context.</summary>
 internal sealed class LocalStatus(
-    ClusterTracker tracker, IQuorum quorum, LocalResources local, DriverRegistry drivers, PendingLeave pendingLeave,
+    ClusterTracker tracker, IQuorum quorum, LocalResources local, DriverReports drivers, PendingLeave pendingLeave,
     ILeaseHolder lease, WaitingHosts waiting, FencingCoordinator fencing, NodeIdentity self, TimeProvider time,
     StartFailures failures, TwoNodeTakeover? takeover = null)
 {
@@ -73,7 +73,7 @@ internal sealed class LocalStatus(
         // What ran before this boot is not shown as running.
         report.BootId = self.BootId;
         report.Drivers.Clear();
-        new DriverReports(drivers).AddTo(report);
+        drivers.AddTo(report);
         report.WaitingHosts.Clear();
         waiting.AddTo(report);
         report.StartFailures.Clear();

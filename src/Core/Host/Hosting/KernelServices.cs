@@ -55,7 +55,7 @@ internal static class KernelServices
             .AddAlias<IReportSource, ArbiterMonitor>();
         services.AddSingleton<HostClaims>();
         services.AddSingleton<DriverGracePeriod>().AddSingleton<DriverMetrics>()
-            .AddSingleton<IReportSource, DriverReports>();
+            .AddSingleton<DriverReports>().AddAlias<IReportSource, DriverReports>();
         services.AddSingleton<FenceDeviceClient>().AddSingleton<WatchdogFence>().AddSingleton<FenceDeviceDispatcher>()
             .AddSingleton<FencingLevels>().AddSingleton<InFlightFencing>().AddSingleton<FencingHistory>()
             .AddSingleton<FencingMetrics>().AddSingleton<FencingCoordinator>().AddSingleton<FenceAgentMetadataStore>()

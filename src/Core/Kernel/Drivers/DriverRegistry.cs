@@ -135,7 +135,7 @@ internal sealed partial class DriverRegistry(
     /// <summary>Decides whether an instance acts or observes.</summary>
     public async Task OnGreetedAsync(DriverConnection driver, CancellationToken ct)
     {
-        context.Spawn(context.OffloadAsync(() => sockets.Remember(driver.Name, AgentClassesOf(driver))));
+        Remember(driver);
         using var turn = await _activation.EnterAsync(ct);
         await driver.ActivateAsync(++_lastGeneration, MayAct(driver) ? Activation.Active : Activation.Observer, ct);
         if (driver.State == DriverState.Observer)
@@ -171,12 +171,13 @@ internal sealed partial class DriverRegistry(
     /// <summary>Dials new sockets, and forgets the instances that are gone and were replaced or removed.</summary>
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        var before = _scanned;
+        // While a driver is lost, time alone changes what is reported of it.
+        var hadLost = LostAgentClasses.Any();
         _scanned = await context.OffloadAsync(sockets.Scan);
         var added = _scanned.Sockets.Except(_connections.Keys).ToList().ConvertAll(path => Connect(path, ct));
         var gone = Drivers.Where(driver => !driver.IsAttached && (driver.IsAbandoned || !HasSocket(driver)))
-            .Where(driver => Active(driver.Name) is not null || _scanned.Removed.Contains(driver.Name)).ToList();
-        if (added.Count > 0 || gone.Count > 0 || !before.AgentClasses.SetEquals(_scanned.AgentClasses))
+            .Where(driver => Active(driver.Name) is not null || IsRemoved(driver, snapshot)).ToList();
+        if (added.Count > 0 || gone.Count > 0 || hadLost || LostAgentClasses.Any())
         {
             gone.ForEach(Disconnect);
             Drivers = [.. Drivers.Except(gone).Concat(added).OrderBy(one => one.Name).ThenBy(one => one.SocketPath)];
@@ -188,10 +189,21 @@ internal sealed partial class DriverRegistry(
             await context.OffloadAsync(() => sockets.Delete(driver.SocketPath));
         }
 
+        // A mark on a driver that still works would later hide that it has crashed.
+        Drivers.Where(driver => driver.IsAttached && HasSocket(driver) && _scanned.Removed.Contains(driver.Name))
+            .ToList().ForEach(Remember);
         return RescanInterval;
     }
 
     private static IEnumerable<string> AgentClassesOf(DriverConnection driver) => driver.Handshake?.AgentClasses ?? [];
+
+    /// <summary>A driver stays missed for as long as one of its resources may be active here.</summary>
+    private bool IsRemoved(DriverConnection driver, ClusterSnapshot snapshot) =>
+        _scanned.Removed.Contains(driver.Name) && !snapshot.Resources.NotableOn(core.Node)
+            .Any(pair => AgentClassesOf(driver).Contains(AgentClass.Of(pair.Value.Agent)));
+
+    private void Remember(DriverConnection driver) =>
+        context.Spawn(context.OffloadAsync(() => sockets.Remember(driver.Name, AgentClassesOf(driver))));
 
     private DriverConnection Connect(string path, CancellationToken ct)
     {

@@ -1,11 +1,12 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Drivers;
 
 /// <summary>The part of this node's report that lists its drivers.</summary>
-internal sealed class DriverReports(DriverRegistry drivers) : IReportSource
+internal sealed class DriverReports(DriverRegistry drivers, DriverGracePeriod gracePeriod) : IReportSource
 {
     public event Action? Changed
     {
@@ -22,9 +23,18 @@ internal sealed class DriverReports(DriverRegistry drivers) : IReportSource
         }
     }
 
+    /// <summary>Why a node cannot start a resource, by its report; null unless it has lost the driver.</summary>
+    public static string? WhyUnfit(ClusterSnapshot snapshot, ResourceOnNode at) =>
+        snapshot.Reports.GetValueOrDefault(at.Node) is { UnusableAgentClasses: [_, ..] unusable }
+        && snapshot.DeclarationOf(at.Resource) is { } declared
+        && unusable.Contains(AgentClass.Of(declared.Resource.Agent))
+            ? $"its driver on {at.Node} does not work"
+            : null;
+
     public void AddTo(NodeReport report)
     {
         report.LostAgentClasses.Add(drivers.LostAgentClasses);
+        report.UnusableAgentClasses.Add(report.LostAgentClasses.Where(one => gracePeriod.Of(one) != AbsenceKind.Brief));
         foreach (var driver in drivers.Drivers)
         {
             var handshake = driver.Handshake;

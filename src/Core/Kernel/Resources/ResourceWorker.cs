@@ -56,8 +56,8 @@ internal sealed partial class ResourceWorker(
         await local.FlushAsync(instance, stopping);
     }
 
-    /// <summary>A driver or a File has arrived. If the resource could not run here, it is probed again.</summary>
-    /// <param name="evenIfFit">The last probe may have missed a running copy.</param>
+    /// <summary>The drivers or Files have changed. If the resource could not run here, it is probed again.</summary>
+    /// <param name="evenIfFit">The last probe may have missed a running copy, or its driver is gone.</param>
     public void Reprobe(bool evenIfFit = false) => context.Spawn(HandleAsync(() =>
     {
         if (Own is { } unfit && ResourceOutcome.WhyUnfit(unfit) is not null)

@@ -22,6 +22,7 @@ internal sealed class ResourceWorkers(
     private readonly Dictionary<string, ResourceWorker> _workers = [];
     private readonly HashSet<ResourceOnNode> _cleanups = [];
     private readonly HashSet<string> _driverInstances = [];
+    private List<string> _lostClasses = [];
     private object? _configuration;
     private CancellationToken _stopping;
 
@@ -98,6 +99,14 @@ internal sealed class ResourceWorkers(
 
     private void OnDriversChanged()
     {
+        // The probe tells the planner that the resources of a removed driver cannot run here.
+        var removed = _lostClasses.Except(drivers.LostAgentClasses).Where(one => drivers.ActiveFor(one) is null);
+        foreach (var worker in removed.SelectMany(one => All.Where(worker => AgentClassOf(worker) == one)))
+        {
+            worker.Reprobe(evenIfFit: true);
+        }
+
+        _lostClasses = [.. drivers.LostAgentClasses];
         foreach (var driver in drivers.Drivers.Where(driver => driver.State == V1.DriverState.Active))
         {
             // What a driver reports while it is being activated may arrive before the answer that it is active.

@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -51,8 +52,9 @@ internal static class ResourceObservations
                 : unfit is null && record.LastFailure is { } failure
                     ? FailureOf(failure, ScopeOf(snapshot, at, failure))
                 : null,
-            Unfit = unfit
-                ?? (ActiveState.IsPossible(record) ? null : LocalFiles.WhyUnfit(snapshot, at.Node, at.Resource)),
+            Unfit = unfit ?? (ActiveState.IsPossible(record)
+                ? null
+                : LocalFiles.WhyUnfit(snapshot, at.Node, at.Resource) ?? DriverReports.WhyUnfit(snapshot, at)),
             DependsOn = record.DependsOn.Count == 0 ? [] : snapshot.Renamed.NamesOf(record.DependsOn),
             MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
             Doubtful = isGone || (record.State == RecordedState.Failed

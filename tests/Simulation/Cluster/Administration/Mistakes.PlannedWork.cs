@@ -114,8 +114,52 @@ internal sealed partial class Mistakes
         script.Wait(5);
 
         Expect(!site.Call(new MoveRequest { Resource = "db", Node = "n2" }));
+        Expect(!site.Apply("Resource db = parameters: { id: y }"));
         Expect(site.Apply("Node n2 = maintenance: true") && !site.Call(new RestartRequest { Resources = { "db" } }));
         Expect(site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration | Hazards.SeparateDrivers)]
+    public static void Stop_OnAHostWhoseDriverHasEnded_IsRefusedAndFencesNobody(Script script)
+    {
+        var site = new Mistakes(script);
+        site.First.BreakDriver(DriverKind.Agents);
+        script.Wait(5);
+
+        Expect(!site.Call(new RestartRequest { Resources = { "db" } }) && !site.Apply("Node n1 = standby: true"));
+        site.First.RemoveDriver(DriverKind.Agents);
+        script.Throughout(70, () => site.Places == "x@n1" && Reports(site.First, "MK-DRIVER-UNREACHABLE"));
+        Expect(!site.Call(new RestartRequest { Resources = { "db" } }));
+    }
+
+    [Scenario(3, Hazards.Administration | Hazards.SeparateDrivers)]
+    public static void Service_ThatPrefersAHostWhoseDriverHasEnded_MovesOnlyWhenThatIsBack(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Second.BreakDriver(DriverKind.Agents);
+        script.Wait(20);
+
+        Expect(!site.Apply("Location one = resource: db, node: n1, score: -INFINITY; "
+            + "Location three = resource: db, node: n3, score: -INFINITY"));
+        Expect(site.Apply("Location there = resource: db, node: n2, score: INFINITY", force: true));
+
+        script.Throughout(60, () => site.Services.Stopped.Count == 0);
+        site.Second.BreakDriver(null);
+        script.Within(30, () => site.Places == "x@n2");
+    }
+
+    [Scenario(3, Hazards.Administration | Hazards.SeparateDrivers)]
+    public static void Move_ToAHostWhoseDriverWasRemoved_StopsNothing(Script script)
+    {
+        var site = new Mistakes(script);
+        script.Wait(30);
+        site.Second.RemoveDriver(DriverKind.Agents);
+        script.Wait(10);
+
+        site.Call(new MoveRequest { Resource = "db", Node = "n2" });
+
+        script.Throughout(20, () => site.Services.Stopped.Count == 0);
+        Expect(site.Apply("Resource db = parameters: { id: y }") && site.Places == "y@n1");
     }
 
     [Scenario(3, Hazards.Administration | Hazards.SeparateDrivers)]

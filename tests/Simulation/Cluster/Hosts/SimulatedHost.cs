@@ -80,6 +80,8 @@ internal sealed class SimulatedHost
     /// <summary>Those of the drivers that a core has met in this boot.</summary>
     public HashSet<string> AgentClasses { get; } = [];
 
+    public HashSet<string> RemovedDrivers { get; } = [];
+
     public AgentPrograms Programs { get; }
 
     /// <summary>The contents of its files, by path.</summary>
@@ -200,6 +202,14 @@ internal sealed class SimulatedHost
         BrokenDriver = kind;
         Drivers.FindAll(driver => driver.Kind == kind).ForEach(End);
         After(Boots, 0, StartDriver);
+    }
+
+    /// <summary>Ends a driver and marks it as removed, as its package does.</summary>
+    public void RemoveDriver(DriverKind kind)
+    {
+        BreakDriver(kind);
+        AgentClasses.ExceptWith(kind.AgentClasses);
+        RemovedDrivers.Add(kind.Name);
     }
 
     /// <summary>Does something later, unless the host loses its power before.</summary>

@@ -29,7 +29,7 @@ internal sealed class SimulatedSockets(ClusterWorld world, SimulatedHost host, T
             _hasFound = _left.Count > 0;
         }
 
-        return new DriverListing([.. _left], [.. host.AgentClasses], []);
+        return new DriverListing([.. _left], [.. host.AgentClasses], [.. host.RemovedDrivers]);
     }
 
     public void Remember(string driver, IEnumerable<string> agentClasses) => host.AgentClasses.UnionWith(agentClasses);
