@@ -25,7 +25,8 @@ internal sealed record Change(
 /// leave, whichever call they come from (ADR 0045).
 /// </summary>
 internal sealed class Admission(
-    PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer)
+    PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer,
+    ClusterTracker tracker)
 {
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
@@ -60,6 +61,16 @@ internal sealed class Admission(
         {
             Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan, plans));
             Enforce(await HostAddressRule.CheckAsync(change));
+
+            // The wait for a node that does not answer is long enough for it to be declared lost.
+            var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
+                && before.Members.GetValueOrDefault(now.Key)?.State == MemberState.Online).ToList();
+            if (lost.Count > 0)
+            {
+                await CheckAsync(
+                    before with { Members = before.Members.SetItems(lost) },
+                    after with { Members = after.Members.SetItems(lost) }, force, ct);
+            }
         }
 
         void Enforce(Objection? objection)

@@ -198,6 +198,17 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(4, Hazards.Administration)]
+    public static void Move_DuringWhoseCheckANodeIsLost_IsRefused(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Moods.Power = PowerMood.Refuses;
+        Break(script.World.Hosts.Last(host => host.Core != site._site.Leader));
+        script.Wait(1);
+
+        Expect(!site.Call(new MoveRequest { Resource = "db", Node = "n2" }) && site.Places == "x@n1");
+    }
+
+    [Scenario(4, Hazards.Administration)]
     public static void Clone_AtItsLimitUntilANodeIsFenced_WaitsWithoutBlamingThePlanner(Script script)
     {
         var site = new Mistakes(script, "parameters: { id: x }, clone: { max: 2 }, requires: Nothing");
