@@ -86,7 +86,9 @@ internal static class FencingEffects
             ("~", "n3"), ("true", "nothing")),
     ];
 
-    private static string Fallback => "FencingLevel more = node: n3, level: 2, devices: [{ device: second }]";
+    /// <summary>In a grace period, the second level would report the host as off, and then be used first.</summary>
+    private static string Fallback =>
+        "Cluster cluster = gracePeriod: 0s; FencingLevel more = node: n3, level: 2, devices: [{ device: second }]";
 
     private static Stage Lose(Stage stage) => stage.Lead("n1").Break("n3").Wait(8);
 

@@ -114,7 +114,8 @@ internal static class ResourceEffects
             $"{RoomForOne}; Resource b = utilization: {{ cpu: 1 }}; Group g = members: [b], priority: $",
             Places, ("~", "a@n1"), ("10", "b@n1")),
         new("Group.priority", """
-            Cluster cluster = priorityFencingDelay: 30s; Resource a; Resource b; Group g = members: [b], priority: $;
+            Cluster cluster = gracePeriod: 0s, priorityFencingDelay: 30s;
+            Resource a; Resource b; Group g = members: [b], priority: $;
             Location a = resource: a, node: n1, score: 10; Location b = resource: b, node: n2, score: 10
             """, s => s.Wait(10).Break("n1").Wait(10).Fencings, ("~", "nothing"), ("10", "power n1")) { Hosts = 2 },
         new(
