@@ -72,7 +72,6 @@ internal sealed class LocalStatus(
 
         // What ran before this boot is not shown as running.
         report.BootId = self.BootId;
-        report.Drivers.Clear();
         drivers.AddTo(report);
         report.WaitingHosts.Clear();
         waiting.AddTo(report);

@@ -33,6 +33,9 @@ internal sealed class DriverReports(DriverRegistry drivers, DriverGracePeriod gr
 
     public void AddTo(NodeReport report)
     {
+        report.Drivers.Clear();
+        report.LostAgentClasses.Clear();
+        report.UnusableAgentClasses.Clear();
         report.LostAgentClasses.Add(drivers.LostAgentClasses);
         report.UnusableAgentClasses.Add(report.LostAgentClasses.Where(one => gracePeriod.Of(one) != AbsenceKind.Brief));
         foreach (var driver in drivers.Drivers)
