@@ -16,7 +16,7 @@ internal sealed partial class HeartbeatConfigurator
         }
 
         var wanted = peers.All.Where(peer => peer.Change.State == PeerState.Heard)
-            .Select(peer => peer.Change.Node).Where(node => PeersOf(request)?.Contains(node) != false).ToHashSet();
+            .Select(peer => peer.Change.Node).Where(PeersOf(request).Contains).ToHashSet();
         _listeningTo = null;
         await ConfigureAsync(successor, request, ct);
         await WaitUntilHeardAsync(successor, wanted, request.Timeout.ToTimeSpan(), ct);

@@ -157,11 +157,9 @@ internal sealed partial class HeartbeatConfigurator(
     private ConfigureRequest? Build(ClusterSnapshot snapshot) => HeartbeatConfigurationBuilder.Build(
         snapshot, core, vault.OpenHeartbeatKey, HeartbeatTopology.PeersOf(snapshot, core.Node, quorum.Votes));
 
-    /// <summary>The nodes that a configuration beats with; null where all hear each other.</summary>
-    private HashSet<string>? PeersOf(ConfigureRequest request) =>
-        ClusterSize.HasPartialMesh(tracker.Current) || request.Rings.Any(ring => ring.OtherAddresses.Count > 0)
-            ? [.. request.Rings.SelectMany(ring => ring.Members).Select(member => member.Node)]
-            : null;
+    /// <summary>The nodes that a configuration beats with.</summary>
+    private static HashSet<string> PeersOf(ConfigureRequest request) =>
+        [.. request.Rings.SelectMany(ring => ring.Members).Select(member => member.Node)];
 
     private async Task ConfigureAsync(DriverConnection driver, ConfigureRequest request, CancellationToken ct)
     {

@@ -16,7 +16,7 @@ internal sealed class PeerTable(TimeProvider time)
     private ImmutableSortedDictionary<string, PeerView> _peers =
         ImmutableSortedDictionary.Create<string, PeerView>(StringComparer.Ordinal);
 
-    /// <summary>Since when each node is a peer; null where all nodes are.</summary>
+    /// <summary>Since when each node is a peer; null before the first configuration.</summary>
     private Dictionary<string, long>? _expected;
 
     /// <summary>A peer's state, or whether anyone listens, changed.</summary>
@@ -41,12 +41,16 @@ internal sealed class PeerTable(TimeProvider time)
             && (time.GetElapsedTime(since) > grace || _peers.GetValueOrDefault(node)?.HeardAt is not null);
     }
 
-    /// <summary>Forgets all but some nodes, and takes no report of the others; null stands for all nodes.</summary>
-    public void Expect(IReadOnlySet<string>? nodes)
+    /// <summary>Forgets all but some nodes, since the driver will not report that the others fall silent.</summary>
+    public void Expect(IReadOnlySet<string> nodes)
     {
         var now = time.GetTimestamp();
-        _expected = nodes?.ToDictionary(node => node, node => _expected?.GetValueOrDefault(node, now) ?? now);
-        _peers = _peers.RemoveRange(_peers.Keys.Where(node => nodes?.Contains(node) == false));
+        _expected = nodes.ToDictionary(node => node, node => _expected?.GetValueOrDefault(node, now) ?? now);
+        if (_peers.Keys.Except(nodes).ToList() is [_, ..] former)
+        {
+            _peers = _peers.RemoveRange(former);
+            Changed?.Invoke();
+        }
     }
 
     /// <summary>The driver was configured and listens from now on.</summary>
