@@ -154,6 +154,13 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         {
             step.AwaitProbes(change, NodeSet.All);
         }
+        else if (instance.Steady.Has(step.Node))
+        {
+            // A copy that is found in maintenance keeps what it needs running, and then this stop may be in vain.
+            var maintained = _state.Where(node => node.Seen.Maintenance);
+            ProbedAround(instance).ForEach(other => step.AwaitProbes(
+                other, other.Instance.Claimed & (other.Instance.Declared.Managed ? maintained : NodeSet.All)));
+        }
     }
 
     private void RequireUnfenced(Step step, int node)

@@ -25,6 +25,33 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
+    public static void Restart_HeldBackByACloneInMaintenance_StopsNothingWhileThatIsProbedAgain(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource web = parameters: { id: y }, clone: {}; Order after = first: db, then: web");
+        site.Apply("Node n3 = maintenance: true");
+        site.Apply("Resource db = parameters: { id: z }", force: true);
+        site.Services.Stopped.Clear();
+
+        Expect(site.Call(new RefreshRequest { Resource = "web", Node = "n3" }));
+
+        Expect(site.Services.Stopped.Count == 0);
+    }
+
+    [Scenario(4, Hazards.Administration)]
+    public static void Node_RemovedWhileItsHeartbeatsArrive_IsNotHeardForEver(Script script)
+    {
+        var site = new Mistakes(script);
+        var peers = site.First.Core!.Get<Microkernel.Kernel.State.PeerTable>();
+        var node = script.Leader.Name == "n4" ? "n3" : "n4";
+        Expect(peers.Find(node) is not null);
+
+        Expect(site.Call(new RemoveNodeRequest { Node = node, WithReferences = true }));
+
+        script.Within(20, () => peers.Find(node) is null);
+    }
+
+    [Scenario(3, Hazards.Administration)]
     public static void Node_ThatIsDownWhenAnotherVoterIsLost_MayNotBeSwitchedOff(Script script)
     {
         var site = new Mistakes(script);
