@@ -110,6 +110,20 @@ public class SlowServerTests
         Assert.Equal((ExitCodes.Ok, ExitCodes.Timeout), (answered.ExitCode, unanswered.ExitCode));
     }
 
+    [Fact]
+    public async Task Call_TimesOutWhileThereIsNoQuorum_ReportsTheMissingQuorum()
+    {
+        await using var cluster = await ScriptedCluster.StartAsync();
+        cluster.Answer<CleanupRequest>(_ => throw new RpcException(new Status(StatusCode.Unavailable, "no quorum")));
+        var surroundings = new Surroundings { Time = new ExpiringClock(TimeSpan.FromHours(1)) };
+
+        var run = await CommandRun.StartAsync(
+            surroundings, "cleanup", "web", "--server", cluster.Address, "--timeout", "1h");
+
+        Assert.Equal(ExitCodes.Unreachable, run.ExitCode);
+        Assert.Contains("no quorum", run.Error, StringComparison.Ordinal);
+    }
+
     /// <summary>The port of a process that does not run: its kernel takes connections.</summary>
     private static Socket Frozen()
     {
@@ -125,6 +139,28 @@ public class SlowServerTests
             first();
             return new GetPlanResponse();
         });
+
+    /// <summary>A clock that stands still, except that the timeout expires in the pause before a retry.</summary>
+    private sealed class ExpiringClock(TimeSpan timeout) : TimeProvider
+    {
+        private Action? _expire;
+
+        public override long GetTimestamp() => 0;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            if (dueTime == timeout)
+            {
+                _expire += () => callback(state);
+            }
+            else if (dueTime == TimeSpan.FromMilliseconds(250))
+            {
+                _expire?.Invoke();
+            }
+
+            return base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
+        }
+    }
 
     /// <summary>A clock that is set each time that it is read.</summary>
     private sealed class JumpingClock(TimeSpan step) : TimeProvider
