@@ -38,7 +38,8 @@ internal static class FencedPeers
     {
         if (Ss.Problem is null)
         {
-            await Ss.TryRunAsync(deadline, "--kill", "--tcp", "--numeric", FilterOf(own, peer));
+            // If an attempt to reconnect is aborted, DRBD stands alone from then on.
+            await Ss.TryRunAsync(deadline, "--kill", "--tcp", "--numeric", "state", "established", FilterOf(own, peer));
         }
     }
 

@@ -39,7 +39,7 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
     public async Task ConvertAsync(string resource, DrbdVolume volume, int peers, CancellationToken deadline)
     {
         var name = $"{resource}/{volume.Number}";
-        var nine = await drbdadm.TryRunAsync(deadline, "dump-md", name);
+        var nine = await DumpAsync(drbdadm, ["dump-md", name], deadline);
         if (!SaysNone(nine))
         {
             if (PeersMax().Match(nine.StandardOutput) is { Success: true } room)
@@ -53,7 +53,7 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
         var question = (await drbdadm.RunAsync(deadline, "--dry-run", "dump-md", name)).Trim()
             .Split('\n')[^1].Split(' ')[1..];
         question[1] = "v08";
-        var found = await drbdmeta.TryRunAsync(deadline, question);
+        var found = await DumpAsync(drbdmeta, question, deadline);
         if (SaysNone(found))
         {
             return;
@@ -87,6 +87,22 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
                 + $" Then, on one node at a time while another has all data: stop it, enlarge its disk if the metadata is internal, run"
                 + $" drbdadm wipe-md {name} and drbdadm create-md --max-peers={peers} {name}, and let it synchronize");
         }
+    }
+
+    /// <summary>
+    /// The kernel leaves metadata "unclean" even after an orderly stop. Applying its activity log, as every attach
+    /// does, marks blocks as out of sync only on a primary that has crashed.
+    /// </summary>
+    private static async Task<ToolResult> DumpAsync(HostTool tool, string[] dump, CancellationToken deadline)
+    {
+        var result = await tool.TryRunAsync(deadline, dump);
+        if (!result.Output.Contains("please apply-al first", StringComparison.Ordinal))
+        {
+            return result;
+        }
+
+        await tool.RunAsync(deadline, [.. dump.Select(word => word == "dump-md" ? "apply-al" : word)]);
+        return await tool.TryRunAsync(deadline, dump);
     }
 
     private async Task<bool> IsMissingAsync(string name, CancellationToken deadline) =>
