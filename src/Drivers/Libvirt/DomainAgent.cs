@@ -10,19 +10,23 @@ namespace Microkernel.Drivers.Libvirt;
 /// <summary>Runs guests as transient domains, which libvirt never starts by itself.</summary>
 internal sealed class DomainAgent : IResourceAgent
 {
+    /// <summary>The state of a Xen domain that a migration has stopped, and that libvirt cannot resume.</summary>
+    public const string Suspended = "suspended by a migration";
+
     private readonly GuestFiles _files;
     private readonly VolumeHooks _volumes;
     private readonly DriverSetup _setup;
-    private readonly Hypervisor _hypervisor = new();
+    private readonly Hypervisor _hypervisor;
     private readonly MigrationRecovery _recovery;
 
     /// <summary>The size of each volume that its guest has been told.</summary>
     private readonly ConcurrentDictionary<string, long> _knownBytes = [];
 
-    public DomainAgent(GuestFiles files, VolumeHooks volumes, DriverSetup setup)
+    public DomainAgent(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, DriverSetup setup)
     {
         _files = files;
         _volumes = volumes;
+        _hypervisor = hypervisor;
         _setup = setup;
         _recovery = new(files.Migrations, volumes, _hypervisor);
         _ = new MigrationWatch(files.Migrations, _recovery, setup.Time, setup.Loggers.CreateLogger<MigrationWatch>())
@@ -38,7 +42,7 @@ internal sealed class DomainAgent : IResourceAgent
     /// <param name="state">Null when libvirt does not answer, which is no reason to restart a guest.</param>
     public static ResourceResult Judge(string guest, string? state)
     {
-        if (state is not null && state.Contains("crashed", StringComparison.Ordinal))
+        if (state is Suspended || state?.Contains("crashed", StringComparison.Ordinal) == true)
         {
             return new(Outcome.Failed, ResourceState.Failed, $"{guest} is {state}");
         }
@@ -82,11 +86,11 @@ internal sealed class DomainAgent : IResourceAgent
             : null;
         switch (operation.Action)
         {
-            case ResourceAction.Start when !process.Runs:
+            case ResourceAction.Start when !await _hypervisor.HasAsync(process, cancellationToken):
                 await StartAsync(guest, cancellationToken);
                 break;
             case ResourceAction.Stop:
-                await process.StopAsync(operation.Timeout, cancellationToken);
+                await _hypervisor.StopAsync(process, operation.Timeout, cancellationToken);
                 await _volumes.CloseAsync(guest.Volumes, cancellationToken);
                 Forget(guest);
                 return stopped;
@@ -116,20 +120,13 @@ internal sealed class DomainAgent : IResourceAgent
         return stopped with
         {
             Outcome = operation.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Failed,
-            Reason = $"{guest.Name} has no QEMU process",
+            Reason = $"{guest.Name} does not run on this host",
         };
     }
 
     private async Task StartAsync(GuestSpec guest, CancellationToken deadline)
     {
-        if (!guest.IsEmulated && !File.Exists("/dev/kvm"))
-        {
-            throw new ResourceActionException(
-                Outcome.FailedHere,
-                "there is no /dev/kvm: enable virtualization in the firmware, or set accelerator=tcg");
-        }
-
-        if (File.Exists($"/etc/libvirt/qemu/{guest.Name}.xml"))
+        if (File.Exists($"{_hypervisor.DefinitionFolder}/{guest.Name}.xml"))
         {
             throw new ResourceActionException(
                 Outcome.FailedEverywhere,
@@ -137,10 +134,10 @@ internal sealed class DomainAgent : IResourceAgent
         }
 
         var definition = _files.PrivateOf(guest.Name, "domain.xml");
-        await File.WriteAllTextAsync(definition, DomainXml.Of(guest, _files), deadline);
+        await File.WriteAllTextAsync(definition, _hypervisor.DefinitionOf(guest, _files), deadline);
         await CloudInitSeed.WriteAsync(guest, _files, deadline);
         await _volumes.OpenAsync(guest.Volumes, deadline);
-        await Virsh.RunAsync(deadline, "create", definition);
+        await _hypervisor.VirshAsync(deadline, "create", definition);
     }
 
     private async Task MigrateAsync(GuestSpec guest, ResourceOperation operation, CancellationToken deadline)
@@ -155,19 +152,19 @@ internal sealed class DomainAgent : IResourceAgent
     private async Task<ResourceResult?> LookAsync(
         GuestSpec guest, GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
-        if (_recovery.IsArriving(guest.Name))
+        if (_recovery.IsArriving(guest.Name) || !await _hypervisor.HasAsync(process, deadline))
         {
             return null;
         }
 
-        var state = process.Runs ? await Virsh.TryAsync(patience, "domstate", "--reason", guest.Name) : null;
-        if (state is "paused (migrating)" or "paused (starting up)")
+        var state = await _hypervisor.StateAsync(process, patience, deadline);
+        if (state is "paused (migrating)" or "paused (starting up)" or Suspended)
         {
             // libvirt may be about to end it: the source of a migration, or a copy that was started too late.
-            await process.WaitForEndAsync(patience, deadline);
+            await _hypervisor.WaitForEndAsync(process, patience, deadline);
         }
 
-        var runs = process.Runs;
+        var runs = await _hypervisor.HasAsync(process, deadline);
         if (_setup.Session.IsActive && runs && state is not null)
         {
             await AnnounceSizesAsync(guest, patience / guest.Volumes.Count);
@@ -182,8 +179,7 @@ internal sealed class DomainAgent : IResourceAgent
         {
             var bytes = VolumeHooks.BytesOf(volume);
             if (bytes > _knownBytes.GetValueOrDefault(volume)
-                && await Virsh.TryAsync(
-                    patience, "blockresize", guest.Name, VolumeHooks.DeviceOf(volume), $"{bytes}B") is { })
+                && await _hypervisor.TryAnnounceSizeAsync(guest.Name, VolumeHooks.DeviceOf(volume), bytes, patience))
             {
                 _knownBytes[volume] = bytes;
             }

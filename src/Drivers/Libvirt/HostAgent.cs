@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Libvirt.Domains;
@@ -7,8 +6,11 @@ using Microkernel.Drivers.Libvirt.Migration;
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Stands for a host on which guests can run. It neither starts nor stops libvirt.</summary>
-internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes) : IResourceAgent
+internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor) : IResourceAgent
 {
+    /// <summary>Read once: a monitor that failed to read it would stop all guests.</summary>
+    private long? _memoryMiB;
+
     public string Name => LibvirtCatalogue.Host.Name;
 
     public bool ChecksItself => true;
@@ -43,12 +45,12 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes) : IResour
 
                 return new(Outcome.Ok, ResourceState.Stopped);
             case ResourceAction.Start:
-                await Virsh.RunAsync(cancellationToken, "version");
+                await hypervisor.VirshAsync(cancellationToken, "version");
                 files.Write(mark, []);
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == IncomingMigration.Command:
                 // Nothing changes on this host until the source connects.
-                var receive = new IncomingMigration(files, volumes, new Hypervisor(), TimeProvider.System)
+                var receive = new IncomingMigration(files, volumes, hypervisor, TimeProvider.System)
                     .Expect(operation.Meta);
                 return new(
                     Outcome.Ok, ResourceState.Started,
@@ -57,9 +59,8 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes) : IResour
                 break;
         }
 
-        // "MemTotal: 16318480 kB"
-        var totalMiB = long.Parse(
-            File.ReadLines("/proc/meminfo").First().Split(' ')[^2], CultureInfo.InvariantCulture) >> 10;
+        _memoryMiB ??= await hypervisor.MemoryMiBAsync(cancellationToken);
+        var totalMiB = _memoryMiB.Value;
         var reserved = new ParameterReader(operation.Parameters, operation.Node).Text("reserved-memory");
         var freeMiB = Math.Max(0, totalMiB - (AgentSize.ParseMiB(reserved) ?? (totalMiB / 8)));
         return new(Outcome.Ok, ResourceState.Started)

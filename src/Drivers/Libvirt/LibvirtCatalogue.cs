@@ -31,7 +31,7 @@ internal static class LibvirtCatalogue
     public static Agent Domain { get; } = new()
     {
         Name = "libvirt:domain",
-        Summary = "Runs an x86-64 guest on replicated volumes.",
+        Summary = "Runs an x86-64 guest on replicated volumes, with KVM or, on a Xen host, with Xen.",
         Description = "The driver writes the guest's definition for libvirt. A changed parameter restarts the guest.",
         Parameters =
         {
@@ -46,13 +46,13 @@ internal static class LibvirtCatalogue
             Text("iso", "Path of a CD image on the hosts, from which it boots while its disk is empty."),
             Text("ssh-keys", "Public ssh keys for cloud-init, one on each line."),
             new Parameter(Text("user-data", "User data for cloud-init.")) { Secret = true },
-            new Parameter(Text("accelerator", "tcg emulates the CPU, which is slow but needs no KVM."))
+            new Parameter(Text("accelerator", "tcg emulates the CPU, which is slow but needs no KVM. Xen ignores it."))
             {
                 Type = ParameterType.Select,
                 Options = { "kvm", "tcg" },
                 DefaultValue = "kvm",
             },
-            Text("cpu-model", "A QEMU CPU model that both hosts support. Default: that of the first host."),
+            Text("cpu-model", "For KVM, a CPU model that both hosts support. Default: that of the first host."),
             new Parameter(Text("host", "Name of the libvirt:host resource.")) { DefaultValue = "libvirt" },
         },
         Actions =

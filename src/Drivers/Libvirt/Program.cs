@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Driver;
+using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt;
 
@@ -23,15 +24,17 @@ public static class Program
             DefaultValueFactory = _ => "/run/microkernel/drbd",
         };
 
-        return await new DriverHostBuilder("libvirt", "Creates, runs and migrates KVM guests for Microkernel.")
+        return await new DriverHostBuilder("libvirt", "Creates, runs and migrates guests for Microkernel.")
             .AddOption(stateFolder)
             .AddOption(volumeFolder)
             .AddResources(setup =>
             {
                 var files = new GuestFiles(setup.Value(stateFolder));
                 var volumes = new VolumeHooks(setup.Value(volumeFolder));
+                var hypervisor = Hypervisor.OfThisHost();
                 return new FixedAgentClass<IResourceAgent>(
-                    "libvirt", new HostAgent(files, volumes), new DomainAgent(files, volumes, setup));
+                    "libvirt", new HostAgent(files, volumes, hypervisor),
+                    new DomainAgent(files, volumes, hypervisor, setup));
             })
             .AllowIdle()
             .RunAsync(args);

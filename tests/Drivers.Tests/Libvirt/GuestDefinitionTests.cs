@@ -46,7 +46,36 @@ public sealed class GuestDefinitionTests
         Assert.Equal((Outcome.Ok, severity), (result.Outcome, result.Attributes[0].Value.Split(' ')[0]));
     }
 
-    private static XElement Xml(GuestSpec guest) => XElement.Parse(DomainXml.Of(guest, new GuestFiles("/run/guests")));
+    [Fact]
+    public void XenGuest_ThatAMigrationLeftSuspended_HasFailed() =>
+        Assert.Equal(ResourceState.Failed, DomainAgent.Judge("web", DomainAgent.Suspended).State);
+
+    [Fact]
+    public void XenGuest_WithTheMostDisksAndACd_HasNoTwoInOneSlot()
+    {
+        var guest = Guest("volumes", "a,b,c,d,e,f,g,h,i,j");
+
+        var xml = XElement.Parse(DomainXml.ForXen(guest, new GuestFiles("/run/guests"), hasIso: true));
+
+        Assert.Equal(12, xml.Descendants("target").Select(one => one.Attribute("dev")!.Value[^1]).Distinct().Count());
+    }
+
+    [Theory]
+    [InlineData("-b----", false, false)]
+    [InlineData("---sr-", false, false)]
+    [InlineData("---ss-", true, false)]
+    [InlineData("--p--d", false, true)]
+    public void XenDomain_AsXlListsIt_IsRead(string flags, bool isSuspended, bool isDying)
+    {
+        var id = Guest("cpus", "1").Id;
+
+        var domain = XenDomain.Parse($"Name ID Mem\nmy web   3   128   1   {flags}   9.7 {id}   -   -\n").Single();
+
+        Assert.Equal((3, id, isSuspended, isDying), (domain.Number, domain.Id, domain.IsSuspended, domain.IsDying));
+    }
+
+    private static XElement Xml(GuestSpec guest) =>
+        XElement.Parse(DomainXml.ForKvm(guest, new GuestFiles("/run/guests")));
 
     private static XElement Card(GuestSpec guest) => Xml(guest).Descendants("interface").Single();
 

@@ -110,7 +110,9 @@ internal sealed class ModelHost : IHypervisor, IDisposable
     public Task LookAsync() =>
         new MigrationWatch(Files.Migrations, Recovery, TimeProvider.System, NullLogger.Instance).LookAsync();
 
-    public bool Has(GuestProcess process) => State is not null;
+    public string[] MigrationThrough(string socket) => new KvmHypervisor().MigrationThrough(socket);
+
+    public Task<bool> HasAsync(GuestProcess process, CancellationToken deadline) => Task.FromResult(State is not null);
 
     public Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {

@@ -144,7 +144,7 @@ internal static class CommandTree
             new VolumeGrowCommand(environment),
             new VolumeDestroyCommand(environment),
         });
-        root.Add(new Command("vm", "KVM guests on volumes; see also 'mkctl create vm'.")
+        root.Add(new Command("vm", "Guests on volumes; see also 'mkctl create vm'.")
         {
             new VmAdoptCommand(environment),
             new VmConsoleCommand(environment),

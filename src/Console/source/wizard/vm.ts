@@ -37,7 +37,7 @@ function objects(values: Values) {
 
 export const vm: Recipe = {
   title: "A new virtual machine",
-  summary: "A KVM guest from a cloud image, on a volume in a pool. It migrates live.",
+  summary: "A KVM or Xen guest from a cloud image, on a volume in a pool. It migrates live.",
   fields: [
     plainName("Name of the guest, and its host name.", "-disk0"),
     { name: "memory", label: "Memory", help: "", initial: () => "2G", wrong: ({ memory }) => wrongSize(memory) },
@@ -71,7 +71,7 @@ export const vm: Recipe = {
       help: "",
       initial: () => "kvm",
       options: () => [
-        ["kvm", "KVM"],
+        ["kvm", "KVM, or Xen on Xen hosts"],
         ["tcg", "emulation, which is slow"],
       ],
     },

@@ -3,12 +3,12 @@ using static System.Security.SecurityElement;
 namespace Microkernel.Drivers.Libvirt.Domains;
 
 /// <summary>Writes a guest's definition for libvirt. Pure.</summary>
-/// <remarks>Devices have fixed PCI slots, so that a new one does not rename those that the guest has.</remarks>
+/// <remarks>KVM's devices have fixed PCI slots, so that a new one does not rename those that the guest has.</remarks>
 internal static class DomainXml
 {
     private const int FirstCardSlot = 8, FirstDiskSlot = 18, SeedSlot = 30;
 
-    public static string Of(GuestSpec guest, GuestFiles files) => $"""
+    public static string ForKvm(GuestSpec guest, GuestFiles files) => $"""
         <domain type="{(guest.IsEmulated ? "qemu" : "kvm")}">
           <name>{guest.Name}</name>
           <uuid>{guest.Id}</uuid>
@@ -37,7 +37,52 @@ internal static class DomainXml
         </domain>
         """;
 
-    public static string Serial(GuestSpec guest, GuestFiles files) =>
+    /// <summary>A host that lacks the CD image must still be able to take the guest over.</summary>
+    public static string ForXen(GuestSpec guest, GuestFiles files, bool hasIso) => $"""
+        <domain type="xen">
+          <name>{guest.Name}</name>
+          <uuid>{guest.Id}</uuid>
+          <memory unit="MiB">{guest.MemoryMiB}</memory>
+          <vcpu>{guest.Cpus}</vcpu>
+          <os><type arch="x86_64" machine="xenfv">hvm</type><boot dev="hd"/><boot dev="cdrom"/></os>
+          <features><acpi/><apic/><pae/></features>
+          <devices>
+            {string.Concat(guest.Volumes.Select(XenDisk))}
+            <disk type="file">
+              <driver name="phy" type="raw"/><source file="{Escape(files.SeedOf(guest.Name))}"/><readonly/>
+              <target dev="xvdp" bus="xen"/>
+            </disk>
+            {(hasIso ? XenInstallationDevices(guest.Iso!) : "")}
+            {string.Concat(guest.Bridges.Select((bridge, index) => XenCard(guest, bridge, index)))}
+            {Serial(guest, files)}
+            <video><model type="cirrus"/></video>
+          </devices>
+        </domain>
+        """;
+
+    /// <summary>xvdd is left out, because Xen gives that name to the CD drive.</summary>
+    private static string XenDisk(string volume, int index) => $"""
+        <disk type="block">
+          <driver name="phy" type="raw"/><source dev="{VolumeHooks.DeviceOf(volume)}"/>
+          <target dev="xvd{"abcefghijk"[index]}" bus="xen"/>
+        </disk>
+        """;
+
+    /// <summary>Xen cannot put a screen on a Unix socket, and every user of the host can reach a port.</summary>
+    private static string XenInstallationDevices(string iso) => $"""
+        <disk type="file" device="cdrom">
+          <driver name="qemu" type="raw"/><source file="{Escape(iso)}"/><target dev="hdd" bus="ide"/>
+        </disk>
+        <graphics type="vnc" autoport="yes" listen="127.0.0.1"/>
+        """;
+
+    private static string XenCard(GuestSpec guest, string bridge, int index) => $"""
+        <interface type="bridge">
+          <mac address="{MacAddress(guest, index)}"/><source bridge="{bridge}"/><model type="netfront"/>
+        </interface>
+        """;
+
+    private static string Serial(GuestSpec guest, GuestFiles files) =>
         $"""<serial type="unix"><source mode="bind" path="{Escape(files.ConsoleOf(guest.Name))}"/></serial>""";
 
     private static string TargetOf(int disk) => $"vd{(char)('a' + disk)}";
@@ -50,7 +95,7 @@ internal static class DomainXml
     };
 
     /// <summary>The host caches nothing, so a write is on both hosts when the guest is told that it is done.</summary>
-    public static string Disk(string volume, int index) => $"""
+    private static string Disk(string volume, int index) => $"""
         <disk type="block">
           <driver type="raw" cache="none" error_policy="report"/><source dev="{VolumeHooks.DeviceOf(volume)}"/>
           <target dev="{TargetOf(index)}" bus="virtio"/><address type="pci" slot="{FirstDiskSlot + index}"/>

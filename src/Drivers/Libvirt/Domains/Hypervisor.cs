@@ -1,15 +1,102 @@
+using System.Diagnostics;
+using Microkernel.Driver;
+
 namespace Microkernel.Drivers.Libvirt.Domains;
 
-/// <summary>This host's libvirt and QEMU.</summary>
-internal sealed class Hypervisor : IHypervisor
+/// <summary>
+/// This host's libvirt and the hypervisor beneath it. Guests keep running while libvirt is down, so they can be found
+/// and ended without it.
+/// </summary>
+/// <param name="driver">libvirt's name for the hypervisor.</param>
+internal abstract class Hypervisor(string driver) : IHypervisor
 {
-    public string Socket => Virsh.Socket;
+    /// <summary>The operation's own timeout ends it earlier.</summary>
+    private static readonly HostTool Virsh = new("virsh", "libvirt-clients", TimeSpan.FromDays(1));
 
-    public Task<string> VirshAsync(CancellationToken deadline, params IReadOnlyList<string> arguments) =>
-        Virsh.RunAsync(deadline, arguments);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    public bool Has(GuestProcess process) => process.Runs;
+    /// <summary>A guest that is still booting misses the power button.</summary>
+    private static readonly TimeSpan ButtonInterval = TimeSpan.FromSeconds(15);
 
-    public Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline) =>
-        process.PowerOffAsync(patience, deadline);
+    /// <summary>The socket of libvirt's daemon for this hypervisor, or else of its single daemon.</summary>
+    public string Socket => $"/run/libvirt/virt{driver}d-sock" is var own && File.Exists(own)
+        ? own
+        : "/run/libvirt/libvirt-sock";
+
+    /// <summary>The folder in which libvirt keeps the definitions of its own guests.</summary>
+    public abstract string DefinitionFolder { get; }
+
+    /// <summary>Xen's dom0 cannot use KVM, so a host never has a choice.</summary>
+    public static Hypervisor OfThisHost() => XenHypervisor.IsDom0 ? new XenHypervisor() : new KvmHypervisor();
+
+    /// <summary>Returns a guest's definition for libvirt.</summary>
+    /// <exception cref="ResourceActionException">This host cannot run it.</exception>
+    public abstract string DefinitionOf(GuestSpec guest, GuestFiles files);
+
+    /// <summary>Returns the memory from which guests get theirs.</summary>
+    public abstract Task<long> MemoryMiBAsync(CancellationToken deadline);
+
+    public abstract Task<bool> HasAsync(GuestProcess process, CancellationToken deadline);
+
+    /// <summary>Tells a guest the size of a disk; returns whether that worked.</summary>
+    public abstract Task<bool> TryAnnounceSizeAsync(string guest, string device, long bytes, TimeSpan patience);
+
+    public virtual string[] MigrationThrough(string socket) => [$"{driver}+unix:///system?socket={socket}"];
+
+    /// <summary>Returns the state in the words of "virsh domstate --reason"; null if libvirt does not answer.</summary>
+    public virtual Task<string?> StateAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline) =>
+        TryVirshAsync(patience, "domstate", "--reason", process.Name);
+
+    public async Task<string> VirshAsync(CancellationToken deadline, params IReadOnlyList<string> arguments) =>
+        (await Virsh.RunAsync(deadline, ["-q", "-c", $"{driver}:///system", .. arguments])).Trim();
+
+    /// <summary>Asks the guest to shut down, and cuts its power after two thirds of the time.</summary>
+    public async Task StopAsync(GuestProcess process, TimeSpan timeout, CancellationToken deadline)
+    {
+        var begun = Stopwatch.GetTimestamp();
+        var step = TimeSpan.FromTicks(Math.Min(ButtonInterval.Ticks, timeout.Ticks / 6));
+        while (await HasAsync(process, deadline) && Stopwatch.GetElapsedTime(begun) + step <= timeout * 2 / 3)
+        {
+            await Task.WhenAll(
+                TryVirshAsync(step, "shutdown", $"{process.Id}"), WaitForEndAsync(process, step, deadline));
+        }
+
+        await PowerOffAsync(process, step, deadline);
+    }
+
+    public async Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
+    {
+        if (await HasAsync(process, deadline) && await TryVirshAsync(patience, "destroy", $"{process.Id}") is null)
+        {
+            await KillAsync(process, deadline);
+        }
+
+        await WaitForEndAsync(process, TimeSpan.MaxValue, deadline);
+    }
+
+    public async Task WaitForEndAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
+    {
+        var begun = Stopwatch.GetTimestamp();
+        while (await HasAsync(process, deadline) && Stopwatch.GetElapsedTime(begun) < patience)
+        {
+            await Task.Delay(PollInterval, deadline);
+        }
+    }
+
+    /// <summary>Ends the process without libvirt.</summary>
+    protected abstract Task KillAsync(GuestProcess process, CancellationToken deadline);
+
+    /// <summary>Returns the output of virsh; null when libvirt refuses, or does not answer in time.</summary>
+    protected async Task<string?> TryVirshAsync(TimeSpan patience, params IReadOnlyList<string> arguments)
+    {
+        using var limit = new CancellationTokenSource(patience);
+        try
+        {
+            return await VirshAsync(limit.Token, arguments);
+        }
+        catch (Exception e) when (e is ResourceActionException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
 }

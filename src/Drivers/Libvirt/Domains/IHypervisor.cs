@@ -1,18 +1,21 @@
 namespace Microkernel.Drivers.Libvirt.Domains;
 
-/// <summary>What a migration needs of this host's libvirt and QEMU.</summary>
+/// <summary>What a migration needs of this host's libvirt and hypervisor.</summary>
 internal interface IHypervisor
 {
     /// <summary>Path of libvirt's socket.</summary>
     string Socket { get; }
+
+    /// <summary>Returns the last arguments of "virsh migrate", for a destination behind a Unix socket.</summary>
+    string[] MigrationThrough(string socket);
 
     /// <summary>Runs virsh, and returns its output.</summary>
     /// <exception cref="Driver.ResourceActionException">libvirt refuses, or is down.</exception>
     Task<string> VirshAsync(CancellationToken deadline, params IReadOnlyList<string> arguments);
 
     /// <summary>Returns whether the process exists, paused or not.</summary>
-    bool Has(GuestProcess process);
+    Task<bool> HasAsync(GuestProcess process, CancellationToken deadline);
 
-    /// <inheritdoc cref="GuestProcess.PowerOffAsync"/>
+    /// <summary>Ends the process, and does so without libvirt if that takes longer than the patience.</summary>
     Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline);
 }

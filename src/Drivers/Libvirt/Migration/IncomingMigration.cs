@@ -99,7 +99,7 @@ internal sealed class IncomingMigration(
     private async Task PrepareAsync(MigrationRecord migration, byte[] seed, CancellationToken ended)
     {
         await _recovery.TrySettleAsync(migration.Guest, MigrationRecovery.Patience, ended);
-        if (hypervisor.Has(migration.Process))
+        if (await hypervisor.HasAsync(migration.Process, ended))
         {
             // The recovery would take it for the copy, and end it.
             throw new ResourceActionException($"{migration.Guest} already has a QEMU process there");

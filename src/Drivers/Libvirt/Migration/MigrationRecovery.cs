@@ -30,7 +30,7 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
     {
         var guest = process.Name;
         if (action is ResourceAction.Monitor or ResourceAction.MigrateFrom or ResourceAction.Notify
-            && hypervisor.Has(process)
+            && await hypervisor.HasAsync(process, deadline)
             && records.Read(guest)?.Phase is not (MigrationPhase.Arriving or MigrationPhase.Arrived))
         {
             return null;
@@ -79,7 +79,7 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
             await hypervisor.PowerOffAsync(migration.Process, patience, deadline);
         }
 
-        if (migration.Phase == MigrationPhase.Arriving || !hypervisor.Has(migration.Process))
+        if (migration.Phase == MigrationPhase.Arriving || !await hypervisor.HasAsync(migration.Process, deadline))
         {
             // DRBD refuses if libvirt has started the copy only now. After this, no copy can open its disks.
             await volumes.CloseAsync(migration.Volumes, deadline);

@@ -87,9 +87,8 @@ internal sealed class OutgoingMigration(
         _ = ForwardAsync(listener, data, cut.Token);
         try
         {
-            await hypervisor.VirshAsync(
-                deadline, "migrate", "--live", "--p2p", "--tunnelled", "--auto-converge", "--suspend", guest.Name,
-                $"qemu+unix:///system?socket={path}");
+            string[] migrate = ["migrate", "--live", "--p2p", "--tunnelled", "--suspend", guest.Name];
+            await hypervisor.VirshAsync(deadline, [.. migrate, .. hypervisor.MigrationThrough(path)]);
         }
         finally
         {
@@ -97,7 +96,7 @@ internal sealed class OutgoingMigration(
         }
 
         // virsh reports success even if libvirt has failed in its last step, which ends the source.
-        if (hypervisor.Has(Process))
+        if (await hypervisor.HasAsync(Process, CancellationToken.None))
         {
             throw new ResourceActionException($"libvirt has copied {guest.Name}, but has not ended its process here");
         }

@@ -81,7 +81,7 @@ internal sealed class CreateVmCommand : StorageChangeCommand
 
     /// <summary>Creates the command.</summary>
     public CreateVmCommand(CommandEnvironment environment)
-        : base("vm", "Make a KVM guest on replicated volumes, and start it.", environment)
+        : base("vm", "Make a KVM or Xen guest on replicated volumes, and start it.", environment)
     {
         Add(_name);
         Add(_memory);

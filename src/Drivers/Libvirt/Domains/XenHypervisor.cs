@@ -1,0 +1,64 @@
+using System.Globalization;
+using Microkernel.Driver;
+
+namespace Microkernel.Drivers.Libvirt.Domains;
+
+/// <summary>Runs each guest as an HVM domain of Xen.</summary>
+internal sealed class XenHypervisor() : Hypervisor("xen")
+{
+    private const string FeaturesFile = "/sys/hypervisor/properties/features";
+
+    /// <summary>XENFEAT_dom0. Unlike /proc/xen, it is there before Xen's services have started.</summary>
+    private const int Dom0Feature = 1 << 11;
+
+    private static readonly HostTool Xl = new("xl", "xen-utils-common", TimeSpan.FromMinutes(2));
+    private static readonly TimeSpan LookupPatience = TimeSpan.FromSeconds(10);
+
+    public static bool IsDom0 => File.Exists(FeaturesFile)
+        && (Convert.ToInt64(File.ReadAllText(FeaturesFile).Trim(), 16) & Dom0Feature) != 0;
+
+    public override string DefinitionFolder => "/etc/libvirt/libxl";
+
+    public override string DefinitionOf(GuestSpec guest, GuestFiles files) =>
+        DomainXml.ForXen(guest, files, hasIso: File.Exists(guest.Iso));
+
+    /// <summary>libvirt takes memory from dom0 for its guests, unless Xen's command line sets dom0's share.</summary>
+    public override async Task<long> MemoryMiBAsync(CancellationToken deadline)
+    {
+        var totalMiB = long.Parse(await Xl.RunAsync(deadline, "info", "total_memory"), CultureInfo.InvariantCulture);
+        return (await Xl.RunAsync(deadline, "info", "xen_commandline")).Contains("dom0_mem=", StringComparison.Ordinal)
+            ? totalMiB - (await ListAsync(deadline)).First(domain => domain.Number == 0).MemoryMiB
+            : totalMiB;
+    }
+
+    /// <summary>While a guest reboots, libvirt replaces its domain, and for a moment Xen has none.</summary>
+    public override async Task<bool> HasAsync(GuestProcess process, CancellationToken deadline) =>
+        await FindAsync(process, deadline) is not null
+        || (await TryVirshAsync(LookupPatience, "list", "--all", "--transient", "--uuid") ?? "")
+            .Contains($"{process.Id}", StringComparison.Ordinal);
+
+    /// <summary>If a migration breaks off in its last step, libvirt calls the suspended source "running".</summary>
+    public override async Task<string?> StateAsync(
+        GuestProcess process, TimeSpan patience, CancellationToken deadline) =>
+        await FindAsync(process, deadline) is { IsSuspended: true }
+            ? DomainAgent.Suspended
+            : await base.StateAsync(process, patience, deadline);
+
+    /// <summary>Xen's block backend does that by itself, at the guest's next request.</summary>
+    public override Task<bool> TryAnnounceSizeAsync(string guest, string device, long bytes, TimeSpan patience) =>
+        Task.FromResult(true);
+
+    protected override async Task KillAsync(GuestProcess process, CancellationToken deadline)
+    {
+        if (await FindAsync(process, deadline) is { } domain)
+        {
+            await Xl.TryRunAsync(deadline, "destroy", $"{domain.Number}");
+        }
+    }
+
+    private static async Task<XenDomain?> FindAsync(GuestProcess process, CancellationToken deadline) =>
+        (await ListAsync(deadline)).FirstOrDefault(domain => domain.Id == process.Id && !domain.IsDying);
+
+    private static async Task<IEnumerable<XenDomain>> ListAsync(CancellationToken deadline) =>
+        XenDomain.Parse(await Xl.RunAsync(deadline, "list", "-v"));
+}
