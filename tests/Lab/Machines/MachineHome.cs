@@ -26,6 +26,7 @@ public static class MachineHome
         var cards = new MachineCards(host, home);
         cards.MakeDisks();
         Write(home, host, cards);
+        Drbd9Modules.CopyTo(home);
         await Site.Switch.PlugInMachineAsync(host, cancellationToken);
         return cards;
     }

@@ -49,7 +49,7 @@ public sealed class DrbdTests : MachineTest
         await using var pair = await StartPairAsync();
         await pair.Lab["n2"].KillAsync(Cancellation);
         await pair.DoAsync("n1", ResourceAction.Promote);
-        await pair.RunAsync("n1", $"echo new | dd of={DrbdPair.Device} conv=sync,fsync,nocreat bs=4096");
+        await pair.RunAsync("n1", $"echo new | dd of={DrbdHosts.Device} conv=sync,fsync,nocreat bs=4096");
         await pair.Lab["n1"].KillAsync(Cancellation);
         await EventuallyAsync(async () => !await pair.Lab["n1"].IsOnAsync(Cancellation), "n1 off");
         await pair.Lab.Links.CutAsync("n1", "n2", "hb0");
@@ -60,7 +60,7 @@ public sealed class DrbdTests : MachineTest
         Assert.Contains("its data may be old", (await pair.TryAsync(
             "n2", ResourceAction.Promote)).Reason, StringComparison.Ordinal);
         await pair.DoAsync("n1", ResourceAction.Promote);
-        await pair.RunAsync("n1", $"[ \"$(head -c3 {DrbdPair.Device})\" = new ]");
+        await pair.RunAsync("n1", $"[ \"$(head -c3 {DrbdHosts.Device})\" = new ]");
 
         await pair.Lab["n1"].KillAsync(Cancellation);
         await pair.DoAsync("n2", ResourceAction.Notify, ("command", "resolve"), ("keep", "n2"));
@@ -76,7 +76,7 @@ public sealed class DrbdTests : MachineTest
         {
             await EventuallyAsync(async () => !await pair.IsUpToDateAsync(node), $"{node} misses its peer");
             await pair.DoAsync(node, ResourceAction.Promote);
-            await pair.RunAsync(node, $"echo {node} | dd of={DrbdPair.Device} conv=sync,fsync,nocreat bs=4096");
+            await pair.RunAsync(node, $"echo {node} | dd of={DrbdHosts.Device} conv=sync,fsync,nocreat bs=4096");
             await pair.DoAsync(node, ResourceAction.Demote);
         }
 
@@ -91,7 +91,7 @@ public sealed class DrbdTests : MachineTest
 
         await EventuallyAsync(() => pair.IsUpToDateAsync("n2"), "n2 in sync again");
         await pair.DoAsync("n2", ResourceAction.Promote);
-        await pair.RunAsync("n2", $"[ \"$(head -c2 {DrbdPair.Device})\" = n1 ]");
+        await pair.RunAsync("n2", $"[ \"$(head -c2 {DrbdHosts.Device})\" = n1 ]");
     }
 
     [Fact(Explicit = true)]
@@ -112,14 +112,14 @@ public sealed class DrbdTests : MachineTest
         await pair.DoAsync("n1", ResourceAction.Promote);
 
         await ExpectAsync("n2", ResourceAction.Promote, Outcome.Failed, "Multiple primaries not allowed");
-        await pair.RunAsync("n1", $"(exec 3<{DrbdPair.Device}; exec sleep 1000) >/dev/null 2>&1 </dev/null &");
+        await pair.RunAsync("n1", $"(exec 3<>{DrbdHosts.Device}; exec sleep 1000) >/dev/null 2>&1 </dev/null &");
         await ExpectAsync("n1", ResourceAction.Demote, Outcome.Failed, "Device is held open by someone");
 
         await pair.DoAsync("n2", ResourceAction.Stop);
         await pair.RunAsync("n2", "mv /usr/sbin/drbdadm /root/");
         await ExpectAsync("n2", ResourceAction.Start, Outcome.FailedHere, "drbdadm is not installed");
-        await pair.RunAsync("n2", "mv /root/drbdadm /usr/sbin/; rmmod drbd");
-        await pair.RunAsync("n2", "echo install drbd false >/etc/modprobe.d/no-drbd.conf");
+        await pair.RunAsync("n2", "mv /root/drbdadm /usr/sbin/; rmmod drbd_transport_tcp; rmmod drbd");
+        await pair.RunAsync("n2", "echo install drbd false >/etc/modprobe.d/drbd9.conf");
         await ExpectAsync("n2", ResourceAction.Start, Outcome.FailedHere, "modprobe drbd exited with 1");
 
         async Task ExpectAsync(string node, ResourceAction action, Outcome outcome, string words)
@@ -131,14 +131,16 @@ public sealed class DrbdTests : MachineTest
     }
 
     /// <summary>Starts a pair whose first synchronization has ended.</summary>
-    private static async Task<DrbdPair> StartPairAsync(params (string Name, string Value)[] parameters)
+    private static async Task<DrbdHosts> StartPairAsync(params (string Name, string Value)[] parameters)
     {
         var missing = ClusterPrograms.Missing();
         Assert.SkipWhen(missing is not null, missing ?? "");
-        var lab = await BuildLabAsync(Pair(DrbdPair.Disks));
+        var lab = await BuildLabAsync(Pair(DrbdHosts.Disks));
         try
         {
-            var pair = await DrbdPair.StartAsync(lab, LongPatience, parameters);
+            var pair = new DrbdHosts(lab, LongPatience, parameters);
+            await pair.BootAsync();
+            await pair.JoinAllAsync();
             await EventuallyAsync(() => pair.IsUpToDateAsync("n2"), "the first synchronization ended");
             return pair;
         }

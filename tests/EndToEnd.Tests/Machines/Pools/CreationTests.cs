@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
@@ -14,6 +15,8 @@ public sealed class CreationTests : PoolTest
         ("allocated", "lvm", "*'--name=allocated '*"),
     ];
 
+    private int _holds;
+
     [Fact(Explicit = true)]
     public async Task PowerCut_WithVolumesAtDifferentStepsOfTheirCreation_AllAreCompleted()
     {
@@ -26,19 +29,7 @@ public sealed class CreationTests : PoolTest
     {
         foreach (var (volume, tool, arguments) in Stops)
         {
-            await Cluster.RunAsync("n1", $"""
-                cat >/run/wrapper <<END
-                #!/bin/sh
-                $(command -v {tool}) "\$@" || exit
-                case "\$*" in {arguments}) ! mkdir /run/host/{volume} 2>/dev/null || sleep 3600;; esac
-                END
-                install /run/wrapper /usr/local/sbin/{tool}
-                sync
-                """);
-            await MkctlAsync($"create volume {volume} fast:12M --directory /srv/{volume} --no-wait");
-            await EventuallyAsync(
-                () => Task.FromResult(Directory.Exists(Path.Combine(Cluster.Lab["n1"].Home, volume))),
-                $"{tool} has run");
+            await HoldAfterAsync("n1", tool, arguments, $"create volume {volume} fast:12M --directory /srv/{volume}");
         }
 
         await PowerCycleAsync("n1");
@@ -58,6 +49,60 @@ public sealed class CreationTests : PoolTest
         await FormAsync();
         await MkctlAsync(CreatePool);
         await CreateTwentyAsync();
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Pool_LosesPowerInItsCreationAndInEachLaterTask_AndThenAHostsData_KeepsTheVolumes()
+    {
+        await FormAsync();
+        await HoldAfterAsync("n1", "lvm", "pvcreate*", CreatePool);
+        await PowerCycleAsync("n1");
+        await Cluster.OnBothAsync("fast");
+
+        await MkctlAsync("create volume data fast:16M --directory /srv");
+        await MkctlAsync("move data n1 --wait");
+        await Cluster.RunAsync("n1", "seq 100000 >/srv/numbers; sync");
+        await HoldAfterAsync("n1", "lvm", "lvextend*", "volume grow data 40M");
+        await PowerCycleAsync("n1");
+        await Cluster.RunAsync("n2", """
+            until mountpoint /srv && [ $(df --output=size /srv | tail -1) -gt 25000 ]; do sleep 3; done
+            """);
+        await InSyncAsync("data");
+
+        await Cluster.RunAsync("n1", $"""
+            rm -rf /etc/drbd.d/data.* /etc/lvm/backup /etc/lvm/archive /var/lib/drbd/*
+            dd if=/dev/zero of={Data.Path} bs=1M count=64 conv=nocreat,fsync; sync
+            """);
+        await PowerCycleAsync("n1");
+        await InSyncAsync("data");
+        await MkctlAsync("move data n1 --wait");
+        await Cluster.RunAsync("n1", "seq 100000 | cmp - /srv/numbers");
+
+        await HoldAfterAsync("n1", "lvm", "lvremove*", "volume destroy data --yes");
+        await PowerCycleAsync("n1");
+        await Cluster.OnBothAsync("fast");
+        await MkctlAsync("volume destroy data --yes");
+        await Cluster.RunOnBothAsync("[ -z \"$(lvs --noheadings)\" ]");
+    }
+
+    /// <summary>Starts a command, and returns when its work stands still after a tool has run.</summary>
+    private async Task HoldAfterAsync(string node, string tool, string arguments, string command)
+    {
+        var mark = $"held-{++_holds}";
+        await Cluster.RunAsync(node, $"""
+            cat >/run/wrapper <<END
+            #!/bin/sh
+            $(PATH=/usr/sbin:/usr/bin command -v {tool}) "\$@" || exit
+            case "\$*" in {arguments}) ! mkdir /run/host/{mark} 2>/dev/null || sleep 3600;; esac
+            END
+            install /run/wrapper /usr/local/sbin/{tool}
+            sync
+            """);
+        await Cluster.RunAsync(
+            CoreConfiguration.Witness,
+            $"{ClusterPrograms.OnHost(ClusterPrograms.Client)} {command} >>/run/host/log/commands 2>&1 </dev/null &");
+        await EventuallyAsync(
+            () => Task.FromResult(Directory.Exists(Path.Combine(Cluster.Lab[node].Home, mark))), $"{tool} has run");
     }
 
     private async Task CreateTwentyAsync()

@@ -1,33 +1,22 @@
-using System.Globalization;
 using System.Net;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
 using Microkernel.EndToEnd.Playground;
-using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Tests.Clusters;
+using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
 
-/// <summary>The Linux guest of <c>assets/linux-guest</c>, on the real libvirt and KVM. No sshd runs.</summary>
-public sealed class GuestTests : PoolTest
+/// <summary>From two empty disks to a guest that migrates and fails over.</summary>
+public sealed class GuestTests : GuestTest
 {
-    private const int BootSeconds = 900;
-
-    private static string Image => Path.Combine(LabPaths.Repository, "artifacts", "linux-guest.qcow2");
-
-    private string ConsoleLog => Path.Combine(Cluster.Lab[CoreConfiguration.Witness].Home, "log", "guest");
+    [Fact(Explicit = true)]
+    public Task KvmGuest_IsCreatedMigratedAndGrown_AndSurvivesAPowerCutWithEveryAcknowledgedWrite() =>
+        LivesAsync(new MachineSpec(Data));
 
     [Fact(Explicit = true)]
-    public async Task Guest_IsCreatedMigratedAndGrown_AndSurvivesAPowerCutWithEveryAcknowledgedWrite()
-    {
-        await FormAsync(ClusterPrograms.LibvirtDriver);
-        await StartLibvirtAsync();
-        await MkctlAsync(CreatePool);
-        await BootsFromAnImageAsync();
-        await MigratesAndGrowsAsync();
-        await SurvivesItsHostAsync();
-        await ReturnsToThatHostAsync();
-    }
+    public Task XenGuest_IsCreatedMigratedAndGrown_AndSurvivesAPowerCutWithEveryAcknowledgedWrite() =>
+        LivesAsync(new MachineSpec(Data) { HasXen = true });
 
     [Fact(Explicit = true)]
     public async Task Browser_CreatesAPoolAndAGuest_AndMigratesIt()
@@ -36,6 +25,17 @@ public sealed class GuestTests : PoolTest
         await FormAsync(ClusterPrograms.LibvirtDriver);
         await StartLibvirtAsync();
         await PlayAsync();
+    }
+
+    private async Task LivesAsync(MachineSpec machine)
+    {
+        await FormAsync(machine, ClusterPrograms.LibvirtDriver);
+        await StartLibvirtAsync();
+        await MkctlAsync(CreatePool);
+        await BootsFromAnImageAsync();
+        await MigratesAndGrowsAsync();
+        await SurvivesItsHostAsync();
+        await ReturnsToThatHostAsync();
     }
 
     private async Task PlayAsync()
@@ -53,18 +53,6 @@ public sealed class GuestTests : PoolTest
         await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop | grep migrated");
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxy);
-    }
-
-    private async Task StartLibvirtAsync()
-    {
-        (await Command.RunAsync([LabPaths.Asset("linux-guest/build-image"), Image], null, Patience, Cancellation))
-            .EnsureSuccess();
-        await Cluster.RunOnBothAsync($"""
-            cp {LabPaths.OnHost(LabPaths.Asset("start-kvm"))} /run/host/services/libvirt
-            sh /run/services/service start libvirt
-            until virsh capabilities >/dev/null; do sleep 3; done
-            sync
-            """);
     }
 
     private async Task BootsFromAnImageAsync()
@@ -122,20 +110,4 @@ public sealed class GuestTests : PoolTest
         await ShowsAsync("boots=2");
         Assert.InRange(Last("found"), acknowledged, acknowledged + 2);
     }
-
-    private Task<string> OpenConsoleAsync(string typed, string guest = "web") => Cluster.RunAsync(
-        CoreConfiguration.Witness, $"""
-        exec >>/run/host/log/guest 2>&1
-        (echo {typed}; sleep 3600) | {ClusterPrograms.OnHost(ClusterPrograms.Client)} vm console {guest} &
-        """);
-
-    private Task ShowsAsync(string words) => Eventually.TrueAsync(
-        () => Task.FromResult(LastLine().Contains(words, StringComparison.Ordinal)), $"{words} in {ConsoleLog}",
-        BootSeconds);
-
-    private string LastLine() =>
-        File.ReadLines(ConsoleLog).LastOrDefault(line => line is ['b', .., ' ', '.']) ?? "";
-
-    private int Last(string field) =>
-        int.Parse(LastLine().Split($"{field}=")[^1].Split(' ')[0], CultureInfo.InvariantCulture);
 }

@@ -23,11 +23,15 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
         return _cluster?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 
-    protected async Task FormAsync(params string[] drivers)
+    protected Task FormAsync(params string[] drivers) => FormAsync(new MachineSpec(Data, Spare), drivers);
+
+    protected async Task FormAsync(MachineSpec machine, params string[] drivers)
     {
+        var topology = PairAndWitness();
+        var hosts = topology.Hosts.Select(host => host.Machine is null ? host : host with { Machine = machine });
         Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
         _cluster = await MachineCluster.FormAsync(
-            await BuildLabAsync(PairAndWitness(Data, Spare)), [ClusterPrograms.DrbdDriver, .. drivers]);
+            await BuildLabAsync(topology with { Hosts = [.. hosts] }), [ClusterPrograms.DrbdDriver, .. drivers]);
         // Each check costs an emulated processor seconds.
         foreach (var node in MachineCluster.Both)
         {
@@ -67,6 +71,12 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
         await Cluster.Lab[node].TurnOnAsync(Cancellation);
     }
 
-    private Task<CommandResult> TryAsync(string line) => Cluster.Lab[CoreConfiguration.Witness].ExecuteAsync(
-        [ClusterPrograms.OnHost(ClusterPrograms.Client), .. line.Split(' ')], Patience * 3, Cancellation);
+    private async Task<CommandResult> TryAsync(string line)
+    {
+        TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:T} mkctl {line}");
+        var result = await Cluster.Lab[CoreConfiguration.Witness].ExecuteAsync(
+            [ClusterPrograms.OnHost(ClusterPrograms.Client), .. line.Split(' ')], Patience * 3, Cancellation);
+        TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:T} {result.ExitCode} {result.Error}");
+        return result;
+    }
 }

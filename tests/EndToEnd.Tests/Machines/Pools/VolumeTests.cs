@@ -52,6 +52,7 @@ public sealed class VolumeTests : PoolTest
         await RefusedAsync($"move data {bad}", "not possible");
         await RefusedAsync($"drbd repair data --keep {bad}", "is in use");
 
+        await Cluster.RunAsync(bad, "while drbdsetup status data | grep Verify; do sleep 1; done");
         await MkctlAsync($"drbd repair data --keep {good}");
         await HasTheDataAsync(bad);
     }

@@ -6,8 +6,8 @@ using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Drbd;
 
-/// <summary>A disk replicated between n1 and n2 by the DRBD driver, and someone who writes to it.</summary>
-internal sealed class DrbdPair : IAsyncDisposable
+/// <summary>A disk replicated between a lab's machines by the DRBD driver, and someone who writes to it.</summary>
+internal sealed class DrbdHosts : IAsyncDisposable
 {
     /// <summary>The replicated disk.</summary>
     public const string Device = "/dev/drbd0";
@@ -19,13 +19,11 @@ internal sealed class DrbdPair : IAsyncDisposable
     private readonly Dictionary<string, string> _parameters;
     private readonly TimeSpan _patience;
 
-    private DrbdPair(Lab lab, TimeSpan patience, params (string Name, string Value)[] parameters)
+    public DrbdHosts(Lab lab, TimeSpan patience, params (string Name, string Value)[] parameters)
     {
         (Lab, _patience) = (lab, patience);
         _parameters = new Dictionary<string, string>
         {
-            ["on.n1.address"] = "10.20.1.1:7789",
-            ["on.n2.address"] = "10.20.1.2:7789",
             ["volume.0.device"] = Device,
             ["volume.0.disk"] = Data.Path,
             ["create-metadata"] = "if-missing",
@@ -34,6 +32,11 @@ internal sealed class DrbdPair : IAsyncDisposable
             ["net.ping-timeout"] = "30",
             ["handlers.fence-peer"] = "/run/host/fence-peer",
         };
+        foreach (var host in lab.Topology.Hosts)
+        {
+            _parameters[$"on.{host.Name}.address"] = $"{lab.Topology.Network("hb0").AddressOf(host)}:7789";
+        }
+
         foreach (var (name, value) in parameters)
         {
             _parameters[name] = value;
@@ -47,21 +50,24 @@ internal sealed class DrbdPair : IAsyncDisposable
     /// <summary>Describes the disks of the machines.</summary>
     public static DiskSpec[] Disks => [Data];
 
-    /// <summary>Boots the machines of a lab that is off, and starts the resource on both.</summary>
-    public static async Task<DrbdPair> StartAsync(
-        Lab lab, TimeSpan patience, params (string Name, string Value)[] parameters)
+    /// <summary>Gets the machines that run the driver, which a witness does not.</summary>
+    private IEnumerable<string> Nodes =>
+        Lab.Topology.Hosts.Select(host => host.Name).Where(name => name != CoreConfiguration.Witness);
+
+    /// <summary>Boots the machines of a lab that is off.</summary>
+    public async Task BootAsync()
     {
-        var pair = new DrbdPair(lab, patience, parameters);
-        foreach (var (host, peer) in ((string, string)[])[("n1", "n2"), ("n2", "n1")])
+        foreach (var node in Nodes)
         {
-            WriteHandler(lab[host], IpmiSimulator.AddressOf(lab[peer].Spec, lab.Topology));
-            MachineDriver.Install(lab[host], "drbd");
+            WriteHandler(Lab[node]);
+            MachineDriver.Install(Lab[node], "drbd");
         }
 
-        await lab.TurnOnAsync(Cancellation);
-        await Task.WhenAll(pair.JoinAsync("n1"), pair.JoinAsync("n2"));
-        return pair;
+        await Lab.TurnOnAsync(Cancellation);
     }
+
+    /// <summary>Starts the resource on all nodes.</summary>
+    public Task JoinAllAsync() => Task.WhenAll(Nodes.Select(JoinAsync));
 
     /// <summary>Takes up the driver of a machine that has booted, and starts the resource there.</summary>
     public async Task JoinAsync(string node)
@@ -122,12 +128,16 @@ internal sealed class DrbdPair : IAsyncDisposable
     }
 
     // What the core does for a whole cluster: DRBD's kernel waits for its word, 7, that the peer is off; drbd.conf(5).
-    private static void WriteHandler(Host host, string bmc)
+    private void WriteHandler(Host host)
     {
+        // DRBD 8.4 does not say which peer it means, since it has only one.
+        var choices = Lab.Topology.Hosts.Index().Where(peer => peer.Item != host.Spec)
+            .Select(peer => $"{peer.Index}|'') bmc={IpmiSimulator.AddressOf(peer.Item, Lab.Topology)};; ");
         var path = Path.Combine(host.Home, "fence-peer");
         File.WriteAllText(path, $"""
             #!/bin/sh
-            printf '%s\n' ip={bmc} username={IpmiSimulator.User} password={IpmiSimulator.Password} \
+            case $DRBD_PEER_NODE_ID in {string.Concat(choices)}esac
+            printf '%s\n' ip=$bmc username={IpmiSimulator.User} password={IpmiSimulator.Password} \
                 lanplus=1 cipher=3 power_wait=1 action=off | fence_ipmilan >>/run/host/log/fence-peer 2>&1 && exit 7
             exit 1
 

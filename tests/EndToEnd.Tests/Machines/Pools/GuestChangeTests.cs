@@ -1,0 +1,94 @@
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.MachineTests.Stacks;
+
+namespace Microkernel.EndToEnd.MachineTests.Pools;
+
+/// <summary>The other ways to get a KVM guest, and what happens to it later.</summary>
+public sealed class GuestChangeTests : GuestTest
+{
+    [Fact(Explicit = true)]
+    public async Task Guests_FromACdAndFromLibvirt_AreChangedAndSurviveABrokenMigration()
+    {
+        await FormAsync(ClusterPrograms.LibvirtDriver);
+        await StartLibvirtAsync();
+        await MkctlAsync(CreatePool);
+        await BootsFromACdAsync();
+        await IsAdoptedAsync();
+        await GetsMoreHardwareAsync();
+        await SurvivesABrokenMigrationAsync();
+    }
+
+    private async Task BootsFromACdAsync()
+    {
+        await MkctlAsync(
+            $"create vm new --memory 128M --disk fast:24M --iso {LabPaths.OnHost(Image)}.iso --cpu-model qemu64");
+        await OpenConsoleAsync("", "new");
+        await ShowsAsync("name=new");
+
+        await MkctlAsync("vm delete new");
+
+        Assert.Contains("new-disk0", await MkctlAsync("volume list"), StringComparison.Ordinal);
+    }
+
+    private async Task IsAdoptedAsync()
+    {
+        var definition = await Cluster.RunAsync("n2", $"""
+            cp {LabPaths.OnHost(Image)} /srv/web.qcow2
+            virsh -q 'define /dev/stdin; dumpxml web; undefine web' <<END
+            <domain type="kvm">
+              <name>web</name><memory unit="MiB">128</memory><os><type>hvm</type></os><cpu><model>qemu64</model></cpu>
+              <devices>
+                <disk type="file"><driver type="qcow2"/><source file="/srv/web.qcow2"/><target dev="vda"/></disk>
+                <interface type="bridge">
+                  <mac address="52:54:00:00:00:07"/><source bridge="br0"/><model type="virtio"/>
+                </interface>
+              </devices>
+            </domain>
+            END
+            """);
+        await File.WriteAllTextAsync(
+            Path.Combine(Cluster.Lab[CoreConfiguration.Witness].Home, "web.xml"), definition, Cancellation);
+
+        await MkctlAsync("vm adopt /run/host/web.xml --pool fast --from n2");
+
+        await OpenConsoleAsync("");
+        await ShowsAsync("name=web");
+        await Cluster.RunAsync(
+            await Cluster.WhereAsync("web"), "ping -c 1 -w 60 10.9.0.2; ip neighbour | grep 52:54:00:00:00:07");
+    }
+
+    private async Task GetsMoreHardwareAsync()
+    {
+        var memory = Last("memory");
+
+        await MkctlAsync("disable web --wait");
+        await MkctlAsync("vm add-disk web fast:8M");
+        await MkctlAsync("set web memory=160M cpus=2");
+        await MkctlAsync("enable web --wait");
+
+        await OpenConsoleAsync("");
+        await ShowsAsync("cpus=2 disks=2");
+        Assert.InRange(Last("memory"), memory + 24, memory + 32);
+    }
+
+    private async Task SurvivesABrokenMigrationAsync()
+    {
+        var source = await Cluster.WhereAsync("web");
+        var destination = MachineCluster.Other(source);
+        await Cluster.RunAsync(source, "virsh migrate-setspeed web 1");
+        await MkctlAsync($"move web {destination}");
+        await Cluster.RunAsync(source, "until virsh domjobinfo web | grep 'Memory processed'; do sleep 3; done");
+
+        await Cluster.Lab[destination].KillAsync(Cancellation);
+
+        await Cluster.WaitForAsync(
+            s => s.Transition is null && s.Nodes.Single(n => n.Name == destination).State == V1.NodeState.Offline,
+            "the migration is given up");
+        var written = Last("written");
+        await EventuallyAsync(() => Task.FromResult(Last("written") > written + 1), "the guest keeps writing");
+        await Cluster.Lab[destination].TurnOnAsync(Cancellation);
+        await InSyncAsync("web-disk0");
+        await InSyncAsync("web-disk1");
+        await Cluster.RunOnBothAsync("! drbdsetup show | grep allow-two-primaries");
+    }
+}
