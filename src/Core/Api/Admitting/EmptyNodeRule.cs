@@ -49,9 +49,10 @@ internal static class EmptyNodeRule
         // A request for its removal has had it probed.
         return member is { State: not MemberState.Offline, Incarnation.Length: > 0 }
             && !snapshot.Removals.ContainsKey(node)
-            && snapshot.OfKind(Kind.Resource).FirstOrDefault(one => !snapshot.IsManagedOn(one, node)) is { } unmanaged
+            && Refreshes.InPeoplesHands(snapshot, node).FirstOrDefault() is { } unwatched
             ? new Objection(
-                $"{unmanaged.Name()} is not managed on {node}, and may have been started there by hand. Run 'mkctl node down {node} --wait' first")
+                $"{unwatched.Name()} is disabled, unmanaged or in maintenance, and may have been started on {node} by "
+                + $"hand. Run 'mkctl node down {node} --wait' first")
             : null;
     }
 }

@@ -47,7 +47,7 @@ internal static class Refreshes
             var endsMaintenance = before.HasOwnMaintenance(node) && !after.HasOwnMaintenance(node);
             var isEmptied = Serves(before, node) && !Serves(after, node);
             if (endsMaintenance || (!Serves(before, node) && Serves(after, node))
-                || (isEmptied && (after.HasOwnMaintenance(node) || !resources.All(one => IsInCharge(after, one)))))
+                || (isEmptied && InPeoplesHands(after, node).Any()))
             {
                 scopes.Add(All with { Node = node });
             }
@@ -66,6 +66,15 @@ internal static class Refreshes
             // Records outlive a deletion.
             : nodes.Exists(node => before.Resources.ContainsKey(new ResourceOnNode(node, resource.Name()))
                 || before.Resources.ContainsKey(new ResourceOnNode(node, $"{resource.Name()}:0")));
+    }
+
+    /// <summary>The resources that a person may have started on a node, or moved to it, unnoticed.</summary>
+    public static IEnumerable<Object> InPeoplesHands(ClusterSnapshot snapshot, string node)
+    {
+        var movable = snapshot.Members.Keys.Where(snapshot.HasOwnMaintenance).SelectMany(snapshot.Resources.NotableOn)
+            .Select(pair => InstanceNames.ResourceOf(pair.Key.Resource)).ToHashSet();
+        return snapshot.OfKind(Object.SpecOneofCase.Resource).Where(resource =>
+            snapshot.HasOwnMaintenance(node) || !IsInCharge(snapshot, resource) || movable.Contains(resource.Name()));
     }
 
     /// <summary>

@@ -39,6 +39,22 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(4, Hazards.Administration)]
+    public static void Node_ToWhichAServiceWasMovedByHand_IsNotGivenUpUnprobed(Script script)
+    {
+        var site = new Mistakes(script);
+        var host = script.World.Hosts.Last(one => one != script.Leader);
+        site.Apply("Node n1 = maintenance: true");
+        site.Services.End(site.Services.Copies.Single());
+        site.Services.Start(host, "db", "x");
+
+        Expect(!site.Apply($"Node {host.Name} = role: Witness"));
+        site.Call(new SetLeaveRequest { Node = host.Name, Leave = true, Force = true });
+        site.Apply("Node n1 =");
+
+        script.Within(30, () => site.Services.Copies.Count() == 1 && site.Places != $"x@{host.Name}");
+    }
+
+    [Scenario(4, Hazards.Administration)]
     public static void Node_RemovedWhileItsHeartbeatsArrive_IsNotHeardForEver(Script script)
     {
         var site = new Mistakes(script);
