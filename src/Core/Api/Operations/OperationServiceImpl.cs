@@ -116,9 +116,12 @@ internal sealed class OperationServiceImpl(
             }
 
             record.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
-            var written = await admission.CommitAsync(
+            var earlier = snapshot.FenceRequests.GetValueOrDefault(request.Node);
+            record.Origin = earlier is null || earlier.Origin == self.Node ? self.Node : "";
+            var isSecond = MutualFencing.IsSecond(snapshot, self.Node, request.Node);
+            var written = isSecond ? null : await admission.CommitAsync(
                 snapshot,
-                [Tables.Members.Unchanged(request.Node, snapshot)],
+                [Tables.Members.Unchanged(request.Node, snapshot), Tables.FenceRequests.Unchanged(self.Node, snapshot)],
                 [Tables.FenceRequests.Put(request.Node, record)],
                 IsForced(request), ct);
             if (written is { } revision)

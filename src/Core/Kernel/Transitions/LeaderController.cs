@@ -43,6 +43,7 @@ internal sealed class LeaderController(
         }
 
         await writer.WriteAsync(WatchdogFence.AnswerRebooted(snapshot, time.GetUtcNow()), ct);
+        await writer.WriteAsync(MutualFencing.DropLosers(tracker.Current, quorum.Leader), ct);
         await members.RecordAsync(tracker.Current, ct);
         await writer.WriteAsync(Deletions.Forget(tracker.Current), ct);
         unfencer.Dispatch(tracker.Current, ct);
