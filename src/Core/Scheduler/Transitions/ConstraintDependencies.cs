@@ -90,7 +90,9 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
             foreach (var instance in scope.IsEmpty ? [] : state.TiedTo(step.Instance, other))
             {
                 var partner = changes[instance.Index];
-                step.AwaitProbes(partner, scope);
+                // Its role on one node depends on what its other copies turn out to be.
+                step.AwaitProbes(
+                    partner, role is Role.Promoted or Role.Unpromoted ? scope | instance.Claimed : scope);
                 // Two resources that migrate live cannot arrive at the same instant.
                 if (link.IsTogether && step.Kind == ActionKind.MigrateTo && IsMigrating(partner))
                 {

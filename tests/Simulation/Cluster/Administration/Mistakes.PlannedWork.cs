@@ -38,6 +38,20 @@ internal sealed partial class Mistakes
         Expect(site.Services.Stopped.Count == 0);
     }
 
+    [Scenario(2, Hazards.Administration)]
+    public static void Clone_KeptFromUnpromotedInstances_DoesNotStartWhileThePromotedOneIsProbed(Script script)
+    {
+        var site = new Mistakes(script, "parameters: { id: x }, clone: { promotable: {} }");
+        site.Apply("Resource web = parameters: { id: y }, clone: {}; "
+            + "Colocation apart = resource: web, with: db, withRole: Unpromoted, score: -INFINITY");
+        site.Services.Stopped.Clear();
+
+        site.Call(new RefreshRequest { Resource = "db", Node = "n1" });
+        site.Call(new RefreshRequest { Resource = "db", Node = "n2" });
+
+        Expect(site.Services.Stopped.Count == 0);
+    }
+
     [Scenario(4, Hazards.Administration)]
     public static void Node_ToWhichAServiceWasMovedByHand_IsNotGivenUpUnprobed(Script script)
     {
