@@ -57,6 +57,9 @@ chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn 
 		$(if $(FIRST),--first $(FIRST)) $(if $(ROUND),--round $(ROUND)) \
 		$(if $(LOAD),--load $(LOAD)) $(if $(FAULTS),--faults "$(FAULTS)") $(if $(OTHER_CORE),--other-core $(OTHER_CORE))
 
+soak: deps publish ## Keep three real nodes busy for MINUTES=120, and look for leaks (docs/reliability.md).
+	@$(LAB_PROGRAM) soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
+
 test: deps-runner ## The quick tier: checks, unit tests, scenarios, some seeds and a few stories on clusters; the last line counts.
 	@tests/run quick
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Runtime.InteropServices;
 using Microkernel.EndToEnd;
 using Microkernel.EndToEnd.Chaos;
+using Microkernel.EndToEnd.Chaos.Soaking;
 using Microkernel.EndToEnd.Comparison;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Load;
@@ -28,6 +29,7 @@ var commands = new RootCommand("Microkernel's laboratory: hosts as namespaces on
     BootCommand.Create(),
     ImageCommand.Create(),
     ChaosCommand.Create(),
+    SoakCommand.Create(),
     LoadCommand.Create(),
     CompareCommand.Create(),
     SizeCommand.Create(),

@@ -1,5 +1,7 @@
 using System.Globalization;
 using Microkernel.EndToEnd.Chaos;
+using Microkernel.EndToEnd.Chaos.Site;
+using Microkernel.EndToEnd.Chaos.Soaking;
 using Microkernel.EndToEnd.Clusters;
 
 namespace Microkernel.EndToEnd.Tests.Faults;
@@ -13,9 +15,7 @@ public sealed class ChaosTests(ITestOutputHelper output) : LabTest
     [Fact]
     public async Task Nodes_BrokenInEveryWay_NothingRunsTwiceNothingIsLostAndAllComesBack()
     {
-        var missing = await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing();
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        Assert.SkipUnless(Environment.IsPrivilegedProcess, "Disks that fail take root: run 'make chaos' as root.");
+        await RequireLabAsync();
         var options = new ChaosOptions
         {
             Duration = TimeSpan.FromMinutes(Setting("CHAOS_MINUTES", 1)),
@@ -28,6 +28,24 @@ public sealed class ChaosTests(ITestOutputHelper output) : LabTest
         var results = await Campaign.RunAsync(options, output.WriteLine, Cancellation);
 
         Assert.All(results, result => Assert.Empty(result.Violations));
+    }
+
+    [Fact]
+    public async Task Soak_OfOneRound_BreaksNoPromise()
+    {
+        await RequireLabAsync();
+        await using var site = await ChaosSite.StartAsync(Cancellation);
+
+        Assert.Empty(await new Soak(site, output.WriteLine).RunAsync(TimeSpan.Zero, seed: 1, Cancellation));
+
+        site.Lab.KeepDirectory = false;
+    }
+
+    private static async Task RequireLabAsync()
+    {
+        var missing = await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing();
+        Assert.SkipWhen(missing is not null, missing ?? "");
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "Disks that fail take root: run 'make chaos' as root.");
     }
 
     private static int Setting(string name, int fallback) =>

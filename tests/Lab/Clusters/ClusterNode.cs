@@ -28,7 +28,7 @@ public sealed class ClusterNode
         _launcher = ["env", .. variables, .. launcher is null ? Array.Empty<string>() : [launcher]];
         File.WriteAllText(Path.Combine(host.Home, "microkerneld.yaml"), configuration);
         Core = Install(ClusterPrograms.Core, "--config", "/run/host/microkerneld.yaml");
-        Drivers = drivers.ToDictionary(driver => driver, InstallDriver);
+        Drivers = drivers.ToDictionary(driver => driver, driver => InstallDriver(driver));
     }
 
     /// <summary>Gets the host.</summary>
@@ -52,7 +52,7 @@ public sealed class ClusterNode
         Install(ClusterPrograms.Drill, ["--driver-dir", CoreConfiguration.DriverDirectory, .. options]);
 
     /// <summary>Installs a driver or sidecar, which starts when the host boots.</summary>
-    public HostService InstallDriver(string driver)
+    public HostService InstallDriver(string driver, params string[] more)
     {
         string[] options = driver switch
         {
@@ -63,7 +63,7 @@ public sealed class ClusterNode
             ClusterPrograms.Notify => ["--directory", "/run/host/notify"],
             _ => [],
         };
-        return Install(driver, ["--driver-dir", CoreConfiguration.DriverDirectory, .. options]);
+        return Install(driver, ["--driver-dir", CoreConfiguration.DriverDirectory, .. options, .. more]);
     }
 
     private HostService Install(string program, params string[] arguments)

@@ -19,6 +19,8 @@ internal sealed class HostUsage
 
     public long AnonymousBytes { get; private set; }
 
+    public int Descriptors { get; private set; }
+
     /// <summary>
     /// Gets their proportional set size. The hosts of the lab share the pages of files, which real ones cannot, so each
     /// host's share of those counts once for every host.
@@ -54,6 +56,7 @@ internal sealed class HostUsage
             ProcessorSeconds += stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..15].Sum(Parse) / TicksPerSecond;
             ResidentBytes += 1024 * Field($"/proc/{process}/status", "VmRSS:");
             AnonymousBytes += 1024 * Field($"/proc/{process}/status", "RssAnon:");
+            Descriptors += Directory.GetFileSystemEntries($"/proc/{process}/fd").Length;
             var shares = $"/proc/{process}/smaps_rollup";
             ProportionalBytes += 1024 * (Field(shares, "Pss:") + ((hosts - 1) * Field(shares, "Pss_File:")));
             foreach (var thread in Directory.EnumerateDirectories($"/proc/{process}/task"))

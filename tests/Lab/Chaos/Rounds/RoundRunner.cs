@@ -13,6 +13,9 @@ public sealed class RoundRunner(ChaosSite site, bool restarts)
     private static readonly TimeSpan StageTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(120);
 
+    /// <summary>Gets the nodes that may be harmed.</summary>
+    public IReadOnlyList<ChaosNode> Victims { get; init; } = site.Nodes;
+
     /// <summary>Runs it; returns when the cluster is well again, or cannot be waited for any longer.</summary>
     public async Task<RoundResult> RunAsync(Round round, CancellationToken cancellationToken)
     {
@@ -40,7 +43,7 @@ public sealed class RoundRunner(ChaosSite site, bool restarts)
 
     private async Task<string> HarmAsync(Round round, Random random, CancellationToken cancellationToken)
     {
-        var nodes = site.Nodes.ToList();
+        var nodes = Victims.ToList();
         var happened = "";
         if (round.Stage.Begins is { } begins)
         {
