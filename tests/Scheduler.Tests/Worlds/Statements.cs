@@ -15,8 +15,7 @@ internal sealed class Statements(World world)
     [
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
-        "shut-out", "role-unknown",
-        "noncritical", "needs-no-fencing",
+        "shut-out", "role-unknown", "claimed", "noncritical", "needs-no-fencing",
     ];
 
     public void Do(string[] words)
@@ -254,6 +253,7 @@ internal sealed class Statements(World world)
         FailureCount = Score(options.GetValueOrDefault("failures", "0")),
         MayBePromoted = options.ContainsKey("promoted"),
         Doubtful = options.ContainsKey("doubtful"),
+        Claimed = options.ContainsKey("claimed"),
         RoleUnknown = options.ContainsKey("role-unknown"),
         Reloadable = options.ContainsKey("reloadable"),
         MayNotFence = options.ContainsKey("costly"),

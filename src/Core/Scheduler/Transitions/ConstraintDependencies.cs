@@ -2,6 +2,7 @@ using Microkernel.Scheduling.Configuration;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
+using Microkernel.Scheduling.Rules;
 using Microkernel.Scheduling.State;
 using Microkernel.V1;
 
@@ -54,6 +55,30 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
                 AwaitEnough(step, ordering, node);
             }
         }
+    }
+
+    /// <summary>
+    /// Makes a start wait while a node that its locations prefer is probed, since it would move there a moment later.
+    /// It does not wait for a node on which a probe has failed to run.
+    /// </summary>
+    public void AwaitPreferredNodes(Step step)
+    {
+        var declared = step.Instance!.Declared;
+        if (declared.Locations.Length == 0 || step.Instance.Resource.Max >= state.Reachable.Count)
+        {
+            return;
+        }
+
+        foreach (var at in state.Where(node => node.Seen.Condition == NodeCondition.Joining
+            && ScoreOn(node) > ScoreOn(state.Nodes[step.Node])
+            && !state.Input.Holds.Any(hold => hold.Node == node.Name && hold.Kind == ActionKind.Probe)))
+        {
+            AwaitClaims(step, at);
+        }
+
+        long ScoreOn(State.Node node) => declared.Locations.Where(one => one.Counts)
+            .SelectMany(one => Locations.On(state, declared, one.Location.Location, node))
+            .Sum(one => one.IsForRole ? 0L : one.Score);
     }
 
     /// <summary>
@@ -221,6 +246,9 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
         }
     }
 
+    private void AwaitClaims(Step step, int node) =>
+        Claimed.ForEach(change => step.AwaitProbes(change, change.Instance.Claimed & NodeSet.Of(node)));
+
     private bool IsSingle(DeclaredResource resource, Role role) =>
         (role == Role.Promoted ? state[resource].PromotedMax : state[resource].Max) == 1;
 
@@ -258,7 +286,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
         // Nothing leaves a node until its claims are probed. The dependency may move then, and restart this again.
         foreach (var at in joining.Take(missing))
         {
-            Claimed.ForEach(change => step.AwaitProbes(change, change.Instance.Claimed & NodeSet.Of(at)));
+            AwaitClaims(step, at);
         }
 
         missing -= joining.Count;

@@ -59,6 +59,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
 
         GuardActivation(step, change, step.Node);
         AwaitSiblings(step, copy => copy.Stopped);
+        _constraints.AwaitPreferredNodes(step);
     }
 
     /// <summary>
