@@ -1,3 +1,4 @@
+using Microkernel.Kernel.State;
 using Microkernel.Model.Verdicts;
 using Microkernel.Scheduling.Reporting;
 using Microkernel.V1;
@@ -58,9 +59,9 @@ internal static partial class Wording
             $"{resource} is not watched on {node}: {agent} does not answer there.",
             $"See the log of {node}; is the agent still installed?");
 
-    public static Problem ResourceMultiple(string resource, string nodes) =>
-        ProblemKind.ResourceMultiple.About("Resource", resource,
-            $"{resource} is active on {nodes}.",
+    public static Problem ResourceMultiple(string instance, string nodes) =>
+        ProblemKind.ResourceMultiple.About("Resource", InstanceNames.ResourceOf(instance),
+            $"{instance} is active on {nodes}.",
             "It is stopped on all and started on one; check its data.");
 
     public static Problem StartsAtBoot(string resource, string node, string command) =>

@@ -226,12 +226,18 @@ internal static class ProblemFinder
             problems.Add(Wording.FencedForStop(resource.Name, resource.FencedForStop));
         }
 
-        // Of a node that joins there is only what it ran before it was lost.
-        if (resource is { Cloned: false, Nodes.Count: > 1 }
-            && !resource.Instances.Any(one => one.MigratingTo.Length > 0) &&
-            status.Nodes.Count(node => node.State != NodeState.Joining && resource.Nodes.Contains(node.Name)) > 1)
+        // Only the instances of a globally unique clone have names of their own.
+        foreach (var copies in resource.Instances.Where(one => !resource.Cloned || one.Name != resource.Name)
+            .GroupBy(one => one.Name).Where(copies => copies.All(one => one.MigratingTo.Length == 0)))
         {
-            problems.Add(Wording.ResourceMultiple(resource.Name, string.Join(" and ", resource.Nodes)));
+            var nodes = copies.Where(one => one.State != RunState.Starting).Select(one => one.Node).ToList();
+
+            // Of a node that joins there is only what it ran before it was lost.
+            if (nodes.Count > 1
+                && status.Nodes.Count(node => node.State != NodeState.Joining && nodes.Contains(node.Name)) > 1)
+            {
+                problems.Add(Wording.ResourceMultiple(copies.Key, string.Join(" and ", nodes)));
+            }
         }
     }
 

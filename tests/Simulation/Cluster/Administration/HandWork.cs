@@ -2,6 +2,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Hosts;
+using Simulation.Cluster.Scenarios;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Simulation.Cluster.Administration;
@@ -24,7 +25,7 @@ internal sealed class HandWork(Site site, Commands commands, Mishaps mishaps)
             (Kind.Resource, name, (found, on) => found.Resource.Maintenance = on),
             (Kind.Resource, name, (found, on) => found.Resource.Managed = !on));
         if (!commands.Change(kind, subject, found => set(found, true)) || !site.Settle()
-            || !site.Services.Copies.Contains(copy))
+            || !site.Services.Copies.Contains(copy) || IsReportedTwice(name))
         {
             return $"leaves {subject} alone";
         }
@@ -83,6 +84,10 @@ internal sealed class HandWork(Site site, Commands commands, Mishaps mishaps)
         site.Disturbed();
         return onlyDemotes ? "demotes and promotes" : target == copy.Host ? "restarts" : $"moves to {target.Name}";
     }
+
+    /// <summary>Starting such a service by hand would be the person's mistake.</summary>
+    private bool IsReportedTwice(string resource) => Script.Status(site.Script.Leader).Problems
+        .Any(problem => problem.Code == "MK-RESOURCE-MULTIPLE" && problem.About.Name == resource);
 
     private string NameOf(Copy copy) => InstanceNames.ResourceOf(site.Leader!.Snapshot.Renamed.NameOf(copy.Instance));
 

@@ -52,6 +52,20 @@ internal sealed partial class Mistakes
         Expect(site.Services.Stopped.Count == 0);
     }
 
+    [Scenario(3, Hazards.Administration)]
+    public static void Instance_OfAUniqueCloneThatIsFoundTwice_IsReported(Script script)
+    {
+        const string Clone = "parameters: { id: x }, clone: { max: 2, globallyUnique: true }";
+        var site = new Mistakes(script, Clone);
+        site.Apply($"Resource db = {Clone}, managed: false, requires: Quorum");
+        Expect(!Reports(site.First, "MK-RESOURCE-MULTIPLE"));
+
+        site.Services.Start(site.Second, site.Services.Copies.Single(copy => copy.Host == site.First).Instance, "x");
+        site.Call(new RefreshRequest { Resource = "db" });
+
+        Expect(Reports(site.First, "MK-RESOURCE-MULTIPLE"));
+    }
+
     [Scenario(4, Hazards.Administration)]
     public static void Node_ToWhichAServiceWasMovedByHand_IsNotGivenUpUnprobed(Script script)
     {
