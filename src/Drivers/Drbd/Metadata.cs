@@ -59,8 +59,7 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
             return;
         }
 
-        if (found.ExitCode != 0 || BitsSet().Match(found.StandardOutput) is not { Success: true } bits
-            || long.Parse(bits.Groups["count"].ValueSpan, CultureInfo.InvariantCulture) != 0)
+        if (found.ExitCode != 0 || !IsInSync(found.StandardOutput))
         {
             throw new ResourceActionException(
                 Outcome.FailedHere,
@@ -70,8 +69,22 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
 
         // drbdmeta converts with one bitmap, whatever --max-peers says.
         RequireRoom(name, 1, peers);
+        await DistrustIfOutdatedAsync(question[..^1], deadline);
         // It asks whether to convert, and here that is known to be what it finds.
         await drbdadm.RunAsync(deadline, "create-md", "--force", name);
+    }
+
+    /// <summary>Returns whether the bitmap in a dump of DRBD 8.4's metadata marks no block.</summary>
+    /// <remarks>The dump's own count is of no use: the kernel leaves garbage after the disk's last bit.</remarks>
+    public static bool IsInSync(string dump)
+    {
+        const int SectorsPerWord = 64 * 8;
+        var cleanWords = BitmapWords().Matches(dump.Split("\nbm {")[^1])
+            .TakeWhile(run => run.Groups["word"].Value.All(digit => digit == '0'))
+            .Sum(run => run.Groups["count"].Success ? CountOf(run) : 1);
+        return Sectors().Match(dump) is { Success: true } size && cleanWords * SectorsPerWord >= CountOf(size);
+
+        static long CountOf(Match match) => long.Parse(match.Groups["count"].ValueSpan, CultureInfo.InvariantCulture);
     }
 
     /// <summary>
@@ -86,6 +99,18 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
                 $"the metadata of {name} has room for {room} peer with a disk, and {peers} are declared. Declare {room + 1} copies again."
                 + $" Then, on one node at a time while another has all data: stop it, enlarge its disk if the metadata is internal, run"
                 + $" drbdadm wipe-md {name} and drbdadm create-md --max-peers={peers} {name}, and let it synchronize");
+        }
+    }
+
+    /// <summary>
+    /// A primary of DRBD 9.3.3 begins no new data generation when a peer of 8.4 outdates itself and leaves. That copy
+    /// would later pass for current without the writes that it has missed.
+    /// </summary>
+    private async Task DistrustIfOutdatedAsync(string[] disk, CancellationToken deadline)
+    {
+        if ((await drbdmeta.RunAsync(deadline, [.. disk, "dstate"])).StartsWith("Outdated", StringComparison.Ordinal))
+        {
+            await drbdmeta.RunAsync(deadline, ["--force", .. disk, "invalidate"]);
         }
     }
 
@@ -114,6 +139,9 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
     [GeneratedRegex("^max-peers (?<count>[0-9]+);", RegexOptions.Multiline)]
     private static partial Regex PeersMax();
 
-    [GeneratedRegex("^# bits-set (?<count>[0-9]+);", RegexOptions.Multiline)]
-    private static partial Regex BitsSet();
+    [GeneratedRegex("^la-size-sect (?<count>[0-9]+);", RegexOptions.Multiline)]
+    private static partial Regex Sectors();
+
+    [GeneratedRegex("((?<count>[0-9]+) times )?0x(?<word>[0-9A-F]{16});")]
+    private static partial Regex BitmapWords();
 }

@@ -57,6 +57,33 @@ public sealed class MetadataTests : IAsyncLifetime
         Assert.Contains("current-uuid 0xA000000000000002;", converted, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("1:1", false)]
+    [InlineData("1:0", true)]
+    public async Task Metadata_OfEightFour_AsksForAFullCopyOnlyIfItIsOutdated(string flags, bool isCopied)
+    {
+        await Drbdmeta.RunAsync(Cancel, "--force", "0", "v08", _disk, "internal", "create-md");
+        await Drbdmeta.RunAsync(Cancel, "--force", "0", "v08", _disk, "internal", "set-gi", $"A002:0:0:0:{flags}");
+
+        await Metadata().ConvertAsync("r0", Volume, peers: 1, Cancel);
+
+        var state = await Drbdmeta.RunAsync(Cancel, "0", "v09", _disk, "internal", "dstate");
+        Assert.Equal(isCopied, state.StartsWith("Inconsistent", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(128, true)]
+    [InlineData(127, false)]
+    public void Bitmap_CountsOnlyUpToTheEndOfTheDisk(int cleanWords, bool isInSync) => Assert.Equal(
+        isInSync,
+        Drbd.Metadata.IsInSync($$"""
+            la-size-sect 65456;
+            bm {
+                {{cleanWords}} times 0x0000000000000000;
+                0xDEAD000000000100; 0x0000000000000000;
+            }
+            """));
+
     [Fact]
     public async Task Metadata_OfEightFour_IsRefusedForAThirdCopyBeforeAndAfterItIsConverted()
     {

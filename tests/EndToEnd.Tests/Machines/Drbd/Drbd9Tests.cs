@@ -23,7 +23,7 @@ public sealed class Drbd9Tests : MachineTest
         await ReachesAsync(hosts, "n2", hosts.Acknowledged("n1") + 20);
         await hosts.Lab["n1"].TurnOnAsync(Cancellation);
         await hosts.JoinAsync("n1");
-        await EventuallyAsync(() => HasReturnedAsync(hosts), "n1 is up to date");
+        await EventuallyAsync(() => HasReturnedAsync(hosts), "n1 is up to date and connected to both");
 
         await hosts.Lab["n2"].KillAsync(Cancellation);
         await TakesOverAsync(hosts, "n1", from: "n2");
@@ -105,15 +105,15 @@ public sealed class Drbd9Tests : MachineTest
     {
         foreach (var node in (string[])["n2", "n3"])
         {
-            if ((await hosts.ProblemsAsync(node)).Split("To restore it: ") is [_, var remedy])
+            if ((await hosts.TryAsync(node, ResourceAction.Monitor)).Reason.Split("To restore it: ") is [_, var remedy])
             {
                 TestContext.Current.TestOutputHelper?.WriteLine($"{node} stands alone: {remedy}");
                 await hosts.RunAsync(node, remedy);
-                await hosts.DoAsync(node, ResourceAction.Monitor);
             }
         }
 
-        return await hosts.IsUpToDateAsync("n1");
+        return await hosts.IsUpToDateAsync("n1")
+            && await hosts.Lab["n1"].RunAsync("drbdadm cstate r0") == "Connected\nConnected\n";
     }
 
     private static Task UpToDateAsync(DrbdHosts hosts, params string[] nodes) =>

@@ -1,5 +1,6 @@
 using Microkernel.Driver.V1;
 using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Machines;
 
 namespace Microkernel.EndToEnd.MachineTests.Drbd;
 
@@ -113,7 +114,9 @@ public sealed class DrbdTests : MachineTest
 
         await ExpectAsync("n2", ResourceAction.Promote, Outcome.Failed, "Multiple primaries not allowed");
         await pair.RunAsync("n1", $"(exec 3<>{DrbdHosts.Device}; exec sleep 1000) >/dev/null 2>&1 </dev/null &");
-        await ExpectAsync("n1", ResourceAction.Demote, Outcome.Failed, "Device is held open by someone");
+        await ExpectAsync(
+            "n1", ResourceAction.Demote, Outcome.Failed,
+            Drbd9Modules.AreGiven ? "drbd0 opened by" : "Device is held open by someone");
 
         await pair.DoAsync("n2", ResourceAction.Stop);
         await pair.RunAsync("n2", "mv /usr/sbin/drbdadm /root/");
