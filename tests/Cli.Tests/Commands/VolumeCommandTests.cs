@@ -20,6 +20,8 @@ public class VolumeCommandTests
     [InlineData("create volume new fast:8M --nfs c --directory /srv", "the address for clients")]
     [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither --directory")]
     [InlineData("create volume new fast:8M --iscsi c --address 10.0.0.9", "no iscsi driver")]
+    [InlineData("create volume snapshots fast:8M", "LVM's 'snapshot'")]
+    [InlineData("create volume new fast:8M --directory /mnt/", "that of other-files")]
     [InlineData("volume grow data 8M", "cannot shrink")]
     [InlineData("volume grow data 120M", "4M too little")]
     [InlineData("volume destroy data", "--yes")]
@@ -27,7 +29,7 @@ public class VolumeCommandTests
     [InlineData("pool delete fast", "has the volume data")]
     public async Task Command_ThatCannotSucceedOrIsNotConfirmed_ChangesNothing(string line, string words)
     {
-        await using var cluster = await StartAsync();
+        await using var cluster = await StartAsync(StorageObjects.Mount("other", "/mnt"));
 
         var run = await cluster.RunAsync(line.Split(' '));
 
@@ -123,7 +125,7 @@ public class VolumeCommandTests
     private static NodeStatus Node(string name) => new()
     {
         Name = name,
-        State = NodeState.Online,
+        State = name == "a" ? NodeState.Online : NodeState.Joining,
         Drivers = { new DriverStatus { Name = "libvirt" } },
         Attributes = { ["pool:fast"] = "1680 100 data=16 old=1536 web-disk0=16" },
     };

@@ -80,6 +80,12 @@ internal sealed class CreateVolumeCommand : StorageChangeCommand
         var storage = await Storage.ReadAsync(session, cancellation);
         storage.RequireNew(objects, session.Value(_reuse));
         storage.RequireRoom(objects);
+        if (session.Value(_directory)?.TrimEnd('/') is { } path && storage.OfAgent("ocf:heartbeat:Filesystem")
+            .FirstOrDefault(o => o.Resource.Parameters.GetValueOrDefault("directory")?.TrimEnd('/') == path) is { } mount)
+        {
+            throw CommandFailure.Usage(_directory.Name, path, $"another one than that of {mount.Metadata.Name}");
+        }
+
         if (session.Value(_iscsi) is not null)
         {
             storage.RequireDriver("iscsi", storage.PoolNamed(parameters["pool"]).Nodes);

@@ -27,9 +27,11 @@ internal sealed record Pool(V1.Object Declared, GetStatusResponse Status)
     public static long FootprintOf(long sizeMiB) =>
         sizeMiB == 0 ? 0 : InExtents(sizeMiB) + InExtents((InExtents(sizeMiB) / 32768) + 2);
 
+    public static long InExtents(long sizeMiB) => (sizeMiB + 3) / 4 * 4;
+
     /// <summary>Returns a node's half; null while the pool does not run there, or its disk is lost.</summary>
     public PoolHalf? On(string node) =>
-        Status.Nodes.FirstOrDefault(one => one.Name == node && one.State == NodeState.Online)?.Attributes
+        Status.Nodes.FirstOrDefault(one => one.Name == node && Storage.IsPresent(one))?.Attributes
             .GetValueOrDefault($"pool:{Name}")?.Split(' ') is [var size, var free, .. var volumes]
             ? new PoolHalf(
                 Number(size), Number(free),
@@ -67,8 +69,6 @@ internal sealed record Pool(V1.Object Declared, GetStatusResponse Status)
             }
         }
     }
-
-    private static long InExtents(long sizeMiB) => (sizeMiB + 3) / 4 * 4;
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -27,7 +27,8 @@ internal sealed class PoolDeleteCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var storage = await Storage.ReadAsync(session, cancellation);
-        var name = storage.PoolNamed(session.Value(_name)).Name;
+        var pool = storage.PoolNamed(session.Value(_name));
+        var name = pool.Name;
         if (storage.VolumesIn(name).FirstOrDefault() is { } volume)
         {
             throw new CommandFailure(
@@ -37,8 +38,9 @@ internal sealed class PoolDeleteCommand : ClusterCommand
 
         var objects = StorageObjects.WithConstraints(storage.All, name);
         var answer = await StorageCalls.DeleteAsync(session, objects, cancellation);
+        var kept = pool.Stored.Any() ? $", with the data of {string.Join(", ", pool.Stored)}" : "";
         session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine(
-            $"{name} is deleted. The LVM volume group mk_{name} stays on its disks."));
+            $"{name} is deleted. Its disks are left as they are{kept}."));
         return ExitCodes.Ok;
     }
 }

@@ -18,9 +18,21 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
 {
     public IEnumerable<Pool> Pools => OfAgent(StorageObjects.PoolAgent).Select(pool => new Pool(pool, Status));
 
-    public static async Task<Storage> ReadAsync(CommandSession session, CancellationToken cancellation) => new(
-        await DeclaredObjects.ListAsync(session, null, cancellation),
-        await session.ReadStatusAsync("Reading", cancellation));
+    /// <exception cref="CommandFailure">A pool or volume was renamed, so its data would seem abandoned.</exception>
+    public static async Task<Storage> ReadAsync(CommandSession session, CancellationToken cancellation)
+    {
+        var all = await DeclaredObjects.ListAsync(session, null, cancellation);
+        var renamed = all.FirstOrDefault(o =>
+            o.Resource?.Agent is StorageObjects.PoolAgent or StorageObjects.VolumeAgent && o.InstanceName() != o.Name());
+        return renamed is null
+            ? new(all, await session.ReadStatusAsync("Reading", cancellation))
+            : throw new CommandFailure(
+                ExitCodes.Refused, $"{renamed.Name()} was renamed, but pools and volumes are found by their names.",
+                $"Give it its name back: mkctl rename {renamed.Name()} {renamed.InstanceName()}");
+    }
+
+    /// <summary>A node also counts as joining while it is probed for a resource that was just declared.</summary>
+    public static bool IsPresent(NodeStatus node) => node.State is NodeState.Online or NodeState.Joining;
 
     public static long SizeOf(Object volume) =>
         AgentSize.ParseMiB(volume.Resource.Parameters.GetValueOrDefault("size")) ?? 0;
@@ -31,7 +43,7 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
     [
         .. from node in status.Nodes
            let words = node.Attributes.GetValueOrDefault($"volume:{volume}")?.Split(' ')
-           where node.State == NodeState.Online && words is { Length: >= 3 }
+           where IsPresent(node) && words is { Length: >= 3 }
            select new VolumeCopy(
                node.Name, long.Parse(words[0], CultureInfo.InvariantCulture), words[1] == "Primary",
                words[2] == "complete"),
@@ -40,7 +52,8 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
     /// <summary>Returns a new name, which leaves room for suffixes within the drivers' limit of 40.</summary>
     public static string CheckName(string name, string option = "NAME") => NameForm().IsMatch(name)
         ? name
-        : throw CommandFailure.Usage(option, name, "1 to 32 letters, digits and dashes");
+        : throw CommandFailure.Usage(
+            option, name, "1 to 32 letters, digits and dashes, not beginning with LVM's 'snapshot' or 'pvmove'");
 
     /// <summary>Reads "POOL:SIZE" as the parameters of a volume.</summary>
     public static Dictionary<string, string> ParseSpace(string option, string text) =>
@@ -66,7 +79,7 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
     {
         foreach (var node in Status.Nodes.IntersectBy(nodes, node => node.Name))
         {
-            if (node is not { State: NodeState.Online, Standby: false, Maintenance: false })
+            if (!IsPresent(node) || node.Standby || node.Maintenance)
             {
                 throw new CommandFailure(
                     ExitCodes.Refused, $"{node.Name} is not in service; nothing was changed.", "See 'mkctl status'.");
@@ -108,6 +121,6 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
         }
     }
 
-    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9-]{0,31}\z")]
+    [GeneratedRegex(@"^(?!snapshot|pvmove)[A-Za-z0-9][A-Za-z0-9-]{0,31}\z")]
     private static partial Regex NameForm();
 }

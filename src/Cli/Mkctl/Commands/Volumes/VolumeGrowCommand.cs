@@ -36,9 +36,11 @@ internal sealed class VolumeGrowCommand : StorageChangeCommand
         var sizeMiB = AgentSize.ParseMiB(size) ?? throw CommandFailure.Usage(_size.Name, size, AgentSize.Expected);
         var storage = await Storage.ReadAsync(session, cancellation);
         var volume = storage.Find("volume", StorageObjects.VolumeAgent, session.Value(_name)).Clone();
-        if (sizeMiB < Storage.SizeOf(volume))
+        var pool = storage.PoolNamed(Storage.PoolOf(volume));
+        var allocatedMiB = pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(volume.Metadata.Name));
+        if (Pool.InExtents(sizeMiB) < allocatedMiB)
         {
-            throw CommandFailure.Usage(_size.Name, size, $"at least {Storage.SizeOf(volume)}M: a volume cannot shrink");
+            throw CommandFailure.Usage(_size.Name, size, $"at least {allocatedMiB}M: a volume cannot shrink");
         }
 
         volume.Resource.Parameters["size"] = size;
