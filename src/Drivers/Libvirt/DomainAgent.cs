@@ -91,7 +91,7 @@ internal sealed class DomainAgent : IResourceAgent
                 break;
             case ResourceAction.Stop:
                 await _hypervisor.StopAsync(process, operation.Timeout, cancellationToken);
-                await _volumes.CloseAsync(guest.Volumes, cancellationToken);
+                await _volumes.CloseAsync(guest.Name, guest.Volumes, cancellationToken);
                 Forget(guest);
                 return stopped;
             case ResourceAction.MigrateTo:
@@ -114,7 +114,7 @@ internal sealed class DomainAgent : IResourceAgent
         if (mayChange)
         {
             // No stop follows a probe that finds nothing.
-            await _volumes.TryCloseAsync(guest.Volumes, cancellationToken);
+            await _volumes.TryCloseAsync(guest.Name, guest.Volumes, cancellationToken);
         }
 
         return stopped with
@@ -126,17 +126,17 @@ internal sealed class DomainAgent : IResourceAgent
 
     private async Task StartAsync(GuestSpec guest, CancellationToken deadline)
     {
-        if (File.Exists($"{_hypervisor.DefinitionFolder}/{guest.Name}.xml"))
+        if (_hypervisor.OwnGuests.Contains(guest.Name))
         {
             throw new ResourceActionException(
-                Outcome.FailedEverywhere,
+                Outcome.FailedHere,
                 $"libvirt has its own {guest.Name}, which it could start as well: virsh undefine {guest.Name}");
         }
 
         var definition = _files.PrivateOf(guest.Name, "domain.xml");
         await File.WriteAllTextAsync(definition, _hypervisor.DefinitionOf(guest, _files), deadline);
         await CloudInitSeed.WriteAsync(guest, _files, deadline);
-        await _volumes.OpenAsync(guest.Volumes, deadline);
+        await _volumes.OpenAsync(guest.Name, guest.Volumes, deadline);
         await _hypervisor.VirshAsync(deadline, "create", definition);
     }
 

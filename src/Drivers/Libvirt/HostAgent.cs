@@ -43,7 +43,10 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hyperviso
                     File.Delete(mark);
                 }
 
-                return new(Outcome.Ok, ResourceState.Stopped);
+                return new(Outcome.Ok, ResourceState.Stopped)
+                {
+                    Attributes = [ResourceProblem.Attribute(operation.Resource, null)],
+                };
             case ResourceAction.Start:
                 await hypervisor.VirshAsync(cancellationToken, "version");
                 files.Write(mark, []);
@@ -65,7 +68,18 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hyperviso
         var freeMiB = Math.Max(0, totalMiB - (AgentSize.ParseMiB(reserved) ?? (totalMiB / 8)));
         return new(Outcome.Ok, ResourceState.Started)
         {
-            Attributes = [new() { Name = $"capacity:{LibvirtCatalogue.Memory}", Value = $"{freeMiB}" }],
+            Attributes =
+            [
+                new() { Name = $"capacity:{LibvirtCatalogue.Memory}", Value = $"{freeMiB}" },
+                ResourceProblem.Attribute(operation.Resource, LeftOriginal()),
+            ],
         };
     }
+
+    /// <summary>An adopted guest is recognized by the name of its first volume, wherever it runs.</summary>
+    private ResourceProblem? LeftOriginal() =>
+        hypervisor.OwnGuests.FirstOrDefault(name => volumes.Exists($"{name}-disk0")) is not { } guest ? null : new(
+            "MK-GUEST-STATE", $"libvirt has its own {guest}, which it could start next to the cluster's.",
+            $"On that host: virsh undefine {guest}")
+        { IsCritical = true };
 }

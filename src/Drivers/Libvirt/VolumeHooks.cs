@@ -10,6 +10,8 @@ internal sealed class VolumeHooks(string folder)
     /// <summary>The operation's own timeout ends it earlier.</summary>
     private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromHours(1));
 
+    private readonly Lock _owners = new();
+
     public static string DeviceOf(string volume) => $"/dev/microkernel/{volume}";
 
     public static long BytesOf(string volume) => 512 * long.Parse(
@@ -17,23 +19,36 @@ internal sealed class VolumeHooks(string folder)
         CultureInfo.InvariantCulture);
 
     /// <summary>Makes this host their only writer. It fails while the other host is one.</summary>
-    public Task OpenAsync(IEnumerable<string> volumes, CancellationToken deadline) =>
-        RunAsync("open", volumes, deadline);
+    public Task OpenAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline) =>
+        RunAsync("open", guest, volumes, deadline);
 
     /// <summary>Makes this host one of two writers, for a migration.</summary>
-    public Task ShareAsync(IEnumerable<string> volumes, CancellationToken deadline) =>
-        RunAsync("share", volumes, deadline);
+    public Task ShareAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline) =>
+        RunAsync("share", guest, volumes, deadline);
 
-    /// <summary>Gives them up. It fails while a process has one open.</summary>
-    public Task CloseAsync(IEnumerable<string> volumes, CancellationToken deadline) =>
-        RunAsync("close", volumes.Where(volume => Has(volume, "open") || IsShared(volume)), deadline);
+    /// <summary>Gives them up, except those of another guest. It fails while a process has one open.</summary>
+    public async Task CloseAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline)
+    {
+        foreach (var volume in volumes.Where(volume => Exists(volume) && Take(volume, guest) == guest))
+        {
+            if (Has(volume, "open") || IsShared(volume))
+            {
+                await RunAsync("close", guest, [volume], deadline);
+            }
+
+            lock (_owners)
+            {
+                File.Delete(PathOf(volume, "guest"));
+            }
+        }
+    }
 
     /// <summary>The same for a look, which must not fail for it. The next look or stop tries again.</summary>
-    public async Task TryCloseAsync(IEnumerable<string> volumes, CancellationToken deadline)
+    public async Task TryCloseAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline)
     {
         try
         {
-            await CloseAsync(volumes, deadline);
+            await CloseAsync(guest, volumes, deadline);
         }
         catch (ResourceActionException)
         {
@@ -41,22 +56,46 @@ internal sealed class VolumeHooks(string folder)
         }
     }
 
+    /// <summary>Whether a volume for guests runs on this host.</summary>
+    public bool Exists(string volume) => Has(volume, "hook");
+
     /// <summary>Whether this host has allowed a second writer, and has not yet taken that back.</summary>
     public bool IsShared(string volume) => Has(volume, "shared");
 
-    private bool Has(string volume, string suffix) => File.Exists($"{folder}/{volume}.{suffix}");
+    private bool Has(string volume, string suffix) => File.Exists(PathOf(volume, suffix));
 
-    private async Task RunAsync(string verb, IEnumerable<string> volumes, CancellationToken deadline)
+    private string PathOf(string volume, string suffix) => $"{folder}/{volume}.{suffix}";
+
+    /// <summary>Gives a free volume to a guest, and returns its owner. DRBD keeps only hosts apart.</summary>
+    private string Take(string volume, string guest)
+    {
+        lock (_owners)
+        {
+            if (!Has(volume, "guest"))
+            {
+                WholeFile.Write(PathOf(volume, "guest"), guest);
+            }
+
+            return File.ReadAllText(PathOf(volume, "guest"));
+        }
+    }
+
+    private async Task RunAsync(string verb, string guest, IEnumerable<string> volumes, CancellationToken deadline)
     {
         foreach (var volume in volumes)
         {
-            if (!Has(volume, "hook"))
+            if (!Exists(volume))
             {
                 throw new ResourceActionException(
                     Outcome.FailedHere, $"no drbd:volume named {volume} runs on this node with promoted-by=guest");
             }
 
-            await Shell.RunAsync(deadline, $"{folder}/{volume}.hook", verb);
+            if (Take(volume, guest) is var owner && owner != guest)
+            {
+                throw new ResourceActionException(Outcome.FailedHere, $"the guest {owner} is using {volume}");
+            }
+
+            await Shell.RunAsync(deadline, PathOf(volume, "hook"), verb);
         }
     }
 }

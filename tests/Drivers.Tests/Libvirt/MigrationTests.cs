@@ -188,7 +188,18 @@ public sealed class MigrationTests : IDisposable
         After(MigrationStep.Shared, _move.CutNetwork);
         await AssertFailsAndSettlesAsync(OnSource);
 
-        await Destination.Volumes.ShareAsync(["a"], Cancellation);
+        await Destination.Volumes.ShareAsync("web", ["a"], Cancellation);
+
+        await AssertSettlesAsync(OnSource);
+    }
+
+    [Fact]
+    public async Task Volume_OfARunningGuest_IsNeitherOpenedNorClosedForAnother()
+    {
+        await Source.Volumes.OpenAsync("web", ["a"], Cancellation);
+
+        await Assert.ThrowsAsync<ResourceActionException>(() => Source.Volumes.OpenAsync("twin", ["a"], Cancellation));
+        await Source.Volumes.CloseAsync("twin", ["a"], Cancellation);
 
         await AssertSettlesAsync(OnSource);
     }

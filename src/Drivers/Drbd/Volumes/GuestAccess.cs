@@ -52,7 +52,8 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
         }
     }
 
-    public void Withdraw() => Array.ForEach([PathOf("hook"), PathOf("open"), PathOf("shared")], File.Delete);
+    public void Withdraw() =>
+        Array.ForEach([PathOf("hook"), PathOf("open"), PathOf("shared"), PathOf("guest")], File.Delete);
 
     /// <summary>Forbids a second primary, even if the peer has allowed it: DRBD passes that setting on.</summary>
     public async Task ForbidSecondPrimaryAsync(CancellationToken deadline)

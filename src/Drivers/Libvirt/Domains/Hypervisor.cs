@@ -23,8 +23,12 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         ? own
         : "/run/libvirt/libvirt-sock";
 
-    /// <summary>The folder in which libvirt keeps the definitions of its own guests.</summary>
-    public abstract string DefinitionFolder { get; }
+    /// <summary>The guests that are defined in libvirt, which can start them without the cluster.</summary>
+    public IEnumerable<string> OwnGuests => Directory.Exists(DefinitionFolder)
+        ? Directory.GetFiles(DefinitionFolder, "*.xml").Select(file => Path.GetFileNameWithoutExtension(file))
+        : [];
+
+    protected abstract string DefinitionFolder { get; }
 
     /// <summary>Xen's dom0 cannot use KVM, so a host never has a choice.</summary>
     public static Hypervisor OfThisHost() => XenHypervisor.IsDom0 ? new XenHypervisor() : new KvmHypervisor();

@@ -11,7 +11,7 @@ internal sealed class KvmHypervisor() : Hypervisor("qemu")
     /// <summary>ESRCH.</summary>
     private const int NoProcess = 3;
 
-    public override string DefinitionFolder => "/etc/libvirt/qemu";
+    protected override string DefinitionFolder => "/etc/libvirt/qemu";
 
     public override string DefinitionOf(GuestSpec guest, GuestFiles files) =>
         guest.IsEmulated || File.Exists("/dev/kvm")

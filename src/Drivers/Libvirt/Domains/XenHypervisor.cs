@@ -17,7 +17,7 @@ internal sealed class XenHypervisor() : Hypervisor("xen")
     public static bool IsDom0 => File.Exists(FeaturesFile)
         && (Convert.ToInt64(File.ReadAllText(FeaturesFile).Trim(), 16) & Dom0Feature) != 0;
 
-    public override string DefinitionFolder => "/etc/libvirt/libxl";
+    protected override string DefinitionFolder => "/etc/libvirt/libxl";
 
     public override string DefinitionOf(GuestSpec guest, GuestFiles files) =>
         DomainXml.ForXen(guest, files, hasIso: File.Exists(guest.Iso));

@@ -107,7 +107,7 @@ internal sealed class IncomingMigration(
 
         files.Write(files.SeedOf(migration.Guest), seed);
         files.Migrations.Begin(migration);
-        await volumes.ShareAsync(migration.Volumes, ended);
+        await volumes.ShareAsync(migration.Guest, migration.Volumes, ended);
     }
 
     /// <summary>Each libvirt learns that the other has gone from the end of its connection.</summary>

@@ -82,14 +82,14 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
         if (migration.Phase == MigrationPhase.Arriving || !await hypervisor.HasAsync(migration.Process, deadline))
         {
             // DRBD refuses if libvirt has started the copy only now. After this, no copy can open its disks.
-            await volumes.CloseAsync(migration.Volumes, deadline);
+            await volumes.CloseAsync(migration.Guest, migration.Volumes, deadline);
             End(migration);
             return;
         }
 
         await ResumeAsync(migration, patience, deadline);
         End(migration);
-        await volumes.OpenAsync(migration.Volumes.Where(volumes.IsShared), deadline);
+        await volumes.OpenAsync(migration.Guest, migration.Volumes.Where(volumes.IsShared), deadline);
     }
 
     private void End(MigrationRecord migration)

@@ -63,7 +63,7 @@ internal sealed class OutgoingMigration(
     {
         var seed = await File.ReadAllBytesAsync(files.SeedOf(guest.Name), deadline);
         files.Migrations.Begin(new(Process, guest.Volumes, MigrationPhase.Leaving));
-        await volumes.ShareAsync(guest.Volumes, deadline);
+        await volumes.ShareAsync(guest.Name, guest.Volumes, deadline);
         await Frames.WriteAsync(control, seed, deadline);
         if (await Frames.ReadAsync(control, deadline) is [_, ..] refusal)
         {

@@ -18,16 +18,20 @@ public static partial class ExclusiveUses
                 : use.DefaultsToName ? resource.InstanceName() : "";
             if (value.Length > 0 && !ParameterConditions.AnyHolds(use.SharedIf, parameters))
             {
-                yield return (use.Kind, Normalized(use.Kind, value), given ?? use.Parameters.FirstOrDefault("name"));
+                foreach (var name in NamesIn(use.Kind, value))
+                {
+                    yield return (use.Kind, name, given ?? use.Parameters.FirstOrDefault("name"));
+                }
             }
         }
     }
 
-    private static string Normalized(string kind, string value) => kind switch
+    private static IEnumerable<string> NamesIn(string kind, string value) => kind switch
     {
-        "address" => IPAddress.TryParse(value.Split('/', '%')[0], out var address) ? $"{address}" : value,
-        "disk" => Slashes().Replace(value, "/"),
-        _ => value,
+        "address" => [IPAddress.TryParse(value.Split('/', '%')[0], out var address) ? $"{address}" : value],
+        "disk" => [Slashes().Replace(value, "/")],
+        "volume" => value.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Distinct(),
+        _ => [value],
     };
 
     [GeneratedRegex("/{2,}")]
