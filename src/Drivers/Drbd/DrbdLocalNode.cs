@@ -164,9 +164,20 @@ internal sealed class DrbdLocalNode(
                 foreach (var peer in FencedPeers.In(order.Meta, order.Nodes, resource))
                 {
                     await FencedPeers.CutAsync(Own, peer, deadline);
+                    await AwaitReturnAsync(peer, deadline);
                 }
 
                 break;
+        }
+    }
+
+    /// <summary>Two primaries that meet again before one is fenced may refuse each other, and stop listening.</summary>
+    private async Task AwaitReturnAsync(DrbdHost peer, CancellationToken deadline)
+    {
+        var state = await module.LookAsync(Name, deadline);
+        if (state?.StandingAlone.FirstOrDefault(one => resource.PeerName(one.Peer) == peer.Node) is { } connection)
+        {
+            await _drbdadm.TryRunAsync(deadline, "connect", resource.ConnectionName(connection));
         }
     }
 
@@ -246,6 +257,11 @@ internal sealed class DrbdLocalNode(
     {
         var state = await module.LookAsync(Name, deadline)
             ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
+        if (!state.Replications.Any(peer => peer.IsCurrent))
+        {
+            throw new ResourceActionException($"{resource.Node} is not connected to a complete copy to compare with");
+        }
+
         var copies = state.Replications.Where(peer => !peer.IsClient).Select(peer => peer.Peer).ToHashSet();
         var connections = state.Connections.Where(peer => copies.Contains(peer.Peer)).Select(resource.ConnectionName);
         // By default DRBD continues where the last comparison ended, and drbdadm 8.4 does not pass --start on.

@@ -39,8 +39,18 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
     public int? PromotionScore => Last is { } state && !IsHeldBack(state) ? state.PromotionScore : null;
 
-    /// <summary>The attribute "needs:". While this copy is suspect, a host with another one stays in service.</summary>
-    public string Needs => Finding == Finding.Suspect ? $"1 1 {string.Join(' ', OtherCopies)}" : "";
+    /// <summary>The attribute "needs:", which keeps a host with a good copy in service.</summary>
+    public string Needs => NeededHosts.ToList() is [_, ..] hosts ? $"1 1 {string.Join(' ', hosts)}" : "";
+
+    private IEnumerable<string> NeededHosts => Last switch
+    {
+        _ when Finding == Finding.Suspect => OtherCopies,
+        { IsUpToDate: false } state when !state.Disks.Any(disk => disk.IsClient) =>
+            state.Replications.Where(peer => peer.IsCurrent).Select(peer => PeerName(peer.Peer)).Distinct(),
+        // A host that has just returned has not started its copy yet, so it cannot ask for this one.
+        { IsUpToDate: true } state when !state.Replications.Any(peer => peer.IsCurrent) && Volume is not null => [node],
+        _ => [],
+    };
 
     private IEnumerable<string> OtherCopies => spec.PeersOf(node).Where(peer => peer.HasDisk).Select(peer => peer.Node);
 
@@ -77,7 +87,10 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
             var look = $"DRBD's view, on the host: drbdsetup status {spec.Name}";
             if (FaultOf(state) is { } fault)
             {
-                return new(fault.Code, $"{name}: {fault.Words}.", look) { IsCritical = fault.Code != Disconnected };
+                return new(fault.Code, $"{name}: {fault.Words}. {Mismatch?.Message}".TrimEnd(), look)
+                {
+                    IsCritical = fault.Code != Disconnected || Mismatch is not null,
+                };
             }
 
             if (Mismatch is { } mismatch)

@@ -92,6 +92,26 @@ public sealed class VerificationTests : IDisposable
         Assert.Equal(expected, _comparisons);
     }
 
+    [Fact]
+    public void Copy_ThatIsBeingRepaired_KeepsItsSourceInServiceUntilItIsComplete()
+    {
+        var resource = Suspect(State("Secondary", "SyncTarget") with { Disks = [new(0, "Inconsistent", 1024)] }, true);
+        resource.Finding = Finding.None;
+        Assert.Equal("1 1 n2", resource.Needs);
+
+        resource.Last = State("Secondary");
+
+        Assert.Empty(resource.Needs);
+    }
+
+    [Fact]
+    public void SuspectCopy_ThatWaitsForItsPeer_StillReportsTheDifference()
+    {
+        var resource = Suspect(State("Secondary", "Off") with { Disks = [new(0, "Consistent", 1024)] }, true);
+
+        Assert.Contains("copies of r0 differ", resource.StatusProblem!.Message, StringComparison.Ordinal);
+    }
+
     internal static DrbdState State(string role, string link = "Established", long outOfSync = 0, long size = 1024)
         => new(
         role, [], [new(0, "UpToDate", size)], [new(0, link == "Off" ? "Connecting" : "Connected", "Unknown")],

@@ -28,6 +28,17 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         return contents;
     }
 
+    /// <summary>Returns the disk that has the pool if it is not the one at a path; otherwise null.</summary>
+    public async Task<string?> OtherDiskThanAsync(string path, CancellationToken deadline)
+    {
+        var disks = (await Lvm.ListAsync("pvs", "pv_name", Group, deadline))
+            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return disks.Select(DeviceOf).Contains(DeviceOf(path)) ? null : disks.FirstOrDefault();
+
+        static string DeviceOf(string disk) =>
+            (File.Exists(disk) ? File.ResolveLinkTarget(disk, returnFinalTarget: true)?.FullName : null) ?? disk;
+    }
+
     public void Publish(PoolContents? contents) =>
         state.Publish(new AttributeChange { Name = $"pool:{name}", Value = $"{contents}" });
 

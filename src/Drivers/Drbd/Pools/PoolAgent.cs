@@ -61,22 +61,35 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
         LocalPool pool, ResourceOperation operation, CancellationToken deadline)
     {
         var name = operation.Resource;
-        string? trouble;
+        string trouble;
         try
         {
             // LVM cannot be killed while it waits for a dying disk, so the wait ends without it.
-            var contents = await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline);
-            trouble = contents is null ? "no disk has its volume group" : null;
+            if (await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline) is not null)
+            {
+                return await WrongDiskAsync(pool, operation, deadline).WaitAsync(operation.Timeout / 4, deadline);
+            }
+
+            trouble = "no disk has its volume group";
         }
         catch (Exception e) when (e is ResourceActionException or TimeoutException)
         {
             trouble = e is TimeoutException ? "LVM does not respond" : e.Message;
         }
 
-        return trouble is null ? null : new ResourceProblem(
+        return new ResourceProblem(
             "MK-POOL-DISK", $"The pool {name} cannot be read: {trouble}.",
             $"If the disk has failed, install an empty one and run: mkctl pool replace {name} {operation.Node}=DISK")
         { IsCritical = true };
+    }
+
+    private static async Task<ResourceProblem?> WrongDiskAsync(
+        LocalPool pool, ResourceOperation operation, CancellationToken deadline)
+    {
+        var declared = new ParameterReader(operation.Parameters, operation.Node).Text("disk") ?? "";
+        return await pool.OtherDiskThanAsync(declared, deadline) is not { } disk ? null : new ResourceProblem(
+            "MK-POOL-DISK", $"The pool {operation.Resource} is on {disk}, and not on {declared} as declared.",
+            $"Declare that disk's path in /dev/disk/by-id: mkctl set {operation.Resource} on.{operation.Node}.disk=PATH");
     }
 
     /// <summary>The group is found by its name, so the path counts only for a host that does not have it.</summary>

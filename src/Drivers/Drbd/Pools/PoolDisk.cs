@@ -25,7 +25,12 @@ internal static class PoolDisk
         var found = await Wipefs.RunAsync(deadline, "--no-act", "--noheadings", "--output=TYPE,UUID", disk);
         if (found.Contains(Mark, StringComparison.Ordinal))
         {
-            // vgcreate refuses it if it belongs to another pool.
+            if ((await Lvm.RunAsync(deadline, "pvs", "--noheadings", "-o", "vg_name", disk)).Trim() is [_, ..] group)
+            {
+                throw new ResourceActionException(
+                    Outcome.FailedHere, $"{disk} holds data (the pool {group}), and was left as it is");
+            }
+
             return;
         }
 

@@ -111,7 +111,7 @@ public sealed class CreationTests : PoolTest
 
         foreach (var name in names)
         {
-            await MkctlAsync($"create volume {name} fast:4M --no-wait");
+            await MkctlAsync($"create volume {name} fast:4M");
         }
 
         foreach (var name in names)

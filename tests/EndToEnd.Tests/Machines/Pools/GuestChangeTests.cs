@@ -14,8 +14,65 @@ public sealed class GuestChangeTests : GuestTest
         await MkctlAsync(CreatePool);
         await BootsFromACdAsync();
         await IsAdoptedAsync();
+        await RefusedAsync("create resource twin libvirt:domain memory=128M volumes=new-disk0,web-disk0", "volume too");
         await GetsMoreHardwareAsync();
         await SurvivesABrokenMigrationAsync();
+        await MigratesInARollingMaintenanceAsync();
+        await SurvivesACutBetweenTwoPrimariesAsync();
+    }
+
+    private async Task MigratesInARollingMaintenanceAsync()
+    {
+        var source = await Cluster.WhereAsync("web");
+        var destination = MachineCluster.Other(source);
+        var boots = Last("boots");
+        await Cluster.RunAsync(source, "virsh migrate-setspeed web 1000");
+        await MkctlAsync($"standby {destination} --wait");
+
+        await MkctlAsync($"unstandby {destination}");
+        await MkctlAsync($"standby {source} --wait");
+
+        Assert.Equal(destination, await Cluster.WhereAsync("web"));
+        await OpenConsoleAsync("");
+        await KeepsWritingAsync();
+        Assert.Equal(boots, Last("boots"));
+        await MkctlAsync($"unstandby {source}");
+        await InSyncAsync("web-disk0");
+        await InSyncAsync("web-disk1");
+    }
+
+    private async Task SurvivesACutBetweenTwoPrimariesAsync()
+    {
+        var source = await BeginSlowMigrationAsync();
+
+        await Cluster.RunAsync(source, "ss --kill --tcp state established '( sport = :17001 or dport = :17001 )'");
+
+        var status = await Cluster.WaitForAsync(s => s.Nodes.Any(IsOff), "one host is fenced");
+        var loser = status.Nodes.Single(IsOff).Name;
+        await Cluster.RunAsync(MachineCluster.Other(loser), "touch /run/survivor");
+        await Cluster.Lab[loser].TurnOnAsync(Cancellation);
+        await InSyncAsync("web-disk0");
+        await Cluster.RunAsync(MachineCluster.Other(loser), "test -e /run/survivor");
+        await OpenConsoleAsync("");
+        await KeepsWritingAsync();
+
+        static bool IsOff(V1.NodeStatus node) => node.State == V1.NodeState.Offline;
+    }
+
+    private async Task KeepsWritingAsync()
+    {
+        var written = Last("written");
+        await EventuallyAsync(() => Task.FromResult(Last("written") > written + 1), "the guest keeps writing");
+    }
+
+    /// <summary>Returns its source.</summary>
+    private async Task<string> BeginSlowMigrationAsync()
+    {
+        var source = await Cluster.WhereAsync("web");
+        await Cluster.RunAsync(source, "virsh migrate-setspeed web 1");
+        await MkctlAsync($"move web {MachineCluster.Other(source)}");
+        await Cluster.RunAsync(source, "until virsh domjobinfo web | grep 'Memory processed'; do sleep 3; done");
+        return source;
     }
 
     private async Task BootsFromACdAsync()
@@ -73,19 +130,14 @@ public sealed class GuestChangeTests : GuestTest
 
     private async Task SurvivesABrokenMigrationAsync()
     {
-        var source = await Cluster.WhereAsync("web");
-        var destination = MachineCluster.Other(source);
-        await Cluster.RunAsync(source, "virsh migrate-setspeed web 1");
-        await MkctlAsync($"move web {destination}");
-        await Cluster.RunAsync(source, "until virsh domjobinfo web | grep 'Memory processed'; do sleep 3; done");
+        var destination = MachineCluster.Other(await BeginSlowMigrationAsync());
 
         await Cluster.Lab[destination].KillAsync(Cancellation);
 
         await Cluster.WaitForAsync(
             s => s.Transition is null && s.Nodes.Single(n => n.Name == destination).State == V1.NodeState.Offline,
             "the migration is given up");
-        var written = Last("written");
-        await EventuallyAsync(() => Task.FromResult(Last("written") > written + 1), "the guest keeps writing");
+        await KeepsWritingAsync();
         await Cluster.Lab[destination].TurnOnAsync(Cancellation);
         await InSyncAsync("web-disk0");
         await InSyncAsync("web-disk1");

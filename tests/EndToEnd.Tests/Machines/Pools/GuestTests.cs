@@ -50,7 +50,8 @@ public sealed class GuestTests : GuestTest
             "guests", $"CONSOLE_PORTS=witness={port}", $"CONSOLE_ADMIN={token.Trim()}", $"DISK={Data.Path}",
             $"IMAGE={LabPaths.OnHost(Image)}");
 
-        await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop | grep migrated");
+        // A guest arrives paused; one that was restarted would be "booted".
+        await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop | grep unpaused");
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxy);
     }

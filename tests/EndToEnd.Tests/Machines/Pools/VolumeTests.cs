@@ -24,8 +24,12 @@ public sealed class VolumeTests : PoolTest
         await RefusedAsync($"create pool fast n1={Data.Path} n2={Spare.Path}", "holds data (ext2)");
         await Cluster.RunAsync(
             "n2", $"e2fsck -fn {Spare.Path}; dd if=/dev/zero of={Spare.Path} bs=1M count=1 conv=fsync");
+        await Cluster.RunAsync("n1", "until vgs mk_fast; do sleep 1; done");
         await MkctlAsync("pool delete fast");
-        await MkctlAsync(CreatePool);
+        await MkctlAsync($"create pool fast n1={Spare.Path} n2={Data.Path}");
+        await Cluster.WaitForAsync(s => s.Problems.Any(p => p.Code == "MK-POOL-DISK"), "n1 has it on another disk");
+        await MkctlAsync($"set fast on.n1.disk={Data.Path}");
+        await Cluster.WaitForAsync(s => s.Problems.All(p => p.Code != "MK-POOL-DISK"), "it is as declared");
     }
 
     private async Task GrowsWhileMountedAsync()
