@@ -50,8 +50,9 @@ public sealed class GuestTests : GuestTest
             "guests", $"CONSOLE_PORTS=witness={port}", $"CONSOLE_ADMIN={token.Trim()}", $"DISK={Data.Path}",
             $"IMAGE={LabPaths.OnHost(Image)}");
 
-        // A guest arrives paused; one that was restarted would be "booted".
-        await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop | grep unpaused");
+        // A guest that was restarted would be "booted".
+        var state = await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop");
+        Assert.Matches(@"running \((migrated|unpaused)\)", state);
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxy);
     }

@@ -27,9 +27,9 @@ public sealed class Soak(ChaosSite site, Action<string> tell)
     public async Task<IReadOnlyList<string>> RunAsync(TimeSpan duration, int seed, CancellationToken ct)
     {
         var journal = Programs.InstallDriver(ClusterPrograms.Journal, "--size-max", $"{Footprint.JournalMaxMiB}MiB");
-        await journal.StopAsync();
+        await journal.StopAsync(ct);
         await Spared.SignalAsync(ClusterPrograms.Journal, "KILL");
-        await journal.StartAsync();
+        await journal.StartAsync(ct);
         var core = await CoreProcessAsync();
         var elapsed = Stopwatch.StartNew();
         using var pace = new PeriodicTimer(RoundInterval);
@@ -92,7 +92,9 @@ public sealed class Soak(ChaosSite site, Action<string> tell)
         await Recovery.WaitAsync(site, RecoveryTimeout, ct);
     }
 
-    private async Task<string> CoreProcessAsync() =>
-        (await Spared.Host.ExecuteAsync(["sh", "-c", $"cut -d ' ' -f 1,22 /proc/$(pgrep -ox {ClusterPrograms.Core})/stat"]))
-        .EnsureSuccess().Output;
+    private async Task<string> CoreProcessAsync()
+    {
+        var pidAndStart = $"cut -d ' ' -f 1,22 /proc/$(pgrep -ox {ClusterPrograms.Core})/stat";
+        return (await Spared.Host.ExecuteAsync(["sh", "-c", pidAndStart])).EnsureSuccess().Output;
+    }
 }

@@ -80,8 +80,10 @@ internal sealed class CreateVolumeCommand : StorageChangeCommand
         var storage = await Storage.ReadAsync(session, cancellation);
         storage.RequireNew(objects, session.Value(_reuse));
         storage.RequireRoom(objects);
-        if (session.Value(_directory)?.TrimEnd('/') is { } path && storage.OfAgent("ocf:heartbeat:Filesystem")
-            .FirstOrDefault(o => o.Resource.Parameters.GetValueOrDefault("directory")?.TrimEnd('/') == path) is { } mount)
+        var path = session.Value(_directory)?.TrimEnd('/');
+        var mount = storage.OfAgent("ocf:heartbeat:Filesystem")
+            .FirstOrDefault(o => o.Resource.Parameters.GetValueOrDefault("directory")?.TrimEnd('/') == path);
+        if (path is not null && mount is not null)
         {
             throw CommandFailure.Usage(_directory.Name, path, $"another one than that of {mount.Metadata.Name}");
         }

@@ -23,7 +23,8 @@ internal sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespo
     {
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
         var renamed = all.FirstOrDefault(o =>
-            o.Resource?.Agent is StorageObjects.PoolAgent or StorageObjects.VolumeAgent && o.InstanceName() != o.Name());
+            o.Resource?.Agent is StorageObjects.PoolAgent or StorageObjects.VolumeAgent
+            && o.InstanceName() != o.Name());
         return renamed is null
             ? new(all, await session.ReadStatusAsync("Reading", cancellation))
             : throw new CommandFailure(
