@@ -24,6 +24,8 @@ public class ResourceProblemsTests
             },
             Resources = { new ResourceStatus { Name = "ip", State = RunState.Started, Nodes = { "a", "b" } } },
         };
+        status.Resources[0].Instances.AddRange(
+            status.Nodes.Select(one => new InstanceStatus { Name = "ip", Node = one.Name, State = RunState.Started }));
 
         var problems = ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null);
 
