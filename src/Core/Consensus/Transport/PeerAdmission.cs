@@ -70,7 +70,7 @@ internal sealed class PeerAdmission(GrpcRaftTransport transport)
     {
         if (!transport.Incarnations.TryOpen(hello.From, hello.Instance))
         {
-            throw Copied(hello);
+            throw TurnAway(hello);
         }
     }
 
@@ -79,9 +79,14 @@ internal sealed class PeerAdmission(GrpcRaftTransport transport)
     {
         if (!transport.Incarnations.TryHear(hello.From, hello.Instance))
         {
-            throw Copied(hello);
+            throw TurnAway(hello);
         }
     }
+
+    /// <summary>A copy stops for good; any other process tries again.</summary>
+    private RpcException TurnAway(Hello hello) => transport.Incarnations.IsCopy(hello.From, hello.Instance)
+        ? Copied(hello)
+        : Error(StatusCode.Aborted, $"hello.instance: an earlier process of member {hello.From} is still connected.");
 
     private static RpcException Copied(Hello hello) => Error(
         StatusCode.FailedPrecondition,

@@ -30,6 +30,18 @@ internal sealed class PeerIncarnations(TimeProvider time)
         }
     }
 
+    /// <summary>
+    /// Whether the speaker was heard again after this process had been turned away. Until then it may be this one's
+    /// predecessor, whose end did not reach us because its network is cut.
+    /// </summary>
+    public bool IsCopy(ulong member, ulong instance)
+    {
+        lock (_lock)
+        {
+            return _speakers.GetValueOrDefault(member)?.HeardAfter == instance;
+        }
+    }
+
     /// <summary>Notes the end of a stream; true when it was the last that the member had.</summary>
     public bool Close(ulong member, ulong instance)
     {
@@ -47,6 +59,7 @@ internal sealed class PeerIncarnations(TimeProvider time)
         {
             if (speaker is not null && time.GetElapsedTime(speaker.HeardAt) < Fresh)
             {
+                speaker.TurnedAway = instance;
                 return false;
             }
 
@@ -56,6 +69,7 @@ internal sealed class PeerIncarnations(TimeProvider time)
 
         speaker.Streams += streams;
         speaker.HeardAt = time.GetTimestamp();
+        speaker.HeardAfter = speaker.TurnedAway;
         return true;
     }
 
@@ -66,5 +80,11 @@ internal sealed class PeerIncarnations(TimeProvider time)
         public int Streams { get; set; }
 
         public long HeardAt { get; set; }
+
+        /// <summary>The last process that was turned away in favour of this one.</summary>
+        public ulong? TurnedAway { get; set; }
+
+        /// <summary>The value of <see cref="TurnedAway"/> when this one was last heard.</summary>
+        public ulong? HeardAfter { get; set; }
     }
 }
