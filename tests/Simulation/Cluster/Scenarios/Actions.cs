@@ -45,9 +45,10 @@ internal static class Actions
         script.Wait(20);
         var host = script.PlaceOf("disk");
         script.World.Moods.Set(host, "disk", ResourceAction.Stop, AgentMood.Long);
-        script.Change(Kind.Group, "shop", found => found.Group.TargetRole = TargetRole.Stopped);
+        script.Change(Kind.Node, script.Leader.Name, found => found.Node.Standby = false);
+        script.Change(Kind.Node, host.Name, found => found.Node.Standby = true);
         script.Within(20, () => host.Programs.Of("disk") is not null);
-        script.Change(Kind.Group, "shop", found => found.Group.TargetRole = TargetRole.Started);
+        script.Change(Kind.Node, host.Name, found => found.Node.Standby = false);
 
         script.Leader.KillCore();
 

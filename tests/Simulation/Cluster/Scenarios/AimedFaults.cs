@@ -77,7 +77,10 @@ internal sealed class AimedFaults(Script script)
                 InterruptLongStart(host, resource);
                 break;
             case ClusterAim.LongStops:
-                Restart(resource, ResourceAction.Stop);
+                // Enabling a resource again would have it probed, and that probe waits for the stop.
+                _world.Moods.Set(host, resource, ResourceAction.Stop, AgentMood.Long);
+                Evacuate(host, 3);
+                _world.Moods.Mend();
                 _world.Hosts.FirstOrDefault(one => one.Member.IsActing)?.KillCore();
                 script.Wait(60);
                 break;
@@ -106,12 +109,12 @@ internal sealed class AimedFaults(Script script)
         script.Change(Kind.Node, host.Name, one => one.Node.Standby = false);
     }
 
-    /// <summary>Disables and enables a resource, and returns while one of the two actions is still under way.</summary>
-    private void Restart(string resource, ResourceAction takesLong)
+    /// <summary>Disables and enables a resource, and returns while its start is still under way.</summary>
+    private void RestartSlowly(string resource)
     {
         foreach (var host in _world.Hosts)
         {
-            _world.Moods.Set(host, resource, takesLong, AgentMood.Long);
+            _world.Moods.Set(host, resource, ResourceAction.Start, AgentMood.Long);
         }
 
         script.Change(Kind.Resource, resource, one => one.Resource.TargetRole = TargetRole.Stopped);
@@ -123,7 +126,7 @@ internal sealed class AimedFaults(Script script)
 
     private void InterruptLongStart(SimulatedHost host, string resource)
     {
-        Restart(resource, ResourceAction.Start);
+        RestartSlowly(resource);
         var busy = _world.Hosts.FirstOrDefault(one => one.Programs.Of(resource) is not null) ?? host;
         Pick<Action>([busy.KillCore, () => busy.KillDriver(DriverKind.Agents)])();
         if (_random.Next(2) == 0)
