@@ -41,6 +41,7 @@ test("a cluster is founded in the browser, and a second host joins", async (t) =
   await page.getByRole("link", { name: "Let further hosts join" }).click();
   await page.getByRole("button", { name: "Command for a host" }).click();
   writeFileSync(joinFile, `${await page.locator(".invitation pre").innerText()}\n`);
-  await page.getByRole("main").getByRole("listitem").filter({ hasText: "vapp2" }).getByText("online").waitFor();
+  // It is online, but cannot be fenced yet.
+  await page.getByRole("main").getByRole("listitem").filter({ hasText: "vapp2" }).getByText("degraded").waitFor();
   await picture(page, "real-joined");
 });

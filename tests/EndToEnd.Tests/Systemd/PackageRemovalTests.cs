@@ -27,7 +27,7 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
             "apt-get install --yes --no-install-recommends microkernel; systemctl start microkernel-node",
             Cancellation);
         await cluster.WaitUntilWholeAsync();
-        await cluster.AssertUnhurtAsync(other);
+        await cluster.AssertUnhurtAsync(other, IsProbeWithoutDriver);
     }
 
     [Fact]
@@ -44,9 +44,14 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
         await cluster.Admin.WaitForAsync(first, status => !HasXen(status), "the core has forgotten the driver");
         await cluster.WaitUntilWholeAsync();
         await cluster.AssertRunsOnlyOnAsync(first);
-        await cluster.AssertUnhurtAsync(first);
+        await cluster.AssertUnhurtAsync(first, IsProbeWithoutDriver);
 
         static bool HasXen(V1.GetStatusResponse status) =>
             status.Nodes.SelectMany(node => node.Drivers).Any(driver => driver.Name == "xen");
     }
+
+    /// <summary>That is how the cluster learns that the resources of a removed driver cannot run there.</summary>
+    private static bool IsProbeWithoutDriver(string message) =>
+        message.StartsWith("probe", StringComparison.Ordinal)
+        && message.Contains("no driver on", StringComparison.Ordinal);
 }

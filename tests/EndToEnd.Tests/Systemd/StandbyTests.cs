@@ -43,7 +43,7 @@ public sealed class StandbyTests : LabTest
         new("mv /usr/lib/*/libcrypt.so.1.1.0 /root", "libcrypt.so.1", "mv /root/libcrypt* /usr/lib/$(uname -m)-*/"),
         new(
             "systemd-run --socket-property=ListenStream=443 --unit squatter sleep 600", "is in use by systemd",
-            "systemctl stop 'squatter.*'"),
+            "systemctl stop squatter.socket; systemctl stop 'squatter.*'"),
         new(
             "nft 'add table inet own; add chain inet own in { type filter hook input priority 0; }; add rule inet own in tcp dport { 80, 443 } reject'",
             "is blocked by the firewall", "nft flush ruleset"),

@@ -177,7 +177,7 @@ public sealed class SystemdCluster : IAsyncDisposable
 
     /// <summary>Fails if a host was fenced, an operation failed, or the client got a number twice.</summary>
     /// <param name="observer">A node that is up.</param>
-    public async Task AssertUnhurtAsync(SystemdHost observer)
+    public async Task AssertUnhurtAsync(SystemdHost observer, Func<string, bool>? isExpected = null)
     {
         Assert.Empty(Hosts.SelectMany(host => host.BootEnds).Except([SystemdHost.Reboot, SystemdHost.PowerOff]));
         var events = await Admin.EventsAsync(observer);
@@ -185,7 +185,7 @@ public sealed class SystemdCluster : IAsyncDisposable
         Assert.Empty(events
             .Where(happened =>
                 happened.Code is "FencingStarted" or "FencingSucceeded" or "OperationFailed" or "MonitorFailed")
-            .Where(happened => !Stack.IsRuleOfAgent(happened))
+            .Where(happened => !Stack.IsRuleOfAgent(happened) && isExpected?.Invoke(happened.Message) != true)
             .Select(happened => $"{happened.Node}: {happened.Message}"));
         Assert.Distinct(Numbers);
     }
