@@ -114,6 +114,8 @@ internal sealed class ModelHost : IHypervisor, IDisposable
 
     public Task<bool> HasAsync(GuestProcess process, CancellationToken deadline) => Task.FromResult(State is not null);
 
+    public Task CancelSendingAsync(GuestProcess process, CancellationToken deadline) => Task.CompletedTask;
+
     public Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
         State = null;

@@ -42,6 +42,8 @@ internal abstract class Hypervisor(string driver) : IHypervisor
 
     public abstract Task<bool> HasAsync(GuestProcess process, CancellationToken deadline);
 
+    public abstract Task CancelSendingAsync(GuestProcess process, CancellationToken deadline);
+
     /// <summary>Tells a guest the size of a disk; returns whether that worked.</summary>
     public abstract Task<bool> TryAnnounceSizeAsync(string guest, string device, long bytes, TimeSpan patience);
 
@@ -72,7 +74,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
     {
         if (await HasAsync(process, deadline) && await TryVirshAsync(patience, "destroy", $"{process.Id}") is null)
         {
-            await KillAsync(process, deadline);
+            await KillAsync(process, patience, deadline);
         }
 
         await WaitForEndAsync(process, TimeSpan.MaxValue, deadline);
@@ -88,7 +90,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
     }
 
     /// <summary>Ends the process without libvirt.</summary>
-    protected abstract Task KillAsync(GuestProcess process, CancellationToken deadline);
+    protected abstract Task KillAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline);
 
     /// <summary>Returns the output of virsh; null when libvirt refuses, or does not answer in time.</summary>
     protected async Task<string?> TryVirshAsync(TimeSpan patience, params IReadOnlyList<string> arguments)

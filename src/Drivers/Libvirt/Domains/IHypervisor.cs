@@ -16,6 +16,9 @@ internal interface IHypervisor
     /// <summary>Returns whether the process exists, paused or not.</summary>
     Task<bool> HasAsync(GuestProcess process, CancellationToken deadline);
 
+    /// <summary>Makes sure that the guest's memory is no longer being sent. The guest keeps running.</summary>
+    Task CancelSendingAsync(GuestProcess process, CancellationToken deadline);
+
     /// <summary>Ends the process, and does so without libvirt if that takes longer than the patience.</summary>
     Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline);
 }

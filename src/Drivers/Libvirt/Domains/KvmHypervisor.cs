@@ -32,7 +32,10 @@ internal sealed class KvmHypervisor() : Hypervisor("qemu")
 
     public override string[] MigrationThrough(string socket) => ["--auto-converge", .. base.MigrationThrough(socket)];
 
-    protected override Task KillAsync(GuestProcess process, CancellationToken deadline)
+    /// <summary>libvirt does that by itself when the connection ends.</summary>
+    public override Task CancelSendingAsync(GuestProcess process, CancellationToken deadline) => Task.CompletedTask;
+
+    protected override Task KillAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
         try
         {

@@ -12,6 +12,7 @@ internal sealed class XenHypervisor() : Hypervisor("xen")
     private const int Dom0Feature = 1 << 11;
 
     private static readonly HostTool Xl = new("xl", "xen-utils-common", TimeSpan.FromMinutes(2));
+    private static readonly HostTool Pkill = new("pkill", "procps", TimeSpan.FromMinutes(2));
     private static readonly TimeSpan LookupPatience = TimeSpan.FromSeconds(10);
 
     public static bool IsDom0 => File.Exists(FeaturesFile)
@@ -48,11 +49,35 @@ internal sealed class XenHypervisor() : Hypervisor("xen")
     public override Task<bool> TryAnnounceSizeAsync(string guest, string device, long bytes, TimeSpan patience) =>
         Task.FromResult(true);
 
-    protected override async Task KillAsync(GuestProcess process, CancellationToken deadline)
+    /// <summary>
+    /// When its connection ends, libvirt stops reading from Xen's sender but keeps waiting for it. On SIGTERM the
+    /// sender gives up and leaves the guest as it was.
+    /// </summary>
+    public override async Task CancelSendingAsync(GuestProcess process, CancellationToken deadline)
+    {
+        if (await FindAsync(process, deadline) is { } domain)
+        {
+            await Pkill.TryRunAsync(
+                deadline, "--full", $"^[^ ]*/libxl-save-helper --save-domain [^ ]+ [^ ]+ {domain.Number} ");
+        }
+    }
+
+    /// <summary>
+    /// After a migration that broke off, libvirt keeps the guest listed and locked until its daemon ends, and refuses
+    /// to start it. systemd restarts the daemon, and other guests keep running.
+    /// </summary>
+    protected override async Task KillAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
         if (await FindAsync(process, deadline) is { } domain)
         {
             await Xl.TryRunAsync(deadline, "destroy", $"{domain.Number}");
+            await WaitForEndAsync(process, patience, deadline);
+        }
+
+        if (await FindAsync(process, deadline) is null && await HasAsync(process, deadline))
+        {
+            var daemon = File.Exists("/run/virtxend.pid") ? "virtxend" : "libvirtd";
+            await Pkill.TryRunAsync(deadline, "-KILL", "--pidfile", $"/run/{daemon}.pid", "--exact", daemon);
         }
     }
 

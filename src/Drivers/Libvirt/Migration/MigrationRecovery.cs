@@ -78,6 +78,10 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
         {
             await hypervisor.PowerOffAsync(migration.Process, patience, deadline);
         }
+        else if (migration.Phase == MigrationPhase.Leaving)
+        {
+            await hypervisor.CancelSendingAsync(migration.Process, deadline);
+        }
 
         if (migration.Phase == MigrationPhase.Arriving || !await hypervisor.HasAsync(migration.Process, deadline))
         {

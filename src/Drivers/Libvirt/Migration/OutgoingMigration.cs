@@ -32,7 +32,7 @@ internal sealed class OutgoingMigration(
             {
                 await PrepareAsync(peer, control, deadline);
                 var state = await hypervisor.VirshAsync(deadline, "domstate", "--reason", guest.Name);
-                await MigrateAsync(data, copying.Token, deadline);
+                await MigrateAsync(control, data, copying.Token, deadline);
                 var isPaused = state.StartsWith("paused", StringComparison.Ordinal);
                 // This host's process has ended, so the deadline must not keep the guest from running there.
                 await Frames.WriteAsync(
@@ -74,9 +74,10 @@ internal sealed class OutgoingMigration(
     /// <summary>Returns once the destination has the guest, paused, and this host's process has ended.</summary>
     /// <remarks>
     /// libvirt resumes the source whenever the destination's last answer is lost. Without --suspend, the guest would
-    /// then run on both hosts. Killing virsh does not cancel a migration, but cutting its connection does.
+    /// then run on both hosts. Killing virsh does not cancel a migration, but cutting its connection does. Only
+    /// with Xen does virsh not return then, and the recovery has to cancel it.
     /// </remarks>
-    private async Task MigrateAsync(Stream data, CancellationToken copying, CancellationToken deadline)
+    private async Task MigrateAsync(Stream control, Stream data, CancellationToken copying, CancellationToken deadline)
     {
         var path = files.PrivateOf(guest.Name, "migration");
         File.Delete(path);
@@ -84,11 +85,20 @@ internal sealed class OutgoingMigration(
         listener.Bind(new UnixDomainSocketEndPoint(path));
         listener.Listen();
         using var cut = CancellationTokenSource.CreateLinkedTokenSource(copying);
-        _ = ForwardAsync(listener, data, cut.Token);
+        using var abandoned = CancellationTokenSource.CreateLinkedTokenSource(deadline);
+        // The destination sends nothing more on the first connection, so a read returns only when that is lost.
+        var broken = Task.WhenAny(ForwardAsync(listener, data, cut.Token), Frames.ReadAsync(control, cut.Token));
         try
         {
             string[] migrate = ["migrate", "--live", "--p2p", "--tunnelled", "--suspend", guest.Name];
-            await hypervisor.VirshAsync(deadline, [.. migrate, .. hypervisor.MigrationThrough(path)]);
+            var virsh = hypervisor.VirshAsync(abandoned.Token, [.. migrate, .. hypervisor.MigrationThrough(path)]);
+            await Task.WhenAny(virsh, broken);
+            await virsh.WaitAsync(MigrationRecovery.Patience, time, deadline);
+        }
+        catch (TimeoutException e)
+        {
+            await abandoned.CancelAsync();
+            throw new ResourceActionException($"the connection for the migration of {guest.Name} was lost", e);
         }
         finally
         {

@@ -1,4 +1,3 @@
-using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
@@ -14,8 +13,6 @@ public sealed class CreationTests : PoolTest
         ("declared", "drbdadm", "'primary --force'*"),
         ("allocated", "lvm", "*'--name=allocated '*"),
     ];
-
-    private int _holds;
 
     [Fact(Explicit = true)]
     public async Task PowerCut_WithVolumesAtDifferentStepsOfTheirCreation_AllAreCompleted()
@@ -83,26 +80,6 @@ public sealed class CreationTests : PoolTest
         await Cluster.OnBothAsync("fast");
         await MkctlAsync("volume destroy data --yes");
         await Cluster.RunOnBothAsync("[ -z \"$(lvs --noheadings)\" ]");
-    }
-
-    /// <summary>Starts a command, and returns when its work stands still after a tool has run.</summary>
-    private async Task HoldAfterAsync(string node, string tool, string arguments, string command)
-    {
-        var mark = $"held-{++_holds}";
-        await Cluster.RunAsync(node, $"""
-            cat >/run/wrapper <<END
-            #!/bin/sh
-            $(PATH=/usr/sbin:/usr/bin command -v {tool}) "\$@" || exit
-            case "\$*" in {arguments}) ! mkdir /run/host/{mark} 2>/dev/null || sleep 3600;; esac
-            END
-            install /run/wrapper /usr/local/sbin/{tool}
-            sync
-            """);
-        await Cluster.RunAsync(
-            CoreConfiguration.Witness,
-            $"{ClusterPrograms.OnHost(ClusterPrograms.Client)} {command} >>/run/host/log/commands 2>&1 </dev/null &");
-        await EventuallyAsync(
-            () => Task.FromResult(Directory.Exists(Path.Combine(Cluster.Lab[node].Home, mark))), $"{tool} has run");
     }
 
     private async Task CreateTwentyAsync()

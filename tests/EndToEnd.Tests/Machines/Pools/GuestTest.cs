@@ -11,6 +11,9 @@ public abstract class GuestTest : PoolTest
 
     protected static string Image => Path.Combine(LabPaths.Repository, "artifacts", "linux-guest.qcow2");
 
+    protected static string CreateGuest =>
+        $"create vm web --memory 128M --disk fast:24M --image {LabPaths.OnHost(Image)} --bridge br0 --cpu-model qemu64";
+
     private string ConsoleLog => Path.Combine(Cluster.Lab[CoreConfiguration.Witness].Home, "log", "guest");
 
     protected async Task StartLibvirtAsync()
@@ -23,6 +26,8 @@ public abstract class GuestTest : PoolTest
             until virsh capabilities >/dev/null; do sleep 3; done
             sync
             """);
+        // The lab's timeout replaces the 30 minutes that a migration has by default.
+        await MkctlAsync("set cluster/cluster spec.operationTimeout=8m");
     }
 
     protected Task<string> OpenConsoleAsync(string typed, string guest = "web") => Cluster.RunAsync(

@@ -27,6 +27,24 @@ public sealed class GuestTests : GuestTest
         await PlayAsync();
     }
 
+    [Fact(Explicit = true)]
+    public async Task PowerCut_WhileTheImageIsCopied_TheCopyIsRepeatedAndTheGuestBoots()
+    {
+        await FormAsync(ClusterPrograms.LibvirtDriver);
+        await StartLibvirtAsync();
+        await MkctlAsync(CreatePool);
+        await HoldAfterAsync("n1", "qemu-img", "convert*", CreateGuest);
+        // As if these blocks had not been copied yet.
+        await Cluster.RunAsync("n1", "dd if=/dev/zero of=/dev/mk_fast/web-disk0 bs=1M count=4 conv=nocreat,fsync");
+
+        await PowerCycleAsync("n1");
+
+        await InSyncAsync("web-disk0");
+        await Cluster.WhereAsync("web");
+        await OpenConsoleAsync("");
+        await ShowsAsync("size=24M name=web");
+    }
+
     private async Task LivesAsync(MachineSpec machine)
     {
         await FormAsync(machine, ClusterPrograms.LibvirtDriver);
@@ -61,9 +79,7 @@ public sealed class GuestTests : GuestTest
     {
         await Cluster.RunAsync(CoreConfiguration.Witness, "echo mine >/run/user-data");
 
-        await MkctlAsync(
-            $"create vm web --memory 128M --disk fast:24M --image {LabPaths.OnHost(Image)} --bridge br0 "
-            + "--cpu-model qemu64 --user-data /run/user-data");
+        await MkctlAsync($"{CreateGuest} --user-data /run/user-data");
 
         await OpenConsoleAsync("");
         await ShowsAsync("size=24M name=web data=mine");

@@ -12,6 +12,7 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
     protected static readonly DiskSpec Data = new("DATA", 512), Spare = new("SPARE", 512);
 
     private MachineCluster? _cluster;
+    private int _holds;
 
     protected static string CreatePool => $"create pool fast n1={Data.Path} n2={Data.Path}";
 
@@ -69,6 +70,26 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
         await Cluster.WaitForAsync(
             s => s.Nodes.Single(n => n.Name == node).State == NodeState.Offline, $"{node} fenced");
         await Cluster.Lab[node].TurnOnAsync(Cancellation);
+    }
+
+    /// <summary>Starts a command, and returns when its work stands still after a tool has run.</summary>
+    protected async Task HoldAfterAsync(string node, string tool, string arguments, string command)
+    {
+        var mark = $"held-{++_holds}";
+        await Cluster.RunAsync(node, $"""
+            cat >/run/wrapper <<END
+            #!/bin/sh
+            $(PATH=/usr/sbin:/usr/bin command -v {tool}) "\$@" || exit
+            case "\$*" in {arguments}) ! mkdir /run/host/{mark} 2>/dev/null || sleep 3600;; esac
+            END
+            install /run/wrapper /usr/local/sbin/{tool}
+            sync
+            """);
+        await Cluster.RunAsync(
+            CoreConfiguration.Witness,
+            $"{ClusterPrograms.OnHost(ClusterPrograms.Client)} {command} >>/run/host/log/commands 2>&1 </dev/null &");
+        await EventuallyAsync(
+            () => Task.FromResult(Directory.Exists(Path.Combine(Cluster.Lab[node].Home, mark))), $"{tool} has run");
     }
 
     private async Task<CommandResult> TryAsync(string line)

@@ -1,0 +1,72 @@
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.MachineTests.Stacks;
+using Microkernel.EndToEnd.Topology;
+
+namespace Microkernel.EndToEnd.MachineTests.Pools;
+
+/// <summary>With Xen, libvirt does not recover from a lost connection on either host.</summary>
+public sealed class BrokenXenMigrationTests : GuestTest
+{
+    [Fact(Explicit = true)]
+    public async Task Guest_StaysWhenTheConnectionIsCut_AndStartsOnTheDestinationWhenTheSourceIsLost()
+    {
+        await FormAsync(new MachineSpec(Data) { HasXen = true }, ClusterPrograms.LibvirtDriver);
+        await StartLibvirtAsync();
+        await MkctlAsync(CreatePool);
+        await MkctlAsync(CreateGuest);
+        await InSyncAsync("web-disk0");
+        var source = await Cluster.WhereAsync("web");
+
+        await StaysAfterACutAsync(source);
+        await MigratesAtTheNextAttemptAsync(MachineCluster.Other(source));
+        await StartsOnTheDestinationAsync(MachineCluster.Other(source));
+    }
+
+    private async Task StaysAfterACutAsync(string source)
+    {
+        var domain = await Cluster.RunAsync(source, "xl domid web");
+        await Cluster.RunOnBothAsync("touch /run/not-fenced");
+        await BeginMigrationAsync(source);
+        // Otherwise the cluster would complete the move by a restart.
+        await MkctlAsync("cancel web");
+
+        await Cluster.RunAsync(source, "ss --kill --tcp dport = :7420; pkill -CONT libxl-save");
+
+        await RestsAsync(failures: 1);
+        await Cluster.RunOnBothAsync(
+            "while drbdsetup show | grep allow-two-primaries; do sleep 3; done; test -e /run/not-fenced");
+        Assert.Equal(domain, await Cluster.RunAsync(source, "xl domid web"));
+    }
+
+    private async Task MigratesAtTheNextAttemptAsync(string destination)
+    {
+        await MkctlAsync("cleanup web");
+        await RestsAsync(failures: 0);
+
+        await MkctlAsync($"move web {destination} --wait");
+
+        await Cluster.RunAsync(destination, "virsh domstate --reason web | grep -E 'running .(migrated|unpaused)'");
+    }
+
+    private async Task StartsOnTheDestinationAsync(string source)
+    {
+        await BeginMigrationAsync(source);
+
+        await Cluster.Lab[source].KillAsync(Cancellation);
+
+        await Cluster.RunAsync(
+            await Cluster.WhereAsync("web", notOn: source), "virsh domstate --reason web | grep 'running (booted)'");
+    }
+
+    private Task<V1.GetStatusResponse> RestsAsync(int failures) => Cluster.WaitForAsync(
+        s => s.Transition is null
+            && s.Resources.Single(r => r.Name == "web") is { State: V1.RunState.Started } web
+            && web.Failures.Count == failures,
+        $"web runs, with {failures} failures");
+
+    private async Task BeginMigrationAsync(string source)
+    {
+        await MkctlAsync($"move web {MachineCluster.Other(source)}");
+        await Cluster.RunAsync(source, "until pkill -STOP libxl-save; do sleep 0.5; done");
+    }
+}
