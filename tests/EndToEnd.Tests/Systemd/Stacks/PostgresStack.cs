@@ -14,6 +14,7 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
     private const string Ip = "10.1.4.160";
     private const string AsOwner = "cd /; runuser -u postgres --";
     private const string Lock = "/var/lib/postgresql/cluster/PGSQL.lock";
+    private const string FirstCopy = "/srv/shared/database.tar";
 
     /// <summary>Gets Debian's release on the hosts.</summary>
     public string Suite { get; init; } = "bookworm";
@@ -48,9 +49,12 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
     /// <summary>Replaces the paths of Debian 12's PostgreSQL in a text.</summary>
     public string WithOwnPaths(string text) => text.Replace("/15/", $"/{Version}/", StringComparison.Ordinal);
 
-    // Each host's disk begins with the same database, which the package has made.
+    // Each host has run its own copy of the package's database since it booted. One that ran for 15 seconds has written
+    // a record that the other lacks, and then neither can follow the other. So all take the first host's copy.
     public override Task PrepareAsync(SystemdHost host) => host.ShellAsync($"""
         systemctl disable postgresql; systemctl stop postgresql@{Version}-main
+        flock /srv/shared sh -c '[ -e {FirstCopy} ] || tar -C {Data} -cf {FirstCopy} .'
+        rm -r {Data}/*; tar -C {Data} -xf {FirstCopy}
         echo "listen_addresses = '*'" >>/etc/postgresql/{Version}/main/postgresql.conf
         printf 'host %s postgres 10.1.4.0/24 trust\n' all replication >>/etc/postgresql/{Version}/main/pg_hba.conf
         if {Programs}/pg_isready -h {Ip}; then {CopyPrimary}; fi
