@@ -50,7 +50,7 @@ public sealed class DriverProcess : IAsyncDisposable
     public static async Task<DriverProcess> StartAsync(
         string name, string folder, string? netns = null, ulong generation = 1, params string[] arguments)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "microkernel-driver-" + name);
+        var program = TestedProgram.PathOf("microkernel-driver-" + name);
         var start = new ProcessStartInfo(netns is null ? program : "/usr/sbin/ip");
         if (netns is not null)
         {

@@ -112,7 +112,7 @@ public sealed class OwnDriversTests
     {
         var files = Directory.CreateTempSubdirectory("mkj");
         await using var driver = await DriverUnderTest.StartAsync(
-            "journal", Path.Combine(AppContext.BaseDirectory, "microkernel-journal"), "--directory", files.FullName);
+            "journal", TestedProgram.PathOf("microkernel-journal"), "--directory", files.FullName);
         AssertConforms(
             await driver.VerifyAsync(), sections: ["Socket", "Handshake", "State stream", "Journal", "Drain"]);
         files.Delete(recursive: true);
@@ -122,7 +122,7 @@ public sealed class OwnDriversTests
     public async Task Notify_Verified_KeepsToTheProtocol()
     {
         await using var driver = await DriverUnderTest.StartAsync(
-            "notify", Path.Combine(AppContext.BaseDirectory, "microkernel-notify"));
+            "notify", TestedProgram.PathOf("microkernel-notify"));
         AssertConforms(
             await driver.VerifyAsync(), sections: ["Socket", "Handshake", "State stream", "Drain"], checksMin: 30);
     }
@@ -131,7 +131,7 @@ public sealed class OwnDriversTests
     public async Task SignIn_Verified_KeepsToTheProtocol()
     {
         await using var driver = await DriverUnderTest.StartAsync(
-            "signin", Path.Combine(AppContext.BaseDirectory, "microkernel-signin"));
+            "signin", TestedProgram.PathOf("microkernel-signin"));
         AssertConforms(
             await driver.VerifyAsync(), sections: ["Socket", "Handshake", "State stream", "Drain"], checksMin: 30);
     }
@@ -162,6 +162,6 @@ public sealed class OwnDriversTests
     }
 
     private static Task<DriverUnderTest> StartAsync(string name, params string[] arguments) =>
-        DriverUnderTest.StartAsync(name, Path.Combine(AppContext.BaseDirectory, "microkernel-driver-" + name),
+        DriverUnderTest.StartAsync(name, TestedProgram.PathOf("microkernel-driver-" + name),
             arguments);
 }

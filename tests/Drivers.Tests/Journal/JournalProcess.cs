@@ -38,7 +38,7 @@ internal sealed class JournalProcess : IAsyncDisposable
     {
         var folder = Directory.CreateTempSubdirectory("mkd");
         var program = Environment.GetEnvironmentVariable("JOURNAL_PROGRAM")
-            ?? Path.Combine(AppContext.BaseDirectory, "microkernel-journal");
+            ?? TestedProgram.PathOf("microkernel-journal");
         var process = Subprocess.Start(
             program, ["--driver-dir", folder.FullName, "--instance", "a", "--directory", directory, .. arguments]);
         var socket = Path.Combine(folder.FullName, "journal", "a.sock");

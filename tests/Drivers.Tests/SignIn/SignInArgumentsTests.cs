@@ -16,7 +16,7 @@ public sealed class SignInArgumentsTests
         using var folder = new TestFolder();
 
         var ended = await Subprocess.RunAsync(
-            Path.Combine(AppContext.BaseDirectory, "microkernel-signin"),
+            TestedProgram.PathOf("microkernel-signin"),
             [.. options.Split(' '), "--driver-dir", folder.Path]);
 
         Assert.Equal(2, ended.ExitCode);

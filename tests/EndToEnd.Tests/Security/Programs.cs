@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Microkernel.Security.Tests.Cluster;
 
-/// <summary>Runs the real programs; they are built beside these tests.</summary>
+/// <summary>Runs the real programs.</summary>
 public static class Programs
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
@@ -17,7 +17,7 @@ public static class Programs
     {
         // The shell appends to the file: a pipe would have to be read.
         var start = new ProcessStartInfo("/bin/sh", ["-c", "log=$1; shift; exec \"$@\" >>\"$log\" 2>&1", "sh", log,
-            .. CommandLine(program), .. arguments]);
+            Find(program), .. arguments]);
         foreach (var (name, value) in variables)
         {
             start.Environment[name] = value;
@@ -30,8 +30,7 @@ public static class Programs
     public static async Task<ProgramRun> RunAsync(
         string program, IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {
-        string[] line = [.. CommandLine(program), .. arguments];
-        var start = new ProcessStartInfo(line[0], line[1..]);
+        var start = new ProcessStartInfo(Find(program), arguments);
         foreach (var (name, value) in variables)
         {
             start.Environment[name] = value;
@@ -41,10 +40,8 @@ public static class Programs
         return new ProgramRun(ended.ExitCode, ended.Output, ended.Error);
     }
 
-    private static string[] CommandLine(string program) => program == "etcdctl" || Path.IsPathRooted(program)
-        ? [program]
-        : [Environment.ProcessPath is { } host && Path.GetFileName(host) == "dotnet" ? host : "dotnet",
-            Path.Combine(AppContext.BaseDirectory, program + ".dll")];
+    private static string Find(string program) =>
+        program == "etcdctl" || Path.IsPathRooted(program) ? program : TestedProgram.PathOf(program);
 }
 
 /// <summary>What a program ended with.</summary>

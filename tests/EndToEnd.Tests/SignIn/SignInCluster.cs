@@ -47,7 +47,7 @@ public sealed class SignInCluster : IAsyncLifetime
         foreach (var node in Nodes.Take(2))
         {
             _programs.Add(Programs.Start("/usr/bin/unshare", SidecarLog, HostAccounts.Around(
-                Cluster.Directory, Path.Combine(AppContext.BaseDirectory, "microkernel-signin"), "--driver-dir",
+                Cluster.Directory, TestedProgram.PathOf("microkernel-signin"), "--driver-dir",
                 Path.Combine(node.Directory, "drivers"),
                 "--oidc-issuer", $"http://127.0.0.1:{ProviderPort}/o", "--oidc-client-id", "console",
                 "--oidc-secret-file", secret,

@@ -248,7 +248,6 @@ public sealed class SystemdCluster : IAsyncDisposable
                 dpkg-deb --fsys-tarfile /srv/packages/"$package"_*.deb | tar --extract --keep-directory-symlink --directory /
             done
             ln -sf {ClusterPrograms.OnHost(ClusterPrograms.Client)} /usr/bin
-            ln -sf {ClusterPrograms.OnHost(ClusterPrograms.Core)} /usr/sbin
             ln -sf {string.Join(' ', drivers.Select(ClusterPrograms.OnHost))} /usr/lib/microkernel
             systemctl enable --now {string.Join(' ', drivers)}
             """;

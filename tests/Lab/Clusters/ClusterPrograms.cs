@@ -49,6 +49,11 @@ public static class ClusterPrograms
     /// <summary>Gets what else the package <c>microkernel</c> runs; a test installs only those that it needs.</summary>
     public static IReadOnlyList<string> Sidecars { get; } = [Drill, Notify, SignIn];
 
+    /// <summary>Gets a text that changes when a file in the folders of MICROKERNEL_PROGRAMS does.</summary>
+    internal static string InstalledState => string.Concat(
+        InstalledIn.SelectMany(folder => Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
+            .Order(StringComparer.Ordinal).Select(file => $"{file} {File.GetLastWriteTimeUtc(file):O}\n"));
+
     /// <summary>Returns what is not published yet, in words for the user; null when nothing is missing.</summary>
     public static string? Missing()
     {

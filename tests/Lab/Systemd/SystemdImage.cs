@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Machines;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
@@ -20,12 +21,14 @@ public static class SystemdImage
     private static readonly string BuildRoot = LabPaths.Asset("systemd/build-root");
     private static readonly string Packaging = Path.Combine(LabPaths.Repository, "packaging");
 
-    /// <summary>Gets the folder of the packages, with an index for apt.</summary>
-    public static string Packages { get; } = Path.Combine(
+    private static readonly Lazy<string> PackagesFolder = new(() => Path.Combine(
         LabPaths.Repository, "artifacts", "lab-packages", MachineImage.Hash(
             string.Concat(
                 Directory.EnumerateFiles(Packaging, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-                    .Select(File.ReadAllText))));
+                    .Select(File.ReadAllText).Append(ClusterPrograms.InstalledState)))));
+
+    /// <summary>Gets the folder of the packages, with an index for apt.</summary>
+    public static string Packages => PackagesFolder.Value;
 
     /// <summary>Returns the root that a container's own disk lies over.</summary>
     public static string RootOf(HostSpec host) => Path.Combine(

@@ -56,7 +56,7 @@ internal sealed class DriverProcess : IAsyncDisposable
         var folder = Directory.CreateTempSubdirectory("mk-hb-").FullName;
         // Another build can be tested in place of the one beside the tests, as one that is installed.
         var driver = Environment.GetEnvironmentVariable("MICROKERNEL_HEARTBEAT_DRIVER")
-            ?? Path.Combine(AppContext.BaseDirectory, "microkernel-driver-heartbeat");
+            ?? TestedProgram.PathOf("microkernel-driver-heartbeat");
         string[] arguments = ["--driver-dir", folder, "--instance", "i1", .. options];
         // exec: the process that is started becomes the driver itself.
         var start = host is null
