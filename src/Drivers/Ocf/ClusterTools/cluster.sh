@@ -2,6 +2,7 @@
 # files that the driver keeps:
 #   told/NODE:NAME    what agents on this node set, a line each: the number of the change, the seconds to dampen, 1 where it
 #                     lasts; the rest is the value, empty where it was deleted
+#   held/ID/NODE:NAME  a score that counts when the running monitor has ended (HeldScores.cs): "SECONDS LASTS VALUE"
 #   facts/RESOURCE    what the cluster knew when the resource's last operation began: first "taken NUMBER", the last change
 #                     of told/ that it has seen, then "node NAME ID online|offline STATE" and "attribute NODE NAME VALUE"
 #   questions/PID.KIND  asks the driver for the present state, with the KIND nodes or resources; gone when it is answered
@@ -12,6 +13,7 @@ state=${MICROKERNEL_OCF_STATE:-/run/microkernel/ocf}
 self=${OCF_RESKEY_CRM_meta_on_node-}
 facts=${MICROKERNEL_OCF_FACTS-}
 told=$state/told
+held=${MICROKERNEL_OCF_HELD-}
 known=''
 
 # Exit codes as the originals have them.
@@ -111,6 +113,7 @@ is_node() {
 
 # node name value [seconds [1]]; an empty value deletes
 set_attribute() {
+    hold_score "$@" && return
     # The driver that made the folder may be an older one.
     mkdir -p "$told" && (
         # Numbers rise in the order in which values come to count, whichever agent set them.
@@ -125,13 +128,34 @@ set_attribute() {
     ) 9>"$told/.lock"
 }
 
+# The arguments of set_attribute; fails unless the value is held. A score that forbids a promotion never is: pgsql sets one
+# just before it lets the primary continue alone.
+hold_score() {
+    [ -d "$held" ] && [ "$1" != "$self" ] || return 1
+    case $2=${3#+} in
+    promotion:*=[1-9I]*) echo "${4:-0} ${5:-0} $3" 2>/dev/null >"$held/$1:$2" && return ;;
+    esac
+    rm -f "$held/$1:$2"
+    return 1
+}
+
+release_scores() {
+    mv "$held" "$held.ended" && cd "$held.ended" || return
+    for score in *; do
+        read -r delay lasting value <"$score" && set_attribute "${score%%:*}" "${score#*:}" "$value" "$delay" "$lasting"
+    done
+    rm -r "$held.ended"
+}
+
 # node name: prints the newest value; fails where there is none. What was set here counts until the cluster has seen it:
 # from then on other nodes may have set another.
 get_attribute() {
     number=0
     taken=$(fact taken) || taken=0
     [ ! -e "$told/$1:$2" ] || read -r number <"$told/$1:$2"
-    if [ "$number" -gt "$taken" ]; then
+    if [ -n "$held" ] && [ -e "$held/$1:$2" ]; then
+        read -r _ _ value <"$held/$1:$2"
+    elif [ "$number" -gt "$taken" ]; then
         value=$(tail -n +4 "$told/$1:$2")
     else
         # A name that begins so is of all nodes.

@@ -62,6 +62,7 @@ internal sealed class OcfAgent(
                 AgentTest.AddTrace(environment);
             }
 
+            using var scores = HeldScores.Begin(operation, cluster.Root, environment);
             result = await Tool.RunAsync(
                 new ToolRun
                 {
@@ -71,6 +72,10 @@ internal sealed class OcfAgent(
                     Secrets = operation.Parameters.SecretValues,
                 },
                 cancellationToken);
+            if (scores is not null && !result.TimedOut)
+            {
+                await scores.ReleaseAsync(cancellationToken);
+            }
         }
         catch (ToolStartException e)
         {

@@ -21,6 +21,25 @@ public sealed class ClusterToolsTests : IDisposable
         Assert.Equal([new AttributeChange { Name = "promotion:r1", Value = "100" }], Bare(ended));
     }
 
+    [Theory]
+    [InlineData("crm_master -N n2 -v 1000; crm_master -v 1001", "1000", "=1001 n2=1000")]
+    [InlineData("crm_master -N n2 -v -INFINITY; crm_master -v 1001", "-INFINITY", "n2=-INFINITY =1001")]
+    [InlineData("crm_master -N n2 -v 1000; crm_master -N n2 -v -1; crm_master -v 1001", "-1", "n2=-1 =1001")]
+    public async Task PromotionScore_ThatAMonitorGivesAReplica_CountsAfterItsOwnUnlessItForbids(
+        string script, string readBack, string order)
+    {
+        await using var driver = await StartAsync($"{script}; crm_master -N n2 -Gq");
+        var monitor = Request();
+        (monitor.Action, monitor.Meta["promotable"]) = (ResourceAction.Monitor, "true");
+
+        var ended = await driver.Resources.ExecuteAsync(
+            monitor, cancellationToken: TestContext.Current.CancellationToken);
+
+        Assert.Equal(readBack, ended.Output);
+        Assert.Equal(order.Split(' '), ended.Attributes.OrderBy(a => a.Number).Select(a => $"{a.Node}={a.Value}"));
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.File("state/held")));
+    }
+
     [Fact]
     public async Task PromotionScore_Deleted_IsTold()
     {
