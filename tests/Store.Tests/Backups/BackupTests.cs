@@ -64,6 +64,23 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public async Task Restore_AMinuteAfterAnother_LeadsAboveTheTermsOfItsRecoveries()
+    {
+        const ulong TermsOfARecovery = 1_000_000;
+        var time = new ManualTime { Wall = DateTimeOffset.UnixEpoch.AddYears(100) };
+        await using var old = await StoreCluster.StartAsync(1);
+        var backup = await BackupAsync(old, "backup");
+        await using var first = await StoreCluster.RestoreAsync(backup, 1, time: time);
+        time.Wall += TimeSpan.FromMinutes(1);
+
+        await using var second = await StoreCluster.RestoreAsync(backup, 1, "again", time);
+
+        var recovered = (await first.LeaderAsync()).Raft.Status.Term + (10 * TermsOfARecovery);
+        // Prometheus and JavaScript keep whole numbers only up to 2^53.
+        Assert.InRange((await second.LeaderAsync()).Raft.Status.Term, recovered, 1UL << 53);
+    }
+
+    [Fact]
     public async Task OldMember_InTheRestoredCluster_IsRefused()
     {
         await using var old = await StoreCluster.StartAsync(3);

@@ -44,7 +44,8 @@ internal sealed class StoreCluster : IAsyncDisposable
     }
 
     /// <summary>Starts a new cluster with what a backup holds.</summary>
-    public static async Task<StoreCluster> RestoreAsync(BackupFile backup, int members, string? token = null)
+    public static async Task<StoreCluster> RestoreAsync(
+        BackupFile backup, int members, string? token = null, TimeProvider? time = null)
     {
         string clusterId = "";
         var cluster = new StoreCluster(members, options => options.ClusterId = clusterId);
@@ -52,7 +53,7 @@ internal sealed class StoreCluster : IAsyncDisposable
         {
             var options = cluster.Options(peer.Id);
             options.ClusterId = new RaftMemberOptions().ClusterId;
-            StoreRestore.Write(backup, options, cluster._directory, token, TimeProvider.System);
+            StoreRestore.Write(backup, options, cluster._directory, token, time ?? TimeProvider.System);
             clusterId = options.ClusterId;
         }
 

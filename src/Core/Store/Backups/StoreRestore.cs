@@ -31,7 +31,7 @@ public static class StoreRestore
     /// What tells the new cluster from the old one; null for one made of the backup's checksum, which is enough for
     /// restoring a backup once.
     /// </param>
-    /// <param name="time">The clock; the new cluster's terms begin with its seconds since 1970.</param>
+    /// <param name="time">The clock; the new cluster's terms begin with its microseconds since 1970.</param>
     /// <returns>The token.</returns>
     /// <exception cref="IOException">The member's directory is not empty, is in use, or fails.</exception>
     public static string Write(
@@ -50,14 +50,16 @@ public static class StoreRestore
         if (Directory.Exists(options.DataDirectory)
             && Directory.EnumerateFileSystemEntries(options.DataDirectory).Any())
         {
-            throw new IOException($"{options.DataDirectory} is not empty; move it away if its data is of no more use.");
+            throw new IOException(
+                $"{options.DataDirectory} is not empty. Stop microkerneld first, and then move that directory aside.");
         }
 
         options.ClusterId = ClusterToken.Join(options.ClusterId, token);
         ClusterToken.Write(tokenDirectory, token);
 
-        // Terms rise by elections, of which there has not been one a second since 1970: these are above all old ones.
-        ulong term = (ulong)time.GetUtcNow().ToUnixTimeSeconds();
+        // Running drivers refuse a term below the old cluster's. That may have been restored too, and each recovery has
+        // added a million since: only microseconds stay ahead of it.
+        ulong term = (ulong)time.GetUtcNow().ToUnixTimeMilliseconds() * 1000;
         RaftSeed.Write(options, term, WriteState, time);
         return token;
 
