@@ -15,7 +15,7 @@ public static class Program
         var defaults = new PriorityOptions();
         var realTime = new Option<int>("--realtime-priority")
         {
-            Description = "SCHED_RR priority of the thread that beats, 1 to 99; 0 leaves it as it is.",
+            Description = "SCHED_RR priority of the heartbeat thread, 1 to 99; 0 leaves it as it is.",
             DefaultValueFactory = _ => defaults.RealTimePriority,
         };
         realTime.Validators.Add(result => result.RefuseOutside(0, 99));

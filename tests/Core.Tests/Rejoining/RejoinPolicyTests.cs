@@ -75,6 +75,25 @@ public sealed class RejoinPolicyTests
         Assert.Equal("b came back with an empty data directory, and waits to rejoin: why.", problem.Message);
     }
 
+    [Theory]
+    [InlineData(false, "MK-NODE-OFFLINE")]
+    [InlineData(true, "MK-WITNESS-LOST")]
+    public void Status_HostMissedARestore_WarnsOfItsOldLog(bool isWitness, string code)
+    {
+        var snapshot = With(MemberState.Offline);
+        snapshot.Members["b"].Incarnation = "restored";
+        snapshot = snapshot with { Reports = snapshot.Reports.Remove("b") };
+        var status = new GetStatusResponse
+        {
+            Nodes = { new NodeStatus { Name = "b", State = NodeState.Offline, Witness = isWitness } },
+        };
+
+        var problem = Assert.Single(ProblemFinder.Find(status, snapshot, _ => null), one => one.About.Name == "b");
+
+        Assert.Equal(code, problem.Code);
+        Assert.StartsWith("Do not let its core start", problem.Remedy, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task WaitingHost_StopsAsking_IsNoLongerReported()
     {

@@ -183,6 +183,9 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await _site.WaitForAsync(status => !status.Quorate, "no quorum");
         await page.RunAsync(First, "mkctl restore");
         await _site.AssertServesAsync(First);
+        await _site.WaitForAsync(
+            status => status.Problems.Count(one => one.Remedy.Contains("old cluster", StringComparison.Ordinal)) == 2,
+            "a warning against starting either lost host");
         await GuidePage.TypeAsync(First, "mkctl status");
         await GuidePage.TypeAsync(First, "mkctl node remove vapp2 --with-references");
         page.AssertAllBlocksRan();

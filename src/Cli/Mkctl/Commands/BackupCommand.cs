@@ -44,12 +44,7 @@ internal sealed class BackupCommand : ClusterCommand
 
         if (!session.Value(_stale))
         {
-            // Answered only when a majority agrees that nothing newer was acknowledged anywhere.
-            await session.ReadAsync(
-                "Asking for the newest state",
-                (invoker, options) => new KV.KVClient(invoker).RangeAsync(
-                    new RangeRequest { Key = ByteString.CopyFromUtf8("/"), CountOnly = true }, options),
-                cancellation);
+            await RequireNewestAsync(session, cancellation);
         }
 
         var draft = path + ".part";
@@ -77,6 +72,25 @@ internal sealed class BackupCommand : ClusterCommand
         finally
         {
             File.Delete(draft);
+        }
+    }
+
+    /// <summary>Answered only when a majority agrees that nothing newer was acknowledged anywhere.</summary>
+    private static async Task RequireNewestAsync(CommandSession session, CancellationToken cancellation)
+    {
+        try
+        {
+            await session.ReadAsync(
+                "Asking for the newest state",
+                (invoker, options) => new KV.KVClient(invoker).RangeAsync(
+                    new RangeRequest { Key = ByteString.CopyFromUtf8("/"), CountOnly = true }, options),
+                cancellation);
+        }
+        catch (CommandFailure e) when (e.ExitCode == ExitCodes.Unreachable)
+        {
+            throw new CommandFailure(
+                e.ExitCode, e.Message, $"{e.Next} Without a quorum, --stale saves a running node's own copy.".Trim(),
+                e.Details);
         }
     }
 

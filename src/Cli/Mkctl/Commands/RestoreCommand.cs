@@ -99,7 +99,8 @@ internal sealed class RestoreCommand : ClusterCommand
             await process.WaitForExitAsync(deadline.Token);
             if (process.ExitCode != 0)
             {
-                throw new CommandFailure(ExitCodes.Failed, (await error).Trim());
+                throw new CommandFailure(
+                    ExitCodes.Failed, (await error).Trim(), "Correct that, and run the command again.");
             }
 
             var done = await output;

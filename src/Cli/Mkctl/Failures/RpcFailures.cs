@@ -8,6 +8,10 @@ namespace Microkernel.Cli.Failures;
 /// <summary>Turns failed calls into messages that say what to do next.</summary>
 internal static class RpcFailures
 {
+    /// <summary>What to do when the caller's credentials are refused.</summary>
+    public const string UseAnotherRole =
+        "Run as root on a node of the cluster, or ask somebody who has the required role.";
+
     /// <summary>
     /// Returns what a failed call means: a <see cref="PassedOverException"/> where another server may be asked, else a
     /// <see cref="CommandFailure"/>.
@@ -104,8 +108,7 @@ internal static class RpcFailures
         StatusCode.FailedPrecondition => "Nothing was changed; 'mkctl status' shows the current state.",
         StatusCode.NotFound => "'mkctl get all -o name' lists all objects.",
         StatusCode.Aborted or StatusCode.AlreadyExists => "Read it again ('mkctl get'), merge your change and repeat.",
-        StatusCode.PermissionDenied or StatusCode.Unauthenticated =>
-            "Run as root on a node of the cluster, or ask somebody who has the required role.",
+        StatusCode.PermissionDenied or StatusCode.Unauthenticated => UseAnotherRole,
         StatusCode.Unimplemented => "The server is older than this mkctl: compare with 'mkctl version'.",
         StatusCode.ResourceExhausted => "Ask for less at a time, or try again later.",
         _ => "The log of microkerneld on that node says more: journalctl -u microkerneld.",

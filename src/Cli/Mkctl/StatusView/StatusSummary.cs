@@ -25,7 +25,7 @@ internal static class StatusSummary
         {
             var since = status.QuorumLost is { } lost ? $" since {page.Clock(lost)}" : string.Empty;
             page.WriteFact(
-                "Quorum", $"LOST{since} ({needed}): what {status.Node} runs is shown as it is, all else as it was then",
+                "Quorum", $"LOST{since} ({needed}): only the resources of {status.Node} are shown up to date",
                 Tone.Bad);
             if (status.QuorumLossOutlook.Length > 0)
             {

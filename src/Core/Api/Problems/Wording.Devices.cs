@@ -39,7 +39,7 @@ internal static partial class Wording
     public static Problem Heartbeat(string node, string reason, string redundancy) =>
         ProblemKind.Heartbeat.About("Node", node,
             $"The heartbeats of {node}: {reason}",
-            $"Fix what the sentence names. {redundancy}".TrimEnd());
+            $"Correct that fault. {redundancy}".TrimEnd());
 
     public static Problem LargeFrames(string? ring, string node, string peer, string address) =>
         ProblemKind.LargeFrames.About(ring is null ? "Node" : "Ring", ring ?? peer,

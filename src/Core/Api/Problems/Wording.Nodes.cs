@@ -21,7 +21,7 @@ internal static partial class Wording
     public static Problem NodeLeft(string node) =>
         ProblemKind.NodeLeft.About("Node", node,
             $"{node} has left gracefully.",
-            $"To have it back: mkctl node up {node}");
+            $"If it is off, power it on. Otherwise: mkctl node up {node}");
 
     public static Problem NewNodeOffline(string node, string reason, NodeSpec? declared, bool isWitness) =>
         ProblemKind.NodeOffline.About("Node", node,
@@ -42,6 +42,12 @@ internal static partial class Wording
             : hasReported ? "Its core has reported since, but it joins only when heartbeats pass both ways. "
                 + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port."
             : "Find out why it was lost, then power it on; it joins by itself.");
+
+    public static Problem NodeLeftBehind(string node, string reason, bool isWitness) =>
+        (isWitness ? ProblemKind.WitnessLost : ProblemKind.NodeOffline).About("Node", node,
+            $"{node} has been offline since the backup was restored: {reason}.",
+            "Do not let its core start with the old cluster's log, or that cluster may run the resources too. "
+            + $"Restore the same backup there if it is a member, or reinstall it: mkctl node replace {node}");
 
     public static Problem NodeAwaited(string node, string reason) =>
         ProblemKind.WaitingForAll.About("Node", node,
@@ -109,7 +115,7 @@ internal static partial class Wording
     public static Problem DriverUnwell(string node, string driver, string reason) =>
         ProblemKind.DriverUnwell.About("Node", node,
             $"Driver {driver} on {node} reports a fault: {reason}",
-            "Fix what the sentence names; the log of that driver has more.");
+            "Correct that fault. The driver's log has the details.");
 
     public static Problem CannotJoin(string node, string host, string reason) =>
         ProblemKind.CannotJoin.About("Node", node,

@@ -141,6 +141,11 @@ internal static class ProblemFinder
             problems.Add(Wording.NodeUnclean(node.Name, node.Reason, FencingHold.HoldsFencing(snapshot, node.Name),
                 node.Fencing, result.Failures, result.Reason));
         }
+        else if (StoreHistory.IsLeftBehind(snapshot.Members.GetValueOrDefault(node.Name))
+            && !HasReportedAgain(node.Name, snapshot))
+        {
+            problems.Add(Wording.NodeLeftBehind(node.Name, node.Reason, node.Witness));
+        }
         else if (HeartbeatProblems.HasLeft(node, snapshot))
         {
             problems.Add(Wording.NodeLeft(node.Name));

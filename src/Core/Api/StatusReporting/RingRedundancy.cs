@@ -16,11 +16,16 @@ internal static class RingRedundancy
             .Where(ring => ring.Name != without && ring.Peers.Any(peer => peer.Node == node && peer.Heard))
             .Select(ring => ring.Name).ToList());
         var cut = heardOn.Where(heard => heard.Value.Count == 0).Select(heard => heard.Key).ToList();
-        return cut.Count > 0
-            ? $"No ring carries heartbeats of {string.Join(" and ", cut)} now."
-            : heardOn.Count == 0
-                ? ""
-                : $"Meanwhile ring {string.Join(" and ", heardOn.Values.SelectMany(rings => rings).Distinct())} carries "
-                    + "heartbeats.";
+        if (cut.Count > 0)
+        {
+            return $"No ring carries heartbeats of {string.Join(" and ", cut)} now.";
+        }
+
+        return heardOn.Values.SelectMany(rings => rings).Distinct().ToArray() switch
+        {
+            [] => "",
+            [var only] => $"Meanwhile ring {only} carries heartbeats.",
+            [.. var others, var last] => $"Meanwhile rings {string.Join(", ", others)} and {last} carry heartbeats.",
+        };
     }
 }

@@ -29,6 +29,10 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     public static bool IsUnmet(MemberRecord? member) =>
         member is { State: MemberState.Unspecified, Incarnation: Restored };
 
+    /// <summary>Whether a node was given up without having reported since a restore.</summary>
+    public static bool IsLeftBehind(MemberRecord? member) =>
+        member is { State: MemberState.Offline, Incarnation: Restored };
+
     /// <summary>What still holds of a stored value; null for nothing. A core never sees more of a backup.</summary>
     public ByteString? ValueOf(KeyValue pair) =>
         pair.ModRevision > log.RestoredRevision ? pair.Value

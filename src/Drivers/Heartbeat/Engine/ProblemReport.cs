@@ -20,8 +20,8 @@ internal sealed class ProblemReport(EngineState state)
         // A quarter of the bound is far from harm, and more than a host with time to spare ever shows.
         if (state.Configuration is { } configuration && state.Running.WorstLateness >= configuration.Timeout / 4)
         {
-            found.Add($"this node is short of processor time: within the last minute the thread that beats woke up "
-                + $"late by a quarter of the bound of {configuration.Timeout.TotalMilliseconds:F0} ms or more. Look at "
+            found.Add($"this node is short of processor time: within the last minute its heartbeats were "
+                + $"late by a quarter or more of the {configuration.Timeout.TotalMilliseconds:F0} ms timeout. Look at "
                 + "what keeps its processors busy, and whether the driver may run at real-time priority.");
         }
 

@@ -89,9 +89,17 @@ internal sealed class JoinCommand : ClusterCommand
         using var cluster = new ClusterConnection(
             [.. token.Addresses.Select(address => ServerAddress.Parse(address, "TOKEN"))], new ClientCredentials(),
             TimeSpan.FromSeconds(30), session.Terminal.Time, tls);
-        return await cluster.CallAsync(
-            (invoker, options) => new IdentityService.IdentityServiceClient(invoker).JoinAsync(request, options),
-            cancellation);
+        try
+        {
+            return await cluster.CallAsync(
+                (invoker, options) => new IdentityService.IdentityServiceClient(invoker).JoinAsync(request, options),
+                cancellation);
+        }
+        catch (CommandFailure e) when (e.Next == RpcFailures.UseAnotherRole)
+        {
+            throw new CommandFailure(
+                e.ExitCode, e.Message, $"For a new token, run 'mkctl node add {request.Node}' on a node.", e.Details);
+        }
     }
 
     private TokenText ReadToken(CommandSession session)
