@@ -21,7 +21,10 @@ public sealed class ShadowTests : LabTest
         await WhatWouldChangeIsRefusedAsync(site);
         await HostsThatNeedAChangeAreNamedAsync(site);
         await site.AssertNoFailedRequestAsync(since);
+        var calls = AgentCalls(site.Primary);
         await OnlyPacemakerFencesAsync(site);
+        Assert.NotEmpty(calls);
+        Assert.Equal(calls, AgentCalls(site.Primary));
         await Task.WhenAll(
             site.Cluster.Hosts.Select(host => host.ShellAsync("systemctl disable --now microkerneld", Cancellation)));
 
@@ -49,6 +52,10 @@ public sealed class ShadowTests : LabTest
             "sbd runs", (await site.TypeAsync("mkctl migrate take-over --yes")).Error, StringComparison.Ordinal);
         await site.Standby.ShellAsync("systemctl stop sbd", Cancellation);
     }
+
+    private static List<string> AgentCalls(SystemdHost host) =>
+        [.. File.ReadLines(host.Console)
+            .Where(line => line.Contains("(ocf:heartbeat:pgsql) ended", StringComparison.Ordinal))];
 
     private static List<string> FindingsOf(string json) =>
         [.. JsonDocument.Parse(json).RootElement.GetProperty("findings").EnumerateArray()

@@ -88,6 +88,12 @@ internal sealed partial class CloneNotifier(
         string resource, string time, ActionKind kind, Dictionary<string, string> lists, CancellationToken ct)
     {
         var snapshot = tracker.Current;
+        // Like a monitor, a notification may change a service that an operator or Pacemaker is in charge of.
+        if (snapshot.DeclarationOf(resource) is { } declared && snapshot.IsInMaintenance(declared))
+        {
+            return;
+        }
+
         var operation = ActionKey.NameOf(kind);
         var variables =
             new Dictionary<string, string>(lists) { ["notify_type"] = time, ["notify_operation"] = operation };
