@@ -140,7 +140,9 @@ public sealed class OwnDriversTests
     public async Task Sample_Verified_KeepsToTheProtocol()
     {
         var pids = Directory.CreateTempSubdirectory("mkp");
-        await using var driver = await StartAsync("process", "--pid-dir", pids.FullName);
+        await using var driver = await DriverUnderTest.StartAsync(
+            "process", Path.Combine(AppContext.BaseDirectory, "microkernel-driver-process"),
+            "--pid-dir", pids.FullName);
         AssertConforms(
             await driver.VerifyAsync("process:daemon", ("program", "/bin/sleep"), ("arguments", "3600")),
             sections: ["Resource orders", "Resource operations", "Validation", "Adoption", "Secrets", "Drain"]);
@@ -162,6 +164,5 @@ public sealed class OwnDriversTests
     }
 
     private static Task<DriverUnderTest> StartAsync(string name, params string[] arguments) =>
-        DriverUnderTest.StartAsync(name, TestedProgram.PathOf("microkernel-driver-" + name),
-            arguments);
+        DriverUnderTest.StartAsync(name, TestedProgram.PathOf("microkernel-driver-" + name), arguments);
 }
