@@ -56,6 +56,8 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
         flock /srv/shared sh -c '[ -e {FirstCopy} ] || tar -C {Data} -cf {FirstCopy} .'
         rm -r {Data}/*; tar -C {Data} -xf {FirstCopy}
         echo "listen_addresses = '*'" >>/etc/postgresql/{Version}/main/postgresql.conf
+        # While the replica is away, the queries that the client has given up would use all connections in 50 seconds.
+        echo "client_connection_check_interval = 1s" >>/etc/postgresql/{Version}/main/postgresql.conf
         printf 'host %s postgres 10.1.4.0/24 trust\n' all replication >>/etc/postgresql/{Version}/main/pg_hba.conf
         if {Programs}/pg_isready -h {Ip}; then {CopyPrimary}; fi
         """, Cancellation);
