@@ -67,7 +67,7 @@ internal sealed class FenceAgentClass : IAgentClass<IFenceAgent>, IDisposable
 
         return IsAgent(program) && FileOf(program, _folders) is { } path
             ? new FenceAgent(
-                agent, new FenceProgram(agent, path, _metadata, _provenScripts, Environment), _session, _time)
+                agent, new FenceProgram(agent, path, _metadata, _provenScripts, Environment, _time), _session, _time)
             : null;
     }
 

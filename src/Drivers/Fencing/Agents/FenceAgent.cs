@@ -22,7 +22,7 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
     {
         try
         {
-            var traits = await program.TraitsAsync(cancellationToken);
+            var traits = await program.TraitsAsync(operation.Timeout, cancellationToken);
             if (Refusal(operation.Action, traits) is { } refusal)
             {
                 return new FenceResult(false, FenceVerdict.Refused, refusal);

@@ -13,7 +13,7 @@ namespace Microkernel.Drivers.Fencing.Agents;
 /// their file then.</param>
 internal sealed class FenceProgram(
     string name, string path, AgentMetadataCache metadata, ConcurrentDictionary<string, DateTime> provenScripts,
-    AgentEnvironment environment)
+    AgentEnvironment environment, TimeProvider time)
 {
     private static readonly TimeSpan MetadataTimeout = TimeSpan.FromSeconds(20);
 
@@ -25,17 +25,17 @@ internal sealed class FenceProgram(
 
     /// <exception cref="AgentMetadataException">The agent does not tell.</exception>
     public async ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) =>
-        await metadata.GetAsync(path, AskMetadataAsync, cancellationToken);
+        await metadata.GetAsync(path, () => AskMetadataAsync(MetadataTimeout), cancellationToken);
 
     /// <summary>What follows from the agent's description; an agent that has none is taken for a power
     /// switch.</summary>
     /// <exception cref="AgentMetadataException">It did not come to an answer: it may be any kind.</exception>
-    public async ValueTask<FenceTraits> TraitsAsync(CancellationToken cancellationToken)
+    public async ValueTask<FenceTraits> TraitsAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         var program = Path.GetFileName(path);
         try
         {
-            return new FenceTraits(program, await DescribeAsync(cancellationToken));
+            return new FenceTraits(program, await DescribeForOperationAsync(timeout, cancellationToken));
         }
         catch (AgentMetadataException e) when (e.InnerException is not TimeoutException)
         {
@@ -90,9 +90,25 @@ internal sealed class FenceProgram(
         return input.ToString();
     }
 
-    private async Task<Agent> AskMetadataAsync()
+    /// <summary>
+    /// On an overloaded host the usual limit may never be enough, and nothing could be fenced. So the agent is asked
+    /// again with the operation's timeout. An answer that is too late for this operation is kept for the next.
+    /// </summary>
+    private async Task<Agent> DescribeForOperationAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var limit = new CancellationTokenSource(MetadataTimeout);
+        try
+        {
+            return await DescribeAsync(cancellationToken);
+        }
+        catch (AgentMetadataException e) when (e.InnerException is TimeoutException)
+        {
+            return await metadata.GetAsync(path, () => AskMetadataAsync(timeout), cancellationToken);
+        }
+    }
+
+    private async Task<Agent> AskMetadataAsync(TimeSpan timeout)
+    {
+        using var limit = new CancellationTokenSource(timeout, time);
         ToolResult result;
         try
         {
