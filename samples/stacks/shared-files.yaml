@@ -4,8 +4,8 @@
 # Each host needs o2cb online, with both hosts in /etc/ocfs2/cluster.conf. Make the file system once, where the disk is promoted:
 # mkfs.ocfs2 -N 2 --cluster-stack=o2cb --cluster-name=NAME /dev/drbd0
 #
-# A host that cannot write to the disk for O2CB_HEARTBEAT_THRESHOLD resets itself. Keep that above the time that fencing takes, as
-# the disk stands still until a lost host is fenced.
+# DRBD suspends I/O until a lost host is fenced, and o2cb may reset the survivor if that takes too long. Raise both
+# O2CB_IDLE_TIMEOUT_MS and O2CB_HEARTBEAT_THRESHOLD as docs/operator-guide/shared-disks.md describes.
 kind: Resource
 metadata: { name: files }
 spec:

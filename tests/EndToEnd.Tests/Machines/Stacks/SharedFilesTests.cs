@@ -27,6 +27,8 @@ public sealed class SharedFilesTests : StackTest
         	cluster = shared
         EOT
         printf 'O2CB_ENABLED=true\nO2CB_BOOTCLUSTER=shared\n' >/etc/default/o2cb
+        # The manual's limits for a fence device with the default timeout.
+        printf 'O2CB_IDLE_TIMEOUT_MS=90000\nO2CB_HEARTBEAT_THRESHOLD=46\n' >>/etc/default/o2cb
         /etc/init.d/o2cb online
         """;
 
