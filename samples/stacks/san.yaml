@@ -1,5 +1,5 @@
 # The replicated disk as a SAN: exported over iSCSI at an address that moves with it. Initiators that are logged in there
-# wait while it moves, and continue.
+# wait while it moves, and continue. The address starts last, so that they never reach a target that is not ready.
 kind: Resource
 metadata: { name: san-address }
 spec:
@@ -14,7 +14,7 @@ spec:
 ---
 kind: Group
 metadata: { name: san }
-spec: { members: [san-address, san-target] }
+spec: { members: [san-target, san-address] }
 ---
 kind: Colocation
 metadata: { name: san-with-disk }

@@ -25,7 +25,7 @@ public sealed class ImportedStacksTests : StackTest
 
         await cluster.ImportAsync("san", "--resource-agent", "lsb:iscsitarget=lsb:tgt");
 
-        var active = await cluster.WhereAsync("export");
+        var active = await cluster.WhereAsync("portal");
         await cluster.RunAsync(Writer, """
             modprobe iscsi_tcp && iscsid
             iscsiadm -m discovery -t sendtargets -p 10.1.4.150
@@ -40,7 +40,7 @@ public sealed class ImportedStacksTests : StackTest
 
         await lab[active].KillAsync(Cancellation);
 
-        await cluster.WhereAsync("export", notOn: active);
+        await cluster.WhereAsync("portal", notOn: active);
         await WritesOnAsync(lab[Writer]);
         await NumberedBlocks.CheckAsync(lab[Writer], "/run/disk", Acknowledged(lab[Writer]));
     }

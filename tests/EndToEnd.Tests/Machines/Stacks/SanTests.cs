@@ -25,7 +25,7 @@ public sealed class SanTests : StackTest
 
         await cluster.ApplyTextAsync((await MachineCluster.ReadAsync("san.yaml")).Replace(
             "lun.1.device:", $"implementation: {implementation}, lun.1.device:", StringComparison.Ordinal));
-        var active = await cluster.WhereAsync("san-target");
+        var active = await cluster.WhereAsync("san-address");
         await cluster.RunAsync(Writer, """
             modprobe iscsi_tcp && iscsid
             iscsiadm -m discovery -t sendtargets -p 10.1.4.150
@@ -39,7 +39,7 @@ public sealed class SanTests : StackTest
 
         await lab[active].KillAsync(Cancellation);
 
-        await cluster.WhereAsync("san-target", notOn: active);
+        await cluster.WhereAsync("san-address", notOn: active);
         await WritesOnAsync(lab[Writer]);
         await NumberedBlocks.CheckAsync(lab[Writer], "/run/disk", Acknowledged(lab[Writer]));
     }
