@@ -7,6 +7,9 @@ namespace Microkernel.Drivers.Multipath.Maps;
 /// <summary>Makes, tends and removes maps by way of multipathd.</summary>
 internal sealed class MapController(MultipathDaemon daemon, MapConfiguration configuration)
 {
+    private const int RemoveTriesMax = 20;
+
+    private static readonly TimeSpan RemovePause = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ToolTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
 
@@ -63,17 +66,28 @@ internal sealed class MapController(MultipathDaemon daemon, MapConfiguration con
     /// <exception cref="ResourceActionException">It is in use.</exception>
     public async Task RemoveAsync(MapSpec spec, CancellationToken deadline)
     {
-        if (await FindAsync(spec, deadline) is { } map)
+        for (var tries = 1; await FindAsync(spec, deadline) is { } map; tries++)
         {
             if (DiskUse.IsHeld(map.Device))
             {
-                throw new ResourceActionException(new ResourceResult(
-                    Outcome.Failed, ResourceState.Started,
-                    $"{map.Name} is in use{Holders(map.Device)}; stop first what uses the disk"));
+                throw InUse(map, Holders(map.Device));
             }
 
-            await daemon.CommandAsync($"remove map {map.Name}", deadline);
+            // multipathd refuses while any program has the map open, as udev has for a moment after a write.
+            var answer = (await daemon.AskAsync($"remove map {map.Name}", deadline)).Trim();
+            if (answer == "ok")
+            {
+                break;
+            }
+
+            if (tries == RemoveTriesMax)
+            {
+                throw InUse(map, $", probably by a program that has it open (multipathd answered \"{answer}\")");
+            }
+
+            await Task.Delay(RemovePause, deadline);
         }
+
         configuration.Remove(spec);
         await _multipath.RunAsync(deadline, "-w", spec.Wwid);
     }
@@ -99,6 +113,9 @@ internal sealed class MapController(MultipathDaemon daemon, MapConfiguration con
             _restored.Add(map.Wwid);
         }
     }
+
+    private static ResourceActionException InUse(MapListing map, string by) => new(new ResourceResult(
+        Outcome.Failed, ResourceState.Started, $"{map.Name} is in use{by}; stop first what uses the disk"));
 
     private static string Holders(string device) =>
         DiskUse.Holders(device) is { Count: > 0 } holders ? $" by {string.Join(", ", holders)}" : "";

@@ -134,6 +134,35 @@ public sealed class MapTests : KernelTarget
         Assert.False(File.Exists(Device));
     }
 
+    [Fact]
+    public async Task Map_ThatIsOpenForAMoment_IsRemovedOnceItIsClosed()
+    {
+        await StartAsync("queue");
+        // Stands for udev, which reads a disk after it was written to.
+        var script = $"exec <{Device}; echo open; sleep 3";
+        using var reader = Subprocess.Start(
+            new ProcessStartInfo("sh", ["-c", script]) { RedirectStandardOutput = true });
+        Assert.Equal("open", await reader.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken));
+
+        var stopped = await ActAsync(ResourceAction.Stop, "queue");
+
+        Assert.Equal((Outcome.Ok, ResourceState.Stopped), (stopped.Outcome, stopped.State));
+        Assert.False(File.Exists(Device));
+    }
+
+    [Fact]
+    public async Task Map_ThatAProgramKeepsOpen_StaysStartedAndKeepsWorking()
+    {
+        await StartAsync("queue");
+        using var open = File.OpenHandle(Device);
+
+        var refused = await ActAsync(ResourceAction.Stop, "queue");
+
+        Assert.Equal((Outcome.Failed, ResourceState.Started), (refused.Outcome, refused.State));
+        Assert.Contains("a program that has it open", refused.Reason, StringComparison.Ordinal);
+        await WriteAsync();
+    }
+
     protected override void Configure(DriverHostBuilder builder) => builder.AddResources(MultipathAgents.Create);
 
     protected override async Task CleanAsync()
