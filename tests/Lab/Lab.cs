@@ -66,6 +66,8 @@ public sealed class Lab : IAsyncDisposable
     /// </summary>
     public int FirstProcess => _site.Init;
 
+    private string? LogArchive { get; init; }
+
     /// <summary>Returns a host by its name.</summary>
     public Host this[string host] => _hosts[host];
 
@@ -87,7 +89,10 @@ public sealed class Lab : IAsyncDisposable
         start.Environment["PATH"] = HostEnvironment.Variables["PATH"];
         var launcher = Process.Start(start) ?? throw new InvalidOperationException("The lab did not start.");
         var site = await SiteProcess.FindAsync(launcher, directory, options.UserNamespace, cancellationToken);
-        var lab = new Lab(directory, options.Topology, site, launcher, options.KeepDirectory);
+        var lab = new Lab(directory, options.Topology, site, launcher, options.KeepDirectory)
+        {
+            LogArchive = options.LogArchive,
+        };
         try
         {
             await lab.WaitUntilReadyAsync(cancellationToken);
@@ -127,6 +132,11 @@ public sealed class Lab : IAsyncDisposable
             new HostControlGroup(host.Home).Remove();
         }
 
+        if (LogArchive is not null)
+        {
+            CopyLogs(Path.Combine(LogArchive, $"{DateTime.UtcNow:HHmmss}-{Path.GetFileName(Directory)}"));
+        }
+
         if (!KeepDirectory)
         {
             System.IO.Directory.Delete(Directory, recursive: true);
@@ -163,6 +173,18 @@ public sealed class Lab : IAsyncDisposable
         var agent = Path.Combine(agents.FullName, "fence_lab");
         File.Copy(LabPaths.Asset("fence_lab"), agent, overwrite: true);
         File.SetUnixFileMode(agent, File.GetUnixFileMode(agent) | UnixFileMode.UserExecute);
+    }
+
+    private void CopyLogs(string target)
+    {
+        foreach (var host in _hosts.Values)
+        {
+            var folder = System.IO.Directory.CreateDirectory(Path.Combine(target, host.Name));
+            foreach (var log in new DirectoryInfo(Path.Combine(host.Home, "log")).EnumerateFiles())
+            {
+                log.CopyTo(Path.Combine(folder.FullName, log.Name), overwrite: true);
+            }
+        }
     }
 
     private bool IsOfSite(int pid)

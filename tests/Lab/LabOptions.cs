@@ -21,6 +21,12 @@ public sealed record LabOptions
     public bool KeepDirectory { get; init; } =
         Environment.GetEnvironmentVariable("MICROKERNEL_LAB_KEEP") is { Length: > 0 };
 
+    /// <summary>
+    /// Gets the folder that gets a copy of the hosts' logs when the lab ends. Default: MICROKERNEL_LAB_LOGS, or none.
+    /// </summary>
+    public string? LogArchive { get; init; } =
+        Environment.GetEnvironmentVariable("MICROKERNEL_LAB_LOGS") is { Length: > 0 } folder ? folder : null;
+
     /// <summary>Gets whether to work without being root. Default: true unless this process is root.</summary>
     public bool UserNamespace { get; init; } = !Environment.IsPrivilegedProcess;
 }

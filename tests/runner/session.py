@@ -1,6 +1,7 @@
 """One run: the build, then part after part, then the sum."""
 import math
 import os
+import shutil
 import signal
 import textwrap
 import time
@@ -127,7 +128,9 @@ class Session:
 
     def play(self, part, deadline):
         """The quick tier has its programs and commands side by side; the other parts have the machine to themselves."""
-        variables = dict(part.variables)
+        host_logs = LOGS / part.name / "hosts"
+        shutil.rmtree(host_logs, ignore_errors=True)
+        variables = {**part.variables, "MICROKERNEL_LAB_LOGS": str(host_logs)}
         for need in part.needs:
             variables |= {name: ":".join(map(str, sorted(ROOT.glob(pattern)))) for name, pattern in need.folders.items()}
         # Stories mostly wait, and take longest.
@@ -138,6 +141,8 @@ class Session:
         outcome = Outcome()
         for job in jobs:
             outcome.add(job.result())
+        if outcome.failures and host_logs.exists():
+            print(f"  Logs of the labs' hosts: {host_logs.relative_to(ROOT)}")
         return outcome
 
     def tests(self, part, project, deadline, variables):

@@ -18,6 +18,23 @@ public sealed class CleanupTests : LabTest
     }
 
     [Fact]
+    public async Task Lab_DisposedWithALogArchive_TheLogsOfItsHostsAreLeftThere()
+    {
+        var missing = await LabRequirements.MissingAsync();
+        Assert.SkipWhen(missing is not null, missing ?? "");
+        using var archive = new TestFolder();
+        var lab = await Lab.StartAsync(new LabOptions { LogArchive = archive.Path }, Cancellation);
+        await lab["vapp1"].TurnOnAsync(Cancellation);
+        string[] write = ["sh", "-c", "echo last words >/run/host/log/app.log"];
+        (await lab["vapp1"].ExecuteAsync(write, Patience, Cancellation)).EnsureSuccess();
+
+        await lab.DisposeAsync();
+
+        var logs = Assert.Single(Directory.GetDirectories(archive.Path));
+        Assert.Equal("last words\n", await File.ReadAllTextAsync(Path.Combine(logs, "vapp1", "app.log"), Cancellation));
+    }
+
+    [Fact]
     public async Task Lab_ItsProgramKilled_EverythingEnds()
     {
         var missing = await LabRequirements.MissingAsync();
