@@ -74,7 +74,10 @@ public sealed class XenGuestTests : StackTest
         await cluster.RunAsync(host, "xl sysrq guest c");
 
         await prometheus.FiresAsync("DomainCrashed");
-        await cluster.WhereAsync("guest");
+        // The alert can fire before the core knows of the crash, while the status still shows the first start.
+        await cluster.WaitForAsync(
+            s => s.Resources.Single(r => r.Name == "guest") is { State: V1.RunState.Started, Failures.Count: > 0 },
+            "the guest started again after its failure");
         Assert.NotEqual(boot, await guest.BootAsync());
     }
 
