@@ -9,6 +9,8 @@ from .parts import ROOT
 
 LOGS = ROOT / "artifacts/test"
 LINES_MAX = 25
+# The exit code of a test program that skipped all its tests. `judge` knows whether that was expected.
+NOTHING_RAN = 8
 
 
 @dataclass
@@ -68,7 +70,7 @@ def run(table, part, project, chosen, methods, deadline, variables):
         failed = re.findall(r"^failed (.*(?:\n  .*)*)", ended.output(), re.M)
         return ended, Outcome(failures=[head(failure) for failure in failed], is_cut=True)
     outcome = judge(table, report.read_text(encoding="utf-8-sig"), chosen) if report.exists() else Outcome()
-    if not outcome.failures and (ended.code != 0 or not report.exists()):
+    if not outcome.failures and (ended.code not in (0, NOTHING_RAN) or not report.exists()):
         outcome.failures.append(f"{project} ended with {ended.code}\n{tail(ended.output())}")
     return ended, outcome
 

@@ -65,6 +65,17 @@ class ReportTests(unittest.TestCase):
         with mock.patch.dict(os.environ, OLD_CASES="/nowhere"):
             self.assertEqual("0 passed, 1 failed", self.judge("Skip", "OLD_CASES names no folder").counts())
 
+    def test_a_program_that_skips_all_as_expected_fails_only_if_it_crashes(self):
+        out = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.multiple(programs, LOGS=out, program=lambda project: out / project))
+        report = '<a><test name="A.B" type="A" method="B" result="Skip"><reason>OLD_CASES</reason></test></a>'
+        (out / "A").write_text(f"#!/bin/sh\necho '{report}' >{out}/power/A.xml\nexit $CODE\n")
+        (out / "A").chmod(0o755)
+        table = parts.parse(TABLE)
+        for code, counts in [("8", "0 passed, 0 failed"), ("134", "0 passed, 1 failed")]:
+            _, outcome = programs.run(table, table.parts["power"], "A", ["A.B"], ["A.B"], time.monotonic() + 600, {"CODE": code})
+            self.assertEqual(counts, outcome.counts())
+
     def test_a_test_that_was_not_run_fails(self):
         self.assertEqual(["A.B\nwas not run"], programs.judge(parts.parse(TABLE), "<a/>", ["A.B"]).failures)
 
