@@ -128,10 +128,7 @@ public sealed class ApplianceTests : StackTest
         await appliance.WritesOnAsync();
         Assert.Contains($"resync of {behind}", await appliance.MkctlAsync("status"));
         await appliance.MkctlAsync("md", "show", Appliance.Array);
-        Assert.Matches(
-            $"microkernel_md_leg_state{{.*leg=\"{behind}\".*state=\"rebuilding\".*}} 1",
-            await cluster.RunAsync(
-                active, @"printf 'GET /metrics HTTP/1.0\r\n\r\n' | socat -t 60 - tcp:127.0.0.1:7480,shut-none"));
+        Assert.Matches($"leg=\"{behind}\".*state=\"rebuilding\".*}} 1", await LegMetricsAsync(appliance, active));
         var held = await cluster.WaitForAsync(s => s.Pending.Any(p => p.Kind == PendingKind.Standby), "it pending");
         Assert.Equal([active], Appliance.ArrayOf(held).Nodes);
         await cluster.MkctlAsync("unstandby", active);
@@ -145,6 +142,13 @@ public sealed class ApplianceTests : StackTest
         await appliance.AssertNothingLostAsync();
         await ThroughMdadmAsync(appliance, nodes.Length == 2 ? "raid1" : "raid5");
     }
+
+    /// <summary>Takes the first scrape that includes the driver: one that answers slowly is left out.</summary>
+    private static Task<string> LegMetricsAsync(Appliance appliance, string node) =>
+        appliance.Cluster.RunAsync(node, """
+            scrape() { printf 'GET /metrics HTTP/1.0\r\n\r\n' | socat -t 60 - tcp:127.0.0.1:7480,shut-none; }
+            until scrape | grep ^microkernel_md_leg_state; do sleep 1; done
+            """);
 
     /// <summary>A reboot runs <c>node down</c> as here, but without a time limit.</summary>
     private static async Task RebootAndPatchWaitAsync(Appliance appliance, string needed)
