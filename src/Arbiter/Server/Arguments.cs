@@ -30,7 +30,7 @@ internal sealed class Arguments
                     Listen = IPEndPoint.TryParse(text, out var address) && address.Port != 0
                         ? address
                         : throw new FormatException(
-                            $"--listen: '{text}': expected an address and a port, as 0.0.0.0:{Wire.PortDefault}");
+                            $"--listen: '{text}': expected an address and a port, such as 0.0.0.0:{Wire.PortDefault}");
                     break;
                 default:
                     Words.Add(word == "-h" ? "--help" : word);
@@ -41,7 +41,8 @@ internal sealed class Arguments
 
     public static string Help => $"""
         Description:
-          Decides which node of two continues alone, for any number of Microkernel clusters. Without a command it serves.
+          Decides which of two nodes continues alone, for any number of Microkernel clusters.
+          Without a command, it runs the server.
 
         Usage:
           microkernel-arbiter [command] [options]
@@ -49,7 +50,7 @@ internal sealed class Arguments
         Options:
           --directory <DIR>        Folder of its certificate and records; default {DirectoryDefault}. It must outlast a
                                    loss of power, and never be restored from a backup.
-          --listen <ADDRESS:PORT>  Where it serves; default: port {Wire.PortDefault} of all addresses.
+          --listen <ADDRESS:PORT>  Address to listen on; default: port {Wire.PortDefault} of all addresses.
           -h, --help               Show help and usage information
           --version                Show version information
 

@@ -19,7 +19,7 @@ internal sealed class ScalarReader(ProblemList problems)
         FieldType.Bool => "true or false",
         FieldType.Enum => $"one of {string.Join(", ", EnumNames.Of(field.EnumType))}",
         FieldType.Message when field.MessageType.FullName == Duration.Descriptor.FullName => DurationText.Expected,
-        FieldType.Message => "a time, as 2026-01-31T12:00:00Z",
+        FieldType.Message => "a time, such as 2026-01-31T12:00:00Z",
         FieldType.Int32 when FieldAnnotations.Of(field).IsScore =>
             "a whole number from -1000000 to 1000000, INFINITY or -INFINITY",
         FieldType.UInt32 or FieldType.UInt64 => "a whole number, 0 or more",

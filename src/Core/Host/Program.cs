@@ -20,7 +20,12 @@ var root = new RootCommand(
 var flags = new Dictionary<CoreSetting, Option<string?>>();
 foreach (var setting in CoreSettings.All)
 {
-    var fallback = setting.Default is null ? "Required." : $"Default: {setting.Default}.";
+    var fallback = setting.Default switch
+    {
+        null => "Required.",
+        "" => "Not set by default.",
+        var value => $"Default: {value}.",
+    };
     flags[setting] = new Option<string?>("--" + setting.Name)
     {
         Description = $"{setting.Description} {fallback} Environment: {setting.EnvironmentVariable}.",

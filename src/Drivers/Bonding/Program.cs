@@ -16,7 +16,7 @@ public static class Program
             DefaultValueFactory = _ => "/run/microkernel/bonding",
         };
 
-        var builder = new DriverHostBuilder("bonding", "Keeps bonds, bridges and VLANs for Microkernel.");
+        var builder = new DriverHostBuilder("bonding", "Manages bonds, bridges and VLANs for Microkernel.");
         builder.AddOption(stateDirectory);
         builder.AddResources(setup => BondingAgents.Create(setup, setup.Value(stateDirectory)));
         return await builder.AllowIdle().RunAsync(args);

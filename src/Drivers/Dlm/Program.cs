@@ -18,7 +18,7 @@ public static class Program
         };
 
         var builder = new DriverHostBuilder("dlm",
-            "Tells the kernel's lock manager its members, for GFS2, shared LVM and OCFS2.");
+            "Manages the membership of the kernel's lock manager, for GFS2, shared LVM and OCFS2.");
         builder.AddOption(stateDirectory);
         builder.AddResources(setup => DlmAgents.Create(setup, setup.Value(stateDirectory)));
         // The kernel's lockspaces need their members, also when nothing declares them any more.

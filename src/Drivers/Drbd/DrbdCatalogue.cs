@@ -37,7 +37,7 @@ internal static class DrbdCatalogue
             Integer(
                 "max-peers", "Peers that new metadata has room for; as many as have a disk when not given (DRBD 9)."),
             Text("initial-source", "Node whose disk counts when all are new; until it is named none is promoted."),
-            Required(Text("address", "Address and port, as 10.0.0.71:7789; given for each node.", perNode: true)),
+            Required(Text("address", "Address and port, such as 10.0.0.71:7789; given for each node.", perNode: true)),
             new Parameter
             {
                 Name = "address-to.PEER", Type = ParameterType.String, Family = true, PerNode = true,
@@ -50,7 +50,7 @@ internal static class DrbdCatalogue
                     + "it where nodes may join later.",
                 perNode: true),
             Text("host", "What the node calls itself (uname -n), where that is not its name.", perNode: true),
-            Required(Volume("device", "The replicated device, as /dev/drbd0, or /dev/drbd_NAME minor 3.")),
+            Required(Volume("device", "The replicated device, such as /dev/drbd0, or /dev/drbd_NAME minor 3.")),
             Required(Volume("disk", "The disk beneath, or none on a node that only votes (DRBD 9).")),
             Volume("meta-disk", "internal, a disk, or a disk with index as /dev/sdb1[0]; internal when not given."),
             Select("protocol", "When a write is done: sent (A), at the peer (B), on its disk (C).", "C", "A", "B"),
@@ -59,7 +59,7 @@ internal static class DrbdCatalogue
                 Name = "dual-primary", Type = ParameterType.Boolean, DefaultValue = "false",
                 Summary = "Whether both sides may be promoted; only a cluster file system may be on it.",
             },
-            Text("resync-rate", "Bytes a second for resynchronization, as 33M; regulated when not given."),
+            Text("resync-rate", "Bytes a second for resynchronization, such as 33M; regulated when not given."),
             VerifyInterval(),
             Select("fencing", "What a node does about a peer that it has lost.",
                 "resource-and-stonith", "resource-only", "dont-care"),

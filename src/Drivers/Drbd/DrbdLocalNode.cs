@@ -273,7 +273,7 @@ internal sealed class DrbdLocalNode(
             if (result.Output.Contains("Need a verify algorithm", StringComparison.Ordinal))
             {
                 throw new ResourceActionException(
-                    $"{resource.Name} has no algorithm to compare by: set its parameter net.verify-alg, as crc32c");
+                    $"{resource.Name} has no algorithm to compare by: set net.verify-alg, for example to crc32c");
             }
 
             if (result.ExitCode != 0)

@@ -41,7 +41,7 @@ public static class Program
             DefaultValueFactory = _ => "/var/lib/drbd",
         };
 
-        return await new DriverHostBuilder("drbd", "Replicates disks by DRBD for Microkernel.")
+        return await new DriverHostBuilder("drbd", "Replicates disks with DRBD for Microkernel.")
             .AddOption(folder)
             .AddOption(client)
             .AddOption(stateFolder)

@@ -32,7 +32,7 @@ public static class Program
         };
 
         return await new DriverHostBuilder("heartbeat",
-            "Sends and hears heartbeats on up to 8 rings, sealed, over UDP.")
+            "Exchanges authenticated heartbeats over UDP, on up to 8 rings.")
             .AddOption(realTime)
             .AddOption(nice)
             .AddOption(lockMemory)

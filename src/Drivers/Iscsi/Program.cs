@@ -16,7 +16,7 @@ public static class Program
             DefaultValueFactory = _ => 0,
         };
 
-        return await new DriverHostBuilder("iscsi", "Exports disks by iSCSI and logs in to targets for Microkernel.")
+        return await new DriverHostBuilder("iscsi", "Exports disks over iSCSI and logs in to targets for Microkernel.")
             .AddOption(controlPort)
             .AddResources(setup => IscsiAgents.Create(setup, setup.Value(controlPort)))
             .AllowIdle()

@@ -52,7 +52,7 @@ public static class Program
         };
 
         var builder = new DriverHostBuilder("ocf",
-            "Runs OCF resource agents, LSB init scripts and units of systemd for Microkernel.");
+            "Runs OCF resource agents, LSB init scripts and systemd units for Microkernel.");
         builder.AddOption(ocfRoot).AddOption(initDirectory).AddOption(stateDirectory)
             .AddOption(systemdDirectory).AddOption(systemBus);
         SystemdAgentClass? units = null;

@@ -31,7 +31,7 @@ public static class Program
             DefaultValueFactory = _ => 16,
         };
 
-        var builder = new DriverHostBuilder("xen", "Runs guests of Xen for Microkernel.");
+        var builder = new DriverHostBuilder("xen", "Runs Xen guests for Microkernel.");
         builder.AddOption(stateDirectory).AddOption(transport).AddOption(vcpusPerCpu);
         builder.AddResources(setup => XenAgents.Create(
             setup, setup.Value(stateDirectory), new MigrationTransport(setup.Value(transport)),

@@ -8,7 +8,7 @@ namespace Microkernel.Model;
 public static class DurationText
 {
     /// <summary>What a message says that is expected.</summary>
-    public const string Expected = "a duration with its unit, as 500ms, 20s, 1m30s or 2h";
+    public const string Expected = "a duration with its unit, such as 500ms, 20s, 1m30s or 2h";
 
     // Ten thousand years is the bound of google.protobuf.Duration.
     private const decimal TicksMax = 315_576_000_000m * TimeSpan.TicksPerSecond;

@@ -11,7 +11,7 @@ public sealed partial class SwitchoverWindow
 
     /// <summary>What a window looks like, for messages.</summary>
     public const string Expected =
-        "days and at least 5 minutes, in UTC or in a time zone that the host knows, as 'daily 02:00-03:00', 'Sat,Sun 22:00-02:00' or 'first Sun 02:00-04:00 Europe/Berlin'";
+        "days and at least 5 minutes, in UTC or in a time zone that the host knows, such as 'daily 02:00-03:00', 'Sat,Sun 22:00-02:00' or 'first Sun 02:00-04:00 Europe/Berlin'";
 
     private static readonly string[] Weeks = ["first", "second", "third", "fourth"];
 

@@ -17,7 +17,7 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
         Summary = "etcd's JSON API on 127.0.0.1, for one user and one prefix of the cluster's store",
         Parameters =
         {
-            Text("prefix", "How all keys begin that the user may reach, as /service/main/."),
+            Text("prefix", "How all keys begin that the user may reach, such as /service/main/."),
             Text("user", "The name with which clients sign in."),
             new Parameter(Text("password", "Their password.")) { Secret = true },
             new Parameter(Text("leader-key", "A promotable clone is promoted on the node that this key names."))

@@ -45,7 +45,7 @@ public static class Program
         };
 
         NodeJournal? journal = null;
-        return await new DriverHostBuilder("journal", "Keeps what happened in a Microkernel cluster, for months.")
+        return await new DriverHostBuilder("journal", "Records the long-term history of a Microkernel cluster.")
             .AddOption(directory)
             .AddOption(size)
             .AddService(Capability.Journal, setup => new JournalGrpcService(setup.Session, Journal(setup)))

@@ -18,7 +18,7 @@ public static class Program
         };
 
         return await new DriverHostBuilder("notify",
-            "Tells people of incidents in a Microkernel cluster: by mail, webhook, SNMP trap or script.")
+            "Reports incidents in a Microkernel cluster by mail, webhook, SNMP trap or script.")
             .AddOption(directory)
             .AddService(Capability.Notify, setup => new NotifyGrpcService(setup, setup.Value(directory)))
             .AllowIdle()

@@ -15,9 +15,9 @@ public sealed class RejoinPolicyTests
     private static readonly RaftPeer Former = new(2, "b", []) { StorageId = 7 };
 
     [Theory]
-    [InlineData(MemberState.Online, "its former self is not proven off")]
-    [InlineData(MemberState.Unclean, "its former self is not proven off")]
-    [InlineData(MemberState.Unspecified, "its former self is not proven off")]
+    [InlineData(MemberState.Online, "its previous instance is not verified off")]
+    [InlineData(MemberState.Unclean, "its previous instance is not verified off")]
+    [InlineData(MemberState.Unspecified, "its previous instance is not verified off")]
     [InlineData(MemberState.Offline, null)]
     public void Obstacle_FormerSelfIsSilent_OnlyOfflineWillDo(MemberState state, string? obstacle) =>
         Assert.Equal(obstacle, RejoinPolicy.Obstacle(With(state), "b", Former, TimeSpan.FromHours(1), false));
@@ -29,7 +29,8 @@ public sealed class RejoinPolicyTests
 
     [Fact]
     public void Obstacle_SlowFenceActionMayStillHit_Waits() => Assert.Equal(
-        "its former self is being fenced", RejoinPolicy.Obstacle(With(MemberState.Offline), "b", Former, null, true));
+        "its previous instance is being fenced",
+        RejoinPolicy.Obstacle(With(MemberState.Offline), "b", Former, null, true));
 
     [Theory]
     [InlineData(0ul, true)]

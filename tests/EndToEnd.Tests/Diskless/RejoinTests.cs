@@ -23,7 +23,8 @@ public sealed class RejoinTests : ClusterTest
         var waiting = await running.WaitForAsync(
             status => status.Problems.Any(problem => problem.Code == "MK-DATA-DIRECTORY"), "the cause in the status");
         Assert.Contains(waiting.Problems, problem => problem.Message.EndsWith(
-            "empty data directory, and waits to rejoin: its former self is not proven off.", StringComparison.Ordinal));
+            "empty data directory, and waits to rejoin: its previous instance is not verified off.",
+            StringComparison.Ordinal));
         Assert.Null(MemberOf(node));
         await running.WaitForAsync(status => StateOf(status, node) == NodeState.Unclean, "the former self lost");
         (await running.Observer.MkctlAsync("fence", "confirm", node.Name, "--i-know-it-is-off")).EnsureSuccess();

@@ -70,7 +70,7 @@ internal static class CibValues
             return Google.Protobuf.WellKnownTypes.Duration.FromTimeSpan(time);
         }
 
-        Wrong(pair, "a time, as 20s or 2min", context);
+        Wrong(pair, "a time, such as 20s or 2min", context);
         return null;
     }
 

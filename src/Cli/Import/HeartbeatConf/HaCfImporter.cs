@@ -124,7 +124,7 @@ internal static class HaCfImporter
     {
         if (Cib.CibValues.Time(attribute.Value) is not { Ticks: > 0 } time)
         {
-            context.Say(LeftOut, attribute, "expected a time, as 10 or 500ms");
+            context.Say(LeftOut, attribute, "expected a time, such as 10 or 500ms");
             return;
         }
 

@@ -122,7 +122,7 @@ internal sealed class PcsRule
             _words.Dequeue();
         }
 
-        owner.Add(pairs.Count > 0 ? New(name, [.. pairs]) : throw Wrong("parts of time, as hours=9-16"));
+        owner.Add(pairs.Count > 0 ? New(name, [.. pairs]) : throw Wrong("parts of time, such as hours=9-16"));
         return owner;
     }
 

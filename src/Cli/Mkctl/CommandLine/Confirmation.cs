@@ -17,7 +17,7 @@ internal static class Confirmation
         if (!terminal.InIsTerminal || !terminal.ErrorIsTerminal)
         {
             throw new CommandFailure(
-                ExitCodes.Usage, $"{option}: missing: there is no terminal to ask on; nothing was done.",
+                ExitCodes.Usage, $"{option}: missing, and there is no terminal for a prompt; nothing was done.",
                 $"Add {option} if you are sure.");
         }
 

@@ -58,7 +58,7 @@ internal sealed class ReportCommand : ClusterCommand
         if (File.Exists(path))
         {
             throw new CommandFailure(ExitCodes.Failed, $"{path}: the file exists already; nothing was written.",
-                "Take another name.");
+                "Choose another file name.");
         }
 
         var filter = new SecretFilter();

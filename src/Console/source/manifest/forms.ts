@@ -4,7 +4,7 @@ import { ObjectMetaSchema, ObjectSchema } from "../../generated/microkernel/v1/o
 import { reference, required } from "../../generated/microkernel/v1/options_pb.js";
 import { enumNames, isScore } from "./scalars";
 
-export const durationForm = "a duration with its unit, as 500ms, 20s, 1m30s or 2h";
+export const durationForm = "a duration with its unit, such as 500ms, 20s, 1m30s or 2h";
 
 const isSingle = (type: DescMessage) => ["google.protobuf.Duration", "google.protobuf.Timestamp"].includes(type.typeName);
 
@@ -24,7 +24,7 @@ export const referenceOf = (field: DescField) => getOption(field, reference);
 /** Says what a single value of a field is. */
 export function valueForm(field: DescField): string {
   if (field.enum) return `one of ${enumNames(field.enum).join(", ")}`;
-  if (field.message) return field.message.typeName.endsWith("Duration") ? durationForm : "a time, as 2026-01-31T12:00:00Z";
+  if (field.message) return field.message.typeName.endsWith("Duration") ? durationForm : "a time, such as 2026-01-31T12:00:00Z";
   if (isScore(field)) return "a score: a whole number, INFINITY or -INFINITY";
   switch (field.scalar) {
     case ScalarType.BOOL:

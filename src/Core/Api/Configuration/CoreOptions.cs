@@ -114,7 +114,7 @@ public sealed class CoreOptions : KernelOptions
     /// <summary>UDP port of the rings that are declared when the second node joins.</summary>
     public uint RingPort { get; set; } = Model.Defaults.RingPort;
 
-    /// <summary>Least severity that is logged.</summary>
+    /// <summary>Minimum severity of log messages.</summary>
     public LogLevel LogLevel { get; set; }
 
     /// <summary>This node's own entry of <see cref="InitialCluster"/>.</summary>

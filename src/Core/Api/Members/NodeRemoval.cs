@@ -174,7 +174,7 @@ internal sealed class NodeRemoval(
         var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {
-            throw CallErrors.Precondition($"something else refers to {node}: {problems[0]}");
+            throw CallErrors.Precondition($"something else refers to {node}: {problems[0].Field}");
         }
 
         return [.. changes, Tables.Objects.Delete(key), Tables.Members.Delete(node)];

@@ -158,7 +158,7 @@ internal sealed class AgentChecker(
         {
             return [(About(device, "spec.agent", spec.Agent,
                 $"{self.Node} has no such agent{await NearestAsync(driver, "fence:" + spec.Agent, ct)}",
-                "the name of an installed one, as fence_ipmilan or external/rackpdu"),
+                "the name of an installed one, such as fence_ipmilan or external/rackpdu"),
                 await lookup.IsElsewhereAsync(snapshot, "fence:" + spec.Agent, ct))];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
@@ -222,7 +222,7 @@ internal sealed class AgentChecker(
         {
             return [(About(resource, "spec.agent", spec.Agent,
                 $"{self.Node} has no such agent{await NearestAsync(driver, spec.Agent, ct)}",
-                "the full name of an installed one, as ocf:heartbeat:IPaddr2"),
+                "the full name of an installed one, such as ocf:heartbeat:IPaddr2"),
                 await lookup.IsElsewhereAsync(snapshot, spec.Agent, ct))];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.InvalidArgument || MessageTooLarge.Is(e.Status))

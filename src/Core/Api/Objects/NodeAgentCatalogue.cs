@@ -22,7 +22,7 @@ internal sealed class NodeAgentCatalogue(DriverRegistry drivers, NodeIdentity se
             ? drivers.Active(Capability.Fencing)
             : drivers.ActiveFor(name)) ?? throw new RpcException(new Status(
             StatusCode.NotFound,
-            $"no driver on {self.Node} runs '{name}': expected a full name, as ocf:heartbeat:IPaddr2"));
+            $"no driver on {self.Node} runs '{name}': expected a full name, such as ocf:heartbeat:IPaddr2"));
         var answer = await driver.Control.DescribeAgentAsync(
             new DescribeAgentRequest { Agent = name }, deadline: time.DeadlineAfter(CallTimeout),
             cancellationToken: ct);

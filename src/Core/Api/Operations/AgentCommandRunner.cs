@@ -21,7 +21,7 @@ internal sealed class AgentCommandRunner(
         if (request.Command.Length == 0)
         {
             throw new RpcException(
-                new Status(StatusCode.InvalidArgument, "command: got none, expected one, as 'resolve'"));
+                new Status(StatusCode.InvalidArgument, "command: got none, expected one, such as 'resolve'"));
         }
 
         if (tracker.Current.Find(Object.SpecOneofCase.Resource, request.Resource) is null)

@@ -163,7 +163,7 @@ internal static partial class Wording
         ProblemKind.DataDirectory.About("Node", node,
             $"{node} came back with an empty data directory, and waits to rejoin: {reason}.",
             "If its directory is only not mounted, mount it. Otherwise it rejoins by itself " + (isQuorate
-                ? $"once its former self is proven off; to have that now: mkctl fence {node}"
+                ? $"once its previous instance is verified off. To fence it now: mkctl fence {node}"
                 : "once the others have a quorum without it."));
 
     public static Problem OtherDataDirectory(string node) =>

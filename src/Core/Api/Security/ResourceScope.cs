@@ -48,7 +48,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
         {
             throw CallErrors.Invalid(
                 "selector", selector,
-                $"the labels of its resources, as team=shop, in at most {SelectorMax} characters");
+                $"the labels of its resources, such as team=shop, in at most {SelectorMax} characters");
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed record MemberChange(string Node, MemberRecord Before, MemberReco
 /// </summary>
 internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
 {
-    private static readonly MemberTransition HasLeft = new(MemberEvent.Left, "it stopped all that it ran and left");
+    private static readonly MemberTransition HasLeft = new(MemberEvent.Left, "it stopped its resources and left");
 
     private ClusterSnapshot Snapshot => input.Snapshot;
 

@@ -27,14 +27,14 @@ internal static class RejoinPolicy
 
         if (isBeingFenced || snapshot.FenceRequests.ContainsKey(node))
         {
-            return "its former self is being fenced";
+            return "its previous instance is being fenced";
         }
 
         var record = snapshot.Members.GetValueOrDefault(node) ?? new MemberRecord();
         var hasRun = record.Incarnation.Length > 0 || former is { StorageId: not 0 };
         if (hasRun && record.State != MemberState.Offline)
         {
-            return "its former self is not proven off";
+            return "its previous instance is not verified off";
         }
 
         // A witness, and a node that has left in order or lost only its storage, is offline while it may have power.

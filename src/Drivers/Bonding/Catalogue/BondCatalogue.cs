@@ -18,7 +18,7 @@ internal static class BondCatalogue
         Parameters =
         {
             Text("device", "Name of the interface; that of the resource by default."),
-            Text("ports", "Interfaces in it, with commas between; a card also by its place, as bus-pci-0000:06:00.1.",
+            Text("ports", "Comma-separated interfaces, by name or bus address, such as bus-pci-0000:06:00.1.",
                 required: true),
             Word("mode", "How the links share the work.", "active-backup"),
             Time("miimon", "How often each link is checked.", "100ms"),

@@ -26,7 +26,7 @@ internal static class BridgeCatalogue
             Number("priority", "Priority of the bridge; the lowest becomes root."),
             Family("path-cost.PORT", "Cost of a port in the spanning tree."),
             Flag("vlan-filtering", "Whether ports carry only the VLANs that are declared for them.", "false"),
-            Family("vlans.PORT", "VLANs of a port, as 10,20-30, with u behind the untagged one: 1u."),
+            Family("vlans.PORT", "VLANs of a port, such as 10,20-30, with u behind the untagged one: 1u."),
             Common("bridge"),
         },
         Actions = { InterfaceActions.All },

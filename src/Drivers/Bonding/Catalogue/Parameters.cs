@@ -16,8 +16,8 @@ internal static class Parameters
     public static IEnumerable<Parameter> Common() =>
     [
         Number("mtu", "Longest packet.", "bytes"),
-        Text("mac", "Hardware address, as 52:54:00:12:34:56."),
-        Text("addresses", "Addresses with prefix, as 192.168.1.101/24, with commas between; others that it has stay."),
+        Text("mac", "Hardware address, such as 52:54:00:12:34:56."),
+        Text("addresses", "Comma-separated addresses, such as 192.168.1.101/24. Any other addresses are kept."),
         Text("gateway", "Default gateway."),
         Select("on-stop", "Whether a stop keeps the interface as it is, or removes it: heartbeats may go over it.",
             "keep", "keep", "remove"),

@@ -16,7 +16,7 @@ internal static class VlanCatalogue
                 + "traffic, 0 while it cannot.",
         Parameters =
         {
-            Text("device", "Name of the interface, as bond0.100; that of the resource by default."),
+            Text("device", "Name of the interface, such as bond0.100; that of the resource by default."),
             Text("link", "The interface beneath it; by default what is before the last dot of its name."),
             Number("id", "Number of the VLAN, 1 to 4094; by default what is behind that dot."),
             Common(),

@@ -92,7 +92,7 @@ internal static partial class SpecReader
     {
         if (!IPEndPoint.TryParse(address, out var endpoint) || endpoint.Port == 0)
         {
-            throw reader.Wrong(name, "an address and port, as 10.0.0.71:7789 or [fd00::1]:7789");
+            throw reader.Wrong(name, "an address and port, such as 10.0.0.71:7789 or [fd00::1]:7789");
         }
 
         var family = endpoint.AddressFamily == System.Net.Sockets.AddressFamily.InterNetworkV6 ? "ipv6" : "ipv4";

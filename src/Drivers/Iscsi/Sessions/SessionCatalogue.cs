@@ -20,13 +20,13 @@ internal static class SessionCatalogue
             new Parameter
             {
                 Name = "target", Required = true, Type = ParameterType.String,
-                Summary = "Name of the target, as iqn.2026-01.org.example:disk.",
+                Summary = "Name of the target, such as iqn.2026-01.org.example:disk.",
             },
             new Parameter
             {
                 Name = "portals", Required = true, PerNode = true, Reloadable = true, Type = ParameterType.String,
                 Summary =
-                    "Addresses or hosts to log in at, with commas between, as 10.0.0.1:3260; several make several paths.",
+                    "Comma-separated addresses or hosts to log in to, such as 10.0.0.1:3260. Each is a separate path.",
             },
             new Parameter
             {
@@ -65,7 +65,7 @@ internal static class SessionCatalogue
             new Parameter
             {
                 Name = "option.X", Family = true, PerNode = true, Type = ParameterType.String,
-                Summary = "Any other setting X of open-iscsi's node records, as option.node.session.iscsi.InitialR2T.",
+                Summary = "Any other open-iscsi node setting X, such as option.node.session.iscsi.InitialR2T.",
             },
         },
         Actions = { AgentActions.Of(("start", 120), ("stop", 60), ("monitor", 20), ("reload", 120)) },

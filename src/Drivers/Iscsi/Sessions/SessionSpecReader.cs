@@ -82,7 +82,7 @@ internal static class SessionSpecReader
             {
                 throw new AgentArgumentException(
                     $"parameters[\"option.{key}\"]",
-                    "expected a setting of node records, as node.session.iscsi.InitialR2T");
+                    "expected a setting of node records, such as node.session.iscsi.InitialR2T");
             }
 
             record[key] = value;

@@ -25,7 +25,7 @@ internal static class TargetCatalogue
             new Parameter
             {
                 Name = "iqn", Required = true, Unique = true, Type = ParameterType.String,
-                Summary = "Name of the target, as iqn.2026-01.org.example:disk.",
+                Summary = "Name of the target, such as iqn.2026-01.org.example:disk.",
             },
             new Parameter
             {
@@ -70,7 +70,8 @@ internal static class TargetCatalogue
             Password("password", "Password of that user."),
             new Parameter
             {
-                Name = "user.N", Family = true, Type = ParameterType.String, Summary = "Another user, as user.2 (tgt).",
+                Name = "user.N", Family = true, Type = ParameterType.String,
+                Summary = "Another user, such as user.2 (tgt).",
             },
             Password("password.N", "Password of user.N.", isFamily: true),
             new Parameter
@@ -82,7 +83,7 @@ internal static class TargetCatalogue
             new Parameter
             {
                 Name = "option.X", Family = true, Type = ParameterType.String,
-                Summary = "Any other setting X of the target, as option.MaxRecvDataSegmentLength.",
+                Summary = "Any other setting X of the target, such as option.MaxRecvDataSegmentLength.",
             },
         },
         Actions = { AgentActions.Of(("start", 60), ("stop", 60), ("monitor", 20), ("reload", 60)) },

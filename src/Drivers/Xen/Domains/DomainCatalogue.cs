@@ -21,10 +21,10 @@ internal static class DomainCatalogue
         },
         Parameters =
         {
-            Of("config", ParameterType.String, "File of the domain, as /etc/xen/vm/vm1, in the style of xl or xm.",
+            Of("config", ParameterType.String, "File of the domain, such as /etc/xen/vm/vm1, in the style of xl or xm.",
                 required: true),
             Of("name", ParameterType.String, "Name of the domain, over that in the file."),
-            Of("memory", ParameterType.String, "Memory, over that in the file, as 512M or 4G."),
+            Of("memory", ParameterType.String, "Memory, over that in the file, such as 512M or 4G."),
             Of("vcpus", ParameterType.Integer, "Processors, over those in the file."),
             Of("paused", ParameterType.Boolean, "Whether it is kept from running.", "false"),
             Of("shutdown-timeout", ParameterType.Duration,

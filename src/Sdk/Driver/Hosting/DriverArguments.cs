@@ -21,14 +21,14 @@ internal sealed class DriverArguments
 
     private readonly Option<double> _drain = new("--drain-timeout")
     {
-        Description = "Seconds that operations under way get to end at SIGTERM.",
+        Description = "Seconds to wait for running operations after SIGTERM.",
         HelpName = "SECONDS",
         DefaultValueFactory = _ => new DriverHostOptions().DrainTimeout.TotalSeconds,
     };
 
     private readonly Option<LogLevel> _logLevel = new("--log-level")
     {
-        Description = "Least severity that is logged.",
+        Description = "Minimum severity of log messages.",
         HelpName = "trace|debug|information|warning|error",
         DefaultValueFactory = _ => new DriverHostOptions().LogLevel,
     };

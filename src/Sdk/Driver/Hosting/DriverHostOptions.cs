@@ -19,7 +19,7 @@ public sealed partial class DriverHostOptions
     /// <summary>How long operations under way may take to end at SIGTERM; 0 to 1 h, default 60 s.</summary>
     public TimeSpan DrainTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Least severity that is logged; information by default.</summary>
+    /// <summary>Minimum severity of log messages; information by default.</summary>
     public LogLevel LogLevel { get; init; } = LogLevel.Information;
 
     /// <summary>Path of the socket of a driver of this name.</summary>

@@ -12,10 +12,13 @@ namespace Microkernel.Model.Validation;
 public sealed record FieldProblem(
     string Kind, string Name, string Path, string? Value, string Message, string? Expected = null)
 {
+    /// <summary>The object and the path, such as <c>Resource/web: spec.agent</c>.</summary>
+    public string Field => $"{Kind}/{Name}: {Path}";
+
     /// <summary>Writes it in one line, as <c>Resource/web: spec.agent: ...</c>.</summary>
     public override string ToString()
     {
-        var text = new StringBuilder($"{Kind}/{Name}: {Path}: {Message}");
+        var text = new StringBuilder($"{Field}: {Message}");
         if (Value is not null)
         {
             text.Append(", found \"").Append(Value).Append('"');

@@ -12,7 +12,7 @@ internal sealed class CloneOptions
 
     private readonly Option<bool> _promotable = new("--promotable")
     {
-        Description = "One instance is promoted, as the primary of a replicated disk or database.",
+        Description = "One instance is promoted, such as the primary of a replicated disk or database.",
     };
 
     private readonly Option<uint?> _promotedMax = OptionValues.Count(

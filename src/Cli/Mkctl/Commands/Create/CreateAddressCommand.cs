@@ -28,7 +28,7 @@ internal sealed class CreateAddressCommand : CreateCommand
 
     private readonly Argument<string> _address = new("ADDRESS")
     {
-        Description = "Address that clients use, as 10.1.4.150/24.",
+        Description = "Address that clients use, such as 10.1.4.150/24.",
     };
 
     private readonly Option<string?> _check = new("--check")
@@ -110,7 +110,7 @@ internal sealed class CreateAddressCommand : CreateCommand
         if (!IPAddress.TryParse(parts[0], out var ip)
             || (ip.AddressFamily == AddressFamily.InterNetwork && ip.ToString() != parts[0]))
         {
-            throw CommandFailure.Usage("ADDRESS", text, "an address, as 10.1.4.150/24");
+            throw CommandFailure.Usage("ADDRESS", text, "an address, such as 10.1.4.150/24");
         }
 
         var spec = new ResourceSpec { Agent = "ocf:heartbeat:IPaddr2", Parameters = { ["ip"] = ip.ToString() } };
@@ -137,7 +137,7 @@ internal sealed class CreateAddressCommand : CreateCommand
     {
         if (string.IsNullOrWhiteSpace(command))
         {
-            throw CommandFailure.Usage("--check", command, "a shell command, as 'pidof haproxy'");
+            throw CommandFailure.Usage("--check", command, "a shell command, such as 'pidof haproxy'");
         }
 
         var check = $"{name}-check";
@@ -148,7 +148,7 @@ internal sealed class CreateAddressCommand : CreateCommand
     {
         if (link.Length is 0 or > InterfaceLengthMax || link.Any(sign => sign is '/' or ':' or <= ' '))
         {
-            throw CommandFailure.Usage("--interface", link, "the name of an interface, as eth0");
+            throw CommandFailure.Usage("--interface", link, "the name of an interface, such as eth0");
         }
 
         var check = $"{name}-link";

@@ -18,7 +18,7 @@ internal sealed class CreateColocationCommand : CreateCommand
 
     /// <summary>Creates the command.</summary>
     public CreateColocationCommand(CommandEnvironment environment)
-        : base("colocation", "Have a resource run where another runs, or never there.", environment)
+        : base("colocation", "Keep two resources together or apart.", environment)
     {
         Add(_resource);
         Add(_with);

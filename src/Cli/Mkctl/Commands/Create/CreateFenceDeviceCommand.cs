@@ -14,7 +14,7 @@ internal sealed class CreateFenceDeviceCommand : CreateCommand
     private const uint LevelMax = 9;
 
     private readonly Argument<string> _name = new("NAME") { Description = "Its name." };
-    private readonly Argument<string> _agent = new("AGENT") { Description = "Its fence agent, as fence_ipmilan." };
+    private readonly Argument<string> _agent = new("AGENT") { Description = "Its fence agent, such as fence_ipmilan." };
     private readonly Assignments _parameters = new(
         "Parameters: 'mkctl agent show fence:AGENT' lists them.", isRequired: false);
 
@@ -28,7 +28,7 @@ internal sealed class CreateFenceDeviceCommand : CreateCommand
 
     /// <summary>Creates the command.</summary>
     public CreateFenceDeviceCommand(CommandEnvironment environment)
-        : base("fence-device", "Declare a device that takes the power or storage of nodes away.", environment)
+        : base("fence-device", "Declare a device that cuts off a node's power or storage.", environment)
     {
         Add(_name);
         Add(_agent);

@@ -20,7 +20,7 @@ internal sealed class CreateFileCommand : CreateCommand
 
     private readonly Option<string> _from = new("--from")
     {
-        Description = "The local file whose content it gets, or - for standard input; at most 512 KiB.",
+        Description = "The local file to read, or - for standard input; at most 512 KiB.",
         HelpName = "FILE",
         Required = true,
     };
@@ -37,24 +37,24 @@ internal sealed class CreateFileCommand : CreateCommand
     private readonly Option<string?> _group =
         new("--group") { Description = "Its group, by name or number. Default: root.", HelpName = "GROUP" };
     private readonly Option<string?> _mode =
-        new("--mode") { Description = "Its permissions, as 0640. Default: those of --from.", HelpName = "MODE" };
+        new("--mode") { Description = "Its permissions, such as 0640. Default: those of --from.", HelpName = "MODE" };
 
     private readonly Option<bool> _secret = new("--secret")
     {
         Description =
-            "Keep the content, a text, in a Secret of the same name. Without this every viewer of the cluster can read it.",
+            "Store the content, which must be text, in a Secret of the same name. Otherwise every viewer can read it.",
     };
 
     private readonly Option<bool> _replace = new("--replace")
     {
-        Description = "Where the File exists, give it this content; what no option names stays as it is.",
+        Description = "Replace the content of an existing File. Settings that you omit are kept.",
     };
 
     private LocalFile? _source;
 
     /// <summary>Creates the command.</summary>
     public CreateFileCommand(CommandEnvironment environment)
-        : base("file", "Keep a file equal on all hosts, in place before the resources that need it start.", environment)
+        : base("file", "Distribute a file to all hosts, before the resources that need it start.", environment)
     {
         Add(_name);
         foreach (var option in new Option[] { _from, _path, _owner, _group, _mode, _secret, _replace })
@@ -69,7 +69,7 @@ internal sealed class CreateFileCommand : CreateCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl create file vm1 --from /etc/libvirt/ha/vm1.xml", "This host's file, on all hosts."),
-        ("mkctl create file key --from site.key --path /etc/ssl/site.key --secret", "Nobody reads it back."),
+        ("mkctl create file key --from site.key --path /etc/ssl/site.key --secret", "Viewers cannot read it."),
         ("mkctl create file vm1 --from vm1.xml --replace --dry-run", "New content, and which resources it concerns."),
     ];
 
@@ -115,7 +115,7 @@ internal sealed class CreateFileCommand : CreateCommand
         var path = session.Value(_path) ?? (source.Mode is not null && Path.IsPathRooted(source.Path)
             ? Path.GetFullPath(source.Path)
             : throw CommandFailure.Usage(
-                "--path", null, "missing: where the file is on the hosts, as /etc/xen/vm1.cfg"));
+                "--path", null, "missing: where the file is on the hosts, such as /etc/xen/vm1.cfg"));
         var file = new FileSpec { Path = path };
         // The file itself is taken over: its service must be able to read it as before.
         var isInPlace = source.Mode is not null && Path.GetFullPath(source.Path) == path;

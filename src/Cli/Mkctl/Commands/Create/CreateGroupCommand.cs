@@ -18,7 +18,7 @@ internal sealed class CreateGroupCommand : CreateCommand
 
     /// <summary>Creates the command.</summary>
     public CreateGroupCommand(CommandEnvironment environment)
-        : base("group", "Have resources run on one node together, started in order.", environment)
+        : base("group", "Keep resources on the same node, and start them in order.", environment)
     {
         Add(_name);
         Add(_members);

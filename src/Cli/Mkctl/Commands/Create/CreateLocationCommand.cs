@@ -17,7 +17,7 @@ internal sealed class CreateLocationCommand : CreateCommand
 
     /// <summary>Creates the command.</summary>
     public CreateLocationCommand(CommandEnvironment environment)
-        : base("location", "Have a resource prefer a node, or avoid it.", environment)
+        : base("location", "Make a resource prefer or avoid a node.", environment)
     {
         Add(_resource);
         Add(_node);

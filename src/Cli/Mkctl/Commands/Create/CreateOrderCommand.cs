@@ -24,7 +24,7 @@ internal sealed class CreateOrderCommand : CreateCommand
 
     /// <summary>Creates the command.</summary>
     public CreateOrderCommand(CommandEnvironment environment)
-        : base("order", "Have a resource start after another, and stop before it.", environment)
+        : base("order", "Start a resource after another, and stop it first.", environment)
     {
         Add(_first);
         Add(_then);

@@ -24,7 +24,7 @@ internal sealed class CreateResourceCommand : CreateCommand
 
     private readonly Option<string?> _group = new("--group")
     {
-        Description = "Put it last into this group, which is created where there is none.",
+        Description = "Append it to this group, which is created if necessary.",
         HelpName = "GROUP",
     };
 

@@ -19,7 +19,7 @@ internal sealed class CreateSecretCommand : CreateCommand
 
     /// <summary>Creates the command.</summary>
     public CreateSecretCommand(CommandEnvironment environment)
-        : base("secret", "Keep passwords that resources and fence devices refer to.", environment)
+        : base("secret", "Store passwords for resources and fence devices.", environment)
     {
         Add(_name);
         Add(_keys);

@@ -31,7 +31,7 @@ internal sealed class CreateStorageCommand : CreateCommand
 
     private readonly Option<string> _address = new("--address")
     {
-        Description = "Address that clients use, as 10.1.4.150/24; it moves with the storage.",
+        Description = "Address that clients use, such as 10.1.4.150/24; it moves with the storage.",
         HelpName = "ADDRESS",
         Required = true,
     };
@@ -94,7 +94,7 @@ internal sealed class CreateStorageCommand : CreateCommand
         var address = session.Value(_address)!.Split('/', 2);
         if (!IPAddress.TryParse(address[0], out _) || (address is [_, var length] && !byte.TryParse(length, out _)))
         {
-            throw CommandFailure.Usage("--address", session.Value(_address), "an address, as 10.1.4.150/24");
+            throw CommandFailure.Usage("--address", session.Value(_address), "an address, such as 10.1.4.150/24");
         }
 
         var (directory, isIscsi) = (session.Value(_directory), session.Value(_iscsi));
@@ -153,7 +153,7 @@ internal sealed class CreateStorageCommand : CreateCommand
                 .Select(o => o.Name()),
         ];
         var disks = ByNode(
-            "NODE=DISK", "a node and the path of its disk, as vapp1=/dev/vdb", session.Value(given), nodes,
+            "NODE=DISK", "a node and the path of its disk, such as vapp1=/dev/vdb", session.Value(given), nodes,
             path => path.StartsWith('/'));
         if (disks.Count < 2 || disks.Count > disksMax)
         {
@@ -163,7 +163,8 @@ internal sealed class CreateStorageCommand : CreateCommand
         }
 
         var portals = ByNode(
-            option.Name, "a node and its address, as vapp1=10.30.1.1", session.Value(option) ?? [], [.. disks.Keys],
+            option.Name, "a node and its address, such as vapp1=10.30.1.1",
+            session.Value(option) ?? [], [.. disks.Keys],
             address => IPAddress.TryParse(address, out _));
         var rings = all.Where(o => o.SpecCase == SpecCase.Ring).OrderBy(o => o.Name(), StringComparer.Ordinal)
             .SelectMany(o => o.Ring.Addresses).ToList();

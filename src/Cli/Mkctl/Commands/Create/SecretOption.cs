@@ -15,7 +15,7 @@ internal sealed class SecretOption
     private readonly Option<string[]> _names = new("--secret")
     {
         Description =
-            "Secret parameter of the agent, as password. Its value is asked for; without a terminal it is the "
+            "A secret parameter, such as password. You are prompted for it. Without a terminal, it is the "
                 + "next line of standard input.",
         HelpName = "KEY",
     };
