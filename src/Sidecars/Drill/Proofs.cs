@@ -35,7 +35,7 @@ internal static class Proofs
                 Resource = resource.Name,
                 Node = instance.Node,
                 Promoted = instance.Promoted,
-                Definition = definitions.GetValueOrDefault(resource.Name),
+                Definition = Present(resource.Name, instance.Node) ?? 0,
                 Time = now.ToTimestamp(),
             };
         var failures = snapshot.Status.Resources.SelectMany(one => one.Failures, (one, failure) => (one.Name, failure))
@@ -43,11 +43,16 @@ internal static class Proofs
         return
         [
             .. running.Concat(snapshot.Proofs).DistinctBy(proof => (proof.Resource, proof.Node))
-                .Where(proof => definitions.TryGetValue(proof.Resource, out var present) && proof.Definition == present)
-                .Where(proof => nodes.ContainsKey(proof.Node)
-                    && !failures[(proof.Resource, proof.Node)].Any(time => time is null || time >= proof.Time))
+                .Where(proof => proof.Definition == Present(proof.Resource, proof.Node))
+                .Where(proof => !failures[(proof.Resource, proof.Node)].Any(time => time is null || time >= proof.Time))
                 .Take(ProofsMax),
         ];
+
+        // A machine that replaces another has the same name, but a new number.
+        ulong? Present(string resource, string node) =>
+            definitions.TryGetValue(resource, out var definition) && nodes.TryGetValue(node, out var machine)
+                ? definition ^ machine.Id
+                : null;
     }
 
     /// <summary>A Secret counts by its generation, as the sidecar never sees its values.</summary>

@@ -86,6 +86,15 @@ public sealed class SwitchoverTests
     }
 
     [Fact]
+    public void Proof_AfterTheMachineWasReplaced_IsVoid()
+    {
+        var later = RunningOn("a");
+        later.Status.Nodes.Single(node => node.Name == "b").Id = 3;
+
+        Assert.Equal(DrillAssurance.NoObstacleFound, VerdictAfterRunOnStandby(later));
+    }
+
+    [Fact]
     public void Proof_OfAResourceThatIsYetToRestart_IsNotTaken() => Assert.Empty(Proofs.Of(
         RunningOn("b"), new() { Actions = { new PlannedAction { Resource = "web", Operation = "stop" } } }, Now));
 
