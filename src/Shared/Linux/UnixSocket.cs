@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Microkernel.Linux;
 
-/// <summary>Connects to Unix sockets, and to none but this user's or root's.</summary>
+/// <summary>Connects to Unix sockets, and talks to none but this user's or root's.</summary>
 public static class UnixSocket
 {
     /// <summary>Returns a handler that dials at the first request, and again when the connection was lost.</summary>
@@ -13,6 +13,21 @@ public static class UnixSocket
         UseProxy = false,
         ConnectCallback = async (_, ct) => await ConnectAsync(path, connected, ct),
     };
+
+    /// <summary>Whether any process listens on the socket. Nothing is sent to it.</summary>
+    public static bool IsServed(string path)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            socket.Connect(new UnixDomainSocketEndPoint(path));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
 
     private static async Task<NetworkStream> ConnectAsync(
         string path, Action<PeerCredentials>? connected, CancellationToken ct)

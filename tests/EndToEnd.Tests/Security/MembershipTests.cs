@@ -133,11 +133,12 @@ public sealed partial class MembershipTests
         hosts.ForEach(host => host.LoseLog());
 
         string[] members = before
-            ? [.. Member().Matches((await RestoreAsync(hosts[0])).Error).Select(one => $"--member={one.Groups[1]}")]
+            ? [.. Member().Matches((await RestoreAsync(hosts[0], backup)).Error)
+                .Select(one => $"--member={one.Groups[1]}")]
             : [];
         foreach (var host in hosts)
         {
-            (await RestoreAsync(host, members)).Succeeded();
+            (await RestoreAsync(host, backup, members)).Succeeded();
         }
 
         hosts.ForEach(host => host.Start());
@@ -151,10 +152,23 @@ public sealed partial class MembershipTests
         Assert.Contains(
             "id: 4", (await cluster.AsAdminAsync("get", "node", "n2", "-o", "yaml")).Output, StringComparison.Ordinal);
         await JoinAsInvitedAsync(cluster, "n5", "node", "add", "n5", "--wait");
+    }
 
-        Task<ProgramRun> RestoreAsync(SecureNode host, params string[] options) => Programs.RunAsync(
-            "microkerneld", new Dictionary<string, string>(),
-            ["restore", backup, "--config", host.Configuration, "--data-dir", host.Data, .. options]);
+    [Fact]
+    public async Task Restore_WhileTheCoreStillRuns_IsRefused()
+    {
+        await using var cluster = new SecureCluster();
+        await cluster.FoundAsync();
+        var host = cluster.First;
+        var (backup, log) = (Path.Combine(cluster.Directory, "backup.mkb"), Path.Combine(host.Data, "raft"));
+        (await cluster.AsAdminAsync("backup", backup)).Succeeded();
+        Directory.Move(log, $"{log}.lost");
+
+        Assert.Contains("a core is still running", (await RestoreAsync(host, backup)).Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(log));
+
+        host.Dispose();
+        (await RestoreAsync(host, backup)).Succeeded();
     }
 
     [Fact]
@@ -223,6 +237,12 @@ public sealed partial class MembershipTests
         async () => (await cluster.StatusAsync(asked))
             .Contains("yes (2 of 3 votes needed), 3 of 3 nodes online", StringComparison.Ordinal),
         $"three votes, as {asked.Name} sees it");
+
+    private static Task<ProgramRun> RestoreAsync(SecureNode host, string backup, params string[] options) =>
+        Programs.RunAsync(
+            "microkerneld", new Dictionary<string, string>(),
+            ["restore", backup, "--config", host.Configuration, "--data-dir", host.Data, "--socket", host.Socket,
+                .. options]);
 
     private static async Task DeclareRackAsync(SecureCluster cluster, string node)
     {

@@ -3,6 +3,7 @@ using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
+using Microkernel.Linux;
 using Microkernel.Store.Backups;
 
 namespace Microkernel.Core.Hosting;
@@ -48,6 +49,13 @@ internal static class RestoreCommand
             if (options.InitialCluster.Count == 0)
             {
                 throw new CoreOptionsException("this host has not joined yet: give --node and --initial-cluster");
+            }
+
+            // The log's lock does not tell, because it was moved aside with the log.
+            if (UnixSocket.IsServed(options.Socket))
+            {
+                throw new IOException(
+                    $"a core is still running on {options.Socket}. Run 'systemctl stop microkerneld' on every node.");
             }
 
             var backup = BackupFile.Check(file);

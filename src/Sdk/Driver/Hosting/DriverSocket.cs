@@ -1,4 +1,4 @@
-using System.Net.Sockets;
+using Microkernel.Linux;
 
 namespace Microkernel.Driver;
 
@@ -23,7 +23,7 @@ internal static class DriverSocket
         var folder = Path.GetDirectoryName(path)!;
         Directory.CreateDirectory(folder, FolderMode);
         File.SetUnixFileMode(folder, FolderMode);
-        if (File.Exists(path) && Answers(path))
+        if (File.Exists(path) && UnixSocket.IsServed(path))
         {
             throw new IOException($"{path}: another process serves here; choose another --instance or end it");
         }
@@ -43,19 +43,5 @@ internal static class DriverSocket
     {
         File.Delete(path);
         File.Delete(TemporaryPath(path));
-    }
-
-    private static bool Answers(string path)
-    {
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        try
-        {
-            socket.Connect(new UnixDomainSocketEndPoint(path));
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
     }
 }
