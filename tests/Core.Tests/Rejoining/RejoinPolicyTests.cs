@@ -24,7 +24,7 @@ public sealed class RejoinPolicyTests
 
     [Fact]
     public void Obstacle_FormerSelfHasLeftAndStillAnswers_KeepsItsMember() => Assert.Equal(
-        "its former self still answers",
+        "its previous instance still answers",
         RejoinPolicy.Obstacle(With(MemberState.Offline), "b", Former, TimeSpan.FromSeconds(1), false));
 
     [Fact]

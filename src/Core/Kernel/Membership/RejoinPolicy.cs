@@ -38,6 +38,6 @@ internal static class RejoinPolicy
         }
 
         // A witness, and a node that has left in order or lost only its storage, is offline while it may have power.
-        return sinceAnswer < Silence ? "its former self still answers" : null;
+        return sinceAnswer < Silence ? "its previous instance still answers" : null;
     }
 }

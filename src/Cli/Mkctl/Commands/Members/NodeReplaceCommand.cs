@@ -50,9 +50,11 @@ internal sealed class NodeReplaceCommand : ClusterCommand
             ("node", node), ("run", line), ("kept", file)), [line], () => session.Out.WriteLine(line));
         session.Out.Flush();
         session.Remark("Run this on the new machine. The node stays configured even if you interrupt this command.");
+        session.Remark(
+            $"{node} keeps its fence devices. If the new machine has another BMC or outlet, correct them first.");
         await NodeAddCommand.UntilOnlineAsync(session, node, cancellation);
         File.Delete(file);
-        session.Remark($"{node} is online with the old machine's configuration.");
+        session.Remark($"{node} is online with the old machine's configuration. Check its fencing: mkctl drill");
         return ExitCodes.Ok;
     }
 

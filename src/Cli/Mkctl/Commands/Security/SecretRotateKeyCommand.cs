@@ -23,6 +23,7 @@ internal sealed class SecretRotateKeyCommand(CommandEnvironment environment)
             answer, [$"{answer.Id}"],
             () => session.Out.WriteLine(
                 $"Data key {answer.Id} is in use; {answer.Resealed} secrets and keys re-encrypted."));
+        session.Remark("Save /etc/microkernel again: the secrets in later backups need the new key.");
         return ExitCodes.Ok;
     }
 }
