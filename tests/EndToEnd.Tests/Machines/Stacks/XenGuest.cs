@@ -7,8 +7,8 @@ namespace Microkernel.EndToEnd.MachineTests.Stacks;
 /// <summary>The guest of <c>assets/start-xen</c>, which counts on its disk, as another host sees it by HTTP.</summary>
 internal sealed class XenGuest(Host client, string address)
 {
-    /// <summary>Time for one boot of a guest, or for it to come from another host.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    /// <summary>Time for a boot or a migration. An emulated HVM guest needs about four minutes to boot.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(12);
 
     /// <summary>Makes n1 and n2 hosts of Xen that know the guest and reach each other by ssh.</summary>
     /// <param name="cluster">The cluster.</param>
@@ -38,6 +38,7 @@ internal sealed class XenGuest(Host client, string address)
     private static int Number(string text) => int.Parse(text.Trim(), CultureInfo.InvariantCulture);
 
     /// <summary>Returns what the guest tells, as soon as it answers.</summary>
-    private Task<string> AskAsync(string what) => client.RunAsync(
-        $"timeout {Patience.TotalSeconds} sh -c 'until curl -sf --max-time 5 http://{address}/{what}; do sleep 0.2; done'");
+    private async Task<string> AskAsync(string what) => (await client.ExecuteAsync(
+        ["sh", "-c", $"until curl -sf --max-time 5 http://{address}/{what}; do sleep 0.2; done"],
+        Patience, TestContext.Current.CancellationToken)).EnsureSuccess().Output;
 }

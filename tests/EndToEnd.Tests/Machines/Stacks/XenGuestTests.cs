@@ -21,38 +21,17 @@ public sealed class XenGuestTests : StackTest
         spec: { agent: "xen:domain", allowMigrate: true, parameters: { config: /etc/xen/guest, memory: 96M, vcpus: "2" } }
         """;
 
+    [Fact(Explicit = true)]
+    public Task PvhGuest_MovesAtStandby_AndRestartsWithItsDiskAfterAPowerCut() => MoveAndCutPowerAsync("pvh");
+
+    [Fact(Explicit = true)]
+    public Task HvmGuest_MovesAtStandby_AndRestartsWithItsDiskAfterAPowerCut() => MoveAndCutPowerAsync("hvm");
+
     /// <summary>
     /// Debian's Xen cannot copy the memory of a pv guest while it runs: it is saved here and restored there.
     /// </summary>
-    [Theory(Explicit = true)]
-    [InlineData("pvh")]
-    [InlineData("hvm")]
-    [InlineData("pv")]
-    public async Task Guest_MovesWhenItsHostIsStandby_AndStartsWithItsDiskElsewhereWhenItsHostLosesPower(string type)
-    {
-        await using var cluster = await StartGuestAsync(type);
-        var witness = cluster.Cluster[CoreConfiguration.Witness];
-        var guest = new XenGuest(witness.Host, Address);
-        var first = await cluster.WhereAsync("guest");
-        var boot = await guest.BootAsync();
-        var ping = new PingLog(witness.Host, Address, intervalMs: 500);
-        await ping.StartAsync();
-
-        (await witness.MkctlAsync("standby", first)).EnsureSuccess();
-
-        var second = await cluster.WhereAsync("guest", notOn: first);
-        Assert.Equal(boot, await guest.BootAsync());
-        TestContext.Current.TestOutputHelper?.WriteLine(await ping.StopAsync(Cancellation));
-
-        (await witness.MkctlAsync("unstandby", first)).EnsureSuccess();
-        await cluster.BothPromotedAsync();
-        var written = await guest.WrittenAsync();
-        await cluster.Lab[second].KillAsync(Cancellation);
-
-        Assert.Equal(first, await cluster.WhereAsync("guest", notOn: second));
-        Assert.NotEqual(boot, await guest.BootAsync());
-        Assert.InRange(await guest.FoundAsync(), written, int.MaxValue);
-    }
+    [Fact(Explicit = true)]
+    public Task PvGuest_MovesAtStandby_AndRestartsWithItsDiskAfterAPowerCut() => MoveAndCutPowerAsync("pv");
 
     [Fact(Explicit = true)]
     public async Task Guest_RunsOnWithOtherMemoryAndProcessors_AndIsStartedAgainWhenItCrashes_WhichFiresTheAlert()
@@ -95,6 +74,32 @@ public sealed class XenGuestTests : StackTest
             "no host has room for it");
         Assert.Empty(status.Resources.Single().Failures);
         TestContext.Current.TestOutputHelper?.WriteLine(status.Resources.Single().Reason);
+    }
+
+    private static async Task MoveAndCutPowerAsync(string type)
+    {
+        await using var cluster = await StartGuestAsync(type);
+        var witness = cluster.Cluster[CoreConfiguration.Witness];
+        var guest = new XenGuest(witness.Host, Address);
+        var first = await cluster.WhereAsync("guest");
+        var boot = await guest.BootAsync();
+        var ping = new PingLog(witness.Host, Address, intervalMs: 500);
+        await ping.StartAsync();
+
+        (await witness.MkctlAsync("standby", first)).EnsureSuccess();
+
+        var second = await cluster.WhereAsync("guest", notOn: first);
+        Assert.Equal(boot, await guest.BootAsync());
+        TestContext.Current.TestOutputHelper?.WriteLine(await ping.StopAsync(Cancellation));
+
+        (await witness.MkctlAsync("unstandby", first)).EnsureSuccess();
+        await cluster.BothPromotedAsync();
+        var written = await guest.WrittenAsync();
+        await cluster.Lab[second].KillAsync(Cancellation);
+
+        Assert.Equal(first, await cluster.WhereAsync("guest", notOn: second));
+        Assert.NotEqual(boot, await guest.BootAsync());
+        Assert.InRange(await guest.FoundAsync(), written, int.MaxValue);
     }
 
     /// <summary>Forms two hosts with Xen, on which a guest runs whose disk is promoted on both.</summary>
