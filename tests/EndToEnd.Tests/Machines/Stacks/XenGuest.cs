@@ -7,7 +7,7 @@ namespace Microkernel.EndToEnd.MachineTests.Stacks;
 /// <summary>The guest of <c>assets/start-xen</c>, which counts on its disk, as another host sees it by HTTP.</summary>
 internal sealed class XenGuest(Host client, string address)
 {
-    /// <summary>Time for a boot or a migration. An emulated HVM guest needs about four minutes to boot.</summary>
+    /// <summary>Time for a boot or a migration. An emulated HVM guest needs about five minutes to boot.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(12);
 
     /// <summary>Makes n1 and n2 hosts of Xen that know the guest and reach each other by ssh.</summary>
