@@ -28,7 +28,8 @@ public sealed class DataDirectoryTests : ClusterTest
         Directory.Move(directory, away);
         await core.StartAsync(Cancellation);
         await Eventually.TrueAsync(
-            () => File.ReadAllText(core.Log).Contains("instance is not verified off", StringComparison.Ordinal),
+            () => File.ReadAllText(core.Log)
+                .Contains("previous instance is not verified off", StringComparison.Ordinal),
             "the core waits to rejoin");
         await core.StopAsync(Cancellation);
         Directory.Move(away, directory);
