@@ -134,7 +134,7 @@ public static class CoreSettings
         new("lock-memory", "Whether the core's memory is kept from being swapped out.", "true",
             (o, v) => o.Priority = o.Priority with { LockMemory = Flag(v) }),
         new("watchdog",
-            "Watchdog device with which this node fences itself, such as /dev/watchdog; none by default.",
+            "Watchdog device with which this node fences itself, such as /dev/watchdog.",
             "",
             (o, v) => o.Watchdog = v.Length == 0 ? v : AbsolutePath(v)),
         new("watchdog-timeout", "Timeout of the watchdog, 5s to 5m; a reset can take four times as long.", "10s",

@@ -93,7 +93,7 @@ internal static class BondOptions
         {
             throw targets.Count == 0
                 ? new AgentArgumentException("parameters[\"arp-ip-target\"]", "must be given with arp-interval")
-                : parameters.Wrong("arp-ip-target", "addresses as 192.168.1.254, with commas between");
+                : parameters.Wrong("arp-ip-target", "comma-separated addresses, such as 192.168.1.254");
         }
 
         yield return Of("arp-ip-target", string.Join(',', targets)) with { IsList = true };

@@ -13,7 +13,7 @@ internal static class VlanOptions
         var link = parameters.Text("link") ?? (dot > 0 ? settings.Device[..dot] : null)
             ?? throw new AgentArgumentException(
                 "parameters[\"link\"]",
-                $"must be given: \"{settings.Device}\" does not say of which interface it is, such as bond0.100");
+                $"must be given: \"{settings.Device}\" does not name its parent interface, as bond0.100 does");
         if (!SettingsReader.IsName(link) || link == settings.Device)
         {
             throw parameters.Wrong("link", "the name of another interface");
@@ -25,7 +25,7 @@ internal static class VlanOptions
                 : null)
             ?? throw new AgentArgumentException(
                 "parameters[\"id\"]",
-                $"must be given: \"{settings.Device}\" does not end in the number of a VLAN, such as bond0.100");
+                $"must be given: \"{settings.Device}\" does not end in a VLAN ID, as bond0.100 does");
         return settings with { Ports = [link], VlanId = id };
     }
 }

@@ -27,12 +27,14 @@ public sealed class TargetSpecTests
     [InlineData("lun.x.device", "/dev/sdb", "parameters[\"lun.x\"]: expected the number of a LUN, 0 to 255")]
     [InlineData(
         "portals", "san1",
-        "parameters[\"portals\"]: got \"san1\", expected addresses as 10.0.0.1:3260 or [fd00::1]:3260; \"san1\" is none")]
+        "parameters[\"portals\"]: got \"san1\", expected addresses such as 10.0.0.1:3260 or [fd00::1]:3260; "
+        + "\"san1\" is not one")]
     [InlineData("user", "guest", "parameters[\"password\"]: must be given with user")]
     [InlineData("option.../enable", "0", "parameters[\"option.../enable\"]: expected the name of a setting")]
     [InlineData(
         "initiators", "10.0.0.1",
-        "parameters[\"initiators\"]: LIO admits initiators by name, and \"10.0.0.1\" is none (implementation tgt differs)")]
+        "parameters[\"initiators\"]: LIO admits initiators by name, and \"10.0.0.1\" is not a name "
+        + "(implementation tgt differs)")]
     public void Parameter_ThatCannotBe_IsRefusedByName(string name, string value, string message)
     {
         var given = new Dictionary<string, string> { ["iqn"] = Iqn, ["lun.1.device"] = "/dev/sdb", [name] = value };

@@ -9,7 +9,7 @@ internal sealed class LioTarget(ConfigTree tree, LioModules modules) : ITargetIm
     {
         if (spec.Initiators.FirstOrDefault(initiator => !IscsiName.IsName(initiator)) is { } address)
         {
-            throw Beyond("initiators", $"LIO admits initiators by name, and \"{address}\" is none");
+            throw Beyond("initiators", $"LIO admits initiators by name, and \"{address}\" is not a name");
         }
 
         if (spec.Users.Count > 1)
