@@ -1,5 +1,6 @@
 using Etcdserverpb;
 using Google.Protobuf;
+using Grpc.Net.Client;
 using Microkernel.Driver;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
@@ -137,7 +138,9 @@ public sealed class RollingUpgradeTests : ClusterTest
             }
 
             var status = await cluster.WaitForAsync(Scenario.Observer, IsAtRest, "the cluster at rest", Patience);
-            return new RunningCluster(cluster, Scenario.ActiveNode(status)!);
+            var running = new RunningCluster(cluster, Scenario.ActiveNode(status)!);
+            await ForgetUnfinishedFencingAsync(running, status.Leader);
+            return running;
         }
         catch
         {
@@ -145,6 +148,18 @@ public sealed class RollingUpgradeTests : ClusterTest
             await lab.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>
+    /// The hosts of 6694fc33 lost their power while vapp1 was being fenced. If vapp1 then wins the first election, that
+    /// version keeps the record, and the next leader makes vapp1's new core wait for minutes, as the manual says.
+    /// </summary>
+    private static async Task ForgetUnfinishedFencingAsync(RunningCluster running, string leader)
+    {
+        using var channel = await ConnectAsync(running, leader);
+        await new KV.KVClient(channel).DeleteRangeAsync(
+            new DeleteRangeRequest { Key = ByteString.CopyFromUtf8("/microkernel/fencing/shots/vapp1") },
+            cancellationToken: Cancellation);
     }
 
     /// <summary>Follows the manual: the new packages restart the drivers, and then the core is replaced.</summary>
@@ -172,7 +187,9 @@ public sealed class RollingUpgradeTests : ClusterTest
     {
         var core = ClusterPrograms.OnHost(ClusterPrograms.Core);
         Assert.Equal(_release.ProgramOnHost(ClusterPrograms.Core), await RunningCoreAsync(node));
-        (await running.Observer.MkctlAsync("node", "upgrade", node.Name, "--program", core)).EnsureSuccess();
+        // The command must give up before the lab kills it, or its reason is lost.
+        (await running.Observer.MkctlAsync("node", "upgrade", node.Name, "--program", core, "--wait", "90s"))
+            .EnsureSuccess();
         Assert.Equal(core, await RunningCoreAsync(node));
     }
 
@@ -186,13 +203,15 @@ public sealed class RollingUpgradeTests : ClusterTest
     private static async Task MakeLeaderAsync(RunningCluster running, string name)
     {
         var status = await running.WaitForAsync(IsAtRest, "the cluster at rest");
-        var host = await running.Lab[status.Leader].FirstProcessAsync();
-        using var channel = DriverSocketChannel.Open($"/proc/{host}/root/run/microkernel/core.sock");
+        using var channel = await ConnectAsync(running, status.Leader);
         await new Maintenance.MaintenanceClient(channel).MoveLeaderAsync(
             new MoveLeaderRequest { TargetID = status.Nodes.Single(node => node.Name == name).Id },
             cancellationToken: Cancellation);
         await running.WaitForAsync(now => now.Leader == name && IsAtRest(now), $"{name} as the leader");
     }
+
+    private static async Task<GrpcChannel> ConnectAsync(RunningCluster running, string name) =>
+        DriverSocketChannel.Open($"/proc/{await running.Lab[name].FirstProcessAsync()}/root/run/microkernel/core.sock");
 
     private static bool IsAtRest(GetStatusResponse status) => status is { Quorate: true, Transition: null }
         && status.Nodes.All(node => node.State == NodeState.Online)
