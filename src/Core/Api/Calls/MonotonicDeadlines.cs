@@ -1,11 +1,12 @@
 using Grpc.Core;
 using Grpc.Core.Interceptors;
+using Microkernel.Kernel.Drivers;
 
 namespace Microkernel.Api.Calls;
 
 /// <summary>
 /// Ends a call when the time to its deadline has passed. gRPC compares deadlines with the time of day, and waits on
-/// when that is set back.
+/// when that is set back. Such a call never fails without a reason, because records take an empty one for success.
 /// </summary>
 internal sealed class MonotonicDeadlines(TimeProvider time) : Interceptor
 {
@@ -37,7 +38,11 @@ internal sealed class MonotonicDeadlines(TimeProvider time) : Interceptor
             catch (TimeoutException)
             {
                 call.Dispose();
-                throw new RpcException(new Status(StatusCode.DeadlineExceeded, ""));
+                throw new RpcException(new Status(StatusCode.DeadlineExceeded, CallFailures.TimedOut));
+            }
+            catch (RpcException e) when (string.IsNullOrEmpty(e.Status.Detail))
+            {
+                throw new RpcException(new Status(e.StatusCode, e.Reason(), e.Status.DebugException), e.Trailers);
             }
         }
     }

@@ -40,10 +40,6 @@ internal sealed class ArbiterClient(
         drivers.Active(Capability.Arbiter)?.Arbiter
         ?? throw Failure("no arbiter driver runs there (package microkernel-driver-arbiter)");
 
-    /// <summary>Says for people why a call failed; a deadline has no words of its own.</summary>
-    public static string Describe(RpcException failure) =>
-        failure.Status.Detail is { Length: > 0 } detail ? detail : "its driver is too slow";
-
     /// <summary>A number that is not 0, and new.</summary>
     public ulong Draw() => (ulong)random.NextInt64(1, long.MaxValue);
 

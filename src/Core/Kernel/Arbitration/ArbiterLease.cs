@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
@@ -88,7 +89,7 @@ internal sealed partial class ArbiterLease(
         }
         catch (Exception e) when (!ct.IsCancellationRequested)
         {
-            Refuse($"the arbiter does not answer: {(e is RpcException rpc ? ArbiterClient.Describe(rpc) : e.Message)}");
+            Refuse($"the arbiter does not answer: {(e is RpcException rpc ? rpc.Reason() : e.Message)}");
             throw;
         }
     }

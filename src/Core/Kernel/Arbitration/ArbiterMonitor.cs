@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -61,7 +62,7 @@ internal sealed class ArbiterMonitor(
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
-            return new ArbiterReport { Failure = ArbiterClient.Describe(e) };
+            return new ArbiterReport { Failure = e.Reason() };
         }
         var record = current.Record;
         var state = snapshot.Arbiter;

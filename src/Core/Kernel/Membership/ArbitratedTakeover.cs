@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Consensus;
 using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -73,7 +74,7 @@ internal sealed class ArbitratedTakeover(
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
-            return $"the arbiter does not answer: {ArbiterClient.Describe(e)}";
+            return $"the arbiter does not answer: {e.Reason()}";
         }
         catch (Exception e) when (e is InvalidMembershipChangeException or ProposalException)
         {
@@ -104,7 +105,7 @@ internal sealed class ArbitratedTakeover(
         catch (RpcException e)
         {
             events.Record(EventFactory.About("FenceDevice", device.Name(), "RecoveryNotRecorded", Severity.Critical,
-                $"arbiter {device.Name()} does not know of this recovery ({ArbiterClient.Describe(e)}): keep {other} off until MK-ARBITER is gone"));
+                $"arbiter {device.Name()} does not know of this recovery ({e.Reason()}): keep {other} off until MK-ARBITER is gone"));
         }
     }
 
