@@ -68,10 +68,15 @@ public sealed class SignInCluster : IAsyncLifetime
         return Cluster.DisposeAsync();
     }
 
-    public Task AwaitAllAsync() => Eventually.TrueAsync(
-        async () => (await Cluster.StatusAsync(Nodes[0]))
-            .Contains("yes (3 of 4 votes needed), 4 of 4 nodes online", StringComparison.Ordinal),
-        "four votes");
+    public async Task AwaitAllAsync()
+    {
+        // A node that has only just been restarted counts as online until its timeout passes.
+        await Task.WhenAll(Nodes.Select(node => AwaitPortAsync(node.Address, node.Log)));
+        await Eventually.TrueAsync(
+            async () => (await Cluster.StatusAsync(Nodes[0]))
+                .Contains("yes (3 of 4 votes needed), 4 of 4 nodes online", StringComparison.Ordinal),
+            "four votes");
+    }
 
     public async Task AwaitSidecarAsync(SecureNode node)
     {
