@@ -69,7 +69,7 @@ public sealed class ReleasedDataTests : ClusterTest
         {
             var cluster = await release.InstallAsync(lab, ownPrograms, Cancellation);
             await lab.TurnOnAsync(Cancellation);
-            await cluster.WaitUntilFormedAsync(Scenario.Observer, Patience);
+            await StaleLeaderRecord.WaitAsync(cluster, () => cluster.WaitUntilFormedAsync(Scenario.Observer, Patience));
             return cluster;
         }
         catch
@@ -85,18 +85,18 @@ public sealed class ReleasedDataTests : ClusterTest
     {
         // A restored status says what ran when the backup was made, until the nodes have looked.
         var restsSince = Stopwatch.StartNew();
-        var before = await cluster.WaitForAsync(
+        var before = await StaleLeaderRecord.WaitAsync(cluster, () => cluster.WaitForAsync(
             Scenario.Observer,
             s =>
             {
-                if (s.Transition is not null || Scenario.ActiveNode(s) is null)
+                if (s.Transition is not null || Scenario.ActiveNode(s) is null || s.Nodes.Any(n => n.State != NodeState.Online))
                 {
                     restsSince.Restart();
                 }
 
                 return restsSince.Elapsed > RestTime;
             },
-            $"the service runs and nothing changes for {RestTime}", Patience);
+            $"the service runs and nothing changes for {RestTime}", Patience));
         await ReplaceAsync("vapp1");
         foreach (var (writer, reader) in ((string, string)[])[("vapp1", "vapp2"), ("vapp2", "vapp1")])
         {

@@ -1,7 +1,5 @@
 using Etcdserverpb;
 using Google.Protobuf;
-using Grpc.Net.Client;
-using Microkernel.Driver;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Tests.Clusters;
@@ -130,7 +128,7 @@ public sealed class RollingUpgradeTests : ClusterTest
             var cluster = await _release.InstallAsync(lab, ownPrograms: true, Cancellation);
             await lab.TurnOnAsync(Cancellation);
             // Until the service answers, the status may be the stored one.
-            await using var client = await StartClientAsync(lab);
+            await using var client = await StaleLeaderRecord.WaitAsync(cluster, () => StartClientAsync(lab));
             if (version == "6694fc33")
             {
                 // This resource can start nowhere, and its retries would keep the cluster from coming to rest.
@@ -156,7 +154,7 @@ public sealed class RollingUpgradeTests : ClusterTest
     /// </summary>
     private static async Task ForgetUnfinishedFencingAsync(RunningCluster running, string leader)
     {
-        using var channel = await ConnectAsync(running, leader);
+        using var channel = await CoreSocket.OpenAsync(running.Lab[leader]);
         await new KV.KVClient(channel).DeleteRangeAsync(
             new DeleteRangeRequest { Key = ByteString.CopyFromUtf8("/microkernel/fencing/shots/vapp1") },
             cancellationToken: Cancellation);
@@ -203,15 +201,12 @@ public sealed class RollingUpgradeTests : ClusterTest
     private static async Task MakeLeaderAsync(RunningCluster running, string name)
     {
         var status = await running.WaitForAsync(IsAtRest, "the cluster at rest");
-        using var channel = await ConnectAsync(running, status.Leader);
+        using var channel = await CoreSocket.OpenAsync(running.Lab[status.Leader]);
         await new Maintenance.MaintenanceClient(channel).MoveLeaderAsync(
             new MoveLeaderRequest { TargetID = status.Nodes.Single(node => node.Name == name).Id },
             cancellationToken: Cancellation);
         await running.WaitForAsync(now => now.Leader == name && IsAtRest(now), $"{name} as the leader");
     }
-
-    private static async Task<GrpcChannel> ConnectAsync(RunningCluster running, string name) =>
-        DriverSocketChannel.Open($"/proc/{await running.Lab[name].FirstProcessAsync()}/root/run/microkernel/core.sock");
 
     private static bool IsAtRest(GetStatusResponse status) => status is { Quorate: true, Transition: null }
         && status.Nodes.All(node => node.State == NodeState.Online)

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Grpc.Net.Client;
 using Microkernel.Driver;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Processes;
@@ -10,11 +11,15 @@ namespace Microkernel.EndToEnd.Clusters;
 /// Asks a host's core by its administrator's socket, from outside of the host: <c>mkctl</c>, started several times a
 /// second, would have a third of the machine to itself.
 /// </summary>
-internal static class CoreSocket
+public static class CoreSocket
 {
     private const string Path = "run/microkernel/core.sock";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Opens a channel to the host's core.</summary>
+    public static async Task<GrpcChannel> OpenAsync(Host host) =>
+        DriverSocketChannel.Open($"/proc/{await host.FirstProcessAsync()}/root/{Path}");
 
     /// <summary>Returns the status that the host's core tells.</summary>
     /// <exception cref="CommandFailedException">The host is off, or its core does not answer.</exception>
@@ -22,7 +27,7 @@ internal static class CoreSocket
     {
         try
         {
-            using var channel = DriverSocketChannel.Open($"/proc/{await host.FirstProcessAsync()}/root/{Path}");
+            using var channel = await OpenAsync(host);
             return await new ClusterService.ClusterServiceClient(channel).GetStatusAsync(
                 new GetStatusRequest(), deadline: DateTime.UtcNow + Timeout);
         }
