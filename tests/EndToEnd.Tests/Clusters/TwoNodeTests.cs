@@ -45,6 +45,25 @@ public sealed class TwoNodeTests : ClusterTest
     }
 
     [Fact]
+    public async Task OneOfTwo_ItsBmcAnswersOnlyLater_TheOtherTakesOverThen()
+    {
+        await using var lab = await StartPairAsync();
+        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        var survivor = Other(active);
+        var bmc = Path.Combine(lab.Directory, "shared", "bmc.sock");
+        File.Move(bmc, bmc + ".away");
+        await lab[active].KillAsync(Cancellation);
+        await Eventually.TrueAsync(
+            () => Task.FromResult(LogOf(lab, survivor).Contains("Not taken over from", StringComparison.Ordinal)),
+            "a failed attempt to fence");
+
+        File.Move(bmc + ".away", bmc);
+
+        await using var client = await StartClientAsync(lab);
+        Assert.Equal(survivor, Scenario.ActiveNode(await cluster.StatusAsync(survivor)));
+    }
+
+    [Fact]
     public async Task OneOfTwo_CannotBeVerifiedOff_TheOtherWaitsForAnOperator()
     {
         await using var lab = await StartPairAsync();

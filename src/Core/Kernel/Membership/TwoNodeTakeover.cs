@@ -38,6 +38,7 @@ internal sealed partial class TwoNodeTakeover(
     private TimeSpan _apart;
     private bool _wasReady;
     private Failure? _failure;
+    private LeaderToken? _authority;
 
     /// <summary>
     /// The other of two nodes while this one has no quorum without it, and why it does not continue alone.
@@ -231,7 +232,7 @@ internal sealed partial class TwoNodeTakeover(
         try
         {
             return await fencing.FenceAsync(
-                new FencingRequest(node, reason, LeaderToken.Alone(input.Status.Term))
+                new FencingRequest(node, reason, AuthorityIn(input.Status.Term))
                 {
                     IsWanted = IsWanted,
                     TakeOver = VerifiedAsync,
@@ -250,6 +251,9 @@ internal sealed partial class TwoNodeTakeover(
             return e.Message;
         }
     }
+
+    private LeaderToken AuthorityIn(ulong term) =>
+        _authority = _authority?.Term == term ? _authority : LeaderToken.Alone(term, self.CoreEpoch);
 
     private async Task TakeOverAsync(string node, FenceProofKind kind, string by, CancellationToken ct)
     {

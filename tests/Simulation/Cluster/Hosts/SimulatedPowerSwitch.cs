@@ -10,9 +10,16 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
     : FencingService.FencingServiceBase
 {
     private readonly FencingTokenGate _tokens = new();
+    private readonly Dictionary<string, Task<FenceResponse>> _operations = [];
 
     public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context) =>
-        world.Misreading.Of(request.Action, await (world.Bench?.FenceAsync(request, time) ?? SwitchAsync(request)));
+        world.Misreading.Of(request.Action, await (world.Bench?.FenceAsync(request, time) ?? RunOnceAsync(request)));
+
+    /// <summary>As in a real driver, a repeated operation gets the result of the first and switches nothing.</summary>
+    private Task<FenceResponse> RunOnceAsync(FenceRequest request) =>
+        _operations.GetValueOrDefault(request.OperationId) is { IsFaulted: false } first
+            ? first
+            : _operations[request.OperationId] = SwitchAsync(request);
 
     private async Task<FenceResponse> SwitchAsync(FenceRequest request)
     {
@@ -20,6 +27,10 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
         if (request.Token is { } token)
         {
             _tokens.AdmitTerm(token);
+            if (request.Action is FenceAction.Off or FenceAction.On)
+            {
+                _tokens.AdmitStep(token, request.Device);
+            }
         }
 
         var mood = world.Moods.Power;

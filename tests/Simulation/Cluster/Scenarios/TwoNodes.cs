@@ -226,6 +226,20 @@ internal static class TwoNodes
     }
 
     [Scenario(2)]
+    public static void FenceDevice_WorksAgainAfterItFailed_TheSurvivorTakesOver(Script script)
+    {
+        var (a, b) = Pair(script);
+        script.World.Moods.Power = PowerMood.Refuses;
+        Break(b);
+        script.Within(20, () => Reports(a, Waits));
+        script.Throughout(30, () => !Status(a).Quorate);
+
+        script.World.Moods.Power = PowerMood.Well;
+
+        script.Within(90, () => Status(a).Quorate && RunsAll(a));
+    }
+
+    [Scenario(2)]
     public static void Other_CannotBeFenced_StatusSaysWhyAndAConfirmationCounts(Script script)
     {
         var (a, b) = Pair(script);
