@@ -15,12 +15,15 @@ public sealed class QuorumLossForecastTests
     [InlineData("a", 18, "ip web", "Everything on a stops in 42 s, unless the quorum returns.")]
     [InlineData("a", 61, "ip", "Everything on a stops now.")]
     [InlineData("a", 62, "", "Everything on a has stopped.")]
-    [InlineData(
-        "b", 18, "",
-        "b runs nothing. Nodes that lost the quorum with it stop everything in 42 s, unless the quorum returns.")]
     public void Outlook_ByDefault_SaysWhenEverythingStopsAndThatItHas(
         string node, int seconds, string active, string outlook) =>
         Assert.Equal(outlook, Outlook(Running, node, seconds, active));
+
+    [Theory]
+    [InlineData(18)]
+    [InlineData(62)]
+    public void Outlook_OfAnIdleNode_SaysNothingAboutOtherNodes(int seconds) =>
+        Assert.Equal("b runs nothing.", Outlook(Running, "b", seconds, ""));
 
     [Fact]
     public void Outlook_PolicyIsToFreeze_PromisesNoStop() => Assert.Equal(

@@ -9,6 +9,7 @@ namespace Microkernel.Api.StatusReporting;
 
 /// <summary>
 /// Describes what <see cref="QuorumGuard"/> will do with the resources of a node without quorum. Pure.
+/// It says nothing about other nodes, which may have a quorum or another timeout.
 /// </summary>
 internal static class QuorumLossForecast
 {
@@ -73,8 +74,6 @@ internal static class QuorumLossForecast
                 + $"{string.Join(", ", active.Take(5).Select(one => one.Resource))}{(active.Count > 5 ? $" and {active.Count - 5} more" : "")}.";
         }
 
-        return ran > 0 ? $"Everything on {node} has stopped."
-            : left > TimeSpan.Zero ? $"{node} runs nothing. Nodes that lost the quorum with it stop everything {when}."
-            : $"{node} runs nothing. Nodes that lost the quorum with it had to stop everything by now.";
+        return ran > 0 ? $"Everything on {node} has stopped." : $"{node} runs nothing.";
     }
 }
