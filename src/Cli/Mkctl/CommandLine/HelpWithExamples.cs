@@ -40,11 +40,15 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
             return 0;
         }
 
-        // What every command takes is told once, by 'mkctl --help'.
-        List<Option> common = [.. root.Options.Where(o => o is { Recursive: true, Hidden: false } and not HelpOption)];
-        common.ForEach(option => option.Hidden = true);
+        // Only 'mkctl --help' lists the global options, and a subcommand does not take its parent's arguments.
+        List<Symbol> omitted =
+        [
+            .. root.Options.Where(o => o is { Recursive: true, Hidden: false } and not HelpOption),
+            .. parseResult.CommandResult.Command.Parents.OfType<Command>().SelectMany(parent => parent.Arguments),
+        ];
+        omitted.ForEach(symbol => symbol.Hidden = true);
         var result = _help.Invoke(parseResult);
-        common.ForEach(option => option.Hidden = false);
+        omitted.ForEach(symbol => symbol.Hidden = false);
         output.WriteLine("For global options such as --server, --output and --timeout, see: mkctl --help");
         output.WriteLine();
 

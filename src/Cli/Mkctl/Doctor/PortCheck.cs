@@ -40,7 +40,7 @@ internal static class PortCheck
             "Start the core there; let firewalls pass this port in both directions.")));
         if (members.Length > 0 && members.All(member => member.Problem is null))
         {
-            findings.Add(Finding.Good("members", $"All {members.Length} addresses of initial-cluster can be reached."));
+            findings.Add(Finding.Good("members", "Every address in initial-cluster can be reached."));
         }
 
         return findings;

@@ -176,7 +176,7 @@ internal sealed class RollingPatch(CommandSession session, PatchOptions options)
             report = await DrillCalls.RunAsync(session, cancellation);
         }
 
-        session.Remark($"Drill: the cluster {report.Summary()}.");
+        session.Remark($"Drill: {report.Summary()}.");
         return report;
     }
 

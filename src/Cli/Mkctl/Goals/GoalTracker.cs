@@ -88,7 +88,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         }
         catch (OperationCanceledException)
         {
-            session.Remark($"You no longer wait; the cluster continues.{TakeBack}");
+            session.Remark($"Stopped waiting, but the cluster continues.{TakeBack}");
             throw;
         }
     }

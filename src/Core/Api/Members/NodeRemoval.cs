@@ -149,7 +149,7 @@ internal sealed class NodeRemoval(
         if (ActiveState.On(snapshot, node).ToList() is { Count: > 0 } running)
         {
             throw CallErrors.Precondition(
-                $"{node} runs {string.Join(", ", running)}: set it standby and wait until nothing runs there");
+                $"{node} runs {string.Join(", ", running)}: put it in standby and wait until nothing runs there");
         }
 
         if (GracefulLeave.GroupsOf(snapshot, node).FirstOrDefault() is { } group)
@@ -174,7 +174,7 @@ internal sealed class NodeRemoval(
         var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {
-            throw CallErrors.Precondition($"something else refers to {node}: {problems[0].Field}");
+            throw CallErrors.Precondition($"another object refers to {node}: {problems[0].Field}");
         }
 
         return [.. changes, Tables.Objects.Delete(key), Tables.Members.Delete(node)];

@@ -64,7 +64,7 @@ internal sealed class ResourceRenamer(ObjectWriter writer)
 
         if (InstanceNameChanges.MayBeActive(snapshot, to))
         {
-            throw CallErrors.Precondition($"the deleted resource {to} may still be active: wait until it has stopped");
+            throw CallErrors.Precondition($"the deleted resource {to} may still be active, and must be stopped first");
         }
 
         if (snapshot.Restarts.Values.Any(restart => restart.Resource == subject.Name() ||

@@ -48,7 +48,7 @@ internal static class WhatIf
             RequestedNames.NodeOf(snapshot, name);
             var member = members.GetValueOrDefault(name)?.Clone() ?? new MemberRecord();
             member.State = MemberState.Unclean;
-            member.Reason = $"node {name} is supposed to be lost";
+            member.Reason = $"node {name} is assumed to be lost";
             members = members.SetItem(name, member);
         }
         foreach (var move in request.Moves)

@@ -36,8 +36,8 @@ internal static partial class Wording
         ProblemKind.TwoNodes.About("Node", node,
             $"{self} does not continue without {node}: {reason}.",
             continuesByItself ? "Nothing: it continues by itself." : (isHeard
-                ? $"{node} is on: look at its status. If that waits too, switch off the node whose changes may be "
-                    + "dropped, then on the other"
+                ? $"{node} is on: check that microkerneld runs there, and look at its status. If that waits too, "
+                    + "switch off the node whose changes may be dropped, then on the other"
                 : $"Bring {node} back. If it is broken, see that it is off, then on {self}")
                 + ": mkctl recover --i-know-the-others-are-off");
 

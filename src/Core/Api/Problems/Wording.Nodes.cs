@@ -13,7 +13,7 @@ internal static partial class Wording
             + $"{(failures > 0 ? $" Fencing failed {CountText.Times((int)failures)}: {failure}." : "")} "
             + $"{(isBeingFenced
                 ? "It is being fenced; what it ran is recovered afterwards."
-                : "Nothing of it is recovered until it is fenced.")}",
+                : "Its resources are not recovered until it is fenced.")}",
             isBeingFenced && failures == 0
                 ? $"Wait for the fencing to end. If you know that it is off: mkctl fence confirm {node}."
                 : $"If you know that it is off: mkctl fence confirm {node}. To try again: mkctl fence {node}.");
@@ -175,13 +175,13 @@ internal static partial class Wording
     public static Problem CoreMissing(string node, double seconds, double limit) =>
         ProblemKind.CoreMissing.About("Node", node,
             $"Heartbeats of {node} arrive, but its core has been missing for {seconds:F0} s: what runs there "
-            + $"continues unwatched. After {limit:F0} s the node is fenced, unless it is a witness.",
+            + $"continues unwatched. After {limit:F0} s the node is fenced, unless it is a witness or in maintenance.",
             $"Look at the log of microkerneld on {node}: its last line says why it ended.");
 
     public static Problem CoreFails(string node, string reason, double limit) =>
         ProblemKind.CoreMissing.About("Node", node,
             $"The core of {node} {reason}: what runs there is not known. After {limit:F0} s the node is fenced, "
-            + $"unless it is a witness.",
+            + $"unless it is a witness or in maintenance.",
             "Check that the cores reach each other on their TCP port, and look at the log of microkerneld on "
             + $"{node}.");
 

@@ -32,7 +32,7 @@ internal static class LiveMigration
         }
         catch (OperationCanceledException)
         {
-            throw await FailureAsync(name, host, "was out of time and was broken off");
+            throw await FailureAsync(name, host, "ran out of time and was broken off");
         }
         if (result.ExitCode != 0)
         {

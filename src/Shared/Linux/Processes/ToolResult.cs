@@ -30,8 +30,8 @@ public sealed class ToolResult
     /// <summary>How it ended, for people.</summary>
     public string Ending => (TimedOut, Lingers, Signal) switch
     {
-        (true, true, _) => "was out of time, was killed, and hangs in the kernel",
-        (true, _, _) => "was out of time and was killed",
+        (true, true, _) => "ran out of time, was killed, and hangs in the kernel",
+        (true, _, _) => "ran out of time and was killed",
         (_, _, > 0) => $"was ended by signal {Signal}",
         _ => $"exited with {ExitCode}",
     };

@@ -68,5 +68,6 @@ public sealed record TokenText(
 
     private static bool IsHex(string text) => text.Length == 2 * IdBytes && text.All(char.IsAsciiHexDigitLower);
 
-    private static FormatException Malformed() => new("expected a token as 'mkctl token create' printed it: mk1....");
+    private static FormatException Malformed() =>
+        new("expected a whole token as 'mkctl init' or 'mkctl token create' printed it, starting with 'mk1.'");
 }

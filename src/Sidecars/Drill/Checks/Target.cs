@@ -176,12 +176,12 @@ internal sealed class Target(
         return (await queries.AgentAsync(source, resource)).Objection.Length == 0
             ? refusal
             : new Difference(
-                DrillWeight.Warning, FailsStart: false, $"its agent objects there, and on {source} too: {objection}",
-                remedy);
+                DrillWeight.Warning, FailsStart: false,
+                $"its agent reports a problem there, and on {source} too: {objection}", remedy);
     }
 
     private TargetFault Fault(Difference difference) => new(Name, target, difference.FailsStart, Finding.Of(
         difference.Weight, difference.IsOfVersion ? DrillCheck.Version : DrillCheck.Target, "Resource", Name,
-        $"{Name} {(difference.FailsStart ? "would not start" : difference.Weight == DrillWeight.Obstacle ? "would not work as now" : "may not work as now")} "
+        $"{Name} {(difference.FailsStart ? "would not start" : difference.Weight == DrillWeight.Obstacle ? "would behave differently" : "may behave differently")} "
         + $"on {target}: {difference.Message}", difference.Remedy));
 }

@@ -91,7 +91,7 @@ public sealed class AlertScriptTests(RealReceivers receivers) : IClassFixture<Re
 
     [Theory]
     [InlineData("echo no $word >&2; exit 3", "exited with 3: no ********")]
-    [InlineData("sleep 600", "was out of time")]
+    [InlineData("sleep 600", "ran out of time")]
     public async Task Agent_FailsOrHangs_IsReportedWithoutItsSecrets(string text, string reason)
     {
         var script = new ScriptAlert

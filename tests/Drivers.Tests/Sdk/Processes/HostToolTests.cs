@@ -35,7 +35,7 @@ public sealed class HostToolTests
         // A length that no other test sleeps.
         var result = await FailureAsync(tool, "-c", "sleep 86417 & sleep 86417");
 
-        Assert.Contains("was out of time and was killed (300ms)", result.Reason, StringComparison.Ordinal);
+        Assert.Contains("ran out of time and was killed (300ms)", result.Reason, StringComparison.Ordinal);
         Assert.Equal(1, (await Subprocess.RunAsync("pgrep", "-fx", "sleep 86417")).ExitCode);
     }
 
