@@ -22,6 +22,13 @@ internal static class Restoration
             moved.EnsureSuccess();
         }
 
+        await RestoreAndStartAsync(cluster, backup, core, cancellationToken);
+    }
+
+    /// <summary>Restores a backup on nodes whose logs have been moved away, and starts the cores.</summary>
+    public static async Task RestoreAndStartAsync(
+        Cluster cluster, string backup, string core, CancellationToken cancellationToken)
+    {
         foreach (var node in cluster.Nodes.Values)
         {
             var restored = await node.MkctlAsync(

@@ -1,5 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
+using Microkernel.EndToEnd.Processes;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
@@ -27,5 +28,29 @@ public sealed class RestoreTests : ClusterTest
                 && s.Nodes.All(n => n is { State: Microkernel.V1.NodeState.Online, Standby: false }),
             "the service where it was, and all nodes online, none on standby");
         Assert.True(status.Term > 1_000_000_000, "terms go on above all old ones");
+    }
+
+    [Fact]
+    public async Task Backup_FromBeforeTheCaWasReplaced_IsRefusedUntilTheOldKeysAreBack()
+    {
+        await using var running = await StartClusterAsync();
+        var core = ClusterPrograms.OnHost(ClusterPrograms.Core);
+        (await running.Observer.MkctlAsync("backup", Backup)).EnsureSuccess();
+        await OnEachNodeAsync("cp -a /run/host/pki /run/host/pki.saved");
+        (await running.Observer.MkctlAsync("cert", "rotate-ca")).EnsureSuccess();
+        await Eventually.TrueAsync(
+            async () => (await running.Observer.MkctlAsync("cert", "rotate-ca", "--finish")).ExitCode == 0,
+            "every node has a certificate from the new CA");
+
+        var refusal = await Assert.ThrowsAsync<CommandFailedException>(
+            () => Restoration.RunAsync(running.Cluster, Backup, core, Cancellation));
+        Assert.Contains("a CA that the backup does not trust", refusal.Message, StringComparison.Ordinal);
+
+        await OnEachNodeAsync("cp -a /run/host/pki.saved/. /run/host/pki");
+        await Restoration.RestoreAndStartAsync(running.Cluster, Backup, core, Cancellation);
+        await running.Cluster.WaitUntilFormedAsync(Scenario.Observer, Patience);
+
+        Task OnEachNodeAsync(string command) => Task.WhenAll(running.Cluster.Nodes.Values.Select(async node =>
+            (await node.Host.ExecuteAsync(command.Split(' '), null, Cancellation)).EnsureSuccess()));
     }
 }

@@ -67,6 +67,7 @@ internal static class RestoreCommand
             }
 
             options.InitialCluster = RestoredMembers.Renewed(options.InitialCluster);
+            RestoredTrust.Check(options, backup);
             Directory.CreateDirectory(options.DataDirectory);
             var raft = RaftOptionsFactory.Options(options);
             raft.ClusterId = options.Cluster;
