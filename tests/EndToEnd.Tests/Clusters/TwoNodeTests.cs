@@ -60,7 +60,8 @@ public sealed class TwoNodeTests : ClusterTest
         File.Move(bmc + ".away", bmc);
 
         await using var client = await StartClientAsync(lab);
-        Assert.Equal(survivor, Scenario.ActiveNode(await cluster.StatusAsync(survivor)));
+        await cluster.WaitForAsync(
+            survivor, s => Scenario.ActiveNode(s) == survivor, "the service on the survivor", Scenario.Patience);
     }
 
     [Fact]

@@ -89,7 +89,8 @@ public sealed class ReleasedDataTests : ClusterTest
             Scenario.Observer,
             s =>
             {
-                if (s.Transition is not null || Scenario.ActiveNode(s) is null || s.Nodes.Any(n => n.State != NodeState.Online))
+                if (s.Transition is not null || Scenario.ActiveNode(s) is null
+                    || s.Nodes.Any(n => n.State != NodeState.Online))
                 {
                     restsSince.Restart();
                 }

@@ -15,7 +15,7 @@ internal static class StaleLeaderRecord
 {
     private static readonly ByteString Key = ByteString.CopyFromUtf8("/microkernel/leader");
 
-    /// <summary>Waits for a cluster. If that times out because of the bug, restarts the leader's core and waits again.</summary>
+    /// <summary>Waits. If that times out because of the bug, restarts the leader's core and waits again.</summary>
     public static async Task<T> WaitAsync<T>(Cluster cluster, Func<Task<T>> wait)
     {
         try
@@ -45,6 +45,7 @@ internal static class StaleLeaderRecord
 
         using var channel = await CoreSocket.OpenAsync(cluster[leader.Name].Host);
         var stored = await new KV.KVClient(channel).RangeAsync(new RangeRequest { Key = Key });
-        return LeaderRecord.Parser.ParseFrom(stored.Kvs.Single().Value).Term < status.Term ? cluster[leader.Name] : null;
+        var record = LeaderRecord.Parser.ParseFrom(stored.Kvs.Single().Value);
+        return record.Term < status.Term ? cluster[leader.Name] : null;
     }
 }

@@ -143,7 +143,8 @@ internal sealed class ObjectWriter(
         var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {
-            throw CallErrors.Precondition($"another object refers to it; first remove the reference in {problems[0].Field}");
+            throw CallErrors.Precondition(
+                $"another object refers to it; first remove the reference in {problems[0].Field}");
         }
 
         var warnings = WarningsOf(snapshot, snapshot with { Objects = after.ToImmutable() })
