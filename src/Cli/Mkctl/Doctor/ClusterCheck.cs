@@ -36,12 +36,17 @@ internal static class ClusterCheck
 
         foreach (var device in status.FenceDevices)
         {
-            yield return device.Reason.Length > 0
-                ? Finding.Critical("fencing", $"{device.Name} does not answer: {device.Reason}",
-                    "Fix it before it is needed.")
-                : Finding.Good(
+            yield return device switch
+            {
+                { Reason: "" } => Finding.Good(
                     "fencing",
-                    $"{device.Name} ({device.Agent}) answered {AgeText.Since(device.LastAnswer, status.Time)} ago.");
+                    $"{device.Name} ({device.Agent}) answered {AgeText.Since(device.LastAnswer, status.Time)} ago."),
+                { Took: null } => Finding.Warning(
+                    "fencing", $"{device.Name} has not been checked yet.",
+                    "Look again once the cluster has had a quorum for a while."),
+                _ => Finding.Critical(
+                    "fencing", $"{device.Name} does not answer: {device.Reason}", "Fix it before it is needed."),
+            };
         }
     }
 }

@@ -172,6 +172,11 @@ internal static partial class Wording
             "Mount its own directory again. If that is gone, empty this one and start its core: it rejoins by "
             + "itself.");
 
+    public static Problem FencingContinues(string node) =>
+        ProblemKind.NodeUnclean.About("Node", node,
+            $"{node} is being fenced. A fence agent that has started continues even if the node answers again.",
+            "Wait for the fencing to end.");
+
     public static Problem CoreMissing(string node, double seconds, double limit) =>
         ProblemKind.CoreMissing.About("Node", node,
             $"Heartbeats of {node} arrive, but its core has been missing for {seconds:F0} s: what runs there "

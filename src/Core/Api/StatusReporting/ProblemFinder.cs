@@ -141,6 +141,10 @@ internal static class ProblemFinder
             problems.Add(Wording.NodeUnclean(node.Name, node.Reason, FencingHold.HoldsFencing(snapshot, node.Name),
                 node.Fencing, result.Failures, result.Reason));
         }
+        else if (node is { State: NodeState.Online, Fencing: true } && status.Quorate)
+        {
+            problems.Add(Wording.FencingContinues(node.Name));
+        }
         else if (StoreHistory.IsLeftBehind(snapshot.Members.GetValueOrDefault(node.Name))
             && !HasReportedAgain(node.Name, snapshot))
         {

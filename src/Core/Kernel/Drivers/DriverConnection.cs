@@ -118,8 +118,10 @@ internal sealed partial class DriverConnection(
             }
             catch (RpcException e)
             {
-                IsAbandoned = IsRefused(e);
-                Become(DriverState.Unreachable, IsAbandoned ? "no process listens on its socket" : e.Reason());
+                var error = SocketErrorOf(e);
+                IsAbandoned = error == SocketError.ConnectionRefused;
+                var isGone = IsAbandoned || error == SocketError.AddressNotAvailable;
+                Become(DriverState.Unreachable, isGone ? "no process listens on its socket" : e.Reason());
             }
             catch (Exception e)
             {
@@ -209,17 +211,17 @@ internal sealed partial class DriverConnection(
         }
     }
 
-    private static bool IsRefused(Exception? e)
+    private static SocketError? SocketErrorOf(Exception? e)
     {
         for (; e is not null; e = e is RpcException rpc ? rpc.Status.DebugException : e.InnerException)
         {
-            if (e is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
+            if (e is SocketException socket)
             {
-                return true;
+                return socket.SocketErrorCode;
             }
         }
 
-        return false;
+        return null;
     }
 
     private void Become(DriverState state, string reason, ulong? generation = null)

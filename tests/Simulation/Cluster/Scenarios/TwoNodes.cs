@@ -240,6 +240,23 @@ internal static class TwoNodes
     }
 
     [Scenario(2)]
+    public static void Quorum_ReturnsWhileTheFenceAgentRuns_StatusReportsTheFencing(Script script)
+    {
+        var (a, b) = Pair(script);
+        script.ChangeCluster(a, cluster => cluster.PriorityFencingDelay = null);
+        script.Throughout(1, () => script.AllRuns);
+        script.World.Moods.Power = PowerMood.Hangs;
+        script.Isolate(b);
+        script.Within(60, () => Status(a).Nodes.Any(node => node.Fencing));
+
+        script.Heal();
+
+        script.Within(30, () => Status(a).Quorate && Status(a).Problems.Any(problem =>
+            problem.Message.StartsWith($"{b.Name} is being fenced.", StringComparison.Ordinal)));
+        script.World.Moods.Power = PowerMood.Well;
+    }
+
+    [Scenario(2)]
     public static void Other_CannotBeFenced_StatusSaysWhyAndAConfirmationCounts(Script script)
     {
         var (a, b) = Pair(script);
