@@ -166,6 +166,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await GuidePage.TypeAsync(First, "mkctl status");
         await page.RunAsync(First, "mkctl fence confirm", "vapp2");
         await _site.AssertServesAsync(First);
+        await _site.WaitForAsync(status => !status.Nodes.Any(node => node.Fencing), "the end of the last attempt");
 
         Second.ReplaceDisks();
         await First.ShellAsync($"ip route delete unreachable {bmc}", Cancellation);
