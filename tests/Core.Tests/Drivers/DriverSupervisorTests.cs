@@ -5,17 +5,18 @@ using Microkernel.Core.Drivers.Swapping;
 namespace Microkernel.Core.Tests.Drivers;
 
 /// <summary>Drivers that the core starts itself, as real processes.</summary>
-public sealed class DriverSupervisorTests : IDisposable
+public sealed class DriverSupervisorTests : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("mks").FullName;
 
     private string Versions => Path.Combine(_folder, "test");
 
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
         foreach (var process in DriverProcess.ReadAll(Path.Combine(_folder, "run"), "test"))
         {
             ProcessTable.Kill(process.ProcessId, process.Started);
+            await Eventually.TrueAsync(() => !process.IsAlive, "the driver has ended");
         }
 
         Directory.Delete(_folder, recursive: true);
@@ -132,10 +133,12 @@ public sealed class DriverSupervisorTests : IDisposable
     public async Task Swap_OldInstanceDiesBeforeTheNewOneAttaches_TheNewOneIsKept()
     {
         // It starts only once. A program that is rewritten instead would make the supervisor begin a swap of its own.
-        Install("1.0.0", first: $"mkdir {_folder}/started || exit 3");
+        var started = Path.Combine(_folder, "started");
+        Install("1.0.0", first: $"[ -e {started} ] && exit 3");
         Manifest();
         await using var core = await CoreBench.StartAsync(_folder);
         await ActsAsync(core, "1.0.0");
+        File.WriteAllText(started, "");
         var program = Path.Combine(AppContext.BaseDirectory, "microkernel-driver-test");
         var successor = Script(
             "successor", $"kill -9 {core.ActingProcess}\nexport TEST_DRIVER_VERSION=2.0.0\nexec {program} \"$@\"");
