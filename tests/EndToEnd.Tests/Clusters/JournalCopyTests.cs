@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Grpc.Net.Client;
-using Microkernel.Driver;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.V1;
 
@@ -13,8 +12,7 @@ public sealed class JournalCopyTests : ClusterTest
     public async Task Journal_WhoseFilesAreLost_GetsItsRecordsBackFromTheCopies()
     {
         await using var running = await StartClusterAsync();
-        using var core = DriverSocketChannel.Open(
-            $"/proc/{await running.Observer.Host.FirstProcessAsync(Cancellation)}/root/run/microkernel/core.sock");
+        using var core = await CoreSocket.OpenAsync(running.Observer.Host);
         var (lost, journal) = (running.Active, running.Cluster[running.Active].Drivers[ClusterPrograms.Journal]);
         foreach (var keeper in running.Cluster.Nodes.Keys)
         {

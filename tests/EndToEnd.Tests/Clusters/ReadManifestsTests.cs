@@ -1,4 +1,4 @@
-using Microkernel.Driver;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
@@ -11,8 +11,7 @@ public sealed class ReadManifestsTests : ClusterTest
     {
         const int Groups = 9000;
         await using var running = await StartClusterAsync();
-        using var core = DriverSocketChannel.Open(
-            $"/proc/{await running.Observer.Host.FirstProcessAsync(Cancellation)}/root/run/microkernel/core.sock");
+        using var core = await CoreSocket.OpenAsync(running.Observer.Host);
         var objects = new ObjectService.ObjectServiceClient(core);
         var large = string.Join("---\n", Enumerable.Range(0, Groups).Select(number =>
             $"kind: Group\nmetadata: {{name: g{number}, annotations: {{city: Köln}}}}\nspec: {{members: [web]}}\n"));
