@@ -65,6 +65,26 @@ public sealed class TwoNodeTests : ClusterTest
     }
 
     [Fact]
+    public async Task Survivor_RestartsItsCoreBeforeItCouldFence_WaitsUntilAnOperatorRecoversIt()
+    {
+        await using var lab = await StartPairAsync();
+        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        var survivor = cluster[Other(active)];
+        File.Delete(Path.Combine(lab.Directory, "shared", "bmc.sock"));
+        await lab[active].KillAsync(Cancellation);
+
+        await survivor.Core.KillAsync(Cancellation);
+        await survivor.Core.StartAsync(Cancellation);
+
+        await cluster.WaitForAsync(
+            Other(active),
+            s => s.Problems.Any(problem => problem.Message.Contains($"has not met {active}", StringComparison.Ordinal)),
+            "the reason why the survivor waits", Scenario.Patience);
+        (await survivor.MkctlAsync("recover", "--i-know-the-others-are-off")).EnsureSuccess();
+        await using var client = await StartClientAsync(lab);
+    }
+
+    [Fact]
     public async Task OneOfTwo_CannotBeVerifiedOff_TheOtherWaitsForAnOperator()
     {
         await using var lab = await StartPairAsync();
