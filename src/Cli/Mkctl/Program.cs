@@ -1,13 +1,17 @@
 using Microkernel.Cli;
-using Microkernel.Cli.Connection;
 using Microkernel.Cli.Manifests;
 using Microkernel.Cli.Terminals;
+using Microkernel.Security.Tls;
 
 if (args is [ReadManifestsFilter.Argument])
 {
     return ReadManifestsFilter.Run();
 }
 
-SystemAuthorities.Ignore();
+// Only a web service needs the host's authorities, as in 'drill --probe https://HOST/'.
+if (!args.Any(argument => argument.Contains("https://", StringComparison.OrdinalIgnoreCase)))
+{
+    SystemAuthorities.Ignore();
+}
 
 return await MkctlApplication.RunAsync(args, Terminal.OfProcess());

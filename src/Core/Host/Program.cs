@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
+using Microkernel.Security.Tls;
 
 var file = new Option<string?>("--config")
 {
@@ -46,6 +47,11 @@ root.SetAction(async (parsed, ct) =>
             return 0;
         }
         ProcessHardening.Apply(alsoChildren: true);
+        if (!Load(parsed).MayNeedSystemAuthorities)
+        {
+            SystemAuthorities.IgnoreAndRestoreEnvironment();
+        }
+
         var (exitCode, successor) = await CoreHost.RunAsync(() => Load(parsed), ct);
         if (successor is null)
         {

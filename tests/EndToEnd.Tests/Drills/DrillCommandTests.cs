@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
@@ -96,6 +97,30 @@ public sealed class DrillCommandTests : LabTest
         var ended = await cluster.MkctlAsync("vapp1", "maintenance", "off");
 
         Assert.DoesNotContain("would not survive", supposed.Error + ended.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task RealDrill_ProbeByHttps_TrustsTheAuthoritiesOfTheHost()
+    {
+        await using var lab = await StartLabAsync(LabTopology.TwoNodes);
+        await StartWebAsync(lab);
+        // The service answers 503, so the drill ends after its first request.
+        (await ShellAsync(
+            """
+            openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=web -addext subjectAltName=IP:127.0.0.1 \
+                -keyout web.key -out web.crt
+            printf 'HTTP/1.0 503 Busy\r\n\r\n' >page
+            setsid -f openssl s_server -accept 127.0.0.1:8443 -key web.key -cert web.crt -HTTP >web.log 2>&1
+            """)).EnsureSuccess();
+        await Eventually.TrueAsync(async () => (await ShellAsync("grep ACCEPT web.log")).ExitCode == 0, "a web server");
+        var drill = $"{ClusterPrograms.OnHost(ClusterPrograms.Client)} drill --real vapp1 --yes "
+            + "--probe https://127.0.0.1:8443/page";
+
+        Says(await ShellAsync($"SSL_CERT_FILE=web.crt {drill}"), "it answers 503; nothing was done");
+        Says(await ShellAsync(drill), "UntrustedRoot; nothing was done");
+
+        Task<CommandResult> ShellAsync(string script) =>
+            lab["vapp2"].ExecuteAsync(["sh", "-ec", $"cd /run/host\n{script}"], TimeSpan.FromMinutes(2), Cancellation);
     }
 
     [Fact]

@@ -25,6 +25,9 @@ public sealed class SecureCluster : IAsyncLifetime
     /// <summary>Gives further flags of a core, by its node's name.</summary>
     public Func<string, string[]> SettingsOf { get; init; } = _ => [];
 
+    /// <summary>Further environment variables of all cores.</summary>
+    public Dictionary<string, string> CoreVariables { get; } = [];
+
     public SecureNode First => Nodes[0];
 
     /// <summary>The token that the second node joined with.</summary>
@@ -76,7 +79,7 @@ public sealed class SecureCluster : IAsyncLifetime
         var directory = _directory.CreateSubdirectory($"host{Nodes.Count + 1}").FullName;
         var node = new SecureNode(
             name, $"127.0.9.{Nodes.Count + 1}", TestPorts.Reserve(), directory)
-        { Settings = SettingsOf(name) };
+        { Settings = SettingsOf(name), Variables = CoreVariables };
         Nodes.Add(node);
         return node;
     }

@@ -27,6 +27,9 @@ public sealed class SecureNode(string name, string address, int port, string dir
     /// <summary>Further flags of its core.</summary>
     public string[] Settings { get; init; } = [];
 
+    /// <summary>Further environment variables of its core.</summary>
+    public Dictionary<string, string> Variables { get; init; } = [];
+
     public int ProcessId => _core!.Id;
 
     public Uri Metrics => new($"http://{address}:{port + 1}/metrics");
@@ -48,7 +51,7 @@ public sealed class SecureNode(string name, string address, int port, string dir
     public void Start()
     {
         _core = Programs.Start(
-            "microkerneld", Log, ["--config", Configuration, "--data-dir", Data,
+            "microkerneld", Log, Variables, ["--config", Configuration, "--data-dir", Data,
             "--driver-dir", Path.Combine(directory, "drivers"), "--socket", Socket,
             "--metrics-listen", $"{address}:{port + 1}", "--raft-election", "1s", .. Settings]);
     }

@@ -57,7 +57,9 @@ internal sealed class ClientProbe(Uri service, TimeProvider time) : IDisposable
         catch (Exception e)
             when (e is HttpRequestException or SocketException or OperationCanceledException or ObjectDisposedException)
         {
-            return e is OperationCanceledException ? $"no answer within {RequestTimeout.TotalSeconds} s" : e.Message;
+            return e is OperationCanceledException
+                ? $"no answer within {RequestTimeout.TotalSeconds} s"
+                : e.GetBaseException().Message;
         }
 
         lock (_lock)

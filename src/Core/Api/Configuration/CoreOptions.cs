@@ -99,6 +99,10 @@ public sealed class CoreOptions : KernelOptions
         TlsKey.Length > 0 ? TlsKey : Pki.Node,
         TlsAuthorities.Length > 0 ? TlsAuthorities : Pki.Authorities);
 
+    /// <summary>Whether the host's CAs may vouch for etcd, or complete a chain of the operator's own PKI.</summary>
+    public bool MayNeedSystemAuthorities =>
+        ExternalStore is not null || TlsCertificate.Length > 0 || TlsAuthorities.Length > 0;
+
     /// <summary>Time between two messages of an idle Raft leader. Range 10 ms to 10 s.</summary>
     public TimeSpan RaftHeartbeat { get; set; }
 
