@@ -72,6 +72,10 @@ public sealed class DrbdTests : MachineTest
     public async Task SplitBrain_Forced_IsToldAndResolvedByAnOperator()
     {
         await using var pair = await StartPairAsync(("fencing", "dont-care"));
+        // The source learns of the end of a resync after the target. After a cut in between, DRBD saw no split brain.
+        await EventuallyAsync(
+            async () => (await pair.DoAsync("n1", ResourceAction.Monitor)).Reason == "Secondary, UpToDate; Connected",
+            "n1 knows that the first synchronization has ended");
         await pair.Lab.Links.CutAsync("n1", "n2", "hb0");
         foreach (var node in (string[])["n1", "n2"])
         {
