@@ -100,8 +100,8 @@ lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME r
 released: deps-runner ## Upgrade running clusters of the released versions, which are built first; some minutes.
 	@tests/run released released-programs
 
-released-names: ## Write down what users of VERSION=x.y.z rely on, before it is tagged (tests/Released).
-	@test -n "$(VERSION)" || { echo "usage: make released-names VERSION=x.y.z"; exit 2; }
+released-names: ## Write down what users of the released VERSION=COMMIT rely on (tests/Released).
+	@test -n "$(VERSION)" || { echo "usage: make released-names VERSION=COMMIT"; exit 2; }
 	dotnet build tests/EndToEnd.Tests
 	RELEASED_WRITE=$(VERSION) artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*NamesTests"
 	npx --yes @bufbuild/buf@1.75.0 build --exclude-source-info --output tests/Released/$(VERSION)/api.binpb
@@ -198,7 +198,7 @@ sbom: ## List what the programs contain: artifacts/sbom/microkernel.cdx.json (Cy
 reproducible: ## Build the release programs twice, in two directories, and compare every file.
 	@packaging/reproducible
 
-release: deps-deb ## Build the release of this commit twice, with the same bytes: artifacts/release; its version is that of its tag.
+release: deps-deb ## Build the release of this commit twice, with the same bytes: artifacts/release.
 	@packaging/deps python3 rpm libraries ansible-core arm64
 	@packaging/reproducible packaging/build-release artifacts/release
 

@@ -24,7 +24,7 @@ def default_base():
     fork = git("merge-base", "HEAD", "origin/main") or git("merge-base", "HEAD", "main")
     if fork and (fork != head or git("status", "--porcelain")):
         return fork[0], "where this work left main"
-    releases = git("tag", "--list", "v*") + [folder.name for folder in (ROOT / "tests/Released").iterdir() if folder.is_dir()]
+    releases = [folder.name for folder in (ROOT / "tests/Released").iterdir() if folder.is_dir()]
     distances = [(int(count), release) for release in releases for count in git("rev-list", "--count", f"{release}..HEAD")]
     if earlier := [distance for distance in distances if distance[0] > 0]:
         return min(earlier)[1], "the last release"

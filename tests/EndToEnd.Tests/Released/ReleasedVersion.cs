@@ -1,7 +1,7 @@
 namespace Microkernel.Released.Tests;
 
 /// <summary>
-/// Finds what is kept of each released version: a folder beside this file, named after its tag or commit.
+/// Finds what is kept of each released version: a folder beside this file, named after its commit.
 /// </summary>
 internal static class ReleasedVersion
 {
