@@ -1,11 +1,13 @@
 # `make demo` and `make test` are all that a clean clone needs; `make help` lists the rest.
 .DEFAULT_GOAL := help
-.PHONY: deps-demo deps-deb deps-monitoring deps-runner $(shell awk -F ':' '/^[a-z-]+:.*## / { print $$1 }' Makefile)
+.PHONY: deps-demo deps-deb deps-monitoring deps-runner publish-demo $(shell awk -F ':' '/^[a-z-]+:.*## / { print $$1 }' Makefile)
 
 # Several checkouts may build at the same time: no build server is left behind to mix them up.
 export MSBUILDDISABLENODEREUSE := 1
 export DOTNET_CLI_TELEMETRY_OPTOUT := 1
 export DOTNET_NOLOGO := 1
+# The compiler ends before the profiles that .NET gathers of it have paid off.
+export DOTNET_TieredPGO := 0
 
 LAB_PROGRAM := dotnet artifacts/publish/Lab/release/lab.dll
 MACHINE_TESTS := artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*.MachineTests.*" --output detailed
@@ -163,10 +165,12 @@ ansible: ## Build the collection for Ansible: artifacts/ansible.
 	@packaging/deps ansible-core
 	@packaging/build-ansible
 
-# Those of `make publish` compile code when they first need it, which is in the middle of the first failover.
-demo: deps-demo ## Fail an imported cluster over with the programs of the packages, and time it; STORE=etcd on etcd.
-	@programs=$$(packaging/dist) && dotnet build tests/Lab -p:RunAnalyzers=false -nologo -verbosity:quiet -clp:NoSummary && \
-		MICROKERNEL_PROGRAMS=$$programs dotnet artifacts/bin/Lab/debug/lab.dll demo $(if $(STORE),--store $(STORE))
+publish-demo:
+	@packaging/publish --demo
+
+demo: deps-runner ## Fail an imported cluster over, and time it; STORE=etcd on etcd.
+	@$(MAKE) --no-print-directory --jobs=2 deps-demo publish-demo
+	@packaging/demo $(if $(STORE),--store $(STORE))
 
 up: deps-demo publish ## The same cluster, left running to play with.
 	@$(LAB_PROGRAM) up
