@@ -37,7 +37,7 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, PowerInquiry p
     {
         var misdirected = MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents);
         // A BMC that has died with its host takes minutes to fail, while the PDU has already answered.
-        var first = power.TakeLevelThatSawOff(node);
+        var first = await power.TakeLevelThatSawOffAsync(snapshot, node);
         foreach (var level in Of(snapshot, node).OrderBy(level => level.Name() != first))
         {
             if (isWanted is not null && level == ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter))

@@ -128,6 +128,7 @@ internal sealed class NodeObserver(
                 CoreEpoch = node.Report?.CoreEpoch ?? 0,
             };
             _suspicions[node.Node] = suspicion;
+            power.Forget(node.Node);
             events.Record(MembershipEvents.Suspect(node.Node, node.Snapshot.Cluster.GracePeriod));
         }
 
@@ -150,6 +151,11 @@ internal sealed class NodeObserver(
     private void End(NodeEvidence node)
     {
         _suspicions.Remove(node.Node, out var suspicion);
+        if (!node.IsSilent)
+        {
+            power.Forget(node.Node);
+        }
+
         if (node is { Phase: NodePhase.Online, IsSilent: false, IsSeenOff: false, Listening: not null }
             && time.Uptime() - suspicion!.LastSignAt is { } silence)
         {

@@ -69,20 +69,32 @@ internal sealed class Bench(ClusterWorld world)
         var call = new BenchCall<FenceRequest>(request.Node, request, world.NowMs);
         Shots.Add(call);
         var isOff = request.Action == FenceAction.Off;
-        await Task.Delay(request.Agent == "fence:fence_dead" || (isOff && request.Agent == "fence:fence_hanging")
-            ? request.Timeout.ToTimeSpan()
-            : TimeSpan.FromMilliseconds(400), time);
+        var takes = request.Agent switch
+        {
+            "fence:fence_dead" => TimeSpan.MaxValue,
+            "fence:fence_hanging" when isOff => TimeSpan.MaxValue,
+            "fence:fence_slow" => TimeSpan.FromSeconds(3),
+            _ => TimeSpan.FromMilliseconds(400),
+        };
+        var timeout = request.Timeout.ToTimeSpan();
+        await Task.Delay(takes < timeout ? takes : timeout, time);
         call.EndedMs = world.NowMs;
+        if (takes > timeout)
+        {
+            return new FenceResponse { Verdict = FenceVerdict.NotVerified, Reason = "it did not answer in time" };
+        }
+
         var target = world.Hosts.FirstOrDefault(
             host => host.Name == request.Parameters.GetValueOrDefault("port", request.Node));
-        if (isOff && request.Agent is "fence:fence_hanging" or "fence:fence_broken")
+        if (isOff && request.Agent == "fence:fence_broken")
         {
             return new FenceResponse { Verdict = FenceVerdict.NotVerified, Reason = "it still has power" };
         }
 
-        if (request.Action == FenceAction.Status && target is not null)
+        // An outlet without a host is off.
+        if (request.Action == FenceAction.Status)
         {
-            return new() { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target.HasPower };
+            return new() { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target?.HasPower == true };
         }
 
         if (isOff)

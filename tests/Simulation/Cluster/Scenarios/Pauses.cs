@@ -95,7 +95,21 @@ internal static class Pauses
             + "FencingLevel n3 = node: n3, level: 2, devices: [{ device: power }]; "
             + "FencingLevel board = node: n3, level: 1, devices: [{ device: board }]");
 
-        Expect(stage.Lead("n1").Break("n3").Wait(4).Fencings == "power n3");
+        // The board has the grace period to object, but not its timeout of a minute.
+        Expect(stage.Lead("n1").Break("n3").Wait(10).Fencings == "power n3");
+    }
+
+    [Scenario(4)]
+    public static void SpareLevel_SaysOffBeforeTheBoardSaysOn_TheBoardFences(Script script)
+    {
+        var stage = new Stage(script).Then("FenceDevice board = agent: fence_slow; "
+            + "FencingLevel n3 = node: n3, level: 2, devices: [{ device: power, parameters: { port: empty } }]; "
+            + "FencingLevel board = node: n3, level: 1, devices: [{ device: board }]");
+
+        script.Isolate(stage.Lead("n1").Mark()["n3"]);
+
+        Expect(stage.Wait(5).Fencings == "nothing");
+        Expect(stage.Wait(10).Fencings == "board n3");
     }
 
     [Scenario(2)]
