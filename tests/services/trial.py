@@ -5,10 +5,11 @@ import subprocess
 import time
 
 from databases import PASSWORD, PRIMARY, REPLICA
-from lab import FOLDER, HERE, Failure, Host, until
+from lab import FOLDER, HERE, Failure, Host, each, until
 
 STEPS = ["switchover", "restart_core", "kill_replica", "kill_primary", "cut_replica", "cut_primary", "reboot_primary",
-         "stop_and_start"]
+         "stop_and_start", "restore"]
+OF_THE_STORE = ["restart_core", "restore"]
 PLANNED = ["switchover", "restart_core", "reboot_primary", "stop_and_start"]
 
 
@@ -138,6 +139,25 @@ class Trial:
         self.cluster.run("mkctl cluster stop --wait")
         expect(not any(host.succeeds(f"pgrep -x '{self.database.processes}'") for host in self.hosts), "it still runs")
         self.cluster.run("mkctl cluster start")
+
+    def restore(self, former, primary):
+        """Restores a backup whose keys name a former primary, which has missed writes since."""
+        backup = former.run("rm -f /root/store.mkb; mkctl backup /root/store.mkb >&2; base64 /root/store.mkb")
+        primary.run("base64 --decode >/root/store.mkb", backup)
+        self.switchover(former, primary)
+        self.settle()
+        self.cluster.run(f"mkctl standby {former} --wait")
+        count = len(self.acknowledged())
+        until("writes that one host lacks", lambda: len(self.acknowledged()) > count + 20)
+        self.cluster.run("mkctl maintenance on")
+        each(self.hosts, lambda host: host.run("systemctl stop microkerneld"))
+        each(self.hosts, lambda host: host.run("rm -r /var/lib/microkernel/raft; mkctl restore /root/store.mkb"))
+        each(self.hosts, lambda host: host.run("systemctl start microkerneld"))
+        until("the former primary's Patroni", lambda: former.succeeds("systemctl is-active patroni"))
+        until("the held gateway", lambda: "MK-GATEWAY-HELD" in str(self.cluster.status()))
+        resume = f"mkctl gateway resume {self.database.promotable} --leader"
+        expect(not former.succeeds(f"{resume} {former}"), "the former primary was accepted as the leader")
+        self.cluster.run(f"{resume} {primary}")
 
     def kill(self, host):
         """The host has process ids of its own, so this finds only its database."""

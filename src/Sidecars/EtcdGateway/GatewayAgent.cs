@@ -91,9 +91,35 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
             case ResourceAction.Promote or ResourceAction.Demote when gateways.Serve(resource) is { } running:
                 gateways.Save(resource, running with { IsPromoted = operation.Action == ResourceAction.Promote });
                 break;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-resume":
+                await ResumeAsync(operation, ct);
+                break;
             case ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload:
                 throw new ResourceActionException(Outcome.FailedHere, $"{Name} has no action {operation.Action}");
         }
+    }
+
+    private async Task ResumeAsync(ResourceOperation order, CancellationToken ct)
+    {
+        var settings = gateways.Serve(order.Resource) ?? throw new ResourceActionException("it is not running");
+        var leader = order.Meta.GetValueOrDefault("leader", "");
+        if (settings.LeaderKey is not null && leader.Length > 0)
+        {
+            if (order.Nodes.All(node => node.Name != leader))
+            {
+                throw new ResourceActionException($"leader: got \"{leader}\", expected the name of a node");
+            }
+
+            if (order.Nodes.FirstOrDefault(node => node.State == ResourceState.Promoted) is { } primary
+                && primary.Name != leader)
+            {
+                throw new ResourceActionException(
+                    $"{primary.Name} was the last leader, so {leader} may lack its newest data. To choose {leader} "
+                    + $"nevertheless, put {primary.Name} in standby first");
+            }
+        }
+
+        await gateways.ResumeAsync(settings, leader, ct);
     }
 
     private static Parameter Text(string name, string summary) =>

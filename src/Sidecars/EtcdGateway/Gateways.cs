@@ -75,6 +75,7 @@ internal sealed class Gateways : BackgroundService
             _listeners.Remove(resource, out var listener);
             listener?.Dispose();
             Score(resource, "");
+            _setup.State.Publish(ResourceProblem.Attribute(resource, null));
         }
     }
 
@@ -83,10 +84,13 @@ internal sealed class Gateways : BackgroundService
     public async Task<string?> ReadAsync(string key, CancellationToken ct)
     {
         var found = await new KV.KVClient(_core.Value).RangeAsync(
-            new RangeRequest { Key = ByteString.CopyFromUtf8(key), Serializable = true },
-            deadline: (_setup.Time.GetUtcNow() + Patience).UtcDateTime, cancellationToken: ct);
+            new RangeRequest { Key = ByteString.CopyFromUtf8(key), Serializable = true }, OptionsOf(ct));
         return found.Kvs.FirstOrDefault()?.Value.ToStringUtf8();
     }
+
+    /// <inheritdoc cref="PrefixHistory.ResumeAsync"/>
+    public Task ResumeAsync(GatewaySettings settings, string leader, CancellationToken ct) =>
+        new PrefixHistory(settings, _core.Value).ResumeAsync(leader, OptionsOf(ct));
 
     public override void Dispose()
     {
@@ -101,26 +105,27 @@ internal sealed class Gateways : BackgroundService
         {
             foreach (var resource in _setup.Session.IsActive ? _notes.Resources : [])
             {
-                await FollowLeaderAsync(resource, stoppingToken);
+                await FollowStoreAsync(resource, stoppingToken);
             }
         }
     }
 
-    private async Task FollowLeaderAsync(string resource, CancellationToken ct)
+    private async Task FollowStoreAsync(string resource, CancellationToken ct)
     {
         try
         {
-            if (Serve(resource)?.LeaderKey is not { } key)
+            if (Serve(resource) is not { } settings)
             {
                 return;
             }
 
-            var score = await ReadAsync(key, ct) == _setup.Session.Node ? "INFINITY" : "-INFINITY";
+            var isHeld = await new PrefixHistory(settings, _core.Value).IsHeldAsync(OptionsOf(ct));
+            var leader = settings.LeaderKey is { } key ? await ReadAsync(key, ct) : null;
             lock (_lock)
             {
                 if (_listeners.ContainsKey(resource))
                 {
-                    Score(resource, score);
+                    Report(resource, settings, leader, isHeld);
                 }
             }
         }
@@ -129,6 +134,26 @@ internal sealed class Gateways : BackgroundService
             // The next monitor reports a port that stays taken, and a core that restarts changes no role.
         }
     }
+
+    private void Report(string resource, GatewaySettings settings, string? leader, bool isHeld)
+    {
+        _setup.State.Publish(ResourceProblem.Attribute(resource, isHeld ? HeldProblem(resource) : null));
+        if (settings.LeaderKey is not null)
+        {
+            // A primary that has outlasted the restore keeps its address.
+            var leads = isHeld ? settings.IsPromoted : leader == _setup.Session.Node;
+            Score(resource, leads ? "INFINITY" : "-INFINITY");
+        }
+    }
+
+    private static ResourceProblem HeldProblem(string resource) => new(
+        "MK-GATEWAY-HELD",
+        $"{resource} serves no keys, because they are from before a restore or recovery and may name an old primary.",
+        $"Find the member that has the newest data, and run: mkctl gateway resume {resource} --leader NODE")
+    { IsCritical = true };
+
+    private CallOptions OptionsOf(CancellationToken ct) =>
+        new(deadline: (_setup.Time.GetUtcNow() + Patience).UtcDateTime, cancellationToken: ct);
 
     private GatewaySettings? Find(string resource) => _notes.Find(resource) is { } note
         ? JsonSerializer.Deserialize(note, SettingsJson.Default.GatewaySettings)

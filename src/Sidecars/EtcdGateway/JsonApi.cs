@@ -18,6 +18,7 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimePr
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
 
     private readonly KeyScope _scope = new(settings.Prefix);
+    private readonly PrefixHistory _history = new(settings, core);
     private readonly KV.KVClient _keys = new(core);
     private readonly Lease.LeaseClient _leases = new(core);
 
@@ -84,6 +85,7 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimePr
             throw Error(StatusCode.PermissionDenied, "etcdserver: permission denied");
         }
 
+        await RequireServedAsync(http);
         var written = KeyScope.PartsOf(request).OfType<PutRequest>().Select(put => put.Key).ToList();
         if (written.Count > 0)
         {
@@ -102,7 +104,21 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimePr
     private async Task<string> ForwardAsync<TRequest, TResponse>(
         HttpContext http, Func<TRequest, CallOptions, AsyncUnaryCall<TResponse>> call)
         where TRequest : IMessage, new()
-        where TResponse : IMessage => Format(await call(await AdmitAsync<TRequest>(http), OptionsOf(http)));
+        where TResponse : IMessage
+    {
+        var response = await call(await AdmitAsync<TRequest>(http), OptionsOf(http));
+        // The call may have waited for a quorum that a recovery has brought.
+        await RequireServedAsync(http);
+        return Format(response);
+    }
+
+    private async Task RequireServedAsync(HttpContext http)
+    {
+        if (await _history.IsHeldAsync(OptionsOf(http)))
+        {
+            throw Error(StatusCode.Unavailable, "the cluster's store went back in time: see 'mkctl status'");
+        }
+    }
 
     private AsyncUnaryCall<LeaseGrantResponse> Grant(LeaseGrantRequest request, CallOptions options) =>
         request.TTL <= LeaseSecondsMax
@@ -125,6 +141,7 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimePr
         await call.RequestStream.WriteAsync(request);
         await foreach (var response in call.ResponseStream.ReadAllAsync())
         {
+            await RequireServedAsync(http);
             await http.Response.WriteAsync(FormatResult(response));
             if (response.Canceled)
             {

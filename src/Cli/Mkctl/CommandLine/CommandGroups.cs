@@ -11,7 +11,7 @@ internal static partial class CommandGroups
         ("change the configuration", "create set edit apply delete rename label diff explain"),
         ("operate resources", "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),
-        ("manage storage and guests", "pool volume vm drbd md"),
+        ("manage storage and guests", "pool volume vm drbd md gateway"),
         ("manage drivers and notifications", "driver agent notify"),
         ("check and investigate", "doctor drill history logs replay simulate graph log report"),
         ("set up and recover a cluster", "init join leave backup restore recover"),

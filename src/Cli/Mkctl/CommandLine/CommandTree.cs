@@ -152,6 +152,10 @@ internal static class CommandTree
             new VmDeleteCommand(environment),
         });
         root.Add(DrbdCommand.Create(environment));
+        root.Add(new Command("gateway", "Gateways: the cluster's store for Patroni.")
+        {
+            new GatewayResumeCommand(environment),
+        });
         root.Add(ArrayCommand.All(environment));
     }
 

@@ -13,13 +13,21 @@ namespace Microkernel.Api.Security;
 /// the cluster's own keys.
 /// </summary>
 /// <param name="trail">Finds the trail, which writes to the store that this gate is part of.</param>
-internal sealed class StoreAuthorizer(Func<AuditTrail> trail) : IStoreAuthorizer
+/// <param name="isHistoryDue">Says whether the store has gone back in time, and its history has no name yet.</param>
+internal sealed class StoreAuthorizer(Func<AuditTrail> trail, Func<bool> isHistoryDue) : IStoreAuthorizer
 {
     private static readonly ByteString Own = ByteString.CopyFromUtf8(Table.Root);
+    private static readonly ByteString History = ByteString.CopyFromUtf8(Tables.History.Key);
 
     /// <inheritdoc/>
     public void Check(IMessage request, ServerCallContext context)
     {
+        // By this key a sidecar learns whether its own keys describe the present.
+        if (request is RangeRequest read && read.Key == History && isHistoryDue())
+        {
+            throw CallErrors.Unavailable("the store was restored or recovered, and has no leader yet");
+        }
+
         var caller = Caller.Of(context);
         if (caller.Role != Role.Driver)
         {

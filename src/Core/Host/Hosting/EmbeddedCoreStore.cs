@@ -85,7 +85,10 @@ internal sealed class EmbeddedCoreStore : CoreStore
             store.ConfigurePeerHandler = _security.Dialer.Configure;
         });
         services.AddOptions<StoreOptions>().Configure<IServiceProvider>(
-            (store, provider) => store.Gate = new StoreAuthorizer(provider.GetRequiredService<AuditTrail>));
+            (store, provider) => store.Gate = new StoreAuthorizer(
+                provider.GetRequiredService<AuditTrail>,
+                () => provider.GetRequiredService<StoreHistory>()
+                    .IsDue(provider.GetRequiredService<ClusterTracker>().Current)));
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
         CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));

@@ -41,6 +41,10 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         : IsUnder(pair, Tables.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
         : WithoutRequest(pair);
 
+    /// <summary>Whether the store has gone back in time, and still has the name of the earlier history.</summary>
+    public bool IsDue(ClusterSnapshot snapshot) =>
+        IsRecovered(snapshot) || (log.RestoredRevision > 0 && snapshot.History.Revision <= log.RestoredRevision);
+
     /// <summary>What a new leader writes with its own record; nothing where the store did not go back.</summary>
     /// <remarks>
     /// A recovery voids no state of a node: the survivor knows its own, and the operator has confirmed the other's.
@@ -48,12 +52,12 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     public async Task<Transaction> BeginAsync(ClusterSnapshot snapshot, string id, CancellationToken ct)
     {
         var beginning = new Transaction();
-        var isRecovered = snapshot.Leader?.Term < log.RecoveredTerm;
-        if (!isRecovered && (log.RestoredRevision == 0 || snapshot.History.Revision > log.RestoredRevision))
+        if (!IsDue(snapshot))
         {
             return beginning;
         }
 
+        var isRecovered = IsRecovered(snapshot);
         var root = ByteString.CopyFromUtf8(Table.Root);
         var stored = await store.RangeAsync(new RangeRequest { Key = root, RangeEnd = KeyPrefix.EndOf(root) }, ct);
         foreach (var pair in stored.Kvs)
@@ -84,6 +88,8 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         beginning.Add(Tables.History.Put(id));
         return beginning;
     }
+
+    private bool IsRecovered(ClusterSnapshot snapshot) => snapshot.Leader?.Term < log.RecoveredTerm;
 
     /// <summary>That a node is to leave is a request too, although it is part of a declaration.</summary>
     private static ByteString? WithoutRequest(KeyValue pair) =>

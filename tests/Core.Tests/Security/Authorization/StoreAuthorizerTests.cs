@@ -10,6 +10,17 @@ namespace Microkernel.Security.Tests.Authorization;
 
 public sealed class StoreAuthorizerTests
 {
+    [Fact]
+    public void History_OfARestoredStoreWithoutALeader_CannotBeRead()
+    {
+        var read = new RangeRequest { Key = ByteString.CopyFromUtf8("/microkernel/history") };
+
+        var refusal = Assert.Throws<RpcException>(
+            () => new StoreAuthorizer(null!, () => true).Check(read, new TestCall(new DefaultHttpContext())));
+
+        Assert.Equal(StatusCode.Unavailable, refusal.StatusCode);
+    }
+
     [Theory]
     [InlineData("/drivers/drbd/a", "", true)]
     [InlineData("/drivers/drbd/", "/drivers/drbd0", true)]
@@ -45,7 +56,7 @@ public sealed class StoreAuthorizerTests
         http.Features.Set(new Caller(Role.Driver, "drbd", "01", "10.0.0.1"));
         try
         {
-            new StoreAuthorizer(null!).Check(request, new TestCall(http));
+            new StoreAuthorizer(null!, () => false).Check(request, new TestCall(http));
             return true;
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.PermissionDenied)
