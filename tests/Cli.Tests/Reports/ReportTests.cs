@@ -50,9 +50,22 @@ public class ReportTests
     [InlineData("fence_apc --password x1234 -o status", "fence_apc --password ******** -o status")]
     [InlineData("{\"password\": \"x1234\", \"ip\": \"a\"}", "{\"password\": \"********\", \"ip\": \"a\"}")]
     [InlineData("store: etcd://root:x12/34@h,h2", "store: etcd://root:********@h,h2")]
+    [InlineData(
+        "Notify of db (ocf:a:b) ended Ok after 9 ms monitor: exit code 0, success + KEY=x1234\nnext",
+        "Notify of db (ocf:a:b) ended Ok after 9 ms monitor: exit code 0 ********\nnext")]
     [InlineData("the tokens of a ring", "the tokens of a ring")]
     public void Clean_Text_TakesOutTheValueAlone(string text, string expected) =>
         Assert.Equal(expected, new SecretFilter().Clean(text));
+
+    [Fact]
+    public void Redact_Webhook_KeepsOnlyItsHostAndTheNamesOfItsHeaders()
+    {
+        var webhook = new V1.WebhookAlert { Url = "https://chat.example/T1/x1234", Headers = { ["X-Id"] = "x1234" } };
+
+        SecretFilter.Redact([new V1.Object { Alert = new() { Webhook = webhook } }]);
+
+        Assert.Equal(("https://chat.example/********", "********"), (webhook.Url, webhook.Headers["X-Id"]));
+    }
 
     private static async Task<ScriptedCluster> PlantedClusterAsync()
     {

@@ -30,7 +30,7 @@ internal sealed class AgentTestCommand : ClusterCommand
     public AgentTestCommand(CommandEnvironment environment)
         : base(
             "test",
-            "Run one action of an OCF agent or an init script by hand, and show what it executed or printed last.",
+            "Run one action of an OCF agent or an init script by hand. Administrators also see an OCF agent's trace.",
             environment)
     {
         Add(_resource);

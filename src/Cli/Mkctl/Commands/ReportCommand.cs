@@ -75,7 +75,7 @@ internal sealed class ReportCommand : ClusterCommand
                     .ListAsync(new ListRequest(), options),
                 cancellation)).Objects;
             filter.Learn(objects);
-            SecretFilter.EmptyFiles(objects);
+            SecretFilter.Redact(objects);
             parts.AddRange(ClusterParts.All(session, status, objects));
             parts.Add(HistoryPart.Since(session, _past, since));
         }

@@ -28,7 +28,7 @@ internal static class HistoryPart
             };
             await source.ReadAsync(session, request, record =>
             {
-                SecretFilter.EmptyFiles(
+                SecretFilter.Redact(
                     record.Change?.Changes.SelectMany(change => new[] { change.Old, change.New }) ?? []);
                 lines.Add(MessageText.JsonLine(record));
             }, cancel);

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Microkernel.Driver;
 using Microkernel.Linux;
-using Microkernel.V1;
 
 namespace Microkernel.Cli.Reports;
 
@@ -28,12 +27,20 @@ internal sealed partial class SecretFilter
         }
     }
 
-    /// <summary>Takes the content out of Files: a service's configuration may have passwords in any form.</summary>
-    public static void EmptyFiles(IEnumerable<V1.Object?> objects)
+    /// <summary>Masks what may have a secret in any form: a File's content, a webhook's path and headers.</summary>
+    public static void Redact(IEnumerable<V1.Object?> objects)
     {
-        foreach (var file in objects.Select(o => o?.File).OfType<FileSpec>().Where(file => file.Secret is null))
+        foreach (var o in objects)
         {
-            file.Text = Mask;
+            if (o?.File is { Secret: null } file)
+            {
+                file.Text = Mask;
+            }
+            else if (o?.Alert?.Webhook is { } webhook)
+            {
+                webhook.Url = UrlPath().Replace(webhook.Url, Mask);
+                webhook.Headers.Keys.ToList().ForEach(name => webhook.Headers[name] = Mask);
+            }
         }
     }
 
@@ -41,6 +48,7 @@ internal sealed partial class SecretFilter
     public string Clean(string text)
     {
         text = new SecretMask(_values).Apply(text);
+        text = LoggedTraces().Replace(text, "${ending} " + Mask);
         text = PrivateKeys().Replace(text, Mask);
         text = Tokens().Replace(text, Mask);
         text = UrlPasswords().Replace(text, Mask);
@@ -53,6 +61,7 @@ internal sealed partial class SecretFilter
         V1.Object.SpecOneofCase.FenceDevice => [o.FenceDevice.Parameters],
         V1.Object.SpecOneofCase.Alert when o.Alert.Script is { } script => [script.Parameters],
         V1.Object.SpecOneofCase.FencingLevel => o.FencingLevel.Devices.Select(step => step.Parameters),
+        V1.Object.SpecOneofCase.Alert when o.Alert.Webhook is { } webhook => [webhook.Headers],
         _ => [],
     };
 
@@ -62,6 +71,13 @@ internal sealed partial class SecretFilter
 
     [GeneratedRegex(@"mk1\.[A-Za-z0-9_-]{16,}")]
     private static partial Regex Tokens();
+
+    [GeneratedRegex("(?<=^[^/]*//[^/?]*[/?]).+")]
+    private static partial Regex UrlPath();
+
+    // Up to 0.2.0, the ocf driver logged the trace of a tested agent.
+    [GeneratedRegex(@"(?<ending>Notify of \S+ \(ocf:\S+ ended \w+ after \d+ ms [\w-]+: (exit code \d+|the agent)).*")]
+    private static partial Regex LoggedTraces();
 
     // As `etcd://user:x@host`.
     [GeneratedRegex(@"(?<=://[^/\s:@]*:)\S+(?=@)")]

@@ -69,6 +69,8 @@ internal sealed class HistorySources(
             silence.CancelAfter(Timeout.InfiniteTimeSpan);
             if (call.ResponseStream.Current.Record is { } record)
             {
+                // That core may be of a version that still serves them.
+                AgentTraces.Remove(record);
                 yield return record;
             }
         }

@@ -7,9 +7,11 @@ namespace Microkernel.Core.Drivers;
 internal static class AdminCommands
 {
     /// <summary>A node passes on only what it has authorized itself.</summary>
+    public static bool IsAdmin(Role caller) => (caller & (Role.Admin | Role.Node)) != 0;
+
     public static void Authorize(string command, Role caller)
     {
-        if (command.StartsWith("admin-", StringComparison.Ordinal) && (caller & (Role.Admin | Role.Node)) == 0)
+        if (command.StartsWith("admin-", StringComparison.Ordinal) && !IsAdmin(caller))
         {
             throw CallErrors.Denied($"the command {command} needs the role admin");
         }

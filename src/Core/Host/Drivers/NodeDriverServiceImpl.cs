@@ -7,6 +7,7 @@ using Microkernel.Api.Objects;
 using Microkernel.Api.Operations;
 using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Core.Machine;
+using Microkernel.Model.History;
 using Microkernel.V1;
 using Client = Microkernel.V1.NodeDriverService.NodeDriverServiceClient;
 
@@ -85,10 +86,26 @@ internal sealed class NodeDriverServiceImpl(
     public override async Task<InstructResourceResponse> InstructResource(
         InstructResourceRequest request, ServerCallContext context)
     {
-        AdminCommands.Authorize(request.Command, Caller.Of(context).Role);
+        var role = Caller.Of(context).Role;
+        AdminCommands.Authorize(request.Command, role);
+        if (request.Command != ManualActionPolicy.Command || AdminCommands.IsAdmin(role))
+        {
+            return await InstructEachAsync(request, context.CancellationToken);
+        }
+
+        request.Arguments["trace"] = "false";
+        var response = await InstructEachAsync(request, context.CancellationToken);
+        // Drivers up to 0.2.0 trace regardless.
+        response.Reason = AgentTraces.Without(response.Reason);
+        return response;
+    }
+
+    private async Task<InstructResourceResponse> InstructEachAsync(
+        InstructResourceRequest request, CancellationToken ct)
+    {
         if (request.NextNodes.Count == 0)
         {
-            return await InstructAsync(request, context.CancellationToken);
+            return await InstructAsync(request, ct);
         }
 
         List<string> nodes = [request.Node, .. request.NextNodes];

@@ -22,7 +22,7 @@ internal sealed class OperationRecorder(IHistory history)
         var run = Describe(definition, call, OutcomeOf(response.Outcome));
         run.Started = response.Started;
         run.Took = response.Duration;
-        // The answer to an operator's command has many lines, as the trace of an agent.
+        // The answer to an operator's command may have many lines.
         var reason = response.Reason.Split('\n', 2);
         var output = response.WholeOutput.Length > 0 ? response.WholeOutput : response.Output;
         run.ExitCode = response.ExitCode;

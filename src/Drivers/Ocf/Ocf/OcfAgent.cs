@@ -57,7 +57,7 @@ internal sealed class OcfAgent(
             cluster.Write(operation);
             var command = cluster.Copies.CommandOf(path);
             var environment = _environment.Of(operation, action);
-            if (tested is not null)
+            if (tested is not null && operation.Meta.GetValueOrDefault("trace") != "false")
             {
                 AgentTest.AddTrace(environment);
             }

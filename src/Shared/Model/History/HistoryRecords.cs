@@ -18,6 +18,7 @@ public static class HistoryRecords
     public static JournalRecord Pack(HistoryRecord record)
     {
         ArgumentNullException.ThrowIfNull(record);
+        AgentTraces.Remove(record);
         var (brief, details) = Split(record);
         return new JournalRecord
         {
@@ -41,6 +42,8 @@ public static class HistoryRecords
             record.MergeFrom(kept.Details);
         }
 
+        // Versions up to 0.2.0 stored them.
+        AgentTraces.Remove(record);
         (record.Node, record.Sequence) = (kept.Node, kept.Sequence);
         record.Time = Sequence.TimeOf(kept.Sequence).ToTimestamp();
         return record;

@@ -11,7 +11,7 @@ public static class Warnings
     private static readonly Func<ObjectSet, IEnumerable<string>>[] Checks =
     [
         FencingWarnings.Find, FenceRaceWarnings.Find, TwoNodeWarnings.Find, RingWarnings.Find,
-        ResourceWarnings.Find, ConstraintWarnings.Find, IneffectiveFieldWarnings.Find,
+        ResourceWarnings.Find, WebhookWarnings.Find, ConstraintWarnings.Find, IneffectiveFieldWarnings.Find,
     ];
 
     /// <summary>Returns one sentence for each, the most dangerous first; at most 100.</summary>

@@ -55,22 +55,24 @@ public sealed class RealAgentTests : IDisposable
             "OCF_RESKEY_arp_count [often]", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public async Task Test_ByHand_ShowsExitCodeAndWhatWasExecuted()
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("false", false)]
+    public async Task Test_ByHand_ShowsExitCodeAndTheTraceUnlessThatIsRefused(string trace, bool isTraced)
     {
         RequireRoot();
         await using var driver = await OcfDriver.StartAsync();
         var request = OcfDriver.Request("ocf:heartbeat:Dummy", ResourceAction.Notify, ("state", _folder.File("state")));
         request.Meta["command"] = "test";
         request.Meta["action"] = "monitor";
+        request.Meta["trace"] = trace;
 
         var ended = await driver.Resources.ExecuteAsync(
             request, cancellationToken: TestContext.Current.CancellationToken);
 
         Assert.Equal((Outcome.Failed, ResourceState.Unspecified), (ended.Outcome, ended.State));
-        Assert.StartsWith(
-            "monitor: exit code 7, not running (OCF_NOT_RUNNING)\n", ended.Reason, StringComparison.Ordinal);
-        Assert.Contains("dummy_monitor", ended.Reason, StringComparison.Ordinal);
+        Assert.Equal("monitor: exit code 7, not running (OCF_NOT_RUNNING)", ended.Reason.Split('\n')[0]);
+        Assert.Equal(isTraced, ended.Reason.Contains("dummy_monitor", StringComparison.Ordinal));
     }
 
     private static async Task LiveAsync(string agent, params (string Name, string Value)[] parameters)

@@ -1,0 +1,30 @@
+using System.Text.RegularExpressions;
+using Microkernel.V1;
+
+namespace Microkernel.Model.History;
+
+/// <summary>
+/// The trace of a tested agent shows every value that its shell handled, in forms that no mask recognizes. Only the
+/// administrator who asks for the test may see it.
+/// </summary>
+public static partial class AgentTraces
+{
+    /// <summary>Returns only the first line of a test's answer if a trace follows it.</summary>
+    public static string Without(string answer)
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        return TracedLine().IsMatch(answer) ? answer.Split('\n', 2)[0] : answer;
+    }
+
+    /// <summary>Empties the output in the record of an OCF agent's test.</summary>
+    public static void Remove(HistoryRecord? record)
+    {
+        if (record?.Operation is { Operation: "test" } run && run.Agent.StartsWith("ocf:", StringComparison.Ordinal))
+        {
+            run.Output = "";
+        }
+    }
+
+    [GeneratedRegex(@"^\++ ", RegexOptions.Multiline)]
+    private static partial Regex TracedLine();
+}

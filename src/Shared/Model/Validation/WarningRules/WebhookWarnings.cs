@@ -1,0 +1,27 @@
+using Microkernel.V1;
+using static Microkernel.V1.Object;
+
+namespace Microkernel.Model.Validation.WarningRules;
+
+/// <summary>Warns of a webhook's credentials that every viewer could read.</summary>
+internal static class WebhookWarnings
+{
+    public static IEnumerable<string> Find(ObjectSet set) =>
+        from o in set.Of(SpecOneofCase.Alert)
+        where o.Alert.Webhook is not null
+        from warning in Of(o.Alert.Webhook)
+        select $"{o.Title()}: spec.webhook.{warning}";
+
+    private static IEnumerable<string> Of(WebhookAlert webhook)
+    {
+        if (webhook is { Url.Length: > 0, Format: WebhookFormat.Slack or WebhookFormat.Teams or WebhookFormat.Discord })
+        {
+            yield return "url lets anyone who reads it post to the chat; use a Secret and secretUrl";
+        }
+
+        foreach (var name in webhook.Headers.Keys.Where(SecretWords.IsSecret))
+        {
+            yield return $"headers.{name} looks like a secret in plain sight; use a Secret and secretHeaders";
+        }
+    }
+}

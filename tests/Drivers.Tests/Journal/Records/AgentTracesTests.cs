@@ -1,0 +1,28 @@
+using Google.Protobuf;
+using Microkernel.Driver.V1;
+using Microkernel.Model.History;
+using Microkernel.V1;
+
+namespace Microkernel.Journal.Tests.Records;
+
+public sealed class AgentTracesTests
+{
+    private readonly HistoryRecord _test = new()
+    {
+        Operation = new AgentRun { Resource = "db", Agent = "ocf:a:b", Operation = "test", Output = "+ KEY=x1234" },
+    };
+
+    [Fact]
+    public void Trace_IsNotStored() => Assert.DoesNotContain(
+        "x1234", HistoryRecords.Pack(_test).ToByteString().ToStringUtf8(), StringComparison.Ordinal);
+
+    [Fact]
+    public void Trace_ThatAnEarlierVersionStored_IsNotShown() =>
+        Assert.Empty(HistoryRecords.Unpack(new JournalRecord { Content = _test.ToByteString() }).Operation.Output);
+
+    [Theory]
+    [InlineData("exit code 1\nx1234'\n++ 03:00:00: main:7: exit 1", "exit code 1")]
+    [InlineData("exit code 1\nno such file", "exit code 1\nno such file")]
+    public void Answer_ForAnOperator_KeepsItsOutputUnlessThatIsATrace(string answer, string shown) =>
+        Assert.Equal(shown, AgentTraces.Without(answer));
+}
