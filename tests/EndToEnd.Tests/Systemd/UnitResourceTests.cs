@@ -45,6 +45,9 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
             status =>
                 status.Resources.Any(one => one is { Name: "counter", Failures.Count: > 0, State: RunState.Started }),
             "the crash counted, and the unit started again");
+        Assert.Matches(
+            "(?m)^MonitorFailed: monitor of counter",
+            await first.ShellAsync("journalctl --unit microkerneld --priority warning --output cat", Cancellation));
         Assert.DoesNotContain(
             "Scheduled restart job", await first.ShellAsync("journalctl --unit counter", Cancellation),
             StringComparison.Ordinal);

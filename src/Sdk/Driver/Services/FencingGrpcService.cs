@@ -13,6 +13,7 @@ internal sealed partial class FencingGrpcService(
     ILogger<FencingGrpcService> logger) : FencingService.FencingServiceBase
 {
     private readonly OperationLog<FenceResponse> _log = new();
+    private readonly RepeatedResults _results = new();
 
     public override Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
     {
@@ -62,8 +63,11 @@ internal sealed partial class FencingGrpcService(
         var result = await TryFenceAsync(agent, operation, either.Token);
         result = result with { Reason = PrintableText.Of(result.Reason) };
         var duration = time.GetElapsedTime(stamp);
+        var level = _results.LevelOf(
+            $"{operation.Device} {operation.Node}", operation.Action is FenceAction.Monitor or FenceAction.Status,
+            $"{result.Succeeded} {result.Powered} {result.Reason}");
         LogEnded(
-            logger, operation.Action, operation.Node, operation.Device, operation.Agent, result.Succeeded,
+            logger, level, operation.Action, operation.Node, operation.Device, operation.Agent, result.Succeeded,
             result.Verdict, duration.TotalMilliseconds, result.Reason);
         var response = new FenceResponse
         {

@@ -16,6 +16,7 @@ internal sealed partial class ResourceGrpcService(
     ILogger<ResourceGrpcService> logger) : ResourceService.ResourceServiceBase, IDisposable
 {
     private readonly OperationLog<ExecuteResponse> _log = new();
+    private readonly RepeatedResults _results = new();
     private readonly WholeOutputs _outputs = new();
     private readonly SemaphoreSlim _looks = new(AdoptRequests.LooksAtOnce);
 
@@ -176,9 +177,13 @@ internal sealed partial class ResourceGrpcService(
         var result = await TryExecuteAsync(agent, operation, deadline);
         result = result with { Reason = PrintableText.Of(result.Reason) };
         var duration = time.GetElapsedTime(stamp);
+        // What follows the first line of a command's answer, such as an agent's trace, is only for its caller.
+        var reason = operation.Meta.ContainsKey("command") ? result.Reason.Split('\n', 2)[0] : result.Reason;
+        var isMonitor = operation.Action == ResourceAction.Monitor;
+        var level = _results.LevelOf(operation.Resource, isMonitor, $"{result.Outcome} {result.State} {reason}");
         LogEnded(
-            logger, operation.Action, operation.Resource, operation.Agent, result.Outcome, duration.TotalMilliseconds,
-            result.Reason);
+            logger, level, operation.Action, operation.Resource, operation.Agent, result.Outcome,
+            duration.TotalMilliseconds, reason);
         if (result.State != ResourceState.Unspecified)
         {
             state.Publish(new ResourceChange

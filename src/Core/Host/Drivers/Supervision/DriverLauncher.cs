@@ -19,6 +19,11 @@ internal sealed partial class DriverLauncher(
         var instance = $"core-{Guid.NewGuid().ToString("N")[..8]}";
         var environment = ToolEnvironment.CreateForDotNet();
         environment["MICROKERNEL_DRIVER"] = name;
+        if (Environment.GetEnvironmentVariable(JournalFormatter.StreamVariable) is { } journal)
+        {
+            environment[JournalFormatter.StreamVariable] = journal;
+        }
+
         foreach (var (variable, value) in manifest?.Environment ?? new Dictionary<string, string>())
         {
             environment[variable] = value;
