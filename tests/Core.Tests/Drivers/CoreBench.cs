@@ -27,8 +27,10 @@ internal sealed class CoreBench : IAsyncDisposable, IResourceInventory, IHeartbe
             Host, launcher, this, this, new SwapPolicy(automatic), metrics, events, state.Context, TimeProvider.System,
             NullLogger<DriverSwapper>.Instance);
         Supervisor = new DriverSupervisor(
-            new SupervisorOptions(Path.Combine(folder, "drivers.d"), TimeSpan.FromMilliseconds(50)), Host, launcher,
-            Swapper, metrics, events, state.Context, TimeProvider.System, NullLogger<DriverSupervisor>.Instance);
+            new SupervisorOptions(
+                Path.Combine(folder, "drivers.d"), Path.Combine(folder, "versions"), TimeSpan.FromMilliseconds(50)),
+            Host, launcher, Swapper, metrics, events, state.Context, TimeProvider.System,
+            NullLogger<DriverSupervisor>.Instance);
         state.Run(Host, Swapper, Supervisor);
     }
 

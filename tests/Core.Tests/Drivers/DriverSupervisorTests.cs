@@ -113,6 +113,34 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Version_ThatWasRefused_IsNotStartedAfterACrashOrABoot()
+    {
+        var starts = Path.Combine(_folder, "starts");
+        Install("1.0.0");
+        Manifest();
+        int process;
+        await using (var core = await CoreBench.StartAsync(_folder))
+        {
+            await ActsAsync(core, "1.0.0");
+            Install("2.0.0", first: $"echo >>{starts}; exit 3");
+            await Eventually.TrueAsync(() => core.Supervisor.ProblemOf("test").Length > 0, "it is refused");
+            var first = core.ActingProcess;
+            Kill(first);
+            await Eventually.TrueAsync(() => core.ActingProcess is > 0 and var now && now != first, "another acts");
+            process = core.ActingProcess;
+        }
+
+        Kill(process);
+        await Eventually.TrueAsync(() => ProcessTable.StartOf(process) is null, "the driver has ended");
+        Directory.Delete(Path.Combine(_folder, "run"), recursive: true);
+        await using var booted = await CoreBench.StartAsync(_folder, epoch: 2);
+
+        await ActsAsync(booted, "1.0.0");
+        await StaysAsync(booted, "1.0.0");
+        Assert.Single(File.ReadAllLines(starts));
+    }
+
+    [Fact]
     public async Task Swap_ToAProgramThatEndsAtOnce_OldGoesOn()
     {
         Install("1.0.0");

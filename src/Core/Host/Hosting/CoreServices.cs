@@ -81,7 +81,9 @@ internal static class CoreServices
         services.AddSingleton(provider => new ControlGroups(provider.GetRequiredService<ILogger<ControlGroups>>()));
         services.AddSingleton(new SwapPolicy(options.SwapsDriversByItself));
         services.AddSingleton(new DriverDemand(SidecarClients.NeededBy));
-        services.AddSingleton(new SupervisorOptions(options.DriverManifests, SupervisorOptions.LookIntervalDefault));
+        services.AddSingleton(new SupervisorOptions(
+            options.DriverManifests, Path.Combine(options.DataDirectory, "driver-versions"),
+            SupervisorOptions.LookIntervalDefault));
     }
 
     private static ActionThrottle ThrottleOf(IServiceProvider services, TimeProvider time)

@@ -70,7 +70,7 @@ internal sealed record DriverProgram(string Path, long Size, DateTimeOffset Writ
     /// <exception cref="FileNotFoundException">There is none.</exception>
     public static DriverProgram OfVersion(DriverManifest manifest, string version) => At(PathOf(manifest, version));
 
-    private static string PathOf(DriverManifest manifest, string version) =>
+    public static string PathOf(DriverManifest manifest, string version) =>
         System.IO.Path.Combine(manifest.Program, version, FileName(manifest));
 
     private static string FileName(DriverManifest manifest) => $"microkernel-driver-{manifest.Name}";

@@ -79,7 +79,8 @@ internal sealed partial class DriverSupervisor(
         {
             var manifest = DriverManifestReader.Read(file);
             var driver = _drivers.GetOrAdd(manifest.Name, _ => new SupervisedDriver(
-                manifest, registry, launcher, swapper, metrics, events, context, time, logger));
+                manifest, new VersionInCharge(Path.Combine(options.VersionDirectory, manifest.Name)), registry,
+                launcher, swapper, metrics, events, context, time, logger));
             driver.Manifest = manifest;
             return "";
         }

@@ -8,8 +8,9 @@ namespace Microkernel.Core.Drivers.Supervision;
 
 /// <summary>Keeps one driver running, and swaps in its newer program.</summary>
 internal sealed partial class SupervisedDriver(
-    DriverManifest manifest, DriverRegistry registry, DriverLauncher launcher, DriverSwapper swapper,
-    DriverMetrics metrics, DriverEvents events, KernelContext context, TimeProvider time, ILogger logger)
+    DriverManifest manifest, VersionInCharge inCharge, DriverRegistry registry, DriverLauncher launcher,
+    DriverSwapper swapper, DriverMetrics metrics, DriverEvents events, KernelContext context, TimeProvider time,
+    ILogger logger)
 {
     private readonly RestartBackOff _backOff = new(time);
     private DriverProcess? _process;
@@ -91,7 +92,7 @@ internal sealed partial class SupervisedDriver(
 
     private void Start()
     {
-        var program = DriverProgram.Newest(Manifest);
+        var program = inCharge.ToStart(Manifest);
         var before = _backOff.Restarts;
         _backOff.Started();
         if (_backOff.Restarts > before)
@@ -100,7 +101,7 @@ internal sealed partial class SupervisedDriver(
         }
 
         (_process, _exited) = launcher.Start(Manifest.Name, program, Manifest.Arguments, Manifest);
-        _tried = program;
+        _tried = inCharge.LastNewest;
         Problem = "";
         _silentSince = null;
     }
@@ -125,6 +126,11 @@ internal sealed partial class SupervisedDriver(
             return;
         }
         var wanted = DriverProgram.Newest(Manifest);
+        if (state == DriverState.Active)
+        {
+            inCharge.Remember(_process.Program, wanted);
+        }
+
         if (state != DriverState.Active || wanted == _tried || wanted == _process!.Program)
         {
             return;

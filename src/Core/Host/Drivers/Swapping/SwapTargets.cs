@@ -69,7 +69,8 @@ internal sealed class SwapTargets(DriverRegistry registry, DriverSupervisor supe
                 + $"that ran " +
                 $"the old one, or write a manifest {driver}.yaml";
         }
-        else if (DriverProgram.Newest(manifest) != program)
+        else if (DriverProgram.Newest(manifest) != program
+            && DriverProgram.Versions(manifest).All(one => DriverProgram.PathOf(manifest, one) != program.Path))
         {
             yield return $"the manifest still says {manifest.Program}: change it, or the next start takes " +
                 DriverProgram.Newest(manifest).Path;
