@@ -45,6 +45,28 @@ public sealed class IncidentTests
             .HasNo("MK-NODE-OFFLINE").Pass(320).Subjects);
 
     [Fact]
+    public void Warning_BecomesAnOutage_Escalates()
+    {
+        _night.Has("MK-RESOURCE-FAILURES", Severity.Warning, "web").Pass(60);
+
+        _night.Status.Resources[0].State = RunState.Stopped;
+        _night.Has("MK-RESOURCE-DOWN", Severity.Critical, "web").Pass(60);
+
+        Assert.Equal([0u, 1u], _night.Letters.Select(letter => letter.Notification.Escalations));
+    }
+
+    [Fact]
+    public void Outage_IsReportedAgain_DoesNotEscalate()
+    {
+        _night.Status.Resources[0].State = RunState.Stopped;
+        _night.Has("MK-RESOURCE-DOWN", Severity.Critical, "web").Pass(700);
+
+        _night.Happens("OperationFailed", Severity.Warning, "web", "operation", "start").Pass(60);
+
+        Assert.Equal([0u, 0u], _night.Letters.Select(letter => letter.Notification.Escalations));
+    }
+
+    [Fact]
     public void Transition_IsReportedOnlyIfItDoesNotEnd()
     {
         _night.Has("MK-IN-TRANSITION", Severity.Critical, "office").Status.Problems[0].Transient = true;

@@ -26,7 +26,7 @@ internal static class Senders
                 { Mail: { } mail } => MailSender.SendAsync(
                     mail, receiver.Secrets, message, timeout.CancelAfter, limit.Token),
                 { Webhook: { } webhook } => WebhookSender.SendAsync(
-                    webhook, receiver.Secrets, message, time, limit.Token),
+                    webhook, receiver.Secrets, message, () => timeout.CancelAfter(Timeout), time, limit.Token),
                 { Snmp: { } snmp } => SnmpSender.SendAsync(snmp, receiver.Secrets, message, time, limit.Token),
                 _ => Task.FromResult(
                     DeliveryResult.Failed("this version of microkernel-notify does not know its kind of receiver")),
@@ -44,7 +44,12 @@ internal static class Senders
 
     public static string OneLine(string text, Receiver receiver)
     {
-        text = PrintableText.Of(new SecretMask(receiver.Secrets.Values).Apply(text).Trim().ReplaceLineEndings(" "));
+        // A receiver may repeat only the key of a header's "SCHEME KEY".
+        var keys = receiver.Secrets.Where(secret => secret.Key.StartsWith("header:", StringComparison.Ordinal))
+            .Select(secret => secret.Value.Trim().Split(' ', '=')).SelectMany(words => words.Skip(1))
+            .Select(word => word.Trim('"', ','));
+        var mask = new SecretMask(receiver.Secrets.Values.Concat(keys));
+        text = PrintableText.Of(mask.Apply(text).Trim().ReplaceLineEndings(" "));
         return text.Length > TextCharacters ? string.Concat(text.EnumerateRunes().Take(TextCharacters)) + "..." : text;
     }
 

@@ -45,7 +45,8 @@ internal static class WebhookBodies
     {
         ["routing_key"] = key,
         ["event_action"] = message.State == NotificationState.Over ? "resolve" : "trigger",
-        ["dedup_key"] = message.Incident,
+        // A trigger with the key of an acknowledged alert notifies nobody.
+        ["dedup_key"] = message.Escalations == 0 ? message.Incident : $"{message.Incident}+{message.Escalations}",
         ["payload"] = new JsonObject
         {
             ["summary"] = Cut(message.Summary, 1024),

@@ -10,7 +10,27 @@ internal static class WebhookSender
 {
     private const int ReasonBytesMax = 1024;
 
+    /// <summary>Each escalation has opened an alert at PagerDuty, so the end of an incident resolves several.</summary>
     public static async Task<DeliveryResult> SendAsync(
+        WebhookAlert alert, IDictionary<string, string> secrets, Notification message, Action restartTimeout,
+        TimeProvider time, CancellationToken ct)
+    {
+        var resolves = alert.Format == WebhookFormat.PagerDuty && message.State == NotificationState.Over;
+        for (uint earlier = 0; resolves && earlier < message.Escalations; earlier++)
+        {
+            var result = await PostAsync(alert, secrets, new(message) { Escalations = earlier }, time, ct);
+            if (!result.IsDelivered)
+            {
+                return result;
+            }
+
+            restartTimeout();
+        }
+
+        return await PostAsync(alert, secrets, message, time, ct);
+    }
+
+    private static async Task<DeliveryResult> PostAsync(
         WebhookAlert alert, IDictionary<string, string> secrets, Notification message, TimeProvider time,
         CancellationToken ct)
     {
@@ -47,7 +67,7 @@ internal static class WebhookSender
         var answer = $"{url.Host} answered {status} {response.ReasonPhrase}";
         return response.IsSuccessStatusCode
             ? DeliveryResult.Delivered(answer)
-            : new DeliveryResult(false, answer + await ReasonAsync(response, secret is null ? null : url, ct))
+            : new DeliveryResult(false, answer + await ReasonAsync(response, url, ct))
             {
                 // Any other status, as for a wrong token or address, would be the same for each message.
                 IsRefused = status is 400 or 409 or 413 or 415 or 422,
@@ -67,12 +87,12 @@ internal static class WebhookSender
     }
 
     /// <summary>The beginning of an error's body. Error pages often repeat parts of the address.</summary>
-    private static async Task<string> ReasonAsync(HttpResponseMessage response, Uri? secretUrl, CancellationToken ct)
+    private static async Task<string> ReasonAsync(HttpResponseMessage response, Uri url, CancellationToken ct)
     {
         var bytes = new byte[ReasonBytesMax];
         await using var body = await response.Content.ReadAsStreamAsync(ct);
         var length = await body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, ct);
-        var parts = $"{secretUrl?.UserInfo}{secretUrl?.PathAndQuery}".Split('/', '?', '&', '=', ':')
+        var parts = $"{url.UserInfo}{url.PathAndQuery}".Split('/', '?', '&', '=', ':')
             .Where(part => part.Length > 3).SelectMany(part => new[] { part, Uri.UnescapeDataString(part) });
         var reason = new SecretMask([.. parts]).Apply(Encoding.UTF8.GetString(bytes, 0, length)).Trim();
         return reason.Length > 0 ? $": {reason}" : "";

@@ -240,6 +240,7 @@ internal sealed class IncidentTracker
             (topic.Severity, topic.BetterSince) = (Present(topic), null);
         }
 
+        var wasCritical = incident.Reported == Severity.Critical;
         incident.Reported = incident.Topics.Max(topic => topic.Severity);
         if (incident.Phase == Phase.Unspecified)
         {
@@ -261,6 +262,7 @@ internal sealed class IncidentTracker
             incident.Facts.Severity = Severity.Critical;
         }
 
+        CountEscalation(incident, wasCritical);
         NotificationText.Name(incident, ProblemsOf(incident), _status);
         incident.Phase = incident.Reported == 0 ? Phase.Over : Phase.Open;
         Post(incident);
@@ -274,6 +276,20 @@ internal sealed class IncidentTracker
         {
             _state.Warnings.RemoveAt(0);
         }
+    }
+
+    /// <summary>An acknowledgement of the earlier messages does not cover what has become worse since.</summary>
+    private static void CountEscalation(Incident incident, bool wasCritical)
+    {
+        var down = incident.Facts.Outages.Where(outage => outage.Until is null).Select(one => one.Resource).ToList();
+        var isWorse = !wasCritical || down.Except(incident.ReportedDown).Any();
+        if (incident is { Phase: Phase.Open, Reported: Severity.Critical } && isWorse)
+        {
+            incident.Facts.Escalations++;
+        }
+
+        incident.ReportedDown.Clear();
+        incident.ReportedDown.Add(down);
     }
 
     /// <summary>Once a resource is reported as down, its further problems and failed starts are no news.</summary>

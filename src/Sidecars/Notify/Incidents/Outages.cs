@@ -73,6 +73,7 @@ internal static class Outages
                 if (last is { Until: null } && (operation == "promote" || !resource.Promotable || !IsDown(resource)))
                 {
                     (last.Until, last.Node) = (happened.Time, happened.Node);
+                    incident.ReportedDown.Remove(resource.Name);
                 }
             }
             // A node without quorum records its stops afterwards.

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Microkernel.Notify.Delivery;
 using Microkernel.Notify.Incidents;
@@ -161,6 +162,24 @@ public sealed class SenderTests(RealReceivers receivers) : IClassFixture<RealRec
 
         Assert.Matches(body, Assert.Single(Posts)["text"]);
     }
+
+    [Theory]
+    [InlineData(NotificationState.Open, "i+2")]
+    [InlineData(NotificationState.Over, "i i+1 i+2")]
+    public async Task PagerDuty_AfterEscalations_OpensANewAlertAndResolvesAll(NotificationState state, string keys)
+    {
+        _message.MergeFrom(new Notification { Incident = "i", State = state, Escalations = 2 });
+        var webhook = new WebhookAlert { Url = $"http://127.0.0.1:{receivers.Http}", Format = WebhookFormat.PagerDuty };
+
+        await SendAsync(new AlertSpec { Webhook = webhook }, ("token", "k3y"));
+
+        Assert.Equal(keys, string.Join(' ', Posts.Select(post => JsonNode.Parse(post["text"]!)!["dedup_key"])));
+    }
+
+    [Fact]
+    public void Error_RepeatsOnlyTheKeyOfAHeader_IsMasked() => Assert.Equal(
+        "bad key ********",
+        Senders.OneLine("bad key k3y", new() { Secrets = { ["header:Authorization"] = "Scheme k3y" } }));
 
     [Fact]
     public async Task Mail_AnAgentsWordsLookLikeAHeader_StayText()
