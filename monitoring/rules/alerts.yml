@@ -3,6 +3,30 @@
 groups:
   - name: microkernel.cluster
     rules:
+      - alert: MicrokernelHealthCritical
+        expr: max by (job) (microkernel_health_severity) == 2
+        for: 2m
+        labels: { severity: critical, code: MK-HEALTH }
+        annotations:
+          summary: 'The health of {{ $labels.job }} is critical'
+          description: 'A service is down or at risk. Run mkctl status for the cause.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-health
+      - alert: MicrokernelHealthWarning
+        expr: max by (job) (microkernel_health_severity) > 0
+        for: 15m
+        labels: { severity: warning, code: MK-HEALTH }
+        annotations:
+          summary: '{{ $labels.job }} has not been well for 15 minutes'
+          description: 'Run mkctl status for the cause.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-health
+      - alert: MicrokernelDrillFails
+        expr: min by (job, node) (microkernel_drill_survives) == 0
+        for: 15m
+        labels: { severity: warning, code: MK-DRILL }
+        annotations:
+          summary: 'Services would not survive the loss of {{ $labels.node }}'
+          description: 'Run mkctl drill for the obstacle.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-drill
       - alert: MicrokernelQuorumLost
         expr: microkernel_quorate == 0
         for: 30s
@@ -118,10 +142,9 @@ groups:
           description: 'It is active and broken, or could not be stopped.'
           runbook_url: docs/operator-guide/runbooks.md#mk-resource-failed
       - alert: MicrokernelResourceDown
-        # A start has a timeout of its own. The second half is for what is unknown, and for cores that give no verdicts.
+        # The second half is for what is unknown, and for cores that give no verdicts.
         expr: >-
-          (max by (job, resource) (microkernel_resource_availability{availability="down"})
-            unless on (job, resource) microkernel_resource_state{state="starting"})
+          max by (job, resource) (microkernel_resource_availability{availability="down"})
           or (max by (job, resource) (microkernel_resource_wanted) == 1
             unless on (job, resource) microkernel_resource_state{state=~"started|starting|migrating"}
             unless on (job, resource) microkernel_resource_availability{availability=~"available|degraded|stopped"})

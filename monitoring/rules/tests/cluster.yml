@@ -150,3 +150,45 @@ tests:
               summary: 'No core of Microkernel is scraped'
               description: 'Either all are down, or Prometheus looks in the wrong place.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-scrape-failed'
+  - name: MicrokernelHealthCritical
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_health_severity{job="mk",instance="a"}', values: '2x80' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: MicrokernelHealthCritical }
+      - eval_time: 3m
+        alertname: MicrokernelHealthCritical
+        exp_alerts:
+          - exp_labels: { severity: critical, code: MK-HEALTH, job: mk }
+            exp_annotations:
+              summary: 'The health of mk is critical'
+              description: 'A service is down or at risk. Run mkctl status for the cause.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-health'
+  - name: MicrokernelHealthWarning
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_health_severity{job="mk",instance="a"}', values: '1x30 2 1x50' }
+    alert_rule_test:
+      - { eval_time: 14m, alertname: MicrokernelHealthWarning }
+      - eval_time: 16m
+        alertname: MicrokernelHealthWarning
+        exp_alerts:
+          - exp_labels: { severity: warning, code: MK-HEALTH, job: mk }
+            exp_annotations:
+              summary: 'mk has not been well for 15 minutes'
+              description: 'Run mkctl status for the cause.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-health'
+  - name: MicrokernelDrillFails
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_drill_survives{job="mk",instance="a",node="n1"}', values: '0x80' }
+    alert_rule_test:
+      - { eval_time: 14m, alertname: MicrokernelDrillFails }
+      - eval_time: 16m
+        alertname: MicrokernelDrillFails
+        exp_alerts:
+          - exp_labels: { severity: warning, code: MK-DRILL, job: mk, node: n1 }
+            exp_annotations:
+              summary: 'Services would not survive the loss of n1'
+              description: 'Run mkctl drill for the obstacle.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-drill'

@@ -95,3 +95,18 @@ tests:
               summary: 'db should run and does not'
               description: 'No node can or may run it.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-resource-down'
+  - name: MicrokernelResourceDown, while its start is retried
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_resource_availability{job="mk",instance="a",resource="db",availability="down"}', values: '1x30' }
+      - { series: 'microkernel_resource_state{job="mk",instance="a",resource="db",state="starting"}', values: '_x5 1 stale _x3 1 stale' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: MicrokernelResourceDown }
+      - eval_time: 3m
+        alertname: MicrokernelResourceDown
+        exp_alerts:
+          - exp_labels: { severity: critical, code: MK-RESOURCE-DOWN, job: mk, resource: db }
+            exp_annotations:
+              summary: 'db should run and does not'
+              description: 'No node can or may run it.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-resource-down'

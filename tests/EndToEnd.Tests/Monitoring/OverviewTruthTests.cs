@@ -23,6 +23,7 @@ public sealed class OverviewTruthTests : ClusterTest
         using var prometheus = await PrometheusServer.StartAsync(running.Cluster, secondsBetween: 2);
         await ShowsAsync(prometheus, "a sound cluster", new()
         {
+            ["Health"] = "0",
             ["Quorum"] = "1",
             ["Leader"] = "vapp.=1",
             ["Nodes online"] = "3",
@@ -42,6 +43,7 @@ public sealed class OverviewTruthTests : ClusterTest
             s => s.Resources.Count(r => r.State == RunState.Started) == started - Pinned, "all that can run elsewhere");
         await ShowsAsync(prometheus, "a failover", new()
         {
+            ["Health"] = "2",
             ["Quorum"] = "1",
             ["Leader"] = $"{passive}=1",
             ["Nodes online"] = "2",
@@ -59,6 +61,7 @@ public sealed class OverviewTruthTests : ClusterTest
         await lab[passive].KillAsync(Cancellation);
         var unknown = new Dictionary<string, string>
         {
+            ["Health"] = "2",
             ["Quorum"] = "0",
             ["Leader"] = "none=0",
             ["Nodes online"] = "-1",
@@ -77,6 +80,7 @@ public sealed class OverviewTruthTests : ClusterTest
         await lab[Scenario.Observer].KillAsync(Cancellation);
         await ShowsAsync(prometheus, "a blackout", new(unknown)
         {
+            ["Health"] = "-1",
             ["Quorum"] = "-1",
             ["Leader"] = "unknown=-1",
             ["Critical problems"] = "-1",
