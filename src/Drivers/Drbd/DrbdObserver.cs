@@ -83,6 +83,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
 
         if (rights.IsActive)
         {
+            parts.Fencing.NoteDisklessPeers(resource, state);
             await _verifier.FollowAsync(state, resource.Spec.VerifyInterval, () => local.VerifyAsync(deadline));
         }
 

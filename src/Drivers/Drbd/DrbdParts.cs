@@ -23,8 +23,10 @@ internal sealed record DrbdParts(string Client, string StateFolder, string DataF
 
     public SplitBrains Splits { get; } = new(StateFolder);
 
+    public FenceHandler Fencing { get; } = new(Client, StateFolder);
+
     public VerificationRecords Records { get; } = new(DataFolder);
 
     public DrbdLocalNode LocalNodeOf(DrbdResource resource, params IEnumerable<string> secrets) =>
-        new(resource, Module, Splits, new FenceHandler(Client, StateFolder), secrets);
+        new(resource, Module, Splits, Fencing, secrets);
 }

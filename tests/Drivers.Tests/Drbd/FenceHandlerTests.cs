@@ -42,6 +42,22 @@ public sealed class FenceHandlerTests : IDisposable
         Assert.Equal((answer, Fence), (await RunAsync(resource, mkctl), Asked()));
     }
 
+    [Theory]
+    [InlineData("Diskless DUnknown", "exit 0", 4, Spare)]
+    [InlineData("Diskless DUnknown", "case $* in *--unless-stopped*) exit 3;; esac", 7, Spare + "\n" + Fence)]
+    [InlineData("Diskless UpToDate DUnknown", "exit 0", 7, Fence)]
+    public async Task Primary_LosesAPeerWithoutADisk_FencesItUnlessItIsStopped(
+        string peerDisks, string mkctl, int answer, string asked)
+    {
+        var resource = Resource("n1", "n2");
+        foreach (var disk in peerDisks.Split(' '))
+        {
+            _handler.NoteDisklessPeers(resource, new("Primary", [], [], [], [new(0, 0, "Established", disk, 0, 0)]));
+        }
+
+        Assert.Equal((answer, asked), (await RunAsync(resource, mkctl), Asked()));
+    }
+
     [Fact]
     public async Task SeveralPeers_OneIsLost_ThatOneIsFenced()
     {
