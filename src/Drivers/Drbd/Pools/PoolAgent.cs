@@ -32,7 +32,14 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
         switch (operation.Action)
         {
             case ResourceAction.Monitor when started.Read() is null:
-                return new ResourceResult(Outcome.NotRunning, ResourceState.Stopped);
+                // Both hosts are probed before either takes its disk.
+                return new(Outcome.NotRunning, ResourceState.Stopped)
+                {
+                    Attributes = await ProbeSectorsAsync(pool, operation, cancellationToken),
+                };
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "test":
+                SectorSizes.RequireEqual(operation, operation.Meta.GetValueOrDefault("disk", DeclaredDisk(operation)));
+                return new(Outcome.Ok, ResourceState.Unspecified);
             case ResourceAction.Stop:
                 started.Remove();
                 pool.Publish(null);
@@ -41,7 +48,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
                 var own = PoolSpec.Read(name, operation.Parameters).Hosts
                     .FirstOrDefault(host => host.Node == operation.Node)
                     ?? throw new ResourceActionException(Outcome.FailedHere, $"{name} has no disk on {operation.Node}");
-                await ProvideAsync(name, own.Disk, cancellationToken);
+                await ProvideAsync(operation, own.Disk, cancellationToken);
                 started.Write(operation.Parameters.Values);
                 break;
             case ResourceAction.Notify:
@@ -57,7 +64,26 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
         };
     }
 
-    private static async Task<ResourceProblem?> ProblemAsync(
+    private static string DeclaredDisk(ResourceOperation operation) =>
+        new ParameterReader(operation.Parameters, operation.Node).Text("disk") ?? "";
+
+    private static async Task<AttributeChange[]> ProbeSectorsAsync(
+        LocalPool pool, ResourceOperation probe, CancellationToken deadline)
+    {
+        var declared = DeclaredDisk(probe);
+        try
+        {
+            var other = await pool.OtherDiskThanAsync(declared, deadline).WaitAsync(probe.Timeout / 2, deadline);
+            return SectorSizes.Attributes(probe.Resource, other ?? declared);
+        }
+        catch (Exception e) when (e is ResourceActionException or TimeoutException)
+        {
+            // The pool is stopped all the same, and its start reports what is wrong with LVM.
+            return [];
+        }
+    }
+
+    private async Task<ResourceProblem?> ProblemAsync(
         LocalPool pool, ResourceOperation operation, CancellationToken deadline)
     {
         var name = operation.Resource;
@@ -83,21 +109,32 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
         { IsCritical = true };
     }
 
-    private static async Task<ResourceProblem?> WrongDiskAsync(
+    private async Task<ResourceProblem?> WrongDiskAsync(
         LocalPool pool, ResourceOperation operation, CancellationToken deadline)
     {
-        var declared = new ParameterReader(operation.Parameters, operation.Node).Text("disk") ?? "";
-        return await pool.OtherDiskThanAsync(declared, deadline) is not { } disk ? null : new ResourceProblem(
+        var declared = DeclaredDisk(operation);
+        var disk = await pool.OtherDiskThanAsync(declared, deadline) ?? declared;
+        Array.ForEach(SectorSizes.Attributes(operation.Resource, disk), state.Publish);
+        if (SectorSizes.Mismatch(operation, disk) is { } mismatch)
+        {
+            return new ResourceProblem(
+                "MK-POOL-SECTORS", $"In the pool {operation.Resource}, {mismatch}.",
+                $"Replace the disk with the larger sectors: mkctl pool replace {operation.Resource} NODE=DISK");
+        }
+
+        return disk == declared ? null : new ResourceProblem(
             "MK-POOL-DISK", $"The pool {operation.Resource} is on {disk}, and not on {declared} as declared.",
             $"Declare that disk's path in /dev/disk/by-id: mkctl set {operation.Resource} on.{operation.Node}.disk=PATH");
     }
 
     /// <summary>The group is found by its name, so the path counts only for a host that does not have it.</summary>
-    private async Task ProvideAsync(string name, string disk, CancellationToken deadline)
+    private async Task ProvideAsync(ResourceOperation operation, string disk, CancellationToken deadline)
     {
+        var name = operation.Resource;
         var pool = new LocalPool(name, state);
         if (await pool.ReadAsync(deadline) is null)
         {
+            SectorSizes.RequireEqual(operation, disk);
             await PoolDisk.ClaimAsync(disk, deadline);
             await volumes.DetachAsync(name, deadline);
             await pool.CreateAsync(disk, deadline);
@@ -113,7 +150,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
             case "admin-replace" when await new LocalPool(order.Resource, state).ReadAsync(deadline) is not null:
                 throw new ResourceActionException($"this host still has a disk with {order.Resource}: remove it first");
             case "admin-replace":
-                await ProvideAsync(order.Resource, PathOf("disk"), deadline);
+                await ProvideAsync(order, PathOf("disk"), deadline);
                 return "";
             case "admin-destroy":
                 var volume = PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));

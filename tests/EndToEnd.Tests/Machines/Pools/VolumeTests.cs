@@ -6,16 +6,48 @@ namespace Microkernel.EndToEnd.MachineTests.Pools;
 public sealed class VolumeTests : PoolTest
 {
     private const string CreateVolume = "create volume data fast:16M --directory /srv";
+    private const string LargeSectors = "/dev/loop7";
 
     [Fact(Explicit = true)]
     public async Task Volume_KeepsItsDataThroughGrowthDamageAndANewDisk_UntilItIsDestroyed()
     {
         await FormAsync();
+        await OnlyEqualSectorsAreTakenAsync();
         await OnlyEmptyDisksAreTakenAsync();
         await GrowsWhileMountedAsync();
         await DamagedCopyIsRepairedBeforeItIsUsedAsync();
         await LostDiskIsFilledAgainAsync();
         await OnlyDestroyRemovesDataAsync();
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Host_WhoseDiskHasFailed_IsDrainedWithoutBeingFenced()
+    {
+        await FormAsync();
+        await AddLargeSectorsAsync();
+        await MkctlAsync(CreatePool);
+        await MkctlAsync(CreateVolume);
+        var node = await LoseIdleDiskAsync();
+
+        await MkctlAsync($"standby {node} --wait");
+
+        await Cluster.RunAsync(MachineCluster.Other(node), "seq 100000 >/srv/numbers; sync");
+        Assert.DoesNotContain($"fencing {node}", await MkctlAsync("events"), StringComparison.Ordinal);
+        await RefusedAsync($"pool replace fast {node}={LargeSectors}", "has sectors of 4096");
+        await MkctlAsync($"pool replace fast {node}={Spare.Path}");
+        await MkctlAsync($"unstandby {node}");
+        await HasTheDataAsync(node);
+    }
+
+    private Task AddLargeSectorsAsync() => Cluster.RunOnBothAsync(
+        $"modprobe loop; truncate -s 512M /run/4k; losetup --sector-size 4096 {LargeSectors} /run/4k");
+
+    private async Task OnlyEqualSectorsAreTakenAsync()
+    {
+        await AddLargeSectorsAsync();
+        await RefusedAsync($"create pool fast n1={Data.Path} n2={LargeSectors}", "has sectors of");
+        await MkctlAsync("pool delete fast");
+        await Cluster.RunOnBothAsync("! vgs mk_fast");
     }
 
     private async Task OnlyEmptyDisksAreTakenAsync()
@@ -61,13 +93,20 @@ public sealed class VolumeTests : PoolTest
         await HasTheDataAsync(bad);
     }
 
-    private async Task LostDiskIsFilledAgainAsync()
+    private async Task<string> LoseIdleDiskAsync()
     {
         var node = MachineCluster.Other(await Cluster.WhereAsync("data-files"));
         await RefusedAsync($"pool replace fast {node}={Spare.Path}", "still has a disk");
         await Cluster.RunAsync(node, $"echo 1 >/sys/block/$(basename $(readlink {Data.Path}))/device/../remove");
         await Cluster.RunAsync(MachineCluster.Other(node), "touch /srv/new; sync");
         await Cluster.WaitForAsync(s => s.Problems.Any(p => p.Code == "MK-DRBD-DISKLESS"), "the loss is reported");
+        return node;
+    }
+
+    private async Task LostDiskIsFilledAgainAsync()
+    {
+        var node = await LoseIdleDiskAsync();
+        await RefusedAsync($"pool replace fast {node}={LargeSectors}", "has sectors of 4096");
         await MkctlAsync($"pool replace fast {node}={Spare.Path}");
         await HasTheDataAsync(node);
     }

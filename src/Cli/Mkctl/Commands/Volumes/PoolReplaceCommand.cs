@@ -44,10 +44,16 @@ internal sealed class PoolReplaceCommand : ClusterCommand
 
         var runs = storage.Status.Of([pool.Name]).SelectMany(resource => resource.Instances)
             .Any(instance => instance.Node == node && instance.State == RunState.Started);
-        if (runs)
+        var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-replace" };
+        request.Arguments["disk"] = disk;
+        if (!runs)
         {
-            var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-replace" };
-            request.Arguments["disk"] = disk;
+            request.Command = "test";
+            request.Arguments["action"] = "validate-all";
+        }
+
+        if (runs || storage.Status.Nodes.Any(one => one.Name == node && one.State == NodeState.Online))
+        {
             await StorageCalls.InstructAsync(session, request, cancellation);
         }
 
