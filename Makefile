@@ -133,13 +133,22 @@ publish: ## Publish the daemons and mkctl to artifacts/publish.
 	@packaging/publish
 
 deps-deb:
-	@packaging/deps debhelper help2man gcc libc6-dev mmdebstrap nodejs npm $(filter arm64,$(ARCH))
+	@packaging/deps debhelper help2man gcc libc6-dev nodejs npm $(filter arm64,$(ARCH))
 
 deb: deps-deb ## Build the Debian packages: artifacts/deb/*.deb; with ARCH=arm64, artifacts/arm64/deb/*.deb.
 	@packaging/build-deb
 
+install: ## Build the Debian packages, and install a complete node on this host; as root.
+	@test "$$(id -u)" = 0 || { echo "Only root can install packages: run 'sudo make install'."; exit 1; }
+	@$(MAKE) --no-print-directory deb
+	@packaging/install
+
+sysroot: ## Download Debian 11's C library, so that the packages built afterwards suit older systems too.
+	@packaging/deps mmdebstrap
+	@packaging/sysroot
+
 deb-test: deb publish ## Install the packages into a clean Debian 12 and 13, check them there, and run the demo from them.
-	@packaging/deps lintian
+	@packaging/deps lintian mmdebstrap
 	@packaging/lint deb
 	@packaging/test-packages deb bookworm
 	@packaging/test-packages deb trixie
@@ -148,7 +157,7 @@ rpm: deb ## Build the RPM packages: artifacts/rpm/*.rpm.
 	@packaging/deps python3 rpm
 	@packaging/build-rpm
 
-rpm-test: rpm publish ## Install them by rpm into a root with an old C library, check them there, and run the demo from them.
+rpm-test: sysroot rpm publish ## Install them by rpm into a root with an old C library, check them there, and run the demo from them.
 	@packaging/deps rpmlint
 	@packaging/lint rpm
 	@packaging/test-packages rpm bullseye
@@ -203,7 +212,7 @@ reproducible: ## Build the release programs twice, in two directories, and compa
 	@packaging/reproducible
 
 release: deps-deb ## Build the release of this commit twice, with the same bytes: artifacts/release.
-	@packaging/deps python3 rpm libraries ansible-core arm64
+	@packaging/deps python3 rpm libraries ansible-core mmdebstrap arm64
 	@packaging/reproducible packaging/build-release artifacts/release
 
 clean: down ## Remove everything that was built.

@@ -11,7 +11,7 @@ internal static class Arm64Packages
     public static void Unpack(Host host, string package)
     {
         var folder = Path.Combine(Artifacts, "arm64", "deb");
-        Assert.SkipUnless(Directory.Exists(folder), "There are no packages for arm64: run 'make deb ARCH=arm64'.");
+        Assert.SkipUnless(Directory.Exists(folder), "No packages for arm64: run 'make sysroot deb ARCH=arm64'.");
         var file = Directory.GetFiles(folder, $"{package}_*_arm64.deb").Single();
         Subprocess.Run("dpkg-deb", "--extract", file, Path.Combine(host.Home, "arm64")).Succeeded();
     }
