@@ -40,7 +40,7 @@ public sealed class CloudAgentTests : IDisposable
     public async Task Instance_BetweenOnAndOff_IsAskedUntilItIsEither(
         string agent, int lastStatus, FenceVerdict verdict, int calls)
     {
-        var off = await OffAsync(agent, $"*) [ $calls -lt 4 ] && exit 8; exit {lastStatus};;");
+        var off = await OffAsync(agent, $"*) [ $calls -lt 4 ] && {Fail("EC_STATUS")}; exit {lastStatus};;");
 
         Assert.Equal((verdict, calls), (off.Verdict, Calls().Length));
     }
@@ -67,6 +67,16 @@ public sealed class CloudAgentTests : IDisposable
         Assert.Equal(["named-value"], File.ReadLines(_folder.File("seen")));
         Assert.DoesNotContain("named-value", off.ToString(), StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("EC_PASSWORD_MISSING", FenceVerdict.Refused)]
+    [InlineData("EC_INVALID_PRIVILEGES", FenceVerdict.Refused)]
+    [InlineData("EC_TIMED_OUT", FenceVerdict.NotVerified)]
+    public async Task Failure_OfDebiansLibrary_IsARefusalIfRetryingWillNotHelp(string error, FenceVerdict verdict) =>
+        Assert.Equal(verdict, (await OffAsync("fence_aws", $"*) {Fail(error)};;")).Verdict);
+
+    private static string Fail(string error) =>
+        $"PYTHONPATH=/usr/share/fence exec /usr/bin/python3 -Bc 'import fencing; fencing.fail(fencing.{error})'";
 
     private string[] Calls() => File.ReadAllLines(_folder.File("calls"));
 

@@ -21,10 +21,12 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
 
     /// <summary>Whether the agent refuses for good: wrong arguments, no password, no privilege.</summary>
     public bool IsRefusal =>
-        !result.TimedOut && result.ExitCode is BadArguments or PasswordMissing or PrivilegesMissing;
+        !result.TimedOut && (result.ExitCode is BadArguments or PasswordMissing or PrivilegesMissing
+            || LibrarySays("You have to ") || LibrarySays("The user does not have the correct privileges"));
 
     /// <summary>Whether the agent found the node neither on nor off.</summary>
-    public bool FoundNoStatus => !result.TimedOut && result.ExitCode == StatusUnknown;
+    public bool FoundNoStatus =>
+        !result.TimedOut && (result.ExitCode == StatusUnknown || LibrarySays("Unable to obtain correct plug status"));
 
     /// <summary>Whether the agent found the node on, and saw it go off.</summary>
     public bool SawItGoOff =>
@@ -93,6 +95,10 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
 
         return $"{action} {result.Ending}" + (said.Length == 0 ? "" : $": {said}");
     }
+
+    /// <summary>The library of fence-agents exits with 1 for every failure, and names it only in words.</summary>
+    private bool LibrarySays(string failure) =>
+        result.ExitCode == 1 && result.Output.Contains($"Failed: {failure}", StringComparison.Ordinal);
 
     /// <summary>
     /// What Python prints about an agent's source at each start, and the line of source that follows.
