@@ -204,9 +204,7 @@ internal sealed class ImportContext
                 .. _entries.OrderByDescending(e => ImportEntry.GravityOf(e.Severity))
                     .ThenBy(e => order.GetValueOrDefault(e.File)).ThenBy(e => e.Line).ThenBy(e => e.Column),
             ],
-            [.. Warnings.Find(objects).Select(
-                w => w.Replace("two nodes without a witness", "two nodes, and no witness in what is imported",
-                    StringComparison.Ordinal))]);
+            Warnings.Find(objects));
     }
 
     // What means the same needs no comment: the manifest says it.

@@ -46,8 +46,9 @@ public sealed class MisdirectedLevelTests
         var dispatcher = new FenceDeviceDispatcher(
             await ShooterAsync(bench, metrics), watchdog: null!, new(), nodes: null!, Self, TimeProvider.System);
 
-        var level = await new FencingLevels(dispatcher, new PowerInquiry(null!), new Random(1), TimeProvider.System)
-            .TakePowerAsync(Stored, lost, new LeaderToken(1, 1), [], Cancel);
+        var time = TimeProvider.System;
+        var level = await new FencingLevels(dispatcher, new(null!), new(new PeerTable(time), time), new Random(1), time)
+            .TakePowerAsync(Stored, new FencingRequest(lost, "a test", new LeaderToken(1, 1)), [], Cancel);
 
         Assert.Equal([lost], _cloud.SwitchedOff);
         Assert.Equal(proof, level?.Metadata.Name);

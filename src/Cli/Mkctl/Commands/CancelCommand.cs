@@ -15,7 +15,7 @@ internal sealed class CancelCommand : ClusterCommand
     /// <summary>Creates the command.</summary>
     public CancelCommand(CommandEnvironment environment)
         : base(
-            "cancel", "Cancel a pending move, restart or removal. Actions in progress are completed.",
+            "cancel", "Cancel a pending move, restart, removal or fence request. Actions in progress are completed.",
             environment) => Add(_name);
 
     /// <inheritdoc/>

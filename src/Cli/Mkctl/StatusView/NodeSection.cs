@@ -10,7 +10,7 @@ internal static class NodeSection
     /// <summary>With more nodes than this only those that differ are listed, and no more than this of them.</summary>
     private const int ListedMax = 8;
 
-    private static readonly string[] Wide = ["ID", "VERSION"];
+    private static readonly string[] Wide = ["ID", "VERSION", "FENCING WORKED"];
 
     /// <summary>Writes the section.</summary>
     public static void Write(StatusPage page, GetStatusResponse status, bool isWide)
@@ -28,7 +28,8 @@ internal static class NodeSection
                 .OrderByDescending(node => State(node, status).Tone == Tone.Bad).Take(ListedMax).ToList();
         foreach (var node in listed)
         {
-            Cell[] wide = isWide ? [$"{node.Id}", node.Version] : [];
+            var worked = node.FencingWorked is null ? "-" : $"{AgeText.Since(node.FencingWorked, status.Time)} ago";
+            Cell[] wide = isWide ? [$"{node.Id}", node.Version, worked] : [];
             table.Add(
             [
                 node.Name, State(node, status), AgeText.Since(node.Since, status.Time), Role(node, status),

@@ -2,7 +2,7 @@
 import { changed } from "../api/change";
 import { allOf, declared, type Declared } from "../api/objects";
 import { nodes } from "../api/status";
-import { levelFor, needsDelay, nextLevel, unfenced } from "../fencing/devices";
+import { levelFor, nextLevel, unfenced } from "../fencing/devices";
 import type { Fields } from "../manifest/tree";
 import type { Options } from "./Field";
 
@@ -55,7 +55,6 @@ export const kindForms: ReadonlyMap<string, KindForm> = new Map(
     FenceDevice: {
       home: page("fencing"),
       agents: "fencing",
-      begin: () => ({ ...(needsDelay() && { delay: "5s" }) }),
       suggest: (_, node) => node && `fence-${node}`,
       joins: {
         label: "Node that it switches off",

@@ -22,9 +22,3 @@ export const nextLevel = (node: string) =>
 /** Returns the level that has a node fenced by a device. */
 export const levelFor = (device: string, node: string) =>
   object(`${node}-${nextLevel(node)}`, { case: "fencingLevel", value: { node, level: nextLevel(node), devices: [{ device }] } });
-
-/** Whether two nodes could fence each other at once: no third vote says who continues, and no device waits. */
-export const needsDelay = () => {
-  const devices = allOf("fenceDevice");
-  return devices.length > 0 && nodes.value.length === 2 && !devices.some(({ spec }) => spec.delay || spec.randomDelay);
-};

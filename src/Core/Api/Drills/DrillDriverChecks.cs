@@ -23,7 +23,8 @@ namespace Microkernel.Api.Drills;
 /// </summary>
 internal sealed class DrillDriverChecks(
     DriverRegistry drivers, AgentChecker agents, NodeAgentCatalogue catalogue, FenceDeviceClient deviceClient,
-    ActionThrottle throttle, ClusterTracker tracker, KernelContext kernel, NodeIdentity self, TimeProvider time)
+    FenceTargetCheck targets, ActionThrottle throttle, ClusterTracker tracker, KernelContext kernel, NodeIdentity self,
+    TimeProvider time)
 {
     /// <summary>How the fencing driver refuses to ask a script that may ignore the action.</summary>
     private const string OnlyToFence = "is run only to fence";
@@ -73,9 +74,7 @@ internal sealed class DrillDriverChecks(
             throw NotFound($"device {request.DeviceIndex} of level {request.Level}");
         }
 
-        // The driver works one action of a device at a time: a question would stand before the fence action.
-        if (snapshot.InFlightFencings.Count > 0
-            || snapshot.Members.Values.Any(member => member.State == MemberState.Unclean))
+        if (FenceTargetCheck.MustWait(snapshot))
         {
             throw CallErrors.Precondition("a node is being fenced");
         }
@@ -108,10 +107,20 @@ internal sealed class DrillDriverChecks(
 
         try
         {
-            return await HasStatusAsync(agent, ct)
-                ? Of(await deviceClient.UseAsync(
-                    snapshot, level.Node, step, FenceAction.Status, Guid.NewGuid().ToString("N"), null, ct))
-                : Of(Answer.NoStatus);
+            if (!await HasStatusAsync(agent, ct))
+            {
+                return Of(Answer.NoStatus);
+            }
+
+            var answer = await deviceClient.UseAsync(
+                snapshot, level.Node, step, FenceAction.Status, Guid.NewGuid().ToString("N"), null, ct);
+            // What a drill reports must not wait for the leader's next check.
+            if (answer.HasPowered && answer.Powered == FenceTrust.IsLost(snapshot, level.Node, step))
+            {
+                await targets.RunAsync(snapshot, level.Node, step, ct);
+            }
+
+            return Of(answer);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {

@@ -165,6 +165,8 @@ internal sealed class OperationServiceImpl(
             snapshot.FenceResults.GetValueOrDefault(node) is { } own && own.RequestId == requestId ? own
             : snapshot.Members.GetValueOrDefault(node) is { State: MemberState.Offline, Proof: { } off }
                 && snapshot.Members.RevisionOf(node) > asked ? new FenceResultRecord { Proof = off }
+            : snapshot.Revision > asked && !snapshot.FenceRequests.ContainsKey(node)
+                ? new FenceResultRecord { Reason = "the request was cancelled, or the node has rebooted" }
             : null;
     }
 

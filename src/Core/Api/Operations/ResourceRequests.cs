@@ -136,6 +136,11 @@ internal sealed class ResourceRequests(
                 pending.Add(("Node", "removal", Tables.Removals.Delete(name)));
             }
 
+            if (snapshot.FenceRequests.ContainsKey(name))
+            {
+                pending.Add(("Node", "fencing", Tables.FenceRequests.Delete(name)));
+            }
+
             var node = snapshot.Find(Object.SpecOneofCase.Node, name);
             if (pending.Count == 0 && node is null)
             {

@@ -20,6 +20,12 @@ internal static partial class Wording
             $"Fence device {device} cannot fence {node}: {reason}. Level {level} is skipped.",
             $"Give {node} a device or a plug of its own, or: mkctl delete fencinglevel {level}");
 
+    public static Problem FenceTargetSaidOff(string level, string device, string node, string reason) =>
+        new(FenceTarget(level, device, node, reason))
+        {
+            Remedy = $"Correct the address or outlet that {device} has for {node}. It is used once it says \"on\".",
+        };
+
     public static Problem ArbiterUnused(string device, string reason) =>
         ProblemKind.Arbiter.About("FenceDevice", device,
             $"Arbiter {device} is not in use: {reason}. Nothing stops for that.",

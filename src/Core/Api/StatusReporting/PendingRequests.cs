@@ -47,7 +47,7 @@ internal sealed class PendingRequests(
                 : ObstacleOf(Copies((_, instance) => instance.Node == name)) ?? orphan;
             if (snapshot.FenceRequests.GetValueOrDefault(name) is { } fence)
             {
-                yield return Make(PendingKind.Fence, "Node", name, "is to be fenced", "",
+                yield return Make(PendingKind.Fence, "Node", name, "is to be fenced", $"mkctl cancel {name}",
                     snapshot.FenceResults.GetValueOrDefault(name) is { Failures: > 0 } failed ? failed.Reason : null,
                     fence.Time);
             }

@@ -166,6 +166,7 @@ internal sealed class StatusBuilder(
                 ? name == self.Node && view.MayPowerOff
                 : !isNeeded && PowerOffReadiness.IsHarmless(snapshot, name, quorum),
             NeededForQuorum = isNeeded,
+            FencingWorked = FenceTrust.LastWorked(snapshot, name)?.Time,
         };
         foreach (var (attribute, value) in NodeAttributes.Of(snapshot, node))
         {

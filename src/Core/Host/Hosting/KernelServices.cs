@@ -47,6 +47,7 @@ internal static class KernelServices
         services.AddLeaderController<ArbiterController>();
         services.AddLeaderController<TableTrimmer>();
         services.AddLeaderController<FenceDeviceMonitor>();
+        services.AddLeaderController<FenceTargetMonitor>();
         services.AddLeaderController<LeaderHousekeeping>();
         services.AddLeaderController<GroupMemberEvictor>();
         services.AddLeaderController<LeaderController>();
@@ -59,7 +60,8 @@ internal static class KernelServices
         services.AddSingleton<FenceDeviceClient>().AddSingleton<WatchdogFence>().AddSingleton<FenceDeviceDispatcher>()
             .AddSingleton<FencingLevels>().AddSingleton<InFlightFencing>().AddSingleton<FencingHistory>()
             .AddSingleton<FencingMetrics>().AddSingleton<FencingCoordinator>().AddSingleton<FenceAgentMetadataStore>()
-            .AddSingleton<FencingRecorder>().AddSingleton<PowerInquiry>()
+            .AddSingleton<FencingRecorder>().AddSingleton<PowerInquiry>().AddSingleton<SwitchingTimes>()
+            .AddSingleton<FenceTargetCheck>()
             .AddSingleton<UnfencedDevices>().AddScoped<Unfencer>().AddAlias<IReportSource, UnfencedDevices>();
         services.AddSingleton<PeerInquiry>().AddAlias<IHeartbeatHandover, HeartbeatConfigurator>()
             .AddAlias<IReportSource, HeartbeatConfigurator>();

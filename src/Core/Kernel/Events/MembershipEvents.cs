@@ -60,6 +60,9 @@ internal static class MembershipEvents
         "Node", node, "FencingFailed", Severity.Critical,
         $"{node} could not be fenced, nothing of it is recovered: {reason}");
 
+    public static Event FencingAbandoned(string node) => EventFactory.About(
+        "Node", node, "FencingAbandoned", Severity.Info, $"the fencing of {node} was stopped: it is no longer needed");
+
     public static Event PowerOnFailed(string node, string device, string reason) => EventFactory.About(
         "Node", node, "PowerOnFailed", Severity.Warning,
         $"{node} is fenced, but {device} could not give it its power back: {reason}", ("device", device));

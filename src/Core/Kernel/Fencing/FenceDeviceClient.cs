@@ -29,7 +29,7 @@ internal sealed class FenceDeviceClient(
     /// <exception cref="RpcException">As of <see cref="UseAsync"/>.</exception>
     public async Task<FenceStepResult> TakeAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, string operationId, FencingToken token,
-        CancellationToken ct)
+        CancellationToken ct, bool expires = false)
     {
         // A leader of an earlier version does not skip such a step before it asks this node.
         if (MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
@@ -39,7 +39,7 @@ internal sealed class FenceDeviceClient(
             return new FenceStepResult(false, $"not used: {wrong.Reason}", "", Advisory: false);
         }
 
-        var answer = await UseAsync(snapshot, target, step, FenceAction.Off, operationId, token, ct);
+        var answer = await UseAsync(snapshot, target, step, FenceAction.Off, operationId, token, ct, expires: expires);
         var own = answer is { Succeeded: true, WasUnregistered: true }
             ? UnfencingPolicy.StepsOf(snapshot, self.Node).FirstOrDefault(of => of.Device == step.Device)
             : null;
@@ -53,11 +53,37 @@ internal sealed class FenceDeviceClient(
     public Task<FenceResponse> CheckAsync(ClusterSnapshot snapshot, string device, CancellationToken ct) => UseAsync(
         snapshot, "", new FencingStep { Device = device }, FenceAction.Monitor, Guid.NewGuid().ToString("N"), null, ct);
 
+    /// <summary>Asks a device for a node's power state; with the reason if that stays unknown.</summary>
+    public async Task<(Power Power, string Reason)> AskAsync(
+        ClusterSnapshot snapshot, string node, FencingStep step, CancellationToken ct, TimeSpan? limit = null)
+    {
+        if (WatchdogFence.IsDevice(snapshot, step.Device))
+        {
+            return (Power.HasNoStatus, "");
+        }
+
+        try
+        {
+            var id = Guid.NewGuid().ToString("N");
+            return await UseAsync(snapshot, node, step, FenceAction.Status, id, null, ct, limit) switch
+            {
+                { Succeeded: true, HasPowered: true } answer => (answer.Powered ? Power.On : Power.Off, ""),
+                // A refusal without an exit code is the driver's own.
+                { Succeeded: true } or { Verdict: FenceVerdict.Refused, ExitCode: 0 } => (Power.HasNoStatus, ""),
+                var failure => (Power.Unknown, failure.Reason),
+            };
+        }
+        catch (RpcException e)
+        {
+            return (Power.Unknown, e.Status.Detail);
+        }
+    }
+
     /// <summary>Runs one action of a device. <see cref="IsProof"/> says what an answer to OFF is worth.</summary>
     /// <exception cref="RpcException">No driver answers, or the device is not declared.</exception>
     public async Task<FenceResponse> UseAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
-        FencingToken? token, CancellationToken ct, TimeSpan? limit = null)
+        FencingToken? token, CancellationToken ct, TimeSpan? limit = null, bool expires = false)
     {
         using var lease = await drivers.UseAsync(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)
@@ -77,10 +103,16 @@ internal sealed class FenceDeviceClient(
             Agent = "fence:" + device.Agent,
             Action = action,
             Timeout = Duration.FromTimeSpan(timeout),
+            EndsWithCall = expires,
         };
         request.Parameters.Add(FenceTarget.Parameters(device, step, target));
         // What to do is decided here, not by a leftover of an imported configuration.
         request.Parameters.Remove("action");
+        if (FencingTimeouts.AgentsDelay(device, step) > TimeSpan.Zero)
+        {
+            request.Parameters["delay"] = "0";
+        }
+
         request.SecretParameters.Add(vault.Resolve(snapshot, device.SecretParameters));
 
         foreach (var (name, value) in vault.Resolve(snapshot, step.SecretParameters))

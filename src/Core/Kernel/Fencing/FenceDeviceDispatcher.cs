@@ -18,7 +18,7 @@ internal sealed class FenceDeviceDispatcher(
     /// <remarks>Unless the caller names a node, the agent runs on this one or, without a driver, on another.</remarks>
     public async Task<FenceShot> RunAsync(
         ClusterSnapshot snapshot, string target, Object level, int index, bool powerOn, LeaderToken leader,
-        CancellationToken ct, string? by = null)
+        CancellationToken ct, string? by = null, bool expires = false)
     {
         var step = level.FencingLevel.Devices[index];
         var isWatchdog = WatchdogFence.IsDevice(snapshot, step.Device);
@@ -41,7 +41,7 @@ internal sealed class FenceDeviceDispatcher(
         {
             response = isWatchdog
                 ? await watchdog.WaitAsync(target, step.Device, powerOn, leader, ct)
-                : await SendAsync(snapshot, by, step, request, ct);
+                : await SendAsync(snapshot, by, step, request, expires, ct);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
@@ -63,13 +63,13 @@ internal sealed class FenceDeviceDispatcher(
 
     /// <summary>Runs a request through this node's fencing driver.</summary>
     public async Task<ShootResponse> ExecuteAsync(
-        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct)
+        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct, bool expires = false)
     {
         var token = new FencingToken { Term = request.Term, Step = request.Step };
         if (!request.PowerOn)
         {
             return ResponseOf(
-                await deviceClient.TakeAsync(snapshot, request.Target, step, request.OperationId, token, ct));
+                await deviceClient.TakeAsync(snapshot, request.Target, step, request.OperationId, token, ct, expires));
         }
 
         var answer = await deviceClient.UseAsync(
@@ -83,12 +83,13 @@ internal sealed class FenceDeviceDispatcher(
     }
 
     private async Task<ShootResponse> SendAsync(
-        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, CancellationToken ct)
+        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, bool expires,
+        CancellationToken ct)
     {
         var timeout = FencingTimeouts.Of(snapshot, step).Timeout + FencingTimeouts.AnswerMargin
             + FencingTimeouts.RelayMargin;
         return by is null ? new ShootResponse { Reason = "no node with a fencing driver is online" }
-            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct)
+            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct, expires)
             : await nodes.For(by).ShootAsync(request, deadline: time.DeadlineAfter(timeout), cancellationToken: ct);
     }
 

@@ -16,7 +16,7 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed class FencingCoordinator(
     ClusterTracker tracker, FencingLevels levels, InFlightFencing pending, FencingRecorder recorder, NodeIdentity self,
-    EventRecorder events, TimeProvider time)
+    SwitchingTimes times, EventRecorder events, TimeProvider time)
 {
     private const string Back = "it answers again";
 
@@ -50,7 +50,6 @@ internal sealed class FencingCoordinator(
             }
 
             events.Record(MembershipEvents.FencingStarted(request.Node, request.Reason));
-            await Task.Delay(request.Delay, time, ct);
             return request.IsWanted?.Invoke() == false ? Back : await RunLevelsAsync(snapshot, request, ct);
         }
         finally
@@ -83,18 +82,20 @@ internal sealed class FencingCoordinator(
         var node = request.Node;
         var began = time.GetTimestamp();
         var record = recorder.NewRecord(node, request.Reason);
+        record.Requested = snapshot.FenceRequests.ContainsKey(node);
         var shots = new List<FenceShot>();
         var isOver = false;
         Func<bool>? isWanted = request.IsWanted is null ? null : () => !isOver && request.IsWanted();
         var power = request.UsesPower
-            ? levels.TakePowerAsync(snapshot, node, request.Authority, shots, ct, isWanted)
+            ? levels.TakePowerAsync(snapshot, request with { IsWanted = isWanted }, shots, ct)
             : Task.FromResult<Object?>(null);
         try
         {
             var hasOutlasted = await OutlastAsync(request, power, ct);
             isOver = hasOutlasted;
             var level = hasOutlasted ? ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter) : await power;
-            record.Took = time.GetElapsedTime(began).ToDuration();
+            var switching = times.End(node);
+            record.Took = Waits.Longest(time.GetElapsedTime(began), switching ?? TimeSpan.Zero).ToDuration();
             record.VerifiedOff = level is not null;
             record.Shots.Add(power.IsCompleted ? shots : []);
             if (level is null)
@@ -116,7 +117,7 @@ internal sealed class FencingCoordinator(
                 await takeOver(devices);
             }
 
-            await recorder.RecordProofAsync(request, level, record.Took, ct);
+            await recorder.RecordProofAsync(request, level, record.Took, hasOutlasted ? null : switching, ct);
             if (level.FencingLevel.PowerOn)
             {
                 await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);

@@ -10,7 +10,8 @@ namespace Microkernel.Kernel.Fencing;
 /// Tries a node's levels in rising order until all devices of one have verified it off; only then, so that redundant
 /// power supplies are off at the same time, is power given back.
 /// </summary>
-internal sealed class FencingLevels(FenceDeviceDispatcher device, PowerInquiry power, Random random, TimeProvider time)
+internal sealed class FencingLevels(
+    FenceDeviceDispatcher device, PowerInquiry power, SwitchingTimes times, Random random, TimeProvider time)
 {
     /// <summary>Levels declared for a node, the lowest first.</summary>
     public static IReadOnlyList<Object> Of(ClusterSnapshot snapshot, string node) =>
@@ -18,62 +19,39 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, PowerInquiry p
         .. snapshot.FencingLevelsOf(node).OrderBy(level => level.FencingLevel.Level),
     ];
 
+    public static IEnumerable<FencingStep> StepsOf(ClusterSnapshot snapshot, string node) =>
+        Of(snapshot, node).SelectMany(level => level.FencingLevel.Devices).Distinct();
+
     public static string DevicesOf(Object level) =>
         string.Join(" and ", level.FencingLevel.Devices.Select(step => step.Device));
 
     /// <summary>Answers the level that has verified the node off; null when none has.</summary>
     /// <param name="snapshot">What is declared.</param>
-    /// <param name="node">Node to fence.</param>
-    /// <param name="leader">The leader that asks for it.</param>
+    /// <param name="request">The fencing. One of two waits for the arbiter's level beside the others.</param>
     /// <param name="shots">Takes in each use of a device.</param>
     /// <param name="ct">Ends it, verified or not.</param>
-    /// <param name="isWanted">
-    /// Asked before each attempt; when it is no more, nobody is fenced. It is given only by one of two without a
-    /// quorum, which waits for the arbiter's level beside the others.
-    /// </param>
     public async Task<Object?> TakePowerAsync(
-        ClusterSnapshot snapshot, string node, LeaderToken leader, ICollection<FenceShot> shots, CancellationToken ct,
-        Func<bool>? isWanted = null)
+        ClusterSnapshot snapshot, FencingRequest request, List<FenceShot> shots, CancellationToken ct)
     {
-        var misdirected = MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents);
+        var node = request.Node;
+        var unusable = MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
+            .Select(step => (step.Level, step.Device, step.Reason)).Concat(FenceTrust.Distrusted(snapshot)).ToList();
+        var arbiter = request.IsWanted is null ? null : ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter);
+        var seen = power.SawOn(node) ? Power.On : Power.Unknown;
         // A BMC that has died with its host takes minutes to fail, while the PDU has already answered.
         var first = await power.TakeLevelThatSawOffAsync(snapshot, node);
-        foreach (var level in Of(snapshot, node).OrderBy(level => level.Name() != first))
+        foreach (var level in Of(snapshot, node).Where(one => one != arbiter).OrderBy(one => one.Name() != first))
         {
-            if (isWanted is not null && level == ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter))
+            if (unusable.Find(one => one.Level.Name() == level.Name()) is { Level: not null } wrong)
             {
-                continue;
+                shots.Add(Failed(level, wrong.Device, $"not used: {wrong.Reason}"));
             }
-
-            if (misdirected.FirstOrDefault(step => step.Level.Name() == level.Name()) is { } wrong)
-            {
-                shots.Add(new FenceShot
-                {
-                    Level = level.FencingLevel.Level,
-                    Device = wrong.Device,
-                    Action = "off",
-                    Reason = $"not used: {wrong.Reason}",
-                });
-                continue;
-            }
-            var used = new List<FenceShot>();
-            var verified = true;
-            for (var index = 0; index < level.FencingLevel.Devices.Count && verified; index++)
-            {
-                verified = await TakePowerAsync(snapshot, node, level, index, leader, used, isWanted, ct);
-            }
-
-            verified = verified && IsProven(used);
-            foreach (var shot in used)
-            {
-                shots.Add(shot);
-            }
-
-            if (verified)
+            else if (await TryLevelAsync(snapshot, request, level, level.Name() == first ? Power.Off : seen, shots, ct))
             {
                 return level;
             }
         }
+
         return null;
     }
 
@@ -116,26 +94,71 @@ internal sealed class FencingLevels(FenceDeviceDispatcher device, PowerInquiry p
         }
     }
 
-    private async Task<bool> TakePowerAsync(
-        ClusterSnapshot snapshot, string node, Object level, int index, LeaderToken leader,
-        List<FenceShot> shots, Func<bool>? isWanted, CancellationToken ct)
+    private static FenceShot Failed(Object level, string device, string reason) =>
+        new() { Level = level.FencingLevel.Level, Device = device, Action = "off", Reason = reason };
+
+    private async Task<bool> TryLevelAsync(
+        ClusterSnapshot snapshot, FencingRequest request, Object level, Power seen, List<FenceShot> shots,
+        CancellationToken ct)
     {
-        var declared = FencingTimeouts.Of(snapshot, level.FencingLevel.Devices[index]);
-        var delay = declared.Delay + declared.RandomDelay * random.NextDouble();
-        if (delay > TimeSpan.Zero)
+        if (seen != Power.Off && request.Turn is { HasExpired: false } turn)
         {
-            await Task.Delay(delay, time, ct);
+            var answer = await turn.AwaitAsync(snapshot, level.FencingLevel, ct);
+            seen = answer.Power;
+            if (seen == Power.Unknown && !turn.HasExpired)
+            {
+                shots.Add(Failed(level, answer.Device, answer.Reason));
+                return false;
+            }
         }
 
-        for (var attempt = 0; attempt < declared.Attempts && isWanted?.Invoke() != false; attempt++)
+        var used = new List<FenceShot>();
+        var verified = true;
+        for (var index = 0; index < level.FencingLevel.Devices.Count && verified; index++)
         {
-            var shot = await device.RunAsync(snapshot, node, level, index, powerOn: false, leader, ct);
-            shots.Add(shot);
-            if (shot.Succeeded)
+            verified = await TryDeviceAsync(snapshot, request, level, index, seen, used, ct);
+        }
+
+        verified = verified && IsProven(used);
+        shots.AddRange(used);
+        if (!verified)
+        {
+            times.End(request.Node);
+        }
+
+        return verified;
+    }
+
+    private async Task<bool> TryDeviceAsync(
+        ClusterSnapshot snapshot, FencingRequest request, Object level, int index, Power seen, List<FenceShot> shots,
+        CancellationToken ct)
+    {
+        var step = level.FencingLevel.Devices[index];
+        var declared = FencingTimeouts.Of(snapshot, step);
+        var delay = declared.Delay + declared.RandomDelay * random.NextDouble();
+        if (delay > TimeSpan.Zero && seen != Power.Off)
+        {
+            await (request.Turn?.DelayAsync(delay, ct) ?? Task.Delay(delay, time, ct));
+        }
+
+        // A node that has lost only some of its disks must not continue as a member.
+        var turn = UnfencingPolicy.IsNeeded(snapshot, step.Device) ? null : request.Turn;
+        for (var attempt = 0; attempt < declared.Attempts && IsWanted(); attempt++)
+        {
+            times.Begin(request.Node, seen == Power.On, FencingTimeouts.Bound(snapshot, [level.FencingLevel]));
+            var shot = turn is null ? await SendAsync(ct) : await turn.UntilExpiredAsync(SendAsync, ct);
+            shots.Add(shot ?? Failed(level, step.Device, "its agent was ended; the device may still act"));
+            if (shot is { Succeeded: true })
             {
                 return true;
             }
         }
+
         return false;
+
+        bool IsWanted() => request.Turn?.HasExpired != true && request.IsWanted?.Invoke() != false;
+
+        Task<FenceShot> SendAsync(CancellationToken end) => device.RunAsync(
+            snapshot, request.Node, level, index, powerOn: false, request.Authority, end, expires: turn is not null);
     }
 }

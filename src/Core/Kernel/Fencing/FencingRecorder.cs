@@ -34,7 +34,8 @@ internal sealed partial class FencingRecorder(
         Began = time.GetUtcNow().ToTimestamp(),
     };
 
-    public async Task RecordProofAsync(FencingRequest request, V1.Object level, Duration took, CancellationToken ct)
+    public async Task RecordProofAsync(
+        FencingRequest request, V1.Object level, Duration took, TimeSpan? switching, CancellationToken ct)
     {
         var snapshot = tracker.Current;
         var node = request.Node;
@@ -53,6 +54,16 @@ internal sealed partial class FencingRecorder(
         var fenced = new Transaction(off.Write(snapshot, node, result.Time.ToDateTimeOffset()))
             .If(request.TakeOver is null ? [request.Authority.Comparison] : []).Put(Tables.FenceResults, node, result)
             .Delete(Tables.FenceRequests, node).Delete(Tables.InFlightFencings, node);
+        if (switching is not null)
+        {
+            fenced.Put(Tables.FencingWorked, node, new FencingWorkedRecord
+            {
+                Time = result.Time,
+                Took = switching.Value.ToDuration(),
+                Targets = { level.FencingLevel.Devices.Select(step => FenceTrust.KeyOf(snapshot, node, step)) },
+            });
+        }
+
         _notBefore.Remove(node);
         if (await writer.CommitAndWaitAsync(fenced, ct) is null)
         {
@@ -64,7 +75,9 @@ internal sealed partial class FencingRecorder(
         FencingRequest request, FencingRecord record, string problem, CancellationToken ct)
     {
         var node = request.Node;
-        events.Record(MembershipEvents.FencingFailed(node, problem));
+        events.Record(request.Turn is { HasExpired: true }
+            ? MembershipEvents.FencingAbandoned(node)
+            : MembershipEvents.FencingFailed(node, problem));
         if (request.TakeOver is not null)
         {
             Keep(record);

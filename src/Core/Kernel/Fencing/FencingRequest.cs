@@ -14,8 +14,8 @@ internal sealed record FencingRequest(string Node, string Reason, LeaderToken Au
     /// <summary>Takes over, given the devices that verified the other off. Nothing can be written before.</summary>
     public Func<string, Task>? TakeOver { get; init; }
 
-    /// <summary>How long the other may fence first.</summary>
-    public TimeSpan Delay { get; init; }
+    /// <summary>Set where the other may be fencing this node at the same time.</summary>
+    public FencingTurn? Turn { get; init; }
 
     /// <summary>
     /// Whether devices may switch the other off. A node that has just booted lets the other boot too.

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -17,9 +18,19 @@ internal static class FencingTimeouts
     /// <summary>What is declared of a step's device, defaults filled in.</summary>
     public static EffectiveFenceDevice Of(ClusterSnapshot snapshot, FencingStep step)
     {
-        var device = EffectiveFenceDevice.Of(
-            snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice ?? new FenceDeviceSpec());
-        return device with { Delay = step.Delay.ToTimeSpanOrNull() ?? device.Delay };
+        var spec = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice ?? new FenceDeviceSpec();
+        var device = EffectiveFenceDevice.Of(spec);
+        return device with { Delay = (step.Delay.ToTimeSpanOrNull() ?? device.Delay) + AgentsDelay(spec, step) };
+    }
+
+    /// <summary>The parameter "delay" of fence-agents. The core counts it, so that the node may yet return.</summary>
+    public static TimeSpan AgentsDelay(FenceDeviceSpec device, FencingStep step)
+    {
+        var declared = step.Parameters.GetValueOrDefault("delay") ?? device.Parameters.GetValueOrDefault("delay");
+        return device.Agent.StartsWith("fence_", StringComparison.Ordinal)
+            && ushort.TryParse(declared, CultureInfo.InvariantCulture, out var seconds)
+            ? TimeSpan.FromSeconds(seconds)
+            : TimeSpan.Zero;
     }
 
     /// <summary>

@@ -1,5 +1,3 @@
-using Grpc.Core;
-using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
@@ -14,13 +12,8 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
 {
     private readonly Dictionary<string, Answers> _answers = [];
 
-    private enum Power
-    {
-        Unknown,
-        HasNoStatus,
-        On,
-        Off,
-    }
+    /// <summary>Whether a device has said "on" during a node's silence.</summary>
+    public bool SawOn(string node) => _answers.GetValueOrDefault(node) is { HasOn: true };
 
     /// <summary>Drops what was said during a node's last silence.</summary>
     public void Forget(string node) => _answers.Remove(node);
@@ -47,37 +40,26 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
 
         _answers.TryAdd(node, new Answers());
         var answers = _answers[node];
-        var steps = FencingLevels.Of(snapshot, node).SelectMany(level => level.FencingLevel.Devices).Distinct();
-        answers.Round = Task.WhenAll(
-            steps.Select(async step => answers.Take(step, await AskAsync(snapshot, node, step, timeout, ct))));
+        answers.Round = Task.WhenAll(FencingLevels.StepsOf(snapshot, node)
+            .Where(step => !FenceTrust.IsLost(snapshot, node, step)).Select(async step =>
+                answers.Take(step, (await devices.AskAsync(snapshot, node, step, ct, timeout)).Power)));
         await answers.Round;
         return answers.LevelThatSawOff(snapshot, node) is not null;
     }
 
-    private async Task<Power> AskAsync(
-        ClusterSnapshot snapshot, string node, V1.FencingStep step, TimeSpan timeout, CancellationToken ct)
+    /// <summary>Asks all devices of a level now; returns the answer that counts, and whose it is.</summary>
+    public async Task<(Power Power, string Device, string Reason)> AskAsync(
+        ClusterSnapshot snapshot, V1.FencingLevelSpec level, CancellationToken ct)
     {
-        if (WatchdogFence.IsDevice(snapshot, step.Device))
+        var answers = await Task.WhenAll(level.Devices.Select(async step =>
         {
-            return Power.HasNoStatus;
-        }
-
-        try
-        {
-            var id = Guid.NewGuid().ToString("N");
-            return await devices.UseAsync(snapshot, node, step, FenceAction.Status, id, null, ct, timeout) switch
-            {
-                // The driver has refused without running the agent.
-                { Verdict: FenceVerdict.Refused, ExitCode: 0 } => Power.HasNoStatus,
-                { Succeeded: true, HasPowered: true, Powered: true } => Power.On,
-                { Succeeded: true, HasPowered: true } => Power.Off,
-                _ => Power.Unknown,
-            };
-        }
-        catch (RpcException)
-        {
-            return Power.Unknown;
-        }
+            var (power, reason) = await devices.AskAsync(snapshot, level.Node, step, ct);
+            // These can fence even though their status fails.
+            var needsNone = UnfencingPolicy.IsNeeded(snapshot, step.Device)
+                || snapshot.Find(V1.Object.SpecOneofCase.FenceDevice, step.Device) is { FenceDevice.TrustAgent: true };
+            return (Power: power == Power.Unknown && needsNone ? Power.HasNoStatus : power, step.Device, reason);
+        }));
+        return answers.MinBy(answer => answer.Power);
     }
 
     /// <summary>What each device has said last during one silence.</summary>
@@ -86,6 +68,8 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
         private readonly Dictionary<V1.FencingStep, Power> _last = [];
 
         public Task Round { get; set; } = Task.CompletedTask;
+
+        public bool HasOn => _last.ContainsValue(Power.On);
 
         /// <summary>A question that times out withdraws no "on".</summary>
         public void Take(V1.FencingStep step, Power power)
@@ -97,12 +81,8 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
         }
 
         public string? LevelThatSawOff(ClusterSnapshot snapshot, string node) =>
-            _last.ContainsValue(Power.On) ? null : FencingLevels.Of(snapshot, node).FirstOrDefault(SaysOff)?.Name();
+            HasOn ? null : FencingLevels.Of(snapshot, node).FirstOrDefault(SaysOff)?.Name();
 
-        private bool SaysOff(V1.Object level)
-        {
-            var said = level.FencingLevel.Devices.Select(_last.GetValueOrDefault).ToList();
-            return said.Contains(Power.Off) && !said.Contains(Power.Unknown);
-        }
+        private bool SaysOff(V1.Object level) => level.FencingLevel.Devices.Min(_last.GetValueOrDefault) == Power.Off;
     }
 }

@@ -39,6 +39,10 @@ internal sealed class MemberRecorder(
             if (after.State == MemberState.Online && snapshot.FenceResults.GetValueOrDefault(node) is { Proof: null })
             {
                 verdicts.Delete(Tables.FenceResults, node);
+                if (HasBootedSinceRequest(snapshot, node))
+                {
+                    verdicts.IfUnchanged(Tables.FenceRequests, node, snapshot).Delete(Tables.FenceRequests, node);
+                }
             }
 
             if (after.State == MemberState.Online && !observer.Of(snapshot, node).IsBeingFenced)
@@ -60,6 +64,11 @@ internal sealed class MemberRecorder(
             }
         }
     }
+
+    /// <summary>A boot has ended all that the fencing was meant to end.</summary>
+    private static bool HasBootedSinceRequest(ClusterSnapshot snapshot, string node) =>
+        snapshot.FenceRequests.GetValueOrDefault(node) is { BootId: [_, ..] requested }
+        && snapshot.Reports.GetValueOrDefault(node) is { BootId: [_, ..] present } && present != requested;
 
     private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot) => MembershipPolicy.Evaluate(
         new(snapshot, self.Node, time.GetUtcNow(), time.GetElapsedTime(_leadingSince), observer.All(snapshot)));

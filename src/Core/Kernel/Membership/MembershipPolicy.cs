@@ -37,10 +37,10 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
     private bool IsUnfenced => node.Member.State == MemberState.Online
         || (!UnfencingPolicy.MustReboot(Snapshot, node.Node) && !UnfencingPolicy.Missing(Snapshot, node.Node).Any());
 
-    /// <summary>After a fence request, or a failed attempt of its fence devices, only a new core may rejoin.</summary>
+    /// <summary>After a fence request, or a failed attempt to take its storage, only a new core may rejoin.</summary>
     private bool WasFenced => Snapshot.FenceRequests.ContainsKey(node.Node)
         || (Snapshot.FenceResults.GetValueOrDefault(node.Node)?.Failures > 0
-            && Snapshot.FencingLevelsOf(node.Node).Any());
+            && UnfencingPolicy.StepsOf(Snapshot, node.Node).Any());
 
     /// <summary>Whether this leader has had contact with it, so that it is not a host that boots late.</summary>
     private bool WasMet => node.Peer?.State is PeerState.Silent or PeerState.Left

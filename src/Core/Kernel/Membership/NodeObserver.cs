@@ -143,7 +143,15 @@ internal sealed class NodeObserver(
     private async Task AskAsync(NodeEvidence node, Suspicion suspicion, CancellationToken ct)
     {
         var left = node.Snapshot.Cluster.GracePeriod - node.SuspectFor;
+        // An agent that is killed leaves its session open, and some BMCs have only four.
+        if (left < 2 * suspicion.QuestionTook)
+        {
+            return;
+        }
+
+        var began = time.GetTimestamp();
         suspicion.IsSeenOff = await power.IsOffAsync(node.Snapshot, node.Node, left, ct);
+        suspicion.QuestionTook = time.GetElapsedTime(began);
         Wake();
         await Task.Delay(AskInterval, time, ct);
     }
@@ -173,6 +181,8 @@ internal sealed class NodeObserver(
         public ulong CoreEpoch { get; init; }
 
         public Task Question { get; set; } = Task.CompletedTask;
+
+        public TimeSpan QuestionTook { get; set; }
 
         public bool IsSeenOff { get; set; }
     }

@@ -106,20 +106,28 @@ internal static class TakeoverPolicy
     {
         var cluster = input.Snapshot.Cluster;
         var peer = input.Evidence.Peer;
+        // A node that does not hear this one begins its turn, so this one must too.
+        var isRacing = peer is { State: PeerState.Heard, Deaf: true, CoreAttached: true }
+            && input.Standing == TwoNodeState.Unarbitrated;
         if (!input.Status.HasQuorum && input.Evidence is { IsSilent: true, IsSuspect: false }
-            && peer?.State is not (PeerState.Heard or PeerState.Left))
+            && (isRacing || peer?.State is not (PeerState.Heard or PeerState.Left)))
         {
             return "it is lost, and with it the quorum of two";
         }
 
         // Two cores that live count the same time, and would power each other off.
-        var mayShootBack = input.Standing != TwoNodeState.HoldsLease
-            && peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });
-        var yields = mayShootBack && PriorityFencing.Yields(input.Snapshot, input.Self, input.Other);
+        var yields = MayFenceBack(input) && FenceRace.Yields(input.Snapshot, input.Self, input.Other);
         return input.Apart >= cluster.CoreTimeout * (yields ? 1.5 : 1)
             ? $"its core has not worked with this one for {input.Apart.TotalSeconds:F0} s"
             : null;
     }
+
+    /// <summary>How long the other may fence first, apart from the delays of its devices.</summary>
+    public static TimeSpan Wait(TakeoverInput input) => PriorityFencing.Of(input.Snapshot, input.Self, input.Other)
+        + (MayFenceBack(input) ? FenceRace.ExtraWait(input.Snapshot, input.Self, input.Other) : TimeSpan.Zero);
+
+    private static bool MayFenceBack(TakeoverInput input) => input.Standing != TwoNodeState.HoldsLease
+        && input.Evidence.Peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });
 
     private static bool IsInEveryMajority(RaftStatus status) =>
         status.Voters.Contains(status.Id)

@@ -5,10 +5,8 @@ using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
-using Microkernel.Kernel.Throttling;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
 using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
 using RecoverResponse = Microkernel.V1.RecoverResponse;
@@ -23,8 +21,8 @@ namespace Microkernel.Kernel.Membership;
 internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, PeerTable peers, FencingRecorder fencings,
     ClusterTracker tracker, NodeObserver observer, FencingCoordinator fencing, ArbiterLease lease,
-    ArbitratedTakeover arbitrated, EventRecorder events, TimeProvider time, ILogger<TwoNodeTakeover> logger)
-    : Controller
+    ArbitratedTakeover arbitrated, PowerInquiry power, EventRecorder events, TimeProvider time,
+    ILogger<TwoNodeTakeover> logger) : Controller
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -34,8 +32,8 @@ internal sealed partial class TwoNodeTakeover(
     private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
-    private PauseAwareStopwatch? _withoutQuorum;
-    private TimeSpan _apart;
+    private readonly TimeApart _apart = new(time, IdleInterval);
+    private FencingTurn? _lastTurn;
     private bool _wasReady;
     private Failure? _failure;
     private LeaderToken? _authority;
@@ -153,8 +151,6 @@ internal sealed partial class TwoNodeTakeover(
         }
 
         _wasReady = isReady;
-        _withoutQuorum = status.HasQuorum ? null : _withoutQuorum ?? new PauseAwareStopwatch(time, IdleInterval);
-        _apart = _withoutQuorum?.Read() ?? TimeSpan.Zero;
         if (status.IsWaitingForOthers)
         {
             await ResumeAsync(ct);
@@ -188,7 +184,7 @@ internal sealed partial class TwoNodeTakeover(
     private async Task FenceLostAsync(string node, string reason, CancellationToken ct)
     {
         var before = _failure;
-        if (fencing.IsBeingFenced(node) || before is not null && time.GetElapsedTime(before.At) < before.Wait)
+        if (!await IsRetryDueAsync(ct) || fencing.IsBeingFenced(node))
         {
             return;
         }
@@ -199,7 +195,8 @@ internal sealed partial class TwoNodeTakeover(
             events.Record(MembershipEvents.Silent(node, time.GetElapsedTime(last)));
         }
 
-        if (await TryAsync(node, reason, () => Loss() is not null, ct) is not { } problem)
+        if (await TryAsync(node, reason, () => Loss() is not null, ct) is not { } problem
+            || _lastTurn is { HasExpired: true })
         {
             return;
         }
@@ -211,6 +208,10 @@ internal sealed partial class TwoNodeTakeover(
         LogFailed(logger, node, problem, wait);
     }
 
+    private async Task<bool> IsRetryDueAsync(CancellationToken ct) =>
+        _failure is null || time.GetElapsedTime(_failure.At) >= _failure.Wait
+        || (_lastTurn is { } turn && (turn.HasExpired || await turn.IsDeviceBackAsync(tracker.Current, ct)));
+
     private async Task<string?> TryAsync(string node, string reason, Func<bool> isWanted, CancellationToken ct)
     {
         if (Observe() is not { } input)
@@ -220,6 +221,7 @@ internal sealed partial class TwoNodeTakeover(
 
         var needsLease = input.Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease;
         bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
+        _lastTurn = needsLease ? null : new FencingTurn(TakeoverPolicy.Wait(input), isWanted, power, time);
         async Task VerifiedAsync(string device)
         {
             if (needsLease)
@@ -236,9 +238,7 @@ internal sealed partial class TwoNodeTakeover(
                 {
                     IsWanted = IsWanted,
                     TakeOver = VerifiedAsync,
-                    Delay = needsLease || input.Evidence.IsSeenOff
-                        ? TimeSpan.Zero
-                        : PriorityFencing.Of(input.Snapshot, self.Node, node),
+                    Turn = _lastTurn,
                     UsesPower = input.Status.MayTakeOver,
                     OutlastWatchdog = input.MayOutlastWatchdog
                         ? end => arbitrated.OutlastWatchdogAsync(() => !raft.Status.HasQuorum, end)
@@ -274,11 +274,18 @@ internal sealed partial class TwoNodeTakeover(
     }
 
     /// <summary>The other node and why it is to be fenced; null when it is not.</summary>
-    private (string Node, string Reason)? Loss() =>
-        Observe() is { } input && TakeoverPolicy.Loss(input) is { } reason && TakeoverPolicy.Objection(input) is null
-            // A fencing that was asked for ends the quorum before it is recorded.
-            ? (input.Other, input.Snapshot.FenceRequests.GetValueOrDefault(input.Other)?.Reason ?? reason)
-            : null;
+    private (string Node, string Reason)? Loss()
+    {
+        _apart.Update(raft.Status, Observe()?.Evidence);
+        if (Observe() is not { } input || TakeoverPolicy.Loss(input) is not { } reason
+            || TakeoverPolicy.Objection(input) is not null)
+        {
+            return null;
+        }
+
+        // A fencing that was asked for ends the quorum before it is recorded.
+        return (input.Other, input.Snapshot.FenceRequests.GetValueOrDefault(input.Other)?.Reason ?? reason);
+    }
 
     /// <summary>What is known now; null where this node is not one of two.</summary>
     private TakeoverInput? Observe()
@@ -289,10 +296,7 @@ internal sealed partial class TwoNodeTakeover(
             return null;
         }
 
-        var evidence = observer.Of(tracker.Current, other);
-        // A follower whose disk hangs answers its leader, and lets it commit nothing.
-        var apart = status.HasQuorum ? evidence.Core?.For ?? TimeSpan.Zero : _apart;
-        return new TakeoverInput(status, self.Node, evidence, apart)
+        return new TakeoverInput(status, self.Node, observer.Of(tracker.Current, other), _apart.Elapsed)
         {
             Standing = lease.Standing,
             LeaseRefusal = lease.Refusal,

@@ -65,6 +65,10 @@ internal sealed partial record ClusterSnapshot
 
     public Rows<string, DeviceCheckRecord> DeviceChecks => RowsOf(Tables.DeviceChecks);
 
+    public Rows<string, FenceTargetRecord> FenceTargets => RowsOf(Tables.FenceTargets);
+
+    public Rows<string, FencingWorkedRecord> FencingWorked => RowsOf(Tables.FencingWorked);
+
     public Rows<string, FenceAgentRecord> FenceAgents
     {
         get => RowsOf(Tables.FenceAgents);

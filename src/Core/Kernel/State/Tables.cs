@@ -63,6 +63,12 @@ internal static class Tables
     public static readonly Table<string, DeviceCheckRecord> DeviceChecks =
         new("fencing/devices/", Name, DeviceCheckRecord.Parser);
 
+    public static readonly Table<string, FenceTargetRecord> FenceTargets =
+        new("fencing/targets/", Name, FenceTargetRecord.Parser);
+
+    public static readonly Table<string, FencingWorkedRecord> FencingWorked =
+        new("fencing/worked/", Name, FencingWorkedRecord.Parser);
+
     /// <summary>The metadata of fence agents, by name without the class.</summary>
     public static readonly Table<string, FenceAgentRecord> FenceAgents =
         new("fencing/agents/", Name, FenceAgentRecord.Parser);
@@ -113,7 +119,7 @@ internal static class Tables
         Resources, Objects, Deletions, Attributes, Reports, Members, Moves, Restarts, Removals, Cleanups, Refreshes,
         Renames, EarlierFiles, EarlierDefinitions, AgentTraits, FenceRequests, FenceResults, DeviceChecks, FenceAgents,
         InFlightFencings, Grants, FencingHistory, Groups, GroupEvents, Events, ObjectsGuard, Leader, HeartbeatKey,
-        Formation, Arbiter, MemberList, HighestRemovedId, History,
+        Formation, Arbiter, MemberList, HighestRemovedId, History, FenceTargets, FencingWorked,
     ];
 
     /// <summary>Has the revision, since the end of one restart must not delete the next.</summary>

@@ -14,6 +14,7 @@ internal sealed partial class FencingGrpcService(
 {
     private readonly OperationLog<FenceResponse> _log = new();
     private readonly RepeatedResults _results = new();
+    private readonly DeviceQuestions _questions = new(time);
 
     public override Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
     {
@@ -49,18 +50,27 @@ internal sealed partial class FencingGrpcService(
         var requested = new OperationRequest(
             request.OperationId, RequestFingerprint.Of(request), "device " + request.Device,
             changes, request.Token, request.DriverGeneration, timeout);
-        return runner.RunAsync(_log, requested, deadline => FenceAsync(agent, operation, deadline), context);
+        if (request.Action is FenceAction.Off or FenceAction.Reboot)
+        {
+            _questions.Hurry(request.Device);
+        }
+
+        var interrupted = changes ? default : _questions.EndOf(request.Device);
+        var ended = request.EndsWithCall ? context.CancellationToken : interrupted;
+        return runner.RunAsync(_log, requested, deadline => FenceAsync(agent, operation, deadline, ended), context);
     }
 
     private async Task<FenceResponse> FenceAsync(
-        IFenceAgent agent, FenceOperation operation, CancellationToken deadline)
+        IFenceAgent agent, FenceOperation operation, CancellationToken deadline, CancellationToken ended)
     {
         var started = time.GetUtcNow();
         var stamp = time.GetTimestamp();
         // Pauses count here: the next leader lets the node join once this time has passed.
         using var timeout = new CancellationTokenSource(operation.Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline, timeout.Token);
-        var result = await TryFenceAsync(agent, operation, either.Token);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline, timeout.Token, ended);
+        var result = ended.IsCancellationRequested
+            ? new FenceResult(false, FenceVerdict.NotVerified, "it was dropped while it waited for the device")
+            : await TryFenceAsync(agent, operation, either.Token);
         result = result with { Reason = PrintableText.Of(result.Reason) };
         var duration = time.GetElapsedTime(stamp);
         var level = _results.LevelOf(

@@ -10,7 +10,7 @@ public static class Warnings
 
     private static readonly Func<ObjectSet, IEnumerable<string>>[] Checks =
     [
-        FencingWarnings.Find, FenceRaceWarnings.Find, TwoNodeWarnings.Find, RingWarnings.Find,
+        FencingWarnings.Find, TwoNodeWarnings.Find, RingWarnings.Find,
         ResourceWarnings.Find, WebhookWarnings.Find, ConstraintWarnings.Find, IneffectiveFieldWarnings.Find,
     ];
 

@@ -33,11 +33,6 @@ public class ArbiterTests
         Assert.Equal(warns, Warnings.Find(Pair(devices))
             .Any(warning => warning.Contains("do not survive a loss of power", StringComparison.Ordinal)));
 
-    [Fact]
-    public void Pair_WithAnArbiter_NeedsNoDelay() =>
-        Assert.DoesNotContain(
-            Warnings.Find(Pair(Arbiter)), warning => warning.Contains("fence each other", StringComparison.Ordinal));
-
     /// <summary>Two nodes, and each device as a level of both.</summary>
     private static List<V1.Object> Pair(params string[] devices)
     {

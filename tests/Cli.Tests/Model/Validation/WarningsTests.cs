@@ -55,15 +55,8 @@ public class WarningsTests
         Assert.Contains(Find($"{TwoFencedNodes}\n---\n{addition}"), w => w.Contains(part, StringComparison.Ordinal));
 
     [Fact]
-    public void Find_TwoNodesDelayedEqually_WarnsOfAShootOut() => Assert.Contains(
-        "may fence each other",
-        Assert.Single(Find(TwoFencedNodes.Replace(", delay: 2s", "", StringComparison.Ordinal))),
-        StringComparison.Ordinal);
-
-    [Fact]
-    public void Find_OneNodesStepHasADelay_WarnsOfNoShootOut() => Assert.Empty(Find(TwoFencedNodes
-        .Replace(", delay: 2s", "", StringComparison.Ordinal)
-        .Replace("device: db", "device: db, delay: 10s", StringComparison.Ordinal)));
+    public void Find_TwoNodesWithoutADelay_NeedNoWarning() =>
+        Assert.Empty(Find(TwoFencedNodes.Replace(", delay: 2s", "", StringComparison.Ordinal)));
 
     [Fact]
     public void Find_AgentThatProvesNothing_IsTold() => Assert.Contains(

@@ -16,6 +16,9 @@ internal sealed class Moods(ClusterWorld world)
 
     public PowerMood Power { get; set; }
 
+    /// <summary>Takes the place of the power switch, where a scenario sets it.</summary>
+    public SimulatedBoards? Boards { get; set; }
+
     /// <summary>
     /// Whether the first two hosts hang on one outlet. It ends with the faults: who fences the other goes off with it.
     /// </summary>
@@ -51,6 +54,7 @@ internal sealed class Moods(ClusterWorld world)
         _once.Clear();
         Always.Clear();
         LongPercent = 0;
+        Boards = null;
         (Power, SharesOutlet, TroublePercent) = (PowerMood.Well, false, 0);
     }
 }

@@ -91,8 +91,8 @@ internal sealed class Bench(ClusterWorld world)
             return new FenceResponse { Verdict = FenceVerdict.NotVerified, Reason = "it still has power" };
         }
 
-        // An outlet without a host is off.
-        if (request.Action == FenceAction.Status)
+        var isKnown = target is not null || request.Parameters.GetValueOrDefault("port") == "empty";
+        if (request.Action == FenceAction.Status && isKnown)
         {
             return new() { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target?.HasPower == true };
         }

@@ -43,7 +43,7 @@ internal static class ClusterEffects
             .Break("n5").Wait(8).Fencings,
             ("~", "power n4 + power n5"), ("false", "power n4, power n5")) { Hosts = 5 },
         new("Cluster.priorityFencingDelay", "Cluster cluster = gracePeriod: 0s, priorityFencingDelay: $; Resource a",
-            s => s.Wait(10).Break("n1").Wait(10).Fencings,
+            s => s.Wait(10).Hang("n1").Wait(28).Fencings,
             ("~", "power n1"), ("30s", "nothing")) { Hosts = 2 },
         new("Cluster.waitForAll", "Cluster cluster = waitForAll: $; Resource a",
             s => s.Break("n1").LeaveAlone().Do(() => s.Script.Repair(s["n1"])).Do(() => s.Script.Repair(s["n2"]))

@@ -41,9 +41,9 @@ internal static class FencingEffects
             Lose(s).Fencings,
             ("~", "power n3, power n3, second n3"), ("1", "power n3, second n3")),
         new("FenceDevice.delay", "FenceDevice power = agent: fence_model, delay: $", s =>
-            Lose(s).Fencings, ("~", "power n3"), ("1m", "nothing")),
+            Hang(s).Fencings, ("~", "power n3"), ("1m", "nothing")),
         new("FenceDevice.randomDelay", "FenceDevice power = agent: fence_model, randomDelay: $", s =>
-            Lose(s).Fencings, ("~", "power n3"), ("1h", "nothing")),
+            Hang(s).Fencings, ("~", "power n3"), ("1h", "nothing")),
         new("FenceDevice.monitorInterval", "FenceDevice power = agent: fence_model, monitorInterval: $",
             s => s.Wait(20).Bench.Shots.Count(call => call.Request.Action == FenceAction.Monitor) > 3
                 ? "often"
@@ -79,7 +79,7 @@ internal static class FencingEffects
         new(
             "FencingLevel.devices.delay",
             $"FenceDevice power = agent: fence_model, delay: 1m; {Level}, devices: [{{ device: power, delay: $ }}]",
-            s => Lose(s).Fencings,
+            s => Hang(s).Fencings,
             ("~", "nothing"), ("0s", "power n3")),
         new("FencingLevel.powerOn", $"{Level}, devices: [{{ device: power }}], powerOn: $", s => s.Lead("n1")
             .Do(() => s["n3"].PowerOff("it crashes")).Wait(8).Off,
@@ -91,6 +91,9 @@ internal static class FencingEffects
         "Cluster cluster = gracePeriod: 0s; FencingLevel more = node: n3, level: 2, devices: [{ device: second }]";
 
     private static Stage Lose(Stage stage) => stage.Lead("n1").Break("n3").Wait(8);
+
+    /// <summary>A host that is off gets no delay.</summary>
+    private static Stage Hang(Stage stage) => stage.Lead("n1").Hang("n3").Wait(12);
 
     private static FenceRequest Told(Stage stage) => Lose(stage).Shots.First().Request;
 

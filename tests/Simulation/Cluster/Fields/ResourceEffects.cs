@@ -117,7 +117,7 @@ internal static class ResourceEffects
             Cluster cluster = gracePeriod: 0s, priorityFencingDelay: 30s;
             Resource a; Resource b; Group g = members: [b], priority: $;
             Location a = resource: a, node: n1, score: 10; Location b = resource: b, node: n2, score: 10
-            """, s => s.Wait(10).Break("n1").Wait(10).Fencings, ("~", "nothing"), ("10", "power n1")) { Hosts = 2 },
+            """, s => s.Wait(10).Hang("n1").Wait(10).Fencings, ("~", "nothing"), ("10", "power n1")) { Hosts = 2 },
         new(
             "Group.clone.max", $"{Pair}; Group g = members: [a, b], clone: $", Places, ("~", "a@n1 b@n1"),
             ("{ max: 2 }", "a@n1 a@n2 b@n1 b@n2")),

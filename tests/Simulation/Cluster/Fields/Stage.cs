@@ -124,6 +124,9 @@ internal sealed class Stage
 
     public Stage Break(string node) => Mark().Do(() => Script.Break(this[node]));
 
+    /// <summary>The host keeps its power, and does nothing for a minute.</summary>
+    public Stage Hang(string node) => Mark().Do(() => this[node].Pause(60_000));
+
     /// <summary>Has a host lead, so that the loss of another one costs no election.</summary>
     public Stage Lead(string node)
     {

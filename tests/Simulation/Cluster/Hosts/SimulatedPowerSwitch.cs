@@ -12,8 +12,18 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
     private readonly FencingTokenGate _tokens = new();
     private readonly Dictionary<string, Task<FenceResponse>> _operations = [];
 
-    public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context) =>
-        world.Misreading.Of(request.Action, await (world.Bench?.FenceAsync(request, time) ?? RunOnceAsync(request)));
+    public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
+    {
+        if (world.Moods.Boards is { } boards)
+        {
+            var host = world.Hosts.Single(one => one.Drivers.Contains(driver));
+            var killed = request.EndsWithCall ? context.CancellationToken : default;
+            return await boards.RunAgentAsync(host, request, time, killed);
+        }
+
+        var answer = await (world.Bench?.FenceAsync(request, time) ?? RunOnceAsync(request));
+        return world.Misreading.Of(request.Action, answer);
+    }
 
     /// <summary>As in a real driver, a repeated operation gets the result of the first and switches nothing.</summary>
     private Task<FenceResponse> RunOnceAsync(FenceRequest request) =>

@@ -31,7 +31,7 @@ internal static class TwoNodeWarnings
     }
 
     /// <summary>Whether one of a node's levels is the arbiter.</summary>
-    public static bool HasArbiter(ObjectSet set, V1.Object node) =>
+    private static bool HasArbiter(ObjectSet set, V1.Object node) =>
         LevelsOf(set, node).Exists(agents => agents.Contains(BuiltInDevices.Arbiter));
 
     private static bool FailsWithItsHost(ObjectSet set, List<string> agents) =>

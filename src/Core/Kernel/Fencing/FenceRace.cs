@@ -1,0 +1,63 @@
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model;
+
+namespace Microkernel.Kernel.Fencing;
+
+/// <summary>
+/// Orders two nodes that have lost each other. A board acts on a request even if its sender is off by then, so the
+/// loser waits until the winner's request must have taken effect (ADR 0061). Pure.
+/// </summary>
+internal static class FenceRace
+{
+    /// <summary>How often a device that did not answer is asked again.</summary>
+    public static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>Assumed of a device that has never been seen to switch its node off.</summary>
+    private static readonly TimeSpan Unmeasured = TimeSpan.FromSeconds(20);
+
+    /// <summary>How much later than the loser the winner may get its device's answer.</summary>
+    private static readonly TimeSpan Skew = AskInterval + TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// How long after a device has answered the other node must have been heard, if a network has just returned. Linux
+    /// repeats an ARP request after a second.
+    /// </summary>
+    public static TimeSpan LastLook(ClusterSnapshot snapshot) =>
+        TimeSpan.FromSeconds(1.5) + snapshot.Cluster.HeartbeatInterval;
+
+    /// <summary>Whether a node is the loser: by the declared delays, or else by what the two run.</summary>
+    public static bool Yields(ClusterSnapshot snapshot, string self, string other)
+    {
+        var handicap = Handicap(snapshot, self, other);
+        return handicap == TimeSpan.Zero ? PriorityFencing.Yields(snapshot, self, other) : handicap > TimeSpan.Zero;
+    }
+
+    /// <summary>How long a node waits in addition to the declared delays.</summary>
+    public static TimeSpan ExtraWait(ClusterSnapshot snapshot, string self, string other)
+    {
+        var handicap = Handicap(snapshot, self, other);
+        var measured = FenceTrust.LastWorked(snapshot, self)?.Took.ToTimeSpan();
+        var isAsDeclared = measured is null && handicap != TimeSpan.Zero;
+        if (isAsDeclared || !Yields(snapshot, self, other) || !snapshot.FencingLevelsOf(self).Any())
+        {
+            return TimeSpan.Zero;
+        }
+
+        var needed = Skew + (measured * 1.25 ?? Unmeasured) + DelayOf(snapshot, self, device => device.RandomDelay);
+        return Waits.Longest(needed - handicap, TimeSpan.Zero);
+    }
+
+    /// <summary>How much later than the other a node fences by the declared delays.</summary>
+    private static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>
+        Declared(snapshot, self, other) - Declared(snapshot, other, self);
+
+    private static TimeSpan Declared(ClusterSnapshot snapshot, string by, string target) =>
+        PriorityFencing.Of(snapshot, by, target) + DelayOf(snapshot, target, device => device.Delay);
+
+    private static TimeSpan DelayOf(ClusterSnapshot snapshot, string node, Func<EffectiveFenceDevice, TimeSpan> of) =>
+        TimeSpan.FromTicks(snapshot.FencingLevelsOf(node)
+            .Select(level => level.FencingLevel.Devices.Sum(step => of(FencingTimeouts.Of(snapshot, step)).Ticks))
+            .DefaultIfEmpty().Max());
+}

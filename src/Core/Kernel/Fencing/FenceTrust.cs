@@ -1,0 +1,43 @@
+using System.Security.Cryptography;
+using System.Text;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Fencing;
+
+/// <summary>
+/// A target that has called a running node off proves nothing until it has said "on". One that was never asked is
+/// trusted. Pure.
+/// </summary>
+internal static class FenceTrust
+{
+    /// <summary>Names what a step switches. Another address or outlet changes it; another timeout does not.</summary>
+    public static string KeyOf(ClusterSnapshot snapshot, string node, FencingStep step)
+    {
+        var device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice ?? new();
+        var target = FenceTarget.Of(device, step, node, snapshot.Agents)?.Identity ?? $"{step.Device} {device.Agent}";
+        return $"{node}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(target)), 0, 8)}";
+    }
+
+    public static bool IsLost(ClusterSnapshot snapshot, string node, FencingStep step) =>
+        snapshot.FenceTargets.GetValueOrDefault(KeyOf(snapshot, node, step)) is { SaidOff: true };
+
+    /// <summary>The last fencing that switched a node off, unless its targets were changed since.</summary>
+    public static FencingWorkedRecord? LastWorked(ClusterSnapshot snapshot, string node) =>
+        snapshot.FencingWorked.GetValueOrDefault(node) is { } worked
+        && !worked.Targets.Except(FencingLevels.StepsOf(snapshot, node).Select(one => KeyOf(snapshot, node, one))).Any()
+            ? worked
+            : null;
+
+    /// <summary>The levels that must not be used, each with the first device that is to blame.</summary>
+    public static IEnumerable<(Object Level, string Device, string Reason)> Distrusted(ClusterSnapshot snapshot) =>
+        from level in snapshot.FenceTargets.Values.Any(target => target.SaidOff)
+            ? snapshot.OfKind(Object.SpecOneofCase.FencingLevel)
+            : []
+        let node = level.FencingLevel.Node
+        from step in level.FencingLevel.Devices.Where(one => IsLost(snapshot, node, one)).Take(1)
+        select (level, step.Device, $"it reported \"off\" while {node} was running");
+}

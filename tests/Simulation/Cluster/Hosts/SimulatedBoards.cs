@@ -1,0 +1,89 @@
+using Microkernel.Driver.V1;
+
+namespace Simulation.Cluster.Hosts;
+
+/// <summary>
+/// The hosts' BMCs, with an agent like those of fence-agents. The agent repeats a request that gets no answer. A board
+/// acts some time after it has accepted a request, even if the agent has ended by then.
+/// </summary>
+internal sealed class SimulatedBoards(ClusterWorld world)
+{
+    private const int RetriesMax = 40;
+
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long each host's board takes to cut the power.</summary>
+    public Dictionary<SimulatedHost, int> ActsAfterMs { get; } =
+        world.Hosts.ToDictionary(host => host, _ => world.HazardRandom.Next(20_001));
+
+    /// <summary>The hosts that reach no board.</summary>
+    public HashSet<SimulatedHost> Unplugged { get; } = [];
+
+    /// <summary>The hosts whose declared board is that of another machine, which is off.</summary>
+    public HashSet<SimulatedHost> Miswired { get; } = [];
+
+    /// <summary>When a board last accepted "off".</summary>
+    public long LastAcceptedMs { get; private set; }
+
+    public async Task<FenceResponse> RunAgentAsync(
+        SimulatedHost from, FenceRequest request, TimeProvider time, CancellationToken killed)
+    {
+        using var timeout = new CancellationTokenSource(request.Timeout.ToTimeSpan(), time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, killed);
+        try
+        {
+            return await ActAsync(from, request, time, ended.Token);
+        }
+        catch (Exception e) when (e is OperationCanceledException or TimeoutException)
+        {
+            return new FenceResponse { Verdict = FenceVerdict.NotVerified, Reason = "it did not answer in time" };
+        }
+    }
+
+    private async Task<FenceResponse> ActAsync(
+        SimulatedHost from, FenceRequest request, TimeProvider time, CancellationToken ct)
+    {
+        if (request.Action == FenceAction.Off && int.TryParse(request.Parameters.GetValueOrDefault("delay"), out var s))
+        {
+            await Task.Delay(s * Second, time, ct);
+        }
+
+        await ReachAsync(from, time, ct);
+        if (world.Hosts.FirstOrDefault(host => host.Name == request.Node) is not { } target)
+        {
+            return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };
+        }
+
+        if (request.Action != FenceAction.Off)
+        {
+            return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = IsOn(target) };
+        }
+
+        if (IsOn(target))
+        {
+            world.Tell(from.Name, $"the board of {target.Name} accepts: off");
+            LastAcceptedMs = world.NowMs;
+            target.After(ActsAfterMs[target], () => target.PowerOff("its board has acted"));
+        }
+
+        while (IsOn(target))
+        {
+            await ReachAsync(from, time, ct);
+        }
+
+        world.Check(!target.HasPower, "never twice", $"{target.Name} runs, and is verified off");
+        world.Truth.Proven(target);
+        return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.VerifiedOff };
+    }
+
+    private bool IsOn(SimulatedHost host) => host.HasPower && !Miswired.Contains(host);
+
+    private async Task ReachAsync(SimulatedHost from, TimeProvider time, CancellationToken ct)
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(100 + world.HazardRandom.Next(400)), time, ct);
+        for (var retries = 0; Unplugged.Contains(from); retries++)
+        {
+            await (retries < RetriesMax ? Task.Delay(Second, time, ct) : throw new TimeoutException());
+        }
+    }
+}
