@@ -14,19 +14,21 @@ internal static class Quarantine
     private static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
     /// <summary>Returns the Node as it is to be; null where it stays as it is.</summary>
-    public static Object? Change(Object node, IEnumerable<FencingRecord> fencings, uint limit, DateTimeOffset now)
+    public static Object? Change(
+        Object node, IEnumerable<FencingRecord> fencings, uint limit, DateTimeOffset now, bool isLastHost = false)
     {
         var annotations = node.Metadata.Annotations;
-        var counted = fencings.Where(one => one.Node == node.Name() && one.VerifiedOff)
+        var counted = fencings.Where(one => one.Node == node.Name() && one.VerifiedOff && !one.Requested)
             .Select(one => one.Began.ToDateTimeOffset()).ToList();
         var next = node.Clone();
         if (annotations.ContainsKey(DrillReports.Quarantined))
         {
-            if (node.Node.Standby)
+            if (node.Node.Standby && !isLastHost)
             {
                 return null;
             }
 
+            next.Node.Standby = false;
             // A later standby is then an ordinary one.
             next.Metadata.Annotations.Remove(DrillReports.Quarantined);
             next.Metadata.Annotations[Released] = Text(counted.DefaultIfEmpty(now).Max());
@@ -39,11 +41,22 @@ internal static class Quarantine
             return null;
         }
 
+        // An operator's standby must not become one that is ended for the last host.
+        if (isLastHost || node.Node.Standby)
+        {
+            next.Metadata.Annotations[Released] = Text(counted.Max());
+            return next;
+        }
+
         next.Node.Standby = true;
         next.Metadata.Annotations.Remove(Released);
         next.Metadata.Annotations[DrillReports.Quarantined] = Text(counted.Max());
         return next;
     }
+
+    /// <summary>Whether a node is online, and every other one that could run resources was lost.</summary>
+    public static bool IsLastHost(string node, GetStatusResponse status) => status.Nodes.Where(one => !one.Witness)
+        .All(one => one.State == (one.Name == node ? NodeState.Online : NodeState.Offline));
 
     private static string Text(DateTimeOffset time) => time.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
 }

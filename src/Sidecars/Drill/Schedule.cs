@@ -149,7 +149,12 @@ internal sealed partial class Schedule(
             new ListRequest { Kind = "Node" }, deadline: Soon, cancellationToken: ct);
         foreach (var node in nodes.Objects)
         {
-            if (Quarantine.Change(node, fencings.Fencings, fenceLimit, time.GetUtcNow()) is not { } changed)
+            var now = time.GetUtcNow();
+            var isConcerned = node.Metadata.Annotations.ContainsKey(DrillReports.Quarantined)
+                || Quarantine.Change(node, fencings.Fencings, fenceLimit, now) is not null;
+            var isLastHost = isConcerned && Quarantine.IsLastHost(
+                node.Name(), await core.Cluster.GetStatusAsync(new(), deadline: Soon, cancellationToken: ct));
+            if (Quarantine.Change(node, fencings.Fencings, fenceLimit, now, isLastHost) is not { } changed)
             {
                 continue;
             }

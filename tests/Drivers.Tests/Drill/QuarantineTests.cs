@@ -38,6 +38,14 @@ public sealed class QuarantineTests
         Assert.True(Change(released, 30, 20, 10, 3, 2, 1)?.Node.Standby);
     }
 
+    [Fact]
+    public void Change_RequestedFencings_DoNotCount() => Assert.Null(
+        Quarantine.Change(_node, [Fencing(3), Fencing(2), new(Fencing(1)) { Requested = true }], 3, Now));
+
+    [Fact]
+    public void Change_OfTheLastHost_EndsItsQuarantine() =>
+        Assert.False(Quarantine.Change(Change(_node, 30, 20, 10)!, [], 3, Now, isLastHost: true)?.Node.Standby);
+
     private static Object? Change(Object node, params int[] minutes) =>
         Quarantine.Change(node, minutes.Select(Fencing), 3, Now);
 
