@@ -40,15 +40,26 @@ internal sealed class FencingLevels(
         var seen = power.SawOn(node) ? Power.On : Power.Unknown;
         // A BMC that has died with its host takes minutes to fail, while the PDU has already answered.
         var first = await power.TakeLevelThatSawOffAsync(snapshot, node);
+        var failed = new List<FencingStep>();
         foreach (var level in Of(snapshot, node).Where(one => one != arbiter).OrderBy(one => one.Name() != first))
         {
+            Task<string?> ObjectorAsync(CancellationToken end) =>
+                power.FindObjectorAsync(snapshot, level.FencingLevel, failed, end);
             if (unusable.Find(one => one.Level.Name() == level.Name()) is { Level: not null } wrong)
             {
                 shots.Add(Failed(level, wrong.Device, $"not used: {wrong.Reason}"));
             }
+            else if (await (request.Turn?.UntilExpiredAsync(ObjectorAsync, ct) ?? ObjectorAsync(ct)) is { } objector)
+            {
+                shots.Add(Failed(level, DevicesOf(level), $"not used: it says \"off\", but {objector} says \"on\""));
+            }
             else if (await TryLevelAsync(snapshot, request, level, level.Name() == first ? Power.Off : seen, shots, ct))
             {
                 return level;
+            }
+            else
+            {
+                failed.AddRange(level.FencingLevel.Devices);
             }
         }
 

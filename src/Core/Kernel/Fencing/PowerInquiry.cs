@@ -10,6 +10,9 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed class PowerInquiry(FenceDeviceClient devices)
 {
+    /// <summary>For a device that has just failed, and may be dead.</summary>
+    private static readonly TimeSpan ObjectionTimeout = TimeSpan.FromSeconds(20);
+
     private readonly Dictionary<string, Answers> _answers = [];
 
     /// <summary>Whether a device has said "on" during a node's silence.</summary>
@@ -62,6 +65,24 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
         return answers.MinBy(answer => answer.Power);
     }
 
+    /// <summary>Returns a device of the failed levels that says "on" while a spare level says "off".</summary>
+    public async Task<string?> FindObjectorAsync(
+        ClusterSnapshot snapshot, V1.FencingLevelSpec spare, IEnumerable<V1.FencingStep> failed, CancellationToken ct)
+    {
+        // Access to storage and power say nothing about each other.
+        bool IsOfPower(V1.FencingStep step) => !UnfencingPolicy.IsNeeded(snapshot, step.Device);
+        var others = failed.Where(IsOfPower).ToList();
+        if (others.Count == 0 || !spare.Devices.All(IsOfPower)
+            || (await AskAsync(snapshot, spare, ct)).Power != Power.Off)
+        {
+            return null;
+        }
+
+        var answers = await Task.WhenAll(others.Select(async step =>
+            (step.Device, (await devices.AskAsync(snapshot, spare.Node, step, ct, ObjectionTimeout)).Power)));
+        return answers.FirstOrDefault(answer => answer.Power == Power.On).Device;
+    }
+
     /// <summary>What each device has said last during one silence.</summary>
     private sealed class Answers
     {
@@ -80,8 +101,12 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
             }
         }
 
-        public string? LevelThatSawOff(ClusterSnapshot snapshot, string node) =>
-            HasOn ? null : FencingLevels.Of(snapshot, node).FirstOrDefault(SaysOff)?.Name();
+        /// <summary>A spare level goes first only if it has called the running node on.</summary>
+        public string? LevelThatSawOff(ClusterSnapshot snapshot, string node) => HasOn
+            ? null
+            : FencingLevels.Of(snapshot, node)
+                .Where((level, index) => index == 0 || FenceTrust.IsEarned(snapshot, level.FencingLevel))
+                .FirstOrDefault(SaysOff)?.Name();
 
         private bool SaysOff(V1.Object level) => level.FencingLevel.Devices.Min(_last.GetValueOrDefault) == Power.Off;
     }

@@ -23,6 +23,9 @@ internal sealed class Bench(ClusterWorld world)
     /// <summary>Calls of fence devices, each under the node that it is about.</summary>
     public List<BenchCall<FenceRequest>> Shots { get; } = [];
 
+    /// <summary>The device whose outlets are off, and feed no host any more.</summary>
+    public string? Recabled { get; set; }
+
     /// <summary>Calls that fail, each once.</summary>
     public List<(string Node, string Resource, ResourceAction Action)> Failures { get; } = [];
 
@@ -91,10 +94,14 @@ internal sealed class Bench(ClusterWorld world)
             return new FenceResponse { Verdict = FenceVerdict.NotVerified, Reason = "it still has power" };
         }
 
-        var isKnown = target is not null || request.Parameters.GetValueOrDefault("port") == "empty";
-        if (request.Action == FenceAction.Status && isKnown)
+        if (request.Device == Recabled)
         {
-            return new() { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target?.HasPower == true };
+            return new() { Succeeded = true, Verdict = FenceVerdict.VerifiedOff, Powered = false };
+        }
+
+        if (request.Action == FenceAction.Status && target is not null)
+        {
+            return new() { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = target.HasPower };
         }
 
         if (isOff)

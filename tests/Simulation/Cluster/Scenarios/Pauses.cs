@@ -102,15 +102,16 @@ internal static class Pauses
     [Scenario(4)]
     public static void SpareLevel_SaysOffBeforeTheBoardSaysOn_TheBoardFences(Script script)
     {
-        var stage = new Stage(script).Then("FenceDevice board = agent: fence_slow; "
-            + "FencingLevel n3 = node: n3, level: 2, devices: [{ device: power, parameters: { port: empty } }]; "
-            + "FencingLevel board = node: n3, level: 1, devices: [{ device: board }]");
-
-        script.Isolate(stage.Lead("n1").Mark()["n3"]);
+        var stage = IsolateWithARecabledSpare(script, "fence_slow");
 
         Expect(stage.Wait(5).Fencings == "nothing");
         Expect(stage.Wait(10).Fencings == "board n3");
     }
+
+    [Scenario(4)]
+    public static void SpareLevel_SaysOffWhileAFailingBoardSaysOn_IsNotUsed(Script script) => Expect(
+        IsolateWithARecabledSpare(script, "fence_broken").Wait(40).Shots.Select(shot => shot.Request.Device)
+            .Distinct().SequenceEqual(["board"]));
 
     [Scenario(2)]
     public static void Leader_CouldNotReportItsSuspicion_LeavesNoneBehind(Script script)
@@ -147,6 +148,17 @@ internal static class Pauses
         script.Ask(script.Leader, core => core.Operations.ConfirmFenced(new() { Node = host.Name }, Call));
 
         script.Within(60, () => script.AllRuns && Reports(script.Leader, "MK-NODE-OFFLINE"));
+    }
+
+    /// <summary>The spare has told the truth until now, so it is still trusted.</summary>
+    private static Stage IsolateWithARecabledSpare(Script script, string board)
+    {
+        var stage = new Stage(script).Then($"FenceDevice board = agent: {board}; "
+            + "FencingLevel n3 = node: n3, level: 2, devices: [{ device: power }]; "
+            + "FencingLevel board = node: n3, level: 1, devices: [{ device: board }]").Lead("n1").Wait(15).Mark();
+        stage.Bench.Recabled = "power";
+        script.Isolate(stage["n3"]);
+        return stage;
     }
 
     /// <summary>A follower is off and suspect, and its device does not say so.</summary>
