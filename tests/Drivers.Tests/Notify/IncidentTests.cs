@@ -56,6 +56,18 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Resource_GoesDownAgainWhileAnotherKeepsTheIncidentOpen_EscalatesOnce()
+    {
+        _night.Status.Resources.Add(new ResourceStatus { Name = "db", State = RunState.Stopped });
+        _night.Loses("a").Pass(60).StartsWeb().Pass(45);
+
+        _night.Status.Resources[0].State = RunState.Stopped;
+        _night.Happens("MonitorFailed", Severity.Warning, "web").Pass(300);
+
+        Assert.Equal([0u, 1u], _night.Letters.Select(letter => letter.Notification.Escalations));
+    }
+
+    [Fact]
     public void Outage_IsReportedAgain_DoesNotEscalate()
     {
         _night.Status.Resources[0].State = RunState.Stopped;

@@ -193,6 +193,11 @@ internal sealed class IncidentTracker
             return;
         }
 
+        if (incident.DueSince is null && Outages.IsAnyUnreported(incident, _status))
+        {
+            incident.DueSince = Now;
+        }
+
         if (incident.DueSince is null)
         {
             Follow(incident);
@@ -223,7 +228,8 @@ internal sealed class IncidentTracker
 
     private void Report(Incident incident)
     {
-        var isNews = incident.HasEvent || incident.Topics.Any(topic => Present(topic) > topic.Severity);
+        var isNews = incident.HasEvent || incident.Topics.Any(topic => Present(topic) > topic.Severity)
+            || Outages.IsAnyUnreported(incident, _status);
         (incident.DueSince, incident.HasEvent) = (null, false);
         if (!isNews)
         {

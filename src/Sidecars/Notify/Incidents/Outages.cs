@@ -139,6 +139,20 @@ internal static class Outages
         incident.Facts.Outages.Where(outage => outage.Until is null).Select(outage => outage.Resource)
             .Intersect(status.Resources.Where(IsDown).Select(resource => resource.Name)).Any();
 
+    /// <summary>Whether a resource is down again while another outage has kept its incident open.</summary>
+    public static bool IsAnyUnreported(Incident incident, GetStatusResponse status)
+    {
+        if (incident is not { Phase: Phase.Open, Reported: Severity.Critical, Facts.Outages.Count: < Max }
+            || !status.Quorate)
+        {
+            return false;
+        }
+
+        var topics = incident.Topics.Select(topic => topic.Name).ToHashSet();
+        return status.Resources.Where(IsDown).Select(resource => resource.Name).Except(incident.ReportedDown)
+            .Any(name => topics.Contains(Topics.OfResource(name)));
+    }
+
     /// <summary>What is unknown counts as down, unless it was running when it was last seen.</summary>
     private static bool IsDown(ResourceStatus resource) => resource.EffectiveAvailability() switch
     {
