@@ -8,6 +8,7 @@ namespace Microkernel.Core.Tests.Drivers;
 public sealed class DriverSupervisorTests : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("mks").FullName;
+    private int _rounds;
 
     private string Versions => Path.Combine(_folder, "test");
 
@@ -113,7 +114,7 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Version_ThatWasRefused_IsNotStartedAfterACrashOrABoot()
+    public async Task Version_ThatWasRefused_IsNotStartedAfterACrashARestartOrABoot()
     {
         var starts = Path.Combine(_folder, "starts");
         Install("1.0.0");
@@ -128,12 +129,19 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
             Kill(first);
             await Eventually.TrueAsync(() => core.ActingProcess is > 0 and var now && now != first, "another acts");
             process = core.ActingProcess;
+            await StaysAsync(core, "1.0.0");
+        }
+
+        await using (var restarted = await CoreBench.StartAsync(_folder, epoch: 2))
+        {
+            await ActsAsync(restarted, "1.0.0");
+            await StaysAsync(restarted, "1.0.0");
         }
 
         Kill(process);
         await Eventually.TrueAsync(() => ProcessTable.StartOf(process) is null, "the driver has ended");
         Directory.Delete(Path.Combine(_folder, "run"), recursive: true);
-        await using var booted = await CoreBench.StartAsync(_folder, epoch: 2);
+        await using var booted = await CoreBench.StartAsync(_folder, epoch: 3);
 
         await ActsAsync(booted, "1.0.0");
         await StaysAsync(booted, "1.0.0");
@@ -259,10 +267,10 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
     /// </summary>
     private async Task StaysAsync(CoreBench core, string version)
     {
-        foreach (var name in (string[])["first", "second", "third"])
+        foreach (var name in Enumerable.Range(0, 3).Select(_ => $"round{++_rounds}"))
         {
             File.WriteAllText(Path.Combine(_folder, "drivers.d", $"{name}.yaml"), "nonsense: 1");
-            await Eventually.TrueAsync(() => core.Supervisor.ProblemOf(name).Length > 0, $"a {name} round");
+            await Eventually.TrueAsync(() => core.Supervisor.ProblemOf(name).Length > 0, name);
             Assert.False(core.Host.IsSwapping("test"));
         }
         Assert.Equal(version, core.Host.Active("test")!.Handshake!.Version);

@@ -14,7 +14,7 @@ internal sealed partial class SupervisedDriver(
 {
     private readonly RestartBackOff _backOff = new(time);
     private DriverProcess? _process;
-    private DriverProgram? _tried;
+    private DriverProgram? _tried = inCharge.Tried;
     private Task _swap = Task.CompletedTask;
     private Task<int>? _exited;
     private long? _silentSince;
@@ -85,7 +85,6 @@ internal sealed partial class SupervisedDriver(
         {
             LogFound(logger, Manifest.Name, found.Instance, found.ProcessId);
             _exited = null;
-            _tried = found.Program;
         }
         _process = found;
     }
@@ -101,7 +100,6 @@ internal sealed partial class SupervisedDriver(
         }
 
         (_process, _exited) = launcher.Start(Manifest.Name, program, Manifest.Arguments, Manifest);
-        _tried = inCharge.LastNewest;
         Problem = "";
         _silentSince = null;
     }
@@ -128,7 +126,7 @@ internal sealed partial class SupervisedDriver(
         var wanted = DriverProgram.Newest(Manifest);
         if (state == DriverState.Active)
         {
-            inCharge.Remember(_process.Program, wanted);
+            inCharge.Remember(_process.Program, _tried);
         }
 
         if (state != DriverState.Active || wanted == _tried || wanted == _process!.Program)

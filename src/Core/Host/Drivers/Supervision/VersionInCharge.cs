@@ -8,10 +8,13 @@ internal sealed class VersionInCharge(string file)
 {
     private VersionRecord? _record = Read(file);
 
-    /// <summary>Records the program that acts, and the newest one that is installed.</summary>
-    public void Remember(DriverProgram acting, DriverProgram newest)
+    /// <summary>The last new program that was found; no further swap to it begins by itself.</summary>
+    public DriverProgram? Tried => _record?.Tried;
+
+    /// <summary>Records the program that acts, once no swap is under way.</summary>
+    public void Remember(DriverProgram acting, DriverProgram? tried)
     {
-        var record = new VersionRecord(acting.Path, newest);
+        var record = new VersionRecord(acting.Path, tried);
         if (record == _record)
         {
             return;
@@ -38,9 +41,6 @@ internal sealed class VersionInCharge(string file)
         return version is null ? DriverProgram.Newest(manifest) : DriverProgram.OfVersion(manifest, version);
     }
 
-    /// <summary>The newest program when the driver last acted; if that was not the one, it was passed over.</summary>
-    public DriverProgram? LastNewest => _record?.Newest;
-
     private static VersionRecord? Read(string file)
     {
         try
@@ -54,7 +54,7 @@ internal sealed class VersionInCharge(string file)
     }
 }
 
-internal sealed record VersionRecord(string Acting, DriverProgram Newest);
+internal sealed record VersionRecord(string Acting, DriverProgram? Tried);
 
 [JsonSerializable(typeof(VersionRecord))]
 internal sealed partial class VersionRecordJson : JsonSerializerContext;
