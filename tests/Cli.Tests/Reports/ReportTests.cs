@@ -53,6 +53,7 @@ public class ReportTests
     [InlineData(
         "Notify of db (ocf:a:b) ended Ok after 9 ms monitor: exit code 0, success + KEY=x1234\nnext",
         "Notify of db (ocf:a:b) ended Ok after 9 ms monitor: exit code 0 ********\nnext")]
+    [InlineData("{ \"token\": { \"key\": \"a\" } }", "{ \"token\": { \"key\": \"a\" } }")]
     [InlineData("the tokens of a ring", "the tokens of a ring")]
     public void Clean_Text_TakesOutTheValueAlone(string text, string expected) =>
         Assert.Equal(expected, new SecretFilter().Clean(text));

@@ -20,6 +20,12 @@ public sealed class LoggingTests
         Assert.Equal(line, written.ToString());
     }
 
+    [Theory]
+    [InlineData("it's two")]
+    [InlineData(@"it'\''s  two")]
+    public void Secret_ThatAShellHasRewritten_IsMasked(string printed) =>
+        Assert.Equal(SecretMask.Stars, new SecretMask(["it's  two"]).Apply(printed));
+
     [Fact]
     public void Monitor_IsLoggedOnlyAfterAnActionOrWithAnotherResult()
     {

@@ -85,7 +85,7 @@ internal sealed partial class SecretFilter
 
     // As `passwd: x`, `"password": "x"`, `--password x`, `community=x`, `Authorization: Bearer x`.
     [GeneratedRegex(
-        """(?<name>(passw(or)?d|passphrase|secret|shared-secret|community|token|api_?key|authorization|bearer)\b)(?<between>["']?\s*[:= ]\s*["']?)(?<value>[^\s"',;}]+)""",
+        """(?<name>(passw(or)?d|passphrase|secret|shared-secret|community|token|api_?key|authorization|bearer)\b)(?<between>["']?\s*[:= ]\s*["']?)(?![{[]\s)(?<value>[^\s"',;}]+)""",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
     private static partial Regex Named();
 }

@@ -21,6 +21,7 @@ public sealed class SecretMask
             .SelectMany(secret => secret.Split('\n').Select(line => line.Trim())
                 .Where(line => line.Length >= LineLengthMin)
                 .Append(secret.Trim()))
+            .SelectMany(AsAShellPrints)
             .Where(secret => secret.Length > 0)
             .Distinct(StringComparer.Ordinal)
             .OrderByDescending(secret => secret.Length)];
@@ -37,4 +38,11 @@ public sealed class SecretMask
 
         return text;
     }
+
+    /// <summary>As it is, after word splitting, and within the single quotes of a trace.</summary>
+    private static string[] AsAShellPrints(string secret) =>
+    [
+        secret, string.Join(' ', secret.Split([' ', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries)),
+        secret.Replace("'", @"'\''", StringComparison.Ordinal),
+    ];
 }
