@@ -68,6 +68,19 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Fencing_OfOneOfTwoAfterManyWarnings_IsNotHeldBack()
+    {
+        for (var number = 0; number < 7; number++)
+        {
+            _night.Happens($"Trouble{number}", Severity.Warning, "office").Pass(13);
+        }
+
+        _night.Happens("FencingStarted", Severity.Warning, "a").Fences("a").Pass(30);
+
+        Assert.StartsWith("CRITICAL: a was fenced", _night.Subjects.Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Outage_IsReportedAgain_DoesNotEscalate()
     {
         _night.Status.Resources[0].State = RunState.Stopped;

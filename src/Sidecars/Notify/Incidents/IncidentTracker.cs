@@ -215,8 +215,11 @@ internal sealed class IncidentTracker
 
     private bool IsRipe(Incident incident)
     {
-        if (incident.Facts.Severity < Severity.Critical
-            && _state.Warnings.Count(sent => Now.Since(sent) < Repetition) >= WarningsMax)
+        // Only warnings tell of the loss of one of two nodes, or of a start that is being retried.
+        var isCritical = incident.Facts.Severity == Severity.Critical || incident.HasLoss
+            || (Outages.IsAnyOpen(incident, _status) && incident.Facts.Outages.Any(
+                outage => outage is { Until: null, Since: { } since } && Now.Since(since) >= WaitMax));
+        if (!isCritical && _state.Warnings.Count(sent => Now.Since(sent) < Repetition) >= WarningsMax)
         {
             return false;
         }
