@@ -144,12 +144,12 @@ class Trial:
         """Restores a backup whose keys name a former primary, which has missed writes since."""
         backup = former.run("rm -f /root/store.mkb; mkctl backup /root/store.mkb >&2; base64 /root/store.mkb")
         primary.run("base64 --decode >/root/store.mkb", backup)
-        self.switchover(former, primary)
-        self.settle()
-        self.cluster.run(f"mkctl standby {former} --wait")
-        count = len(self.acknowledged())
-        until("writes that one host lacks", lambda: len(self.acknowledged()) > count + 20)
+        # In maintenance the promoted role stays on the former primary.
         self.cluster.run("mkctl maintenance on")
+        self.database.switch_over(primary)
+        until("the new primary", lambda: self.database.role(primary) == PRIMARY)
+        former.run("systemctl stop patroni")
+        primary.run(f"{self.database.psql} shop", "insert into numbers values (-1)")
         each(self.hosts, lambda host: host.run("systemctl stop microkerneld"))
         each(self.hosts, lambda host: host.run("rm -r /var/lib/microkernel/raft; mkctl restore /root/store.mkb"))
         each(self.hosts, lambda host: host.run("systemctl start microkerneld"))
@@ -158,6 +158,7 @@ class Trial:
         resume = f"mkctl gateway resume {self.database.promotable} --leader"
         expect(not former.succeeds(f"{resume} {former}"), "the former primary was accepted as the leader")
         self.cluster.run(f"{resume} {primary}")
+        until("the missed write on the former primary", lambda: self.database.has(former, -1))
 
     def kill(self, host):
         """The host has process ids of its own, so this finds only its database."""

@@ -103,20 +103,19 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
     {
         var settings = gateways.Serve(order.Resource) ?? throw new ResourceActionException("it is not running");
         var leader = order.Meta.GetValueOrDefault("leader", "");
-        if (settings.LeaderKey is not null && leader.Length > 0)
+        if (settings.LeaderKey is not null && leader.Length > 0 && order.Nodes.All(node => node.Name != leader))
         {
-            if (order.Nodes.All(node => node.Name != leader))
-            {
-                throw new ResourceActionException($"leader: got \"{leader}\", expected the name of a node");
-            }
+            throw new ResourceActionException($"leader: got \"{leader}\", expected the name of a node");
+        }
 
-            if (order.Nodes.FirstOrDefault(node => node.State == ResourceState.Promoted) is { } primary
-                && primary.Name != leader)
-            {
-                throw new ResourceActionException(
-                    $"{primary.Name} was the last leader, so {leader} may lack its newest data. To choose {leader} "
-                    + $"nevertheless, put {primary.Name} in standby first");
-            }
+        var last = LastLeaders.OfCluster(order);
+        var isThere = order.Nodes.Any(
+            node => node.Name == last && node.State is ResourceState.Started or ResourceState.Promoted);
+        if (last is not null && last != leader && (isThere || leader.Length == 0))
+        {
+            throw new ResourceActionException(
+                $"{last} is the last leader that a running gateway has seen, so other members may lack its newest "
+                + $"data. Use --leader {last}; another is accepted only while {last} is offline or in standby");
         }
 
         await gateways.ResumeAsync(settings, leader, ct);

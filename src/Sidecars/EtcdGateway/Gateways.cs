@@ -22,11 +22,13 @@ internal sealed class Gateways : BackgroundService
     private readonly Dictionary<string, IDisposable> _listeners = [];
     private readonly string _folder;
     private readonly ResourceNotes _notes;
+    private readonly LastLeaders _leaders;
     private readonly DriverSetup _setup;
     private readonly Lazy<GrpcChannel> _core;
 
-    public Gateways(string folder, DriverSetup setup)
+    public Gateways(string folder, LastLeaders leaders, DriverSetup setup)
     {
+        _leaders = leaders;
         _folder = folder;
         _notes = new ResourceNotes(folder);
         _setup = setup;
@@ -76,16 +78,17 @@ internal sealed class Gateways : BackgroundService
             listener?.Dispose();
             Score(resource, "");
             _setup.State.Publish(ResourceProblem.Attribute(resource, null));
+            _setup.State.Publish(LastLeaders.Attribute(resource, null));
         }
     }
 
-    /// <summary>Reads a key from this node's copy of the store; null if there is no such key.</summary>
+    /// <summary>Reads a leader key from this node's copy of the store; null if there is no such key.</summary>
     /// <exception cref="RpcException">The core does not answer.</exception>
-    public async Task<string?> ReadAsync(string key, CancellationToken ct)
+    public async Task<LastLeader?> ReadAsync(string key, CancellationToken ct)
     {
         var found = await new KV.KVClient(_core.Value).RangeAsync(
             new RangeRequest { Key = ByteString.CopyFromUtf8(key), Serializable = true }, OptionsOf(ct));
-        return found.Kvs.FirstOrDefault()?.Value.ToStringUtf8();
+        return found.Kvs is [var pair] ? new(found.Header.RaftTerm, pair.ModRevision, pair.Value.ToStringUtf8()) : null;
     }
 
     /// <inheritdoc cref="PrefixHistory.ResumeAsync"/>
@@ -120,7 +123,9 @@ internal sealed class Gateways : BackgroundService
             }
 
             var isHeld = await new PrefixHistory(settings, _core.Value).IsHeldAsync(OptionsOf(ct));
-            var leader = settings.LeaderKey is { } key ? await ReadAsync(key, ct) : null;
+            var leader = settings.LeaderKey is not { } key ? null
+                : isHeld ? _leaders.Of(resource)
+                : await ReadAsync(key, ct);
             lock (_lock)
             {
                 if (_listeners.ContainsKey(resource))
@@ -128,20 +133,26 @@ internal sealed class Gateways : BackgroundService
                     Report(resource, settings, leader, isHeld);
                 }
             }
+
+            if (leader is not null)
+            {
+                _leaders.Remember(resource, leader);
+            }
         }
-        catch (Exception e) when (e is IOException or RpcException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or RpcException)
         {
             // The next monitor reports a port that stays taken, and a core that restarts changes no role.
         }
     }
 
-    private void Report(string resource, GatewaySettings settings, string? leader, bool isHeld)
+    private void Report(string resource, GatewaySettings settings, LastLeader? leader, bool isHeld)
     {
+        _setup.State.Publish(LastLeaders.Attribute(resource, isHeld ? leader : null));
         _setup.State.Publish(ResourceProblem.Attribute(resource, isHeld ? HeldProblem(resource) : null));
         if (settings.LeaderKey is not null)
         {
             // A primary that has outlasted the restore keeps its address.
-            var leads = isHeld ? settings.IsPromoted : leader == _setup.Session.Node;
+            var leads = leader?.Name == _setup.Session.Node && (!isHeld || settings.IsPromoted);
             Score(resource, leads ? "INFINITY" : "-INFINITY");
         }
     }

@@ -94,7 +94,11 @@ public sealed class EtcdGatewayTests : InstancesTest
     private static async Task<HostService> StartSidecarAsync(Host host)
     {
         var service = new HostService(host, Program);
-        service.Install([ClusterPrograms.OnHost(Program), "--driver-dir", CoreConfiguration.DriverDirectory]);
+        service.Install(
+        [
+            ClusterPrograms.OnHost(Program), "--driver-dir", CoreConfiguration.DriverDirectory,
+            "--data-dir", "/run/host/gateway",
+        ]);
         await service.StartAsync(Cancellation);
         return service;
     }
