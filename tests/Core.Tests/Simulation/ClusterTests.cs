@@ -81,6 +81,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Theory]
     [InlineData("TwoNodes")]
     [InlineData("Arbiters")]
+    [InlineData("Boards")]
     [InlineData("Watchdogs")]
     [InlineData("Shutdowns")]
     [InlineData("FailingCores")]
@@ -101,7 +102,8 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task Scenario_OfEachKind_EndsAsItShould() => Assert.Equal(0, await SimulateAsync(
         "--seeds", "1", "--scenario", "Actions.Driver_Killed", "TwoNodes.SoleVoter_Returns",
-        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes", "Controllers", "Clones."));
+        "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes", "Controllers", "Clones.",
+        "Boards.Switch", "Pauses.SpareLevel"));
 
     [Fact]
     public async Task Fields_OfManifests_HaveTheirEffects() =>

@@ -124,7 +124,7 @@ public sealed class DrillCommandTests : LabTest
     }
 
     [Fact]
-    public async Task RealDrill_ThenTwoMoreFencings_MeasuresTheOutageAndQuarantinesUntilReleased()
+    public async Task RealDrill_ThenThreePowerCuts_MeasuresTheOutageAndQuarantinesUntilReleased()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
         var cluster = await StartWebAsync(lab);
@@ -144,10 +144,11 @@ public sealed class DrillCommandTests : LabTest
         await cluster.WaitUntilWholeAsync();
         Assert.NotEqual(boot, await BootAsync(lab, "vapp1"));
 
-        for (var count = 2; count <= 3; count++)
+        for (var count = 1; count <= 3; count++)
         {
             Assert.DoesNotContain((await cluster.Cluster.StatusAsync("vapp2")).Nodes, node => node.Standby);
-            (await cluster.Cluster["vapp2"].MkctlAsync("fence", "vapp1", "--yes")).EnsureSuccess();
+            await cluster.CutPowerAsync("vapp1");
+            await Eventually.TrueAsync(() => lab["vapp1"].IsOnAsync(Cancellation), "vapp1 fenced and powered on");
             await cluster.WaitUntilWholeAsync();
         }
 

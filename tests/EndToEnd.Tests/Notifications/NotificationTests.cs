@@ -21,7 +21,15 @@ public sealed partial class NotificationTests : ClusterTest
         var notified = await NotifiedCluster.StartAsync(cluster);
         await notified.ApplyAsync(
             $"kind: FencingLevel\nmetadata: {{ name: {active}-1 }}\nspec: {{ node: {active}, level: 1, devices: [{{ device: manual }}] }}");
-        (await cluster[survivor].MkctlAsync("apply", "-f", Scenario.Sample("demo/slow-fencing.yaml"))).EnsureSuccess();
+        var agent = Path.Combine(lab.Directory, "shared", "agents", "fence_slow");
+        await File.WriteAllTextAsync(agent, """
+            #!/bin/sh
+            input=$(cat)
+            case $input in *action=off*) sleep 6 ;; esac
+            echo "$input" | /run/lab/agents/fence_lab
+            """, Cancellation);
+        File.SetUnixFileMode(agent, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        (await cluster[survivor].MkctlAsync("set", "fencedevice/manual", "spec.agent=fence_slow")).EnsureSuccess();
         narrator.Show((await cluster[survivor].MkctlAsync("notify", "test")).EnsureSuccess().Output);
         Assert.Equal((2, 2), (notified.Folder.Received("mail").Count, notified.Folder.Received("webhook").Count));
 

@@ -174,7 +174,7 @@ internal static partial class Wording
 
     public static Problem FencingContinues(string node) =>
         ProblemKind.NodeUnclean.About("Node", node,
-            $"{node} is being fenced. A fence agent that has started continues even if the node answers again.",
+            $"{node} is being fenced. A request that was sent may take effect even if the node answers again.",
             "Wait for the fencing to end.");
 
     public static Problem CoreMissing(string node, double seconds, double limit) =>

@@ -39,7 +39,7 @@ internal sealed class LocalStatus(
         var snapshot = tracker.Current;
         var nodes = snapshot.OfKind(V1.Object.SpecOneofCase.Node).Select(node => node.Metadata.Name);
         var view = new LocalView(
-            snapshot, QuorumLost: null, Outlook: "", MayPowerOff: false, [.. nodes.Where(fencing.IsBeingFenced)],
+            snapshot, QuorumLost: null, Outlook: "", MayPowerOff: false, [.. nodes.Where(fencing.MayLosePower)],
             takeover?.Waiting is ({ } other, { } reason) ? (other, reason, takeover.ContinuesByItself) : null);
         return ObserveQuorum() is not { } alone ? view : view with
         {

@@ -15,7 +15,7 @@ internal static class FenceRace
     public static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>Assumed of a device that has never been seen to switch its node off.</summary>
-    private static readonly TimeSpan Unmeasured = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan Unmeasured = TimeSpan.FromSeconds(20);
 
     /// <summary>How much later than the loser the winner may get its device's answer.</summary>
     private static readonly TimeSpan Skew = AskInterval + TimeSpan.FromSeconds(1);

@@ -21,12 +21,18 @@ internal sealed class FencingCoordinator(
     private const string Back = "it answers again";
 
     private readonly HashSet<string> _underWay = [];
+    private readonly Dictionary<string, TimeSpan> _mayLandUntil = [];
 
     /// <summary>Whether the fencing of a node is under way, this leader's or a slow one of an earlier leader.</summary>
     public bool IsUnderWay(string node) => IsBeingFenced(node) || pending.MayHit(node);
 
     /// <summary>Whether this node is fencing a node now, so that another fence action would do nothing.</summary>
     public bool IsBeingFenced(string node) => _underWay.Contains(node);
+
+    /// <summary>Whether that is so, or a request of an expired turn may yet land. It blocks nothing.</summary>
+    public bool MayLosePower(string node) => IsBeingFenced(node)
+        || (_mayLandUntil.TryGetValue(node, out var until) && time.Uptime() < until
+            && tracker.Current.Members.GetValueOrDefault(node)?.State == Node.V1.MemberState.Online);
 
     /// <summary>Fences a node and records the result. Returns what went wrong; null when it is proven off.</summary>
     public async Task<string?> FenceAsync(FencingRequest request, CancellationToken ct)
@@ -55,6 +61,11 @@ internal sealed class FencingCoordinator(
         finally
         {
             _underWay.Remove(request.Node);
+            _mayLandUntil.Remove(request.Node);
+            if (request.Turn is { HasLeftARequest: true })
+            {
+                _mayLandUntil[request.Node] = time.Uptime() + FenceRace.Unmeasured;
+            }
         }
     }
 

@@ -158,6 +158,7 @@ internal sealed class FencingLevels(
         {
             times.Begin(request.Node, seen == Power.On, FencingTimeouts.Bound(snapshot, [level.FencingLevel]));
             var shot = turn is null ? await SendAsync(ct) : await turn.UntilExpiredAsync(SendAsync, ct);
+            turn?.HasLeftARequest |= shot is null;
             shots.Add(shot ?? Failed(level, step.Device, "its agent was ended; the device may still act"));
             if (shot is { Succeeded: true })
             {

@@ -31,6 +31,9 @@ internal sealed class FencingTurn(TimeSpan wait, Func<bool> isWanted, PowerInqui
         }
     }
 
+    /// <summary>Whether an agent was ended whose request the device may have accepted.</summary>
+    public bool HasLeftARequest { get; set; }
+
     /// <summary>Waits until a level may be used, unless its devices give no answer; returns what they said.</summary>
     public async Task<(Power Power, string Device, string Reason)> AwaitAsync(
         ClusterSnapshot snapshot, FencingLevelSpec level, CancellationToken ct)

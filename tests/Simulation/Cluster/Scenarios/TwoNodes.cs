@@ -243,17 +243,16 @@ internal static class TwoNodes
     public static void Quorum_ReturnsWhileTheFenceAgentRuns_StatusReportsTheFencing(Script script)
     {
         var (a, b) = Pair(script);
-        script.ChangeCluster(a, cluster => cluster.PriorityFencingDelay = null);
-        script.Throughout(1, () => script.AllRuns);
-        script.World.Moods.Power = PowerMood.Hangs;
+        var boards = new SimulatedBoards(script.World) { ActsAfterMs = { [b] = 20_000 }, Unplugged = { b } };
+        script.World.Moods.Boards = boards;
         script.Isolate(b);
-        script.Within(60, () => Status(a).Nodes.Any(node => node.Fencing));
+        script.Within(60, () => boards.LastAcceptedMs > 0);
 
         script.Heal();
 
         script.Within(30, () => Status(a).Quorate && Status(a).Problems.Any(problem =>
             problem.Message.StartsWith($"{b.Name} is being fenced.", StringComparison.Ordinal)));
-        script.World.Moods.Power = PowerMood.Well;
+        script.Within(30, () => !b.HasPower);
     }
 
     [Scenario(2)]
