@@ -82,6 +82,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("TwoNodes")]
     [InlineData("Arbiters")]
     [InlineData("Boards")]
+    [InlineData("Pauses")]
     [InlineData("Watchdogs")]
     [InlineData("Shutdowns")]
     [InlineData("FailingCores")]
