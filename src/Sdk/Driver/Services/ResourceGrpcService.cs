@@ -179,8 +179,9 @@ internal sealed partial class ResourceGrpcService(
         var duration = time.GetElapsedTime(stamp);
         // What follows the first line of a command's answer, such as an agent's trace, is only for its caller.
         var reason = operation.Meta.ContainsKey("command") ? result.Reason.Split('\n', 2)[0] : result.Reason;
-        var isMonitor = operation.Action == ResourceAction.Monitor;
-        var level = _results.LevelOf(operation.Resource, isMonitor, $"{result.Outcome} {result.State} {reason}");
+        var recurs = operation.Action == ResourceAction.Monitor
+            && operation.Meta.GetValueOrDefault("interval", "0") != "0";
+        var level = _results.LevelOf(operation.Resource, recurs, $"{result.Outcome} {result.State} {reason}");
         LogEnded(
             logger, level, operation.Action, operation.Resource, operation.Agent, result.Outcome,
             duration.TotalMilliseconds, reason);
