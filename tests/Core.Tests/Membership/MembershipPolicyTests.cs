@@ -141,11 +141,14 @@ public class MembershipPolicyTests
     }
 
     [Fact]
-    public void Evaluate_UncleanNodeHeardAfterAShotInVain_StaysUncleanUntilItStartsAnew()
+    public void Evaluate_UncleanNodeHeardAfterAFailedFencing_JoinsUnlessThatWasRequested()
     {
         var shot = Member("b", "b1", MemberState.Unclean).Declare(
             "{ kind: FencingLevel, metadata: { name: b }, spec: { node: b, level: 1, devices: [{ device: bmc }] } }");
         shot = shot with { FenceResults = shot.FenceResults.SetItem("b", new FenceResultRecord { Failures = 1 }) };
+        Assert.Equal(MemberState.Online, Assert.Single(Evaluate(shot, Heard("b"))).After.State);
+
+        shot = shot with { FenceRequests = shot.FenceRequests.SetItem("b", new FenceRequestRecord()) };
         Assert.Empty(Evaluate(shot, Heard("b")));
 
         var change = Assert.Single(Evaluate(shot.Reported("b", "b2"), Heard("b")));
