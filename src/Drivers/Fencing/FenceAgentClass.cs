@@ -19,6 +19,7 @@ internal sealed class FenceAgentClass : IAgentClass<IFenceAgent>, IDisposable
 
     private readonly AgentMetadataCache _metadata = new();
     private readonly ConcurrentDictionary<string, DateTime> _provenScripts = new();
+    private readonly RedfishSystems _redfish = new();
     private readonly Dictionary<string, IFenceAgent> _builtIn =
         new IFenceAgent[] { new NullFenceAgent(), new ManualFenceAgent() }.ToDictionary(agent => agent.Name);
 
@@ -67,7 +68,8 @@ internal sealed class FenceAgentClass : IAgentClass<IFenceAgent>, IDisposable
 
         return IsAgent(program) && FileOf(program, _folders) is { } path
             ? new FenceAgent(
-                agent, new FenceProgram(agent, path, _metadata, _provenScripts, Environment, _time), _session, _time)
+                agent, new FenceProgram(agent, path, _metadata, _provenScripts, Environment, _time), _redfish,
+                _session, _time)
             : null;
     }
 

@@ -4,8 +4,8 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Drivers.Fencing.Agents;
 
 /// <summary>A fence agent that is a program. Only its device's own word, asked for afterwards, is proof.</summary>
-internal sealed class FenceAgent(string name, FenceProgram program, IDriverSession session, TimeProvider time)
-    : IFenceAgent
+internal sealed class FenceAgent(
+    string name, FenceProgram program, RedfishSystems redfish, IDriverSession session, TimeProvider time) : IFenceAgent
 {
     /// <summary>Time between two questions whether the node is off by now.</summary>
     private static readonly TimeSpan StatusPause = TimeSpan.FromMilliseconds(250);
@@ -29,6 +29,12 @@ internal sealed class FenceAgent(string name, FenceProgram program, IDriverSessi
             }
 
             var parameters = Parameters(operation, traits);
+            if (name == RedfishSystems.Agent && await redfish.FindAmbiguityAsync(
+                parameters, operation.Action != FenceAction.Status, cancellationToken) is { } ambiguity)
+            {
+                return new FenceResult(false, FenceVerdict.Refused, ambiguity);
+            }
+
             var attempt = new FenceAttempt(program, parameters, operation.Parameters.SecretValues);
             return traits.Registers && operation.Action is not (FenceAction.Monitor or FenceAction.List)
                 ? await RegisteringAsync(operation, attempt, parameters, cancellationToken)
