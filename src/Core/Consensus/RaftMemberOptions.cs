@@ -30,6 +30,9 @@ public sealed class RaftMemberOptions
     /// </summary>
     public bool WasOff { get; set; }
 
+    /// <summary>The last meeting of an earlier run, if the host has not been off since.</summary>
+    public Meeting? Meeting { get; set; }
+
     /// <summary>
     /// Where the member keeps its log and snapshots; made if it is not there. One member a directory.
     /// </summary>

@@ -107,6 +107,7 @@ internal sealed partial class SimulatedMember
     {
         Id = Id,
         WasOff = WasOff,
+        Meeting = Meeting,
         Defects = _world.Options.Defects,
         AppendBytesMax = _appendBytesMax,
         WindowMessagesMax = 4,

@@ -87,6 +87,9 @@ internal sealed partial class SimulatedMember
     /// <summary>Its host was off since it was last in a quorum; what its next start is told.</summary>
     public bool WasOff { get; set; }
 
+    /// <summary>The last meeting of an earlier run, if the host has not been off since.</summary>
+    public Meeting? Meeting { get; set; }
+
     /// <summary>How long a write takes at most.</summary>
     public int WriteMsMax { get; set; } = 5;
 

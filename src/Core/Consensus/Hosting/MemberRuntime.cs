@@ -134,6 +134,7 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
     {
         Id = options.Id,
         WasOff = options.WasOff,
+        Meeting = options.Meeting,
         ElectionTicks = options.ElectionTicks,
         ElectionTicksMax = options.EffectiveElectionTicksMax,
         HeartbeatTicks = options.HeartbeatTicks,

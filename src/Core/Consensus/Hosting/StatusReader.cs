@@ -55,7 +55,8 @@ internal sealed class StatusReader(ulong id, TimeSpan tickInterval)
         var sameLearners = caughtUp.SequenceEqual(old.CaughtUpLearners);
         now = sameLearners ? now : now with { CaughtUpLearners = caughtUp };
         Volatile.Write(ref _current, now);
-        return !sameMembership || !sameLearners || (old.Role, old.Term, old.LeaderId, old.HasQuorum, old.IsDiskStalled)
+        return !sameMembership || !sameLearners || old.MayTakeOver != now.MayTakeOver
+            || (old.Role, old.Term, old.LeaderId, old.HasQuorum, old.IsDiskStalled)
             != (now.Role, now.Term, now.LeaderId, now.HasQuorum, now.IsDiskStalled);
     }
 

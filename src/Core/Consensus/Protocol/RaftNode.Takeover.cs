@@ -12,11 +12,12 @@ internal sealed partial class RaftNode
     private const ulong MeetingRequestId = 0;
     private bool _hasMetPeer;
     private ulong? _meetingIndex;
+    private readonly Meeting? _earlierMeeting;
     private ulong _appendsAccepted;
 
     /// <summary>
-    /// Tells whether this member was in a working quorum with the present voters since it started: it must not take
-    /// over otherwise, for the peer may have taken over while this member was off.
+    /// Tells whether this member was in a working quorum with the present voters since its host booted: it must not
+    /// take over otherwise, for the peer may have taken over while this member was off.
     /// </summary>
     public bool HasMetPeer => _hasMetPeer;
 
@@ -33,6 +34,11 @@ internal sealed partial class RaftNode
     /// </summary>
     private void SeekMeeting()
     {
+        if (!_hasMetPeer && _earlierMeeting is { } earlier && _applyingIndex >= _log.Committed)
+        {
+            _hasMetPeer = _membership.Find(_options.Id)?.StorageId == earlier.StorageId;
+        }
+
         if (_hasMetPeer || LeaderId == 0)
         {
             return;

@@ -50,6 +50,7 @@ internal sealed partial class RaftNode
         _stable = _log.LastIndex;
         _nextToWrite = _log.LastIndex + 1;
         _applyingIndex = start.Index;
+        _earlierMeeting = options.Meeting?.Index <= _log.LastIndex ? options.Meeting : null;
         AdoptTakeovers();
         RestartElectionTimer();
     }

@@ -58,6 +58,9 @@ internal sealed record RaftNodeOptions
     /// </summary>
     public bool WasOff { get; init; }
 
+    /// <summary>The last meeting of an earlier run, if the host has not been off since.</summary>
+    public Meeting? Meeting { get; init; }
+
     /// <summary>Defects for the simulator to find; without effect in the programs that are shipped.</summary>
     public PlantedDefects Defects { get; init; }
 }

@@ -55,6 +55,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         RaftOptionsFactory.TakeToken(options);
         var raft = RaftOptionsFactory.Options(options, priority.RaiseThread);
         raft.WasOff = mark.WasOff();
+        raft.Meeting = raft.WasOff ? null : mark.ReadMeeting();
         store._raft = await RaftMember.StartAsync(raft, store._stateMachine, store._contacts, time, loggers, ct);
         var known = new KnownMembers(options);
         void Mark(RaftStatus status)
@@ -63,6 +64,11 @@ internal sealed class EmbeddedCoreStore : CoreStore
             if (status.HasQuorum)
             {
                 mark.Set();
+            }
+
+            if (Meeting.Of(status) is { } meeting)
+            {
+                mark.Keep(meeting);
             }
         }
         store._raft.StatusChanged += Mark;

@@ -1,3 +1,5 @@
+using Microkernel.Consensus;
+
 namespace Microkernel.Core.Hosting;
 
 /// <summary>
@@ -10,6 +12,7 @@ namespace Microkernel.Core.Hosting;
 internal sealed class QuorumMark(string dataDirectory, string runDirectory, string bootId)
 {
     private readonly string _mark = Path.Combine(runDirectory, "had-quorum");
+    private readonly string _meeting = Path.Combine(runDirectory, "met-peer");
     private readonly string _isKept = Path.Combine(dataDirectory, "marks-quorum");
 
     /// <summary>Tells, at a start, whether the host was off since the mark was set.</summary>
@@ -34,6 +37,26 @@ internal sealed class QuorumMark(string dataDirectory, string runDirectory, stri
         if (!File.Exists(_mark) || File.ReadAllText(_mark) != bootId)
         {
             File.WriteAllText(_mark, bootId);
+        }
+    }
+
+    /// <summary>Returns the meeting that an earlier core has kept in this boot; null if there is none.</summary>
+    public Meeting? ReadMeeting() =>
+        File.Exists(_meeting) && File.ReadAllText(_meeting).Split(' ') is [var storage, var index, [_, ..] boot]
+        && boot == bootId && ulong.TryParse(storage, out var id) && ulong.TryParse(index, out var committed)
+            ? new Meeting(id, committed)
+            : null;
+
+    /// <summary>Keeps a meeting for the next core. The boot comes last, so a torn file counts for nothing.</summary>
+    public void Keep(Meeting meeting)
+    {
+        try
+        {
+            File.WriteAllText(_meeting, $"{meeting.StorageId} {meeting.Index} {bootId}");
+        }
+        catch (IOException)
+        {
+            // The next core then waits for the other node, which is safe.
         }
     }
 }

@@ -147,6 +147,7 @@ internal sealed class SimulatedHost
         _world.Tell(Name, $"loses its power: {why}");
         HasPower = false;
         Member.WasOff = _world.Misreading.Mistake != PlantedMistake.OldProofCounts;
+        Member.Meeting = null;
         _world.Truth.PoweredOff(this);
         Locks.PowerOff();
         Programs.PowerOff();

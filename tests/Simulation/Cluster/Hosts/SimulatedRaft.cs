@@ -106,6 +106,7 @@ internal sealed class SimulatedRaft : IRaftMember
         {
             var status = _reader.Current;
             _member.WasOff &= !status.HasQuorum;
+            _member.Meeting = Meeting.Of(status) ?? _member.Meeting;
             _process.Post(_ => StatusChanged?.Invoke(status), null);
         }
     }
