@@ -75,8 +75,7 @@ public sealed record EffectiveCluster
     {
         spec ??= new ClusterSpec();
         var timeout = spec.HeartbeatTimeout.ToTimeSpanOrNull() ?? Defaults.HeartbeatTimeout;
-        var grace = spec.GracePeriod.ToTimeSpanOrNull()
-            ?? (spec.HeartbeatTimeout is null ? Defaults.GracePeriod : TimeSpan.Zero);
+        var grace = spec.GracePeriod.ToTimeSpanOrNull() ?? DefaultGracePeriod(timeout);
         return new EffectiveCluster
         {
             NoQuorumPolicy = spec.NoQuorumPolicy == NoQuorumPolicy.Unspecified
@@ -102,5 +101,12 @@ public sealed record EffectiveCluster
             BatchLimit = (int)Math.Min(spec.BatchLimit, int.MaxValue),
             NodeActionLimit = (int)Math.Min(spec.NodeActionLimit, int.MaxValue),
         };
+    }
+
+    /// <summary>A longer heartbeat timeout never tolerates less than the default. A shorter one is exact.</summary>
+    private static TimeSpan DefaultGracePeriod(TimeSpan heartbeatTimeout)
+    {
+        var excess = heartbeatTimeout - Defaults.HeartbeatTimeout;
+        return excess >= TimeSpan.Zero && excess < Defaults.GracePeriod ? Defaults.GracePeriod - excess : TimeSpan.Zero;
     }
 }

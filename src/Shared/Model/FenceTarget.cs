@@ -9,6 +9,9 @@ namespace Microkernel.Model;
 /// <param name="Identity">Equal for two targets that are the same thing.</param>
 public sealed record FenceTarget(string Parameter, string Value, string Identity)
 {
+    /// <summary>Gets the spellings of the parameter with which an agent reports an unknown target as off.</summary>
+    public static IReadOnlyList<string> MissingAsOff { get; } = ["missing_as_off", "missing-as-off"];
+
     private const string Plug = "plug", Port = "port", Address = "ip", OldAddress = "ipaddr";
 
     // What tells two hosts behind one controller's address apart.

@@ -265,7 +265,7 @@ public sealed class WatchdogFeederTests : IDisposable
     private WatchdogFeeder Feeder(TestState state, GrantRenewer grants) => new(
         state.Options, () => _device, grants, _lease, state.Local, state.Tracker, _quorum,
         new SelfFenceNote(_note, TimeProvider.System),
-        state.Self, state.Events, TimeProvider.System, NullLogger<WatchdogFeeder>.Instance);
+        state.Self, state.Events, new(grants, state.Self), TimeProvider.System, NullLogger<WatchdogFeeder>.Instance);
 
     /// <summary>The real clock, which can be told that time has passed.</summary>
     private sealed class SkippingTime : TimeProvider

@@ -30,6 +30,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", hazards, "--seeds", "100"));
 
     [Fact]
+    public async Task Hosts_WithSlowAndWrongBoards_KeepOneOnAndAdmitWhoAnswers() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "Boards", "--seeds", "60"));
+
+    [Fact]
     public async Task Leader_LeavesBesideAWitnessThatWasDeclaredAMember_LeadershipComesToRest() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "12310632", "--seeds", "1"));
 
@@ -82,6 +86,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("TwoNodes")]
     [InlineData("Arbiters")]
     [InlineData("Boards")]
+    [InlineData("WaysBack")]
     [InlineData("Pauses")]
     [InlineData("Watchdogs")]
     [InlineData("Shutdowns")]

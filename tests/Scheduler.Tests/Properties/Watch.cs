@@ -257,8 +257,7 @@ internal sealed class Watch
     private bool MayHide(NodeObservation node, string resource) => !node.Witness && node.Condition switch
     {
         NodeCondition.Online or NodeCondition.Joining => IsUnprobed(node, resource),
-        NodeCondition.Unclean => !RanElsewhere(resource) && (IsUnprobed(node, resource)
-            || _plan.Actions.Any(a => a.Kind == ActionKind.Fence && a.Node == node.Name)),
+        NodeCondition.Unclean => !RanElsewhere(resource) && IsUnprobed(node, resource),
         NodeCondition.Unknown => !RanElsewhere(resource) && _world.Fencing,
         _ => false,
     };

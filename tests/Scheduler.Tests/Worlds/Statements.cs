@@ -171,6 +171,8 @@ internal sealed class Statements(World world)
             Witness = options.Remove("witness"),
             Unfenced = !options.Remove("shut-out"),
             FenceUnderWay = options.Remove("fencing"),
+            FenceRequested = options.Remove("fence-requested"),
+            Avoided = options.Remove("avoided") ? new() { [""] = "is at risk" } : new Dictionary<string, string>(),
             Capacity = options.Remove("memory", out var memory)
                 ? new Dictionary<string, int> { ["memory"] = Score(memory) }
                 : new Dictionary<string, int>(),

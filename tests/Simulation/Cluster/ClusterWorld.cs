@@ -59,7 +59,7 @@ internal sealed class ClusterWorld : IDisposable
             !Has(Hazards.Confirmations) &&
             !Has(Hazards.StorageFencing) && !Has(Hazards.Lasting) && !Has(Hazards.PlannedWork)
             && options.Scenario is null
-            && !Has(Hazards.Administration);
+            && !Has(Hazards.Administration) && !Has(Hazards.Boards);
         Agents = Has(Hazards.Administration) ? new ServiceAgents(this) : null;
         Planner = Has(Hazards.RandomPlanner) ? new RandomPlanner(this).Plan : Microkernel.Scheduling.Scheduler.Plan;
         HasArbiter = count == 2 && Has(Hazards.Watchdog);
@@ -177,6 +177,12 @@ internal sealed class ClusterWorld : IDisposable
         {
             Harm.ExcuseAll();
             new Administrator(new Script(this)).Play(_options);
+            return;
+        }
+
+        if (Has(Hazards.Boards))
+        {
+            new BoardFaults(new Script(this)).Play();
             return;
         }
 

@@ -50,6 +50,8 @@ internal static class CommandTree
         {
             new NodeSwitchCommand(NodeSwitch.Down, environment),
             new NodeSwitchCommand(NodeSwitch.Up, environment),
+            new NodePowerOnCommand(environment),
+            new NodeIsWatchedCommand(environment),
             new NodeUpgradeCommand(environment),
             new NodePatchCommand(environment),
             new NodeAddCommand(environment),

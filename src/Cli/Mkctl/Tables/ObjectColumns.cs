@@ -36,7 +36,7 @@ internal static class ObjectColumns
         SpecCase.Ring =>
             [Number((uint)o.Ring.EffectivePort()), Join(o.Ring.Addresses.Select(a => $"{a.Node}={a.Address}"))],
         SpecCase.FenceDevice =>
-            [o.FenceDevice.Agent, Duration(EffectiveFenceDevice.Of(o.FenceDevice).Timeout),
+            [o.FenceDevice.Agent, o.FenceDevice.Timeout is { } timeout ? Duration(timeout.ToTimeSpan()) : "default",
                 Pairs(o.FenceDevice.Parameters)],
         SpecCase.FencingLevel =>
             [o.FencingLevel.Node, Number(o.FencingLevel.Level), Join(o.FencingLevel.Devices.Select(d => d.Device))],

@@ -66,6 +66,17 @@ export const confirmOff = (node: string): Action => ({
   },
 });
 
+/** Switches a host on by its fence devices. */
+export const powerOn = (node: string): Action => ({
+  label: `Power ${node} on`,
+  needs: calls.powerOn,
+  question: { title: `Power ${node} on?`, text: ["Make sure that nobody is working on the machine. It joins when it has booted."] },
+  run: async () => {
+    const { devices } = await operations.powerOn({ node }, patient);
+    return devices.length > 0 ? `${node} was powered on by ${devices.join(" and ")}.` : `${node} is on already.`;
+  },
+});
+
 /** Empties nodes. */
 export const standby = (names: readonly string[]): Action => ({
   label: "Put into standby",
@@ -162,7 +173,6 @@ export function removeNode(node: string): Action {
 
 /** Returns what can be done with nodes as they are now; what cannot be taken back is done with one at a time. */
 export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
-  if (!isChangeable()) return [];
   const isUp = ({ state }: NodeStatus) => state === NodeState.ONLINE || state === NodeState.JOINING;
   const of = (applies: (node: NodeStatus) => boolean, offer: (names: readonly string[]) => Offer) => {
     const names = all.filter((node) => !node.witness && applies(node)).map(({ name }) => name);
@@ -171,10 +181,13 @@ export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
   const ofOnly = (applies: (node: NodeStatus) => boolean, offer: (name: string) => Offer) =>
     all.length === 1 && applies(all[0]!) ? [offer(all[0]!.name)] : [];
   const isInDoubt = ({ state, witness }: NodeStatus) => !witness && (state === NodeState.UNCLEAN || state === NodeState.UNKNOWN);
+  const power = ofOnly((node) => !node.witness && !node.fencing && !isUp(node), powerOn);
+  if (!isChangeable()) return power;
   return [
     ...ofOnly(isInDoubt, fence),
     ...ofOnly(isInDoubt, confirmOff),
     ...ofOnly(({ state, mayPowerOff }) => state === NodeState.OFFLINE && mayPowerOff, rejoin),
+    ...power,
     ...of((node) => !node.standby && isUp(node), standby),
     ...of((node) => node.standby, unstandby),
     ...of(

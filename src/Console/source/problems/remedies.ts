@@ -6,7 +6,7 @@ import { head, nodes } from "../api/status";
 import { to } from "../app/route";
 import { create, edit } from "../configuration/actions";
 import { clusterMaintenance } from "../configuration/maintenance";
-import { confirmOff, fence, rejoin, unstandby } from "../node/actions";
+import { confirmOff, fence, powerOn, rejoin, unstandby } from "../node/actions";
 import type { Action, Offer } from "../components/question";
 import { cleanUp } from "../resource/actions";
 import { bansOf, unban } from "../resource/bans";
@@ -53,7 +53,7 @@ const forOne: Record<string, (name: string) => Offer[]> = {
   "MK-MAINTENANCE": () => [clusterMaintenance(false)],
   "MK-NO-FENCING": (node) => create("Set up fencing", to("new", "FenceDevice", node)),
   "MK-NODE-LEFT": (node) => [rejoin(node)],
-  "MK-NODE-OFFLINE": (node) => page(`Show ${node}`, "node", node),
+  "MK-NODE-OFFLINE": (node) => [...page(`Show ${node}`, "node", node), powerOn(node)],
   "MK-NODE-UNCLEAN": (node) => [fence(node), confirmOff(node)],
   "MK-RESOURCE-DEGRADED": (name) => page("Show why", "resource", name),
   "MK-RESOURCE-DOWN": (name) => [...page("Show why", "resource", name), ...(bansOf([name]).length > 0 ? [unban([wholeOf(name)])] : [])],

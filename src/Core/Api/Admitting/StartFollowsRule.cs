@@ -1,5 +1,6 @@
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
@@ -81,7 +82,8 @@ internal static class StartFollowsRule
                 ? Lost(lost.Names[0])
                 : null;
         }
-        if (plan.Actions is [{ Kind: ActionKind.Fence } fencing, ..] && start.After.Contains(fencing.Id))
+        if (plan.Actions.TakeWhile(action => action.Kind == ActionKind.Fence)
+            .FirstOrDefault(action => start.After.Contains(action.Id)) is { } fencing)
         {
             return Lost(fencing.Node);
         }
@@ -94,7 +96,8 @@ internal static class StartFollowsRule
         {
             return $"{unasked} is in maintenance and has to be probed first, but {Defect(unasked)}";
         }
-        if (driverless.Find(node => Claims.IsUnknown(snapshot, new(node, end.Resource))) is { } unprobed)
+        if (driverless.Concat(silent).FirstOrDefault(node => Claims.IsUnknown(snapshot, new(node, end.Resource)))
+            is { } unprobed)
         {
             return $"{unprobed} has to be probed first, but {Defect(unprobed)}";
         }
@@ -108,6 +111,7 @@ internal static class StartFollowsRule
 
         string? Defect(string node) => silent.Contains(node) ? "does not respond. Start its core"
             : HasLostDriver(snapshot, node, end.Resource) ? "has no working driver for it. Start that driver"
+            : LateRequests.MayHit(snapshot, node) ? $"{LateRequests.Reason}. Repeat in a minute"
             : null;
     }
 

@@ -5,6 +5,7 @@ using Microkernel.Api.Admitting;
 using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
+using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.State;
@@ -82,9 +83,11 @@ internal sealed class DrillDriverChecks(
         var step = level.Devices[(int)request.DeviceIndex];
         if (WatchdogFence.IsDevice(snapshot, step.Device))
         {
-            return snapshot.Reports.GetValueOrDefault(level.Node)?.Watchdog is null
-                ? Of(Answer.Failed, "it has no armed watchdog")
-                : Of(Answer.On);
+            var report = snapshot.Reports.GetValueOrDefault(level.Node);
+            var flaw = report is null or { Watchdog: null, WatchdogSuspension: 0 }
+                ? "it has no armed watchdog"
+                : WatchdogTrust.Flaw(snapshot, step.Device, level.Node);
+            return flaw is null ? Of(Answer.On) : Of(Answer.Failed, flaw);
         }
 
         if (!deviceClient.IsAvailable)

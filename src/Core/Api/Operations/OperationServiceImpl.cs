@@ -30,7 +30,7 @@ internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
-    KernelContext kernel, TwoNodeTakeover? takeover = null)
+    PowerRequests power, KernelContext kernel, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -188,7 +188,9 @@ internal sealed class OperationServiceImpl(
 
         var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
         var isSuspect = SilenceProblems.SuspectSince(snapshot, request.Node) is not null;
-        if (state is MemberState.Online or MemberState.Offline && !isSuspect)
+        // Its device may have answered just before the operator.
+        var isOffInMaintenance = state == MemberState.Offline && snapshot.HasOwnMaintenance(request.Node);
+        if (state is MemberState.Online or MemberState.Offline && !isSuspect && !isOffInMaintenance)
         {
             throw CallErrors.Precondition(
                 $"{request.Node} is {state.ToString().ToLowerInvariant()}: only a node that is lost can be confirmed off");
@@ -220,6 +222,12 @@ internal sealed class OperationServiceImpl(
             ? throw CallErrors.Precondition(
                 $"{self.Node} may lack changes, as {reason}. To continue without them: mkctl recover --i-know-the-others-are-off")
             : false;
+    }
+
+    public override async Task<PowerOnResponse> PowerOn(PowerOnRequest request, ServerCallContext context)
+    {
+        NodeOf(tracker.Current, request.Node);
+        return new PowerOnResponse { Devices = { await power.PowerOnAsync(request.Node, context.CancellationToken) } };
     }
 
     public override Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context) =>

@@ -41,7 +41,7 @@ internal static partial class Wording
             cannotJoin ? $"See {ProblemKind.CannotJoin.Code} first."
             : hasReported ? "Its core has reported since, but it joins only when heartbeats pass both ways. "
                 + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port."
-            : "Find out why it was lost, then power it on; it joins by itself.");
+            : $"Find out why it was lost. It joins by itself once it has power: mkctl node power-on {node}");
 
     public static Problem NodeLeftBehind(string node, string reason, bool isWitness) =>
         (isWitness ? ProblemKind.WitnessLost : ProblemKind.NodeOffline).About("Node", node,

@@ -62,6 +62,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         SetLeaveRequest leave => ("Node/" + leave.Node, leave.Leave ? "leave" : "rejoin"),
         FenceRequest fence => ("Node/" + fence.Node, fence.Reason),
         ConfirmFencedRequest confirm => ("Node/" + confirm.Node, ""),
+        PowerOnRequest power => ("Node/" + power.Node, ""),
         CleanupRequest cleanup => (Resources(cleanup.OtherResources.Prepend(cleanup.Resource)), cleanup.Node),
         RefreshRequest refresh => (refresh.Resource.Length > 0 ? "Resource/" + refresh.Resource : "", refresh.Node),
         InstructResourceRequest instruct => (

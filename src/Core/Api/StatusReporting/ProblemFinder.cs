@@ -103,7 +103,7 @@ internal static class ProblemFinder
             return;
         }
 
-        var timeout = EffectiveFenceDevice.Of(device.FenceDevice).Timeout;
+        var timeout = FencingTimeouts.Of(snapshot, new FencingStep { Device = device.Metadata.Name }).Timeout;
         if (took * ChecksPerFencing <= timeout)
         {
             return;

@@ -51,6 +51,7 @@ internal static class ApiServices
             .AddSingleton<DriverMetricsReader>();
         services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>()
             .AddSingleton<AgentLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
+            .AddSingleton<PowerRequests>()
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
         services.AddSingleton<PlanQuery>();

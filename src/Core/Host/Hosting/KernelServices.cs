@@ -30,6 +30,8 @@ internal static class KernelServices
         services.AddController<DriverRegistry>();
         services.AddController<EventRecorder>();
         services.AddController<StorageFencedGuard>();
+        services.AddController<LateRequests>();
+        services.AddController<WatchdogSuspension>();
         services.AddController<HeartbeatConfigurator>();
         services.AddController<CoreHealthMonitor>();
         services.AddController<GracefulLeave>();
@@ -48,6 +50,7 @@ internal static class KernelServices
         services.AddLeaderController<TableTrimmer>();
         services.AddLeaderController<FenceDeviceMonitor>();
         services.AddLeaderController<FenceTargetMonitor>();
+        services.AddLeaderController<HeldNodeMonitor>();
         services.AddLeaderController<LeaderHousekeeping>();
         services.AddLeaderController<GroupMemberEvictor>();
         services.AddLeaderController<LeaderController>();
@@ -61,7 +64,7 @@ internal static class KernelServices
             .AddSingleton<FencingLevels>().AddSingleton<InFlightFencing>().AddSingleton<FencingHistory>()
             .AddSingleton<FencingMetrics>().AddSingleton<FencingCoordinator>().AddSingleton<FenceAgentMetadataStore>()
             .AddSingleton<FencingRecorder>().AddSingleton<PowerInquiry>().AddSingleton<SwitchingTimes>()
-            .AddSingleton<FenceTargetCheck>()
+            .AddSingleton<FenceTargetCheck>().AddAlias<IReportSource, LateRequests>()
             .AddSingleton<UnfencedDevices>().AddScoped<Unfencer>().AddAlias<IReportSource, UnfencedDevices>();
         services.AddSingleton<PeerInquiry>().AddAlias<IHeartbeatHandover, HeartbeatConfigurator>()
             .AddAlias<IReportSource, HeartbeatConfigurator>();
@@ -75,7 +78,7 @@ internal static class KernelServices
             .AddSingleton<ClaimRestorer>().AddSingleton<HiddenCopies>().AddSingleton<OperationRecorder>()
             .AddSingleton<LocalFiles>().AddAlias<IReportSource, LocalFiles>();
         services.AddSingleton<ControllerRuntime>().AddSingleton<RuntimeMetrics>();
-        services.AddAlias<IReportSource, WatchdogFeeder>();
+        services.AddAlias<IReportSource, WatchdogFeeder>().AddAlias<IReportSource, WatchdogSuspension>();
         services.AddSingleton<ClusterTracker>().AddScoped<LeaderWriter>().AddSingleton<PeerTable>()
             .AddSingleton<StoreHistory>().AddSingleton<WaitingHosts>().AddAlias<IReportSource, WaitingHosts>()
             .AddSingleton<SecretVault>();

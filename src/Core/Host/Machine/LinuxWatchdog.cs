@@ -38,6 +38,8 @@ internal sealed partial class LinuxWatchdog : IWatchdogDevice
 
     public TimeSpan Timeout { get; private set; }
 
+    public bool PausesWithHost => VirtualWatchdogs.Include(Identity);
+
     /// <summary>Opens and thereby starts a watchdog.</summary>
     /// <param name="path">The device.</param>
     /// <param name="timeout">Wanted time; the device may take another one that it can count.</param>

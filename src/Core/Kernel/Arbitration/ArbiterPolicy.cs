@@ -80,7 +80,7 @@ internal static class ArbiterPolicy
             null or { Arbiter: null } => $"the core of {node} knows no arbiters",
             { Arbiter.Failure: { Length: > 0 } failure } => $"{node} cannot use it: {failure}",
             { Watchdog: null } => $"{node} has no armed watchdog",
-            _ => null,
+            _ => WatchdogTrust.Flaw(snapshot, DeviceOf(snapshot)!.Metadata.Name, node),
         }).FirstOrDefault(fault => fault is not null);
 
     /// <summary>The next step of two voters; null where they stay as they are.</summary>

@@ -63,6 +63,9 @@ internal static class MembershipEvents
     public static Event FencingAbandoned(string node) => EventFactory.About(
         "Node", node, "FencingAbandoned", Severity.Info, $"the fencing of {node} was stopped: it is no longer needed");
 
+    public static Event PoweredOn(string node, string device) => EventFactory.About(
+        "Node", node, "PoweredOn", Severity.Info, $"{node} was powered on by {device}", ("device", device));
+
     public static Event PowerOnFailed(string node, string device, string reason) => EventFactory.About(
         "Node", node, "PowerOnFailed", Severity.Warning,
         $"{node} is fenced, but {device} could not give it its power back: {reason}", ("device", device));

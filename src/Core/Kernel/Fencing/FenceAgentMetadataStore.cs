@@ -1,3 +1,4 @@
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
@@ -45,6 +46,7 @@ internal sealed class FenceAgentMetadataStore(
         var record = new FenceAgentRecord
         {
             Automatic = description.Actions.Any(action => action is { Name: "on", Automatic: true }),
+            Timeout = FencingTimeouts.AdvisedBy(description)?.ToDuration(),
         };
         if (record.Equals(tracker.Current.FenceAgents.GetValueOrDefault(agent) ?? new FenceAgentRecord()))
         {

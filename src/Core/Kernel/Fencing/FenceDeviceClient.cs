@@ -91,7 +91,7 @@ internal sealed class FenceDeviceClient(
         var driver = lease.Driver;
         var device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice
             ?? throw new RpcException(new Status(StatusCode.NotFound, $"fence device {step.Device} is not declared"));
-        var declared = EffectiveFenceDevice.Of(device).Timeout;
+        var declared = FencingTimeouts.Of(snapshot, step).Timeout;
         var timeout = limit < declared ? limit.Value : declared;
         var request = new FenceRequest
         {
@@ -108,6 +108,11 @@ internal sealed class FenceDeviceClient(
         request.Parameters.Add(FenceTarget.Parameters(device, step, target));
         // What to do is decided here, not by a leftover of an imported configuration.
         request.Parameters.Remove("action");
+        foreach (var name in device.TrustAgent ? [] : FenceTarget.MissingAsOff)
+        {
+            request.Parameters.Remove(name);
+        }
+
         if (FencingTimeouts.AgentsDelay(device, step) > TimeSpan.Zero)
         {
             request.Parameters["delay"] = "0";

@@ -34,6 +34,7 @@ internal sealed class FenceDeviceDispatcher(
             DeviceIndex = (uint)index,
             Revision = snapshot.Revision,
             PowerOn = powerOn,
+            EndsWithCall = expires,
         };
         var began = time.GetTimestamp();
         ShootResponse response;
@@ -41,7 +42,7 @@ internal sealed class FenceDeviceDispatcher(
         {
             response = isWatchdog
                 ? await watchdog.WaitAsync(target, step.Device, powerOn, leader, ct)
-                : await SendAsync(snapshot, by, step, request, expires, ct);
+                : await SendAsync(snapshot, by, step, request, ct);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
@@ -63,13 +64,13 @@ internal sealed class FenceDeviceDispatcher(
 
     /// <summary>Runs a request through this node's fencing driver.</summary>
     public async Task<ShootResponse> ExecuteAsync(
-        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct, bool expires = false)
+        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct)
     {
         var token = new FencingToken { Term = request.Term, Step = request.Step };
         if (!request.PowerOn)
         {
-            return ResponseOf(
-                await deviceClient.TakeAsync(snapshot, request.Target, step, request.OperationId, token, ct, expires));
+            return ResponseOf(await deviceClient.TakeAsync(
+                snapshot, request.Target, step, request.OperationId, token, ct, request.EndsWithCall));
         }
 
         var answer = await deviceClient.UseAsync(
@@ -83,13 +84,12 @@ internal sealed class FenceDeviceDispatcher(
     }
 
     private async Task<ShootResponse> SendAsync(
-        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, bool expires,
-        CancellationToken ct)
+        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, CancellationToken ct)
     {
         var timeout = FencingTimeouts.Of(snapshot, step).Timeout + FencingTimeouts.AnswerMargin
             + FencingTimeouts.RelayMargin;
         return by is null ? new ShootResponse { Reason = "no node with a fencing driver is online" }
-            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct, expires)
+            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct)
             : await nodes.For(by).ShootAsync(request, deadline: time.DeadlineAfter(timeout), cancellationToken: ct);
     }
 

@@ -39,8 +39,7 @@ internal static class FenceRace
     {
         var handicap = Handicap(snapshot, self, other);
         var measured = FenceTrust.LastWorked(snapshot, self)?.Took.ToTimeSpan();
-        var isAsDeclared = measured is null && handicap != TimeSpan.Zero;
-        if (isAsDeclared || !Yields(snapshot, self, other) || !snapshot.FencingLevelsOf(self).Any())
+        if (!Yields(snapshot, self, other) || !snapshot.FencingLevelsOf(self).Any())
         {
             return TimeSpan.Zero;
         }

@@ -26,8 +26,11 @@ internal static class FenceTrust
         snapshot.FenceTargets.GetValueOrDefault(KeyOf(snapshot, node, step)) is { SaidOff: true };
 
     /// <summary>Whether a device of a level has said "on" while its node was running.</summary>
-    public static bool IsEarned(ClusterSnapshot snapshot, FencingLevelSpec level) => level.Devices.Any(
-        step => snapshot.FenceTargets.GetValueOrDefault(KeyOf(snapshot, level.Node, step)) is { SaidOff: false });
+    public static bool IsEarned(ClusterSnapshot snapshot, FencingLevelSpec level) =>
+        level.Devices.Any(step => IsEarned(snapshot, level.Node, step));
+
+    public static bool IsEarned(ClusterSnapshot snapshot, string node, FencingStep step) =>
+        snapshot.FenceTargets.GetValueOrDefault(KeyOf(snapshot, node, step)) is { SaidOff: false };
 
     /// <summary>The last fencing that switched a node off, unless its targets were changed since.</summary>
     public static FencingWorkedRecord? LastWorked(ClusterSnapshot snapshot, string node) =>

@@ -16,12 +16,11 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed class FencingCoordinator(
     ClusterTracker tracker, FencingLevels levels, InFlightFencing pending, FencingRecorder recorder, NodeIdentity self,
-    SwitchingTimes times, EventRecorder events, TimeProvider time)
+    SwitchingTimes times, LateRequests late, PowerInquiry inquiry, EventRecorder events, TimeProvider time)
 {
     private const string Back = "it answers again";
 
     private readonly HashSet<string> _underWay = [];
-    private readonly Dictionary<string, TimeSpan> _mayLandUntil = [];
 
     /// <summary>Whether the fencing of a node is under way, this leader's or a slow one of an earlier leader.</summary>
     public bool IsUnderWay(string node) => IsBeingFenced(node) || pending.MayHit(node);
@@ -29,10 +28,8 @@ internal sealed class FencingCoordinator(
     /// <summary>Whether this node is fencing a node now, so that another fence action would do nothing.</summary>
     public bool IsBeingFenced(string node) => _underWay.Contains(node);
 
-    /// <summary>Whether that is so, or a request of an expired turn may yet land. It blocks nothing.</summary>
-    public bool MayLosePower(string node) => IsBeingFenced(node)
-        || (_mayLandUntil.TryGetValue(node, out var until) && time.Uptime() < until
-            && tracker.Current.Members.GetValueOrDefault(node)?.State == Node.V1.MemberState.Online);
+    /// <summary>Whether that is so, or a request of an expired decision may yet land.</summary>
+    public bool MayLosePower(string node) => IsBeingFenced(node) || LateRequests.MayHit(tracker.Current, node);
 
     /// <summary>Fences a node and records the result. Returns what went wrong; null when it is proven off.</summary>
     public async Task<string?> FenceAsync(FencingRequest request, CancellationToken ct)
@@ -47,6 +44,7 @@ internal sealed class FencingCoordinator(
         try
         {
             var snapshot = tracker.Current;
+            request.Decision?.HasLeftARequest = pending.MayHit(request.Node);
             var bound = FencingTimeouts.Bound(
                 snapshot, FencingLevels.Of(snapshot, request.Node).Select(level => level.FencingLevel));
             if (request.TakeOver is null
@@ -61,11 +59,33 @@ internal sealed class FencingCoordinator(
         finally
         {
             _underWay.Remove(request.Node);
-            _mayLandUntil.Remove(request.Node);
-            if (request.Turn is { HasLeftARequest: true })
+            if (request.Decision is { HasLeftARequest: true })
             {
-                _mayLandUntil[request.Node] = time.Uptime() + FenceRace.Unmeasured;
+                late.Add(tracker.Current, request.Node);
             }
+        }
+    }
+
+    /// <summary>Records a lost node as off if its devices say so. It switches nothing.</summary>
+    public async Task AcceptOffAsync(FencingRequest request, CancellationToken ct)
+    {
+        var began = time.GetTimestamp();
+        if (await inquiry.FindProofAsync(tracker.Current, request.Node, ct) is not { } level
+            || request.IsWanted?.Invoke() == false || !_underWay.Add(request.Node))
+        {
+            return;
+        }
+
+        try
+        {
+            var devices = FencingLevels.DevicesOf(level);
+            events.Record(MembershipEvents.Left(request.Node, $"{devices} reports it off during its maintenance"));
+            await (request.TakeOver?.Invoke(devices) ?? Task.CompletedTask);
+            await recorder.RecordProofAsync(request, level, time.GetElapsedTime(began).ToDuration(), null, ct);
+        }
+        finally
+        {
+            _underWay.Remove(request.Node);
         }
     }
 
@@ -94,6 +114,8 @@ internal sealed class FencingCoordinator(
         var began = time.GetTimestamp();
         var record = recorder.NewRecord(node, request.Reason);
         record.Requested = snapshot.FenceRequests.ContainsKey(node);
+        var isBooting = snapshot.Members.GetValueOrDefault(node) is { MayBeBooting: true } && !record.Requested
+            && await inquiry.IsOnAsync(snapshot, node, ct);
         var shots = new List<FenceShot>();
         var isOver = false;
         Func<bool>? isWanted = request.IsWanted is null ? null : () => !isOver && request.IsWanted();
@@ -129,7 +151,7 @@ internal sealed class FencingCoordinator(
             }
 
             await recorder.RecordProofAsync(request, level, record.Took, hasOutlasted ? null : switching, ct);
-            if (level.FencingLevel.PowerOn)
+            if (level.FencingLevel.PowerOn || isBooting)
             {
                 await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);
             }

@@ -22,6 +22,13 @@ internal sealed class FencingLevels(
     public static IEnumerable<FencingStep> StepsOf(ClusterSnapshot snapshot, string node) =>
         Of(snapshot, node).SelectMany(level => level.FencingLevel.Devices).Distinct();
 
+    /// <summary>Whether a step switches this node's power: not its storage, a watchdog or another host.</summary>
+    public static bool SwitchesPower(ClusterSnapshot snapshot, string node, FencingStep step) =>
+        !UnfencingPolicy.IsNeeded(snapshot, step.Device) && !WatchdogFence.IsDevice(snapshot, step.Device)
+        && !FenceTrust.IsLost(snapshot, node, step)
+        && !MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
+            .Any(one => one.Node == node && one.Level.FencingLevel.Devices[one.Index].Equals(step));
+
     public static string DevicesOf(Object level) =>
         string.Join(" and ", level.FencingLevel.Devices.Select(step => step.Device));
 
@@ -49,7 +56,8 @@ internal sealed class FencingLevels(
             {
                 shots.Add(Failed(level, wrong.Device, $"not used: {wrong.Reason}"));
             }
-            else if (await (request.Turn?.UntilExpiredAsync(ObjectorAsync, ct) ?? ObjectorAsync(ct)) is { } objector)
+            else if (await (request.Decision?.UntilExpiredAsync(ObjectorAsync, ct) ?? ObjectorAsync(ct))
+                is { } objector)
             {
                 shots.Add(Failed(level, DevicesOf(level), $"not used: it says \"off\", but {objector} says \"on\""));
             }
@@ -112,7 +120,7 @@ internal sealed class FencingLevels(
         ClusterSnapshot snapshot, FencingRequest request, Object level, Power seen, List<FenceShot> shots,
         CancellationToken ct)
     {
-        if (seen != Power.Off && request.Turn is { HasExpired: false } turn)
+        if (seen != Power.Off && request.Decision is FencingTurn { HasExpired: false } turn)
         {
             var answer = await turn.AwaitAsync(snapshot, level.FencingLevel, ct);
             seen = answer.Power;
@@ -128,6 +136,11 @@ internal sealed class FencingLevels(
         for (var index = 0; index < level.FencingLevel.Devices.Count && verified; index++)
         {
             verified = await TryDeviceAsync(snapshot, request, level, index, seen, used, ct);
+            if (verified && !used[^1].Advisory && request.Decision is not null)
+            {
+                // A host is not left running on one of its power supplies.
+                request = request with { Decision = null, IsWanted = null };
+            }
         }
 
         verified = verified && IsProven(used);
@@ -149,16 +162,16 @@ internal sealed class FencingLevels(
         var delay = declared.Delay + declared.RandomDelay * random.NextDouble();
         if (delay > TimeSpan.Zero && seen != Power.Off)
         {
-            await (request.Turn?.DelayAsync(delay, ct) ?? Task.Delay(delay, time, ct));
+            await (request.Decision?.DelayAsync(delay, ct) ?? Task.Delay(delay, time, ct));
         }
 
         // A node that has lost only some of its disks must not continue as a member.
-        var turn = UnfencingPolicy.IsNeeded(snapshot, step.Device) ? null : request.Turn;
+        var decision = UnfencingPolicy.IsNeeded(snapshot, step.Device) ? null : request.Decision;
         for (var attempt = 0; attempt < declared.Attempts && IsWanted(); attempt++)
         {
             times.Begin(request.Node, seen == Power.On, FencingTimeouts.Bound(snapshot, [level.FencingLevel]));
-            var shot = turn is null ? await SendAsync(ct) : await turn.UntilExpiredAsync(SendAsync, ct);
-            turn?.HasLeftARequest |= shot is null;
+            var shot = decision is null ? await SendAsync(ct) : await decision.UntilExpiredAsync(SendAsync, ct);
+            decision?.HasLeftARequest |= shot is null;
             shots.Add(shot ?? Failed(level, step.Device, "its agent was ended; the device may still act"));
             if (shot is { Succeeded: true })
             {
@@ -168,9 +181,10 @@ internal sealed class FencingLevels(
 
         return false;
 
-        bool IsWanted() => request.Turn?.HasExpired != true && request.IsWanted?.Invoke() != false;
+        bool IsWanted() => request.Decision?.HasExpired != true && request.IsWanted?.Invoke() != false;
 
         Task<FenceShot> SendAsync(CancellationToken end) => device.RunAsync(
-            snapshot, request.Node, level, index, powerOn: false, request.Authority, end, expires: turn is not null);
+            snapshot, request.Node, level, index, powerOn: false, request.Authority, end,
+            expires: decision is not null);
     }
 }

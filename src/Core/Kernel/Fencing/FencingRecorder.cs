@@ -75,21 +75,26 @@ internal sealed partial class FencingRecorder(
         FencingRequest request, FencingRecord record, string problem, CancellationToken ct)
     {
         var node = request.Node;
-        events.Record(request.Turn is { HasExpired: true }
-            ? MembershipEvents.FencingAbandoned(node)
-            : MembershipEvents.FencingFailed(node, problem));
+        var isAbandoned = request.Decision is { HasExpired: true };
+        events.Record(
+            isAbandoned ? MembershipEvents.FencingAbandoned(node) : MembershipEvents.FencingFailed(node, problem));
         if (request.TakeOver is not null)
         {
             Keep(record);
             return;
         }
 
-        var result = NewResult(node);
-        result.Reason = problem;
-        result.Failures = (tracker.Current.FenceResults.GetValueOrDefault(node)?.Failures ?? 0) + 1;
-        _notBefore[node] = time.Uptime() + Waits.BackOff(RetryMin, (int)result.Failures, RetryMax);
-        var failure = new Transaction().Put(Tables.FenceResults, node, result).Delete(Tables.InFlightFencings, node);
-        await writer.CommitAsync(failure.If(request.Authority.Comparison), ct);
+        var end = new Transaction().If(request.Authority.Comparison).Delete(Tables.InFlightFencings, node);
+        if (!isAbandoned)
+        {
+            var result = NewResult(node);
+            result.Reason = problem;
+            result.Failures = (tracker.Current.FenceResults.GetValueOrDefault(node)?.Failures ?? 0) + 1;
+            _notBefore[node] = time.Uptime() + Waits.BackOff(RetryMin, (int)result.Failures, RetryMax);
+            end.Put(Tables.FenceResults, node, result);
+        }
+
+        await writer.CommitAndWaitAsync(end, ct);
         await RecordEndAsync(record, ct);
     }
 

@@ -2,7 +2,7 @@ using Microkernel.Kernel.State;
 
 namespace Microkernel.Kernel.Fencing;
 
-/// <summary>One fencing. The properties are for one of two voters, which fences in order to continue alone.</summary>
+/// <summary>One fencing. Most properties are for one of two voters, which fences to continue alone.</summary>
 /// <param name="Node">The node to fence.</param>
 /// <param name="Reason">Why.</param>
 /// <param name="Authority">A leader's term, or <see cref="LeaderToken.Alone"/>.</param>
@@ -14,8 +14,8 @@ internal sealed record FencingRequest(string Node, string Reason, LeaderToken Au
     /// <summary>Takes over, given the devices that verified the other off. Nothing can be written before.</summary>
     public Func<string, Task>? TakeOver { get; init; }
 
-    /// <summary>Set where the other may be fencing this node at the same time.</summary>
-    public FencingTurn? Turn { get; init; }
+    /// <summary>Null where it cannot expire. A <see cref="FencingTurn"/> where the other may fence back.</summary>
+    public FencingDecision? Decision { get; init; }
 
     /// <summary>
     /// Whether devices may switch the other off. A node that has just booted lets the other boot too.

@@ -20,7 +20,23 @@ internal static class FencingTimeouts
     {
         var spec = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice ?? new FenceDeviceSpec();
         var device = EffectiveFenceDevice.Of(spec);
-        return device with { Delay = (step.Delay.ToTimeSpanOrNull() ?? device.Delay) + AgentsDelay(spec, step) };
+        var timeout = spec.Timeout ?? snapshot.FenceAgents.GetValueOrDefault(spec.Agent)?.Timeout;
+        return device with
+        {
+            Timeout = timeout.ToTimeSpanOrNull() ?? device.Timeout,
+            Delay = (step.Delay.ToTimeSpanOrNull() ?? device.Delay) + AgentsDelay(spec, step),
+        };
+    }
+
+    /// <summary>
+    /// The default timeout for an agent that needs more than the usual one, which is three times the usual
+    /// power_timeout of fence-agents; null for other agents.
+    /// </summary>
+    public static TimeSpan? AdvisedBy(Driver.V1.Agent agent)
+    {
+        var advised = agent.Parameters.FirstOrDefault(parameter => parameter.Name == "power_timeout")?.DefaultValue;
+        var timeout = TimeSpan.FromSeconds(ushort.TryParse(advised, CultureInfo.InvariantCulture, out var s) ? s : 0);
+        return 3 * timeout > Defaults.FenceTimeout ? 3 * timeout : null;
     }
 
     /// <summary>The parameter "delay" of fence-agents. The core counts it, so that the node may yet return.</summary>

@@ -1,4 +1,3 @@
-using Grpc.Core;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
@@ -14,25 +13,11 @@ namespace Microkernel.Kernel.Fencing;
 /// <param name="power">Asks the devices.</param>
 /// <param name="time">The clock.</param>
 internal sealed class FencingTurn(TimeSpan wait, Func<bool> isWanted, PowerInquiry power, TimeProvider time)
+    : FencingDecision(isWanted, time)
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
-
     private readonly List<FencingLevelSpec> _unanswered = [];
     private TimeSpan _wait = wait;
     private TimeSpan _askedAt;
-
-    /// <summary>Stays set: a node that is lost once more gets a new grace period.</summary>
-    public bool HasExpired
-    {
-        get
-        {
-            field = field || !isWanted();
-            return field;
-        }
-    }
-
-    /// <summary>Whether an agent was ended whose request the device may have accepted.</summary>
-    public bool HasLeftARequest { get; set; }
 
     /// <summary>Waits until a level may be used, unless its devices give no answer; returns what they said.</summary>
     public async Task<(Power Power, string Device, string Reason)> AwaitAsync(
@@ -55,7 +40,7 @@ internal sealed class FencingTurn(TimeSpan wait, Func<bool> isWanted, PowerInqui
     /// <summary>Whether a level that did not answer does so now. Both nodes must then begin again at once.</summary>
     public async Task<bool> IsDeviceBackAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        foreach (var level in time.Uptime() - _askedAt >= FenceRace.AskInterval ? _unanswered : [])
+        foreach (var level in Time.Uptime() - _askedAt >= FenceRace.AskInterval ? _unanswered : [])
         {
             if ((await AskAsync(snapshot, level, ct)).Power != Power.Unknown)
             {
@@ -66,40 +51,11 @@ internal sealed class FencingTurn(TimeSpan wait, Func<bool> isWanted, PowerInqui
         return false;
     }
 
-    public Task DelayAsync(TimeSpan delay, CancellationToken ct) => UntilExpiredAsync(
-        async end =>
-        {
-            await Task.Delay(delay, time, end);
-            return true;
-        },
-        ct);
-
-    /// <summary>Runs something, and cancels it when the turn expires; the result is then the default.</summary>
-    public async Task<T?> UntilExpiredAsync<T>(Func<CancellationToken, Task<T>> run, CancellationToken ct)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var running = run(end.Token);
-        while (!running.IsCompleted && !ct.IsCancellationRequested && !HasExpired)
-        {
-            await Task.WhenAny(running, Task.Delay(PollInterval, time, end.Token));
-        }
-
-        end.Cancel();
-        try
-        {
-            return await running;
-        }
-        catch (Exception e) when (e is OperationCanceledException or RpcException && !ct.IsCancellationRequested)
-        {
-            return default;
-        }
-    }
-
     private async Task<(Power Power, string Device, string Reason)> AskAsync(
         ClusterSnapshot snapshot, FencingLevelSpec level, CancellationToken ct)
     {
         var answer = await UntilExpiredAsync(end => power.AskAsync(snapshot, level, end), ct);
-        _askedAt = time.Uptime();
+        _askedAt = Time.Uptime();
         return answer;
     }
 }

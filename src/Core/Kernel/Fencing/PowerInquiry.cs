@@ -13,6 +13,9 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
     /// <summary>For a device that has just failed, and may be dead.</summary>
     private static readonly TimeSpan ObjectionTimeout = TimeSpan.FromSeconds(20);
 
+    /// <summary>For a question that a recovery waits for.</summary>
+    private static readonly TimeSpan GlanceTimeout = TimeSpan.FromSeconds(5);
+
     private readonly Dictionary<string, Answers> _answers = [];
 
     /// <summary>Whether a device has said "on" during a node's silence.</summary>
@@ -43,11 +46,33 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
 
         _answers.TryAdd(node, new Answers());
         var answers = _answers[node];
-        answers.Round = Task.WhenAll(FencingLevels.StepsOf(snapshot, node)
-            .Where(step => !FenceTrust.IsLost(snapshot, node, step)).Select(async step =>
-                answers.Take(step, (await devices.AskAsync(snapshot, node, step, ct, timeout)).Power)));
+        answers.Round = AskAllAsync(snapshot, node, answers, timeout, ct);
         await answers.Round;
         return answers.LevelThatSawOff(snapshot, node) is not null;
+    }
+
+    /// <summary>Whether any device says now that a node is on.</summary>
+    public async Task<bool> IsOnAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)
+    {
+        var answers = new Answers();
+        await AskAllAsync(snapshot, node, answers, GlanceTimeout, ct);
+        return answers.HasOn;
+    }
+
+    /// <summary>
+    /// Returns a level whose answer alone proves a node off: each of its devices switches power, has said "on" while
+    /// the node was running, and says "off" now.
+    /// </summary>
+    public async Task<V1.Object?> FindProofAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)
+    {
+        var answers = new Answers();
+        await AskAllAsync(snapshot, node, answers, ObjectionTimeout, ct);
+        // An outlet stays on for a host that was shut down, so only an earlier level can object.
+        var levels = FencingLevels.Of(snapshot, node)
+            .TakeWhile(level => level.FencingLevel.Devices.All(step => answers.Of(step) != Power.On));
+        return levels.FirstOrDefault(level => level.FencingLevel.Devices.All(step =>
+            answers.Of(step) == Power.Off && FenceTrust.IsEarned(snapshot, node, step)
+            && FencingLevels.SwitchesPower(snapshot, node, step)));
     }
 
     /// <summary>Asks all devices of a level now; returns the answer that counts, and whose it is.</summary>
@@ -83,6 +108,12 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
         return answers.FirstOrDefault(answer => answer.Power == Power.On).Device;
     }
 
+    private Task AskAllAsync(
+        ClusterSnapshot snapshot, string node, Answers answers, TimeSpan timeout, CancellationToken ct) =>
+        Task.WhenAll(FencingLevels.StepsOf(snapshot, node).Where(step => !FenceTrust.IsLost(snapshot, node, step))
+            .Select(async step =>
+                answers.Take(step, (await devices.AskAsync(snapshot, node, step, ct, timeout)).Power)));
+
     /// <summary>What each device has said last during one silence.</summary>
     private sealed class Answers
     {
@@ -91,6 +122,8 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
         public Task Round { get; set; } = Task.CompletedTask;
 
         public bool HasOn => _last.ContainsValue(Power.On);
+
+        public Power Of(V1.FencingStep step) => _last.GetValueOrDefault(step);
 
         /// <summary>A question that times out withdraws no "on".</summary>
         public void Take(V1.FencingStep step, Power power)
@@ -108,6 +141,6 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
                 .Where((level, index) => index == 0 || FenceTrust.IsEarned(snapshot, level.FencingLevel))
                 .FirstOrDefault(SaysOff)?.Name();
 
-        private bool SaysOff(V1.Object level) => level.FencingLevel.Devices.Min(_last.GetValueOrDefault) == Power.Off;
+        private bool SaysOff(V1.Object level) => level.FencingLevel.Devices.Min(Of) == Power.Off;
     }
 }

@@ -19,6 +19,9 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
     /// <summary>How often a revocation is tried while the node's report keeps changing.</summary>
     private const int RevocationsMax = 5;
 
+    /// <summary>A node that can be reached ends the suspension of its watchdog when it sees a fence request.</summary>
+    private static readonly TimeSpan ResumptionTime = TimeSpan.FromSeconds(2);
+
     /// <summary>
     /// Whether a device stands for its nodes' own watchdogs; where a quorum is left, an arbiter is no more than that.
     /// </summary>
@@ -29,12 +32,15 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
     /// <summary>Answers which nodes that count on the device have no armed watchdog; empty when all have one.</summary>
     public static string Check(ClusterSnapshot snapshot, string device)
     {
-        var without = snapshot.OfKind(Object.SpecOneofCase.FencingLevel)
+        var nodes = snapshot.OfKind(Object.SpecOneofCase.FencingLevel)
             .Where(level => level.FencingLevel.Devices.Any(step => step.Device == device))
             .Select(level => level.FencingLevel.Node).Distinct()
-            .Where(node => snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online &&
-                snapshot.Reports.GetValueOrDefault(node)?.Watchdog is null).ToList();
-        return without.Count == 0 ? "" : $"no armed watchdog on {string.Join(", ", without)}";
+            .Where(node => snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online).ToList();
+        var without = nodes.FindAll(node =>
+            snapshot.Reports.GetValueOrDefault(node)?.Watchdog is null && !IsSuspended(snapshot, node));
+        return without.Count > 0
+            ? $"no armed watchdog on {string.Join(", ", without)}"
+            : nodes.Select(node => WatchdogTrust.Flaw(snapshot, device, node)).OfType<string>().FirstOrDefault("");
     }
 
     /// <summary>
@@ -77,6 +83,11 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
             return new ShootResponse { Succeeded = true };
         }
 
+        if (IsSuspended(tracker.Current, node))
+        {
+            await Task.Delay(ResumptionTime, time, ct);
+        }
+
         var snapshot = tracker.Current;
         // One of two is kept alive by a lease too. Its reset ends the quorum, and this wait with it; the takeover has
         // the proof then.
@@ -91,7 +102,14 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
         {
             if (snapshot.Reports.GetValueOrDefault(node) is not { Watchdog: { } watchdog } report)
             {
-                return Failure($"{node} has reported no armed watchdog");
+                return Failure(IsSuspended(snapshot, node)
+                    ? $"{node} was lost in maintenance, during which its watchdog does not reset it"
+                    : $"{node} has reported no armed watchdog");
+            }
+
+            if (WatchdogTrust.Flaw(snapshot, device, node) is { } flaw)
+            {
+                return Failure(flaw);
             }
 
             if (await RevokeGrantAsync(snapshot, node, leader, ct))
@@ -134,4 +152,7 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
     }
 
     private static ShootResponse Failure(string reason) => new() { Reason = reason };
+
+    private static bool IsSuspended(ClusterSnapshot snapshot, string node) =>
+        snapshot.Reports.GetValueOrDefault(node) is { WatchdogSuspension: > 0 };
 }

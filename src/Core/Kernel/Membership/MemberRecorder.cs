@@ -1,7 +1,9 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Membership;
@@ -12,6 +14,7 @@ internal sealed class MemberRecorder(
     NodeObserver observer, NodeIdentity self, EventRecorder events, TimeProvider time)
 {
     private readonly long _leadingSince = time.GetTimestamp();
+    private readonly Dictionary<string, TimeSpan> _lastSilentAt = [];
 
     /// <summary>The evidence has changed.</summary>
     public void Watch(Triggers on) => on
@@ -65,13 +68,52 @@ internal sealed class MemberRecorder(
         }
     }
 
+    /// <summary>
+    /// The decision to fence a lost node, which expires when the node answers again or is confirmed off. Null for a
+    /// node that is fenced for a failed stop, or that may have lost some of its disks.
+    /// </summary>
+    public FencingDecision? DecisionToFence(ClusterSnapshot snapshot, string node) =>
+        MayReturn(snapshot, node) ? new FencingDecision(() => IsStillLost(tracker.Current, node), time) : null;
+
+    /// <summary>
+    /// Whether a node that was lost for its silence is heard again, and its core still has time to answer. Connections
+    /// take seconds longer than heartbeats to recover.
+    /// </summary>
+    public bool IsReturning(ClusterSnapshot snapshot, string node)
+    {
+        if (!MayReturn(snapshot, node) || snapshot.FenceRequests.ContainsKey(node))
+        {
+            _lastSilentAt.Remove(node);
+            return false;
+        }
+
+        var evidence = observer.Of(snapshot, node);
+        if (evidence.IsSilent)
+        {
+            _lastSilentAt[node] = time.Uptime();
+        }
+
+        return evidence is { IsSilent: false, IsHeard: true, CoreDetached: null }
+            && _lastSilentAt.TryGetValue(node, out var at) && time.Uptime() - at < snapshot.Cluster.CoreTimeout;
+    }
+
+    private static bool MayReturn(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean
+        && !UnfencingPolicy.StepsOf(snapshot, node).Any();
+
+    private bool IsStillLost(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
+        || (MayReturn(snapshot, node) && !IsReturning(snapshot, node)
+            && !MembershipPolicy.WouldAdmit(InputOf(snapshot), observer.Of(snapshot, node)));
+
     /// <summary>A boot has ended all that the fencing was meant to end.</summary>
     private static bool HasBootedSinceRequest(ClusterSnapshot snapshot, string node) =>
         snapshot.FenceRequests.GetValueOrDefault(node) is { BootId: [_, ..] requested }
         && snapshot.Reports.GetValueOrDefault(node) is { BootId: [_, ..] present } && present != requested;
 
-    private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot) => MembershipPolicy.Evaluate(
-        new(snapshot, self.Node, time.GetUtcNow(), time.GetElapsedTime(_leadingSince), observer.All(snapshot)));
+    private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot) => MembershipPolicy.Evaluate(InputOf(snapshot));
+
+    private MembershipInput InputOf(ClusterSnapshot snapshot) =>
+        new(snapshot, self.Node, time.GetUtcNow(), time.GetElapsedTime(_leadingSince), observer.All(snapshot));
 
     private void Report(MemberChange change)
     {

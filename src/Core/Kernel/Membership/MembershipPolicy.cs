@@ -47,6 +47,9 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
         // A node without a vote may answer a new leader in Raft before it sends heartbeats there.
         || (node.Inquiry is null ? node.SinceAnswer is not null : node.Inquiry == SilenceFinding.Confirmed);
 
+    /// <summary>After a restore, a member that is missing may have the old cluster's log, and must stay off.</summary>
+    private bool MayBeBooting => !WasMet && !node.IsHeard && !IsNeverSeen && !StoreHistory.IsUnmet(node.Member);
+
     /// <summary>That an observer hears it counts only until its core has had its time.</summary>
     private bool IsSilent => (CoreFault() is null ? node : node with { Inquiry = null }).IsSilent;
 
@@ -63,6 +66,10 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
         ShutdownGracePeriod.Mark(input, changes);
         return changes;
     }
+
+    /// <summary>Whether a node that is being fenced would be admitted again if that were ended.</summary>
+    public static bool WouldAdmit(MembershipInput input, NodeEvidence node) =>
+        new MembershipPolicy(input, node with { IsBeingFenced = false }).Arrival()?.Event == MemberEvent.Joined;
 
     private MemberTransition? Next() => node.Node == input.Self ? OfLeader() : node.Phase switch
     {
@@ -194,5 +201,5 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
         node.IsWitness ? new(MemberEvent.Left, $"{reason}; a witness runs nothing")
         : IsNeverSeen && !Snapshot.Cluster.StartupFencing ? null
         : ShutdownGracePeriod.WaitFor(input, node) is { } wait ? new(MemberEvent.Awaited, wait)
-        : new(MemberEvent.Lost, reason);
+        : new(MemberEvent.Lost, reason) { MayBeBooting = MayBeBooting };
 }

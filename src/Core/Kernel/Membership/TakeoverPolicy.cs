@@ -101,6 +101,11 @@ internal static class TakeoverPolicy
             : FencingHold.HoldsFencing(input.Snapshot, input.Other) ? "maintenance holds the fencing back"
             : null;
 
+    /// <summary>Whether the other is silent in its maintenance, and this node could continue if it is off.</summary>
+    public static bool MayAcceptOff(TakeoverInput input) =>
+        input is { Standing: TwoNodeState.Unarbitrated, Status.HasQuorum: false, Evidence.IsHeard: false }
+        && FencingHold.DelaysOthers(input.Snapshot, input.Other) && Obstacle(input) is null && Loss(input) is not null;
+
     /// <summary>Says why the other is lost; null while it is not.</summary>
     public static string? Loss(TakeoverInput input)
     {

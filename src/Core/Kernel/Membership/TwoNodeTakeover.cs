@@ -7,6 +7,7 @@ using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using FenceProof = Microkernel.Raft.V1.FenceProof;
 using FenceProofKind = Microkernel.Raft.V1.FenceProofKind;
 using RecoverResponse = Microkernel.V1.RecoverResponse;
@@ -35,6 +36,7 @@ internal sealed partial class TwoNodeTakeover(
     private readonly TimeApart _apart = new(time, IdleInterval);
     private FencingTurn? _lastTurn;
     private bool _wasReady;
+    private TimeSpan _nextQuestionAt;
     private Failure? _failure;
     private LeaderToken? _authority;
 
@@ -159,6 +161,10 @@ internal sealed partial class TwoNodeTakeover(
         {
             await FenceLostAsync(loss.Node, loss.Reason, ct);
         }
+        else if (!status.HasQuorum && time.Uptime() >= _nextQuestionAt && Held() is { } held)
+        {
+            await AcceptOffAsync(held, ct);
+        }
         else if (status.HasQuorum)
         {
             _failure = null;
@@ -179,6 +185,28 @@ internal sealed partial class TwoNodeTakeover(
         _failure = await arbitrated.ResumeAsync(ct) is { } problem
             ? new Failure(problem, time.GetTimestamp(), RetryMin)
             : null;
+    }
+
+    /// <summary>What is known, if the other is lost and only its maintenance keeps it from being fenced.</summary>
+    private TakeoverInput? Held() => Observe() is { } input && TakeoverPolicy.MayAcceptOff(input) ? input : null;
+
+    private async Task AcceptOffAsync(TakeoverInput held, CancellationToken ct)
+    {
+        var request = new FencingRequest(held.Other, "it is lost", AuthorityIn(held.Status.Term))
+        {
+            IsWanted = () => Held()?.Status.Exchanges == held.Status.Exchanges,
+            TakeOver = device => TakeOverAsync(held.Other, FenceProofKind.VerifiedOff, device, ct),
+        };
+        try
+        {
+            await fencing.AcceptOffAsync(request, ct);
+        }
+        catch (Exception e) when (e is InvalidMembershipChangeException or ProposalException)
+        {
+            LogFailed(logger, held.Other, e.Message, HeldNodeMonitor.Interval);
+        }
+
+        _nextQuestionAt = time.Uptime() + HeldNodeMonitor.Interval;
     }
 
     private async Task FenceLostAsync(string node, string reason, CancellationToken ct)
@@ -238,7 +266,7 @@ internal sealed partial class TwoNodeTakeover(
                 {
                     IsWanted = IsWanted,
                     TakeOver = VerifiedAsync,
-                    Turn = _lastTurn,
+                    Decision = _lastTurn,
                     UsesPower = input.Status.MayTakeOver,
                     OutlastWatchdog = input.MayOutlastWatchdog
                         ? end => arbitrated.OutlastWatchdogAsync(() => !raft.Status.HasQuorum, end)

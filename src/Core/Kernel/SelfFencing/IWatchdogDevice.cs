@@ -9,6 +9,9 @@ internal interface IWatchdogDevice : IDisposable
     /// <summary>The timeout that it is set to. The reset can come later: see <c>WatchdogTiming</c>.</summary>
     TimeSpan Timeout { get; }
 
+    /// <summary>Whether the host is a virtual machine, and the device stops counting while that is paused.</summary>
+    bool PausesWithHost => false;
+
     /// <summary>Starts its time again.</summary>
     /// <exception cref="IOException">The device does not take it.</exception>
     void Feed();

@@ -46,12 +46,13 @@ internal sealed partial class WatchdogFeeder
     /// <summary>Takes the watchdog out of this node's report, unless the leader has revoked the grant first.</summary>
     private async Task WithdrawAsync(CancellationToken ct)
     {
-        if (SelfFencePolicy.IsAwaited(tracker.Current, self.Node))
+        if (!suspension.IsInForce && SelfFencePolicy.IsAwaited(tracker.Current, self.Node))
         {
             return;
         }
 
         _report = null;
+        _isWithdrawn |= suspension.IsInForce;
         Changed?.Invoke();
         using var timeout = new CancellationTokenSource(ReportTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);

@@ -19,7 +19,8 @@ namespace Microkernel.Kernel.SelfFencing;
 internal sealed partial class WatchdogFeeder(
     KernelOptions options, Func<IWatchdogDevice> open, GrantRenewer grants, ILeaseHolder lease, LocalResources local,
     ClusterTracker tracker, IQuorum quorum, SelfFenceNote note, NodeIdentity self, EventRecorder events,
-    TimeProvider time, ILogger<WatchdogFeeder> logger) : IHostedLifecycleService, IReportSource, IDisposable
+    WatchdogSuspension suspension, TimeProvider time, ILogger<WatchdogFeeder> logger)
+    : IHostedLifecycleService, IReportSource, IDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -45,7 +46,9 @@ internal sealed partial class WatchdogFeeder(
     public void AddTo(NodeReport report)
     {
         _grantLifetime = Waits.Longest(_grantLifetime, GrantRenewer.LifetimeFor(tracker.Current.Cluster));
-        report.Watchdog = Report is { } armed ? new(armed) { Grant = _grantLifetime.ToDuration() } : null;
+        report.Watchdog = !suspension.IsAnnounced && Report is { } armed
+            ? new(armed) { Grant = _grantLifetime.ToDuration() }
+            : null;
     }
 
     public Task StartAsync(CancellationToken cancellationToken)
@@ -137,7 +140,7 @@ internal sealed partial class WatchdogFeeder(
             return;
         }
 
-        var whyNot = WhyNot(since);
+        var whyNot = suspension.IsInForce ? null : WhyNot(since);
         // Opening is a keep-alive too, and the timer of an earlier core may still be running.
         if (_device is null && (whyNot is not null || since >= GrantRenewer.LifetimeMin))
         {
@@ -224,7 +227,9 @@ internal sealed partial class WatchdogFeeder(
         var device = open();
         _device = device;
         LogArmed(logger, device.Identity, device.Timeout.TotalSeconds);
-        _report = WatchdogTiming.Report(device.Identity, device.Timeout);
+        var report = WatchdogTiming.Report(device.Identity, device.Timeout);
+        report.PausesWithHost = device.PausesWithHost;
+        _report = report;
         Changed?.Invoke();
         return device;
     }

@@ -44,6 +44,8 @@ internal sealed record MemberTransition(MemberEvent Event, string Reason)
 
     public FenceProof? Proof { get; init; }
 
+    public bool MayBeBooting { get; init; }
+
     public static MemberTransition ConfirmedOff(DateTimeOffset now) =>
         new(MemberEvent.ProvenOff, "an operator confirmed that it is off")
         {
@@ -71,7 +73,7 @@ internal sealed record MemberTransition(MemberEvent Event, string Reason)
             MemberEvent.Added => new(after) { State = MemberState.Offline, Incarnation = "", Proof = cutOff },
             MemberEvent.Joined => new(after) { State = MemberState.Online },
             MemberEvent.Left => new(after) { State = MemberState.Offline },
-            MemberEvent.Lost => new(after) { State = MemberState.Unclean },
+            MemberEvent.Lost => new(after) { State = MemberState.Unclean, MayBeBooting = MayBeBooting },
             MemberEvent.ProvenOff => new(after) { State = MemberState.Offline, Proof = Proof },
             MemberEvent.Awaited => new(after) { MayBeShutDown = true },
             MemberEvent.Outdated => new(before) { State = MemberState.Unspecified, Reason = Reason },

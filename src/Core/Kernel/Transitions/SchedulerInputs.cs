@@ -111,6 +111,8 @@ internal sealed class SchedulerInputs
             Attributes = attributes,
             Capacity = NodeAttributes.CapacityOf(node, attributes),
             Unfenced = !UnfencingPolicy.Missing(snapshot, name).Any(),
+            FenceRequested = snapshot.FenceRequests.ContainsKey(name),
+            Avoided = LateRequests.MayHit(snapshot, name) ? new() { [""] = LateRequests.Reason } : NoAttributes,
             FenceUnderWay = underWay.GetValueOrDefault("", NoActions)
                 .Contains(new ActionKey(ActionKind.Fence, name, "")),
             Resources =

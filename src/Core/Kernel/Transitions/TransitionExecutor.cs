@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -21,7 +22,8 @@ namespace Microkernel.Kernel.Transitions;
 internal sealed partial class TransitionExecutor(
     ActionDispatcher dispatcher, CloneNotifier notifier, FencingCoordinator fencing, TransitionPublisher publisher,
     PlanFaults faults, LeaderToken leader, IQuorum quorum, NodeIdentity self, KernelContext context,
-    FencingRecorder fencings, InternalErrors errors, TimeProvider time, ILogger<TransitionExecutor> logger)
+    FencingRecorder fencings, MemberRecorder members, InternalErrors errors, TimeProvider time,
+    ILogger<TransitionExecutor> logger)
 {
     private static readonly Dictionary<string, string> NoLists = [];
 
@@ -96,6 +98,7 @@ internal sealed partial class TransitionExecutor(
 
     private string? AgainstFencing(string node, ClusterSnapshot snapshot, List<string> answering) =>
         fencing.IsBeingFenced(node) ? "another fencing of it is under way"
+        : members.IsReturning(snapshot, node) ? "its heartbeats arrive again, and its core has yet to answer"
         : fencings.Wait(node) > TimeSpan.Zero ? "its last fencing failed, and is tried again after a pause"
         : HasDecidingVote(node, snapshot, answering) ? "it answers again, and without its vote there is no quorum"
         : null;
@@ -157,7 +160,8 @@ internal sealed partial class TransitionExecutor(
             return;
         }
 
-        await fencing.FenceAsync(new FencingRequest(action.Node, action.Reason, leader), ct);
+        var decision = members.DecisionToFence(snapshot, action.Node);
+        await fencing.FenceAsync(new FencingRequest(action.Node, action.Reason, leader) { Decision = decision }, ct);
     }
 
     /// <summary>A request to fence this node takes another leader. Returns whether there is one now.</summary>

@@ -42,6 +42,8 @@ public static class PlanInputReader
         Witness = node.Witness,
         Unfenced = node.Unfenced,
         FenceUnderWay = node.FenceUnderWay,
+        FenceRequested = node.FenceRequested,
+        Avoided = node.Avoided,
         Attributes = node.Attributes,
         Capacity = node.Capacity,
         Resources = [.. node.Resources.Select(Read)],

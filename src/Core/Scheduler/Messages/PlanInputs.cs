@@ -60,6 +60,8 @@ public static class PlanInputs
         Witness = node.Witness,
         Unfenced = node.Unfenced,
         FenceUnderWay = node.FenceUnderWay,
+        FenceRequested = node.FenceRequested,
+        Avoided = { node.Avoided.ToDictionary() },
         Attributes = { node.Attributes.ToDictionary() },
         Capacity = { node.Capacity.ToDictionary() },
         Resources = { node.Resources.Select(of) },

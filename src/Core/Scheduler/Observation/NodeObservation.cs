@@ -1,3 +1,5 @@
+using System.Collections.ObjectModel;
+
 namespace Microkernel.Scheduling.Observation;
 
 /// <summary>A node and what was seen on it.</summary>
@@ -43,6 +45,12 @@ public sealed record NodeObservation
 
     /// <summary>Gets whether a fencing of it is under way.</summary>
     public bool FenceUnderWay { get; init; }
+
+    /// <summary>Gets whether its fencing was requested, which maintenance does not hold back.</summary>
+    public bool FenceRequested { get; init; }
+
+    /// <summary>Gets why resources should go elsewhere if they can, by resource; "" stands for all.</summary>
+    public IReadOnlyDictionary<string, string> Avoided { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>Gets what was seen of resources there, at most one for each; their order does not matter. A resource
     /// that is left out has not been probed there.</summary>

@@ -16,6 +16,7 @@ internal sealed class CandidateFinder(ClusterState state)
     private readonly int[] _zeros = new int[state.Nodes.Length];
     private readonly NodeSet _notUnfenced = state.Where(node => !node.Seen.Unfenced);
     private readonly Located?[] _located = new Located?[state.Resources.Count];
+    private readonly Avoidance _avoidance = new(state);
     private Located? _plain;
 
     public CandidateNodes ToRun(Instance instance)
@@ -71,7 +72,8 @@ internal sealed class CandidateFinder(ClusterState state)
         }
 
         Prefer(NodeSet.Of(instance.Destination), ReasonKind.MigratesElsewhere);
-        return new CandidateNodes(state.Usable - bans.Nodes, bans, located.Scores)
+        var scores = declared.Clone is null ? _avoidance.Lower(instance, located.Scores) : located.Scores;
+        return new CandidateNodes(state.Usable - bans.Nodes, bans, scores)
         {
             CannotRestartOn = cannotRestartOn,
         };
@@ -172,6 +174,8 @@ internal sealed class CandidateFinder(ClusterState state)
             reported[node] = sum - located;
         }
 
+        // The agent's scores say which copy has the newest data, so a role avoids a node only while it has another.
+        scores = promoted.Any ? _avoidance.Lower(instance, scores) : scores;
         return new CandidateNodes(((run.Allowed | instance.Pinned) & state.Usable) - bans.Nodes, bans, scores)
         {
             CannotRestartOn = cannotRestartOn,

@@ -13,6 +13,8 @@ namespace Microkernel.Scheduling.Reporting;
 /// </summary>
 internal sealed class Explainer(TargetPlacement target, Plan plan)
 {
+    private readonly Avoidance _avoidance = new(target.State);
+
     private ClusterState State => target.State;
 
     public Explanation Explain(string name)
@@ -98,6 +100,11 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
         if (node.Health != 0 && !declared.Spec.AllowUnhealthyNodes)
         {
             yield return Part(node.Health, node.Because(ReasonKind.Health));
+        }
+
+        if (declared.Clone is null && _avoidance.Why(instance, node.Index) is { } why)
+        {
+            yield return new ScoreContribution(Avoidance.Penalty, $"{node.Name} {why}");
         }
 
         if (instance.StickyOn.Has(node.Index) && !isOfSibling && declared.Stickiness > 0)

@@ -52,8 +52,8 @@ internal static class ClusterStateReader
     /// <summary>Returns why a node cannot be fenced; null where it can.</summary>
     public static Reason? AgainstFencing(ClusterState state, Node node) =>
         !state.Input.Configuration.Cluster.FencingEnabled ? new Reason(ReasonKind.FencingOff)
-        : state.Cluster.Maintenance ? new Reason(ReasonKind.ClusterInMaintenance)
-        : node.Seen.Maintenance ? node.Because(ReasonKind.NodeInMaintenance)
+        : state.Cluster.Maintenance && !node.Seen.FenceRequested ? new Reason(ReasonKind.ClusterInMaintenance)
+        : node.Seen is { Maintenance: true, FenceRequested: false } ? node.Because(ReasonKind.NodeInMaintenance)
         : state.Input.Forming ? new Reason(ReasonKind.Forming)
         : !state.MayAct ? new Reason(ReasonKind.NoQuorum) : null;
 

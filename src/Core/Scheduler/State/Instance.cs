@@ -38,6 +38,9 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets the nodes that reported more than a clean stop; <see cref="On"/> returns their reports.</summary>
     public NodeSet RecordedOn { get; private set; }
 
+    /// <summary>Gets or sets where it may be active without a report that says so.</summary>
+    public NodeSet Unknown { get; set; }
+
     /// <summary>Gets or sets where it has to be probed.</summary>
     public NodeSet Unprobed { get; set; }
 

@@ -358,7 +358,8 @@ internal sealed class InstanceReader(ClusterState state)
         var discovered = instance.Resource.IsOrphan
             ? instance.Claimed
             : instance.Claimed | (_members & Locations.Discovered(state, instance.Declared));
-        instance.Unprobed = (discovered & state.Reachable) - instance.Known - instance.Active;
+        instance.Unknown = discovered - instance.Known - instance.Active;
+        instance.Unprobed = instance.Unknown & state.Reachable;
         if (state.Unreachable.IsEmpty || instance.Resource.IsOrphan || !instance.Declared.NeedsFencing)
         {
             return;

@@ -15,6 +15,8 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
     private readonly ILookup<string, Instance> _orphans = target.State.Instances
         .Where(instance => instance.Resource.IsOrphan).ToLookup(orphan => orphan.Name.Split(':')[0]);
 
+    private NodeSet[] FencingScopes => field ??= FencingScope.Of(_state);
+
     public void Guard(Step step)
     {
         if (step.IsUnderWay || step.Instance is null)
@@ -110,9 +112,10 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
     private void GuardActivation(Step step, InstanceChange change, int node)
     {
         step.AwaitProbes(change, NodeSet.All);
-        if (change.Instance.Declared.NeedsFencing || LeavesFencedNode(change.Instance))
+        foreach (var fencing in fencings)
         {
-            foreach (var fencing in fencings)
+            var mayHoldIt = FencingScopes[change.Instance.Resource.Index].Has(fencing.Node);
+            if ((mayHoldIt && change.Instance.Declared.NeedsFencing) || LeavesFencedNode(change.Instance))
             {
                 step.Await(fencing, DependencyStrength.Safety);
             }

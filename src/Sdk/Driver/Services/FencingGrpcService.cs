@@ -25,7 +25,7 @@ internal sealed partial class FencingGrpcService(
         }
 
         var changes = request.Action is FenceAction.Off or FenceAction.On or FenceAction.Reboot;
-        RequestChecks.Token(request.Token, required: changes);
+        RequestChecks.Token(request.Token, required: changes && request.Action != FenceAction.On);
         RequestChecks.Generation(request.DriverGeneration, required: changes);
         RequestChecks.Name("device", request.Device);
         if (changes || request.Action == FenceAction.Status || request.Node.Length > 0)

@@ -39,6 +39,8 @@ public class PlanInputTests
             Capacity = new Dictionary<string, int> { ["memory"] = 4096 },
             Unfenced = true,
             FenceUnderWay = true,
+            FenceRequested = true,
+            Avoided = new Dictionary<string, string> { [""] = "may lose its power" },
             Resources =
             [
                 new ResourceObservation

@@ -200,7 +200,7 @@ internal sealed class ArbitratedPair : IAsyncDisposable
         ---
         kind: FenceDevice
         metadata: { name: arbiter }
-        spec: { agent: arbiter, {{arbiter}}
+        spec: { agent: arbiter, trustAgent: true, {{arbiter}}
 
         """ + string.Concat(Hosts.Select(host => $$"""
         ---

@@ -26,6 +26,7 @@ internal static class ApiSurface
         ["IdentityService.RevokeCertificate"] = Credentials,
         ["IdentityService.RotateAuthority"] = Credentials,
         ["IdentityService.RotateDataKey"] = "these worlds have no data keys",
+        ["OperationService.PowerOn"] = "it writes nothing; the hazard Boards plays it",
         ["NodeDriverService.SwapDriver"] = Programs,
         ["NodeDriverService.UpgradeCore"] = Programs,
         ["DrillService.StartHostCommand"] = Programs,

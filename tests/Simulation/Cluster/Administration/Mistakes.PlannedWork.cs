@@ -269,14 +269,14 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(4, Hazards.Administration)]
-    public static void Move_DuringWhoseCheckANodeIsLost_IsRefused(Script script)
+    public static void Edit_DuringWhoseCheckANodeIsLost_IsRefused(Script script)
     {
         var site = new Mistakes(script);
         script.World.Moods.Power = PowerMood.Refuses;
         Break(script.World.Hosts.Last(host => host.Core != site._site.Leader));
         script.Wait(1);
 
-        Expect(!site.Call(new MoveRequest { Resource = "db", Node = "n2" }) && site.Places == "x@n1");
+        Expect(!site.Apply("Resource db = parameters: { id: y }") && site.Places == "x@n1");
     }
 
     [Scenario(4, Hazards.Administration)]
@@ -309,6 +309,7 @@ internal sealed partial class Mistakes
     private void LoseInMaintenance(SimulatedHost host)
     {
         Expect(Apply($"Node {host.Name} = maintenance: true"));
+        _site.Script.World.Moods.Power = PowerMood.Refuses;
         Break(host);
         _site.Script.Within(60, () => _site.Leader?.Snapshot.Members[host.Name].State == MemberState.Unclean);
     }

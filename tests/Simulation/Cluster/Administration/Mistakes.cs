@@ -257,6 +257,10 @@ internal sealed partial class Mistakes
         script.World.Moods.Power = PowerMood.Refuses;
         Break(site.Second);
         script.Wait(15);
+        Expect(site.Call(new RestartRequest { Resources = { "db" } }) && site.Places == "x@n1");
+
+        // From here on, nobody knows whether the lost node runs it.
+        Expect(site.Call(new RefreshRequest()));
         Expect(!site.Call(new RestartRequest { Resources = { "db" } }));
         Expect(!site.Call(new MoveRequest { Resource = "db" }));
         Expect(!site.Apply("Node n1 = standby: true") && !site.Apply("Resource db = parameters: { id: y }"));

@@ -63,4 +63,7 @@ internal enum Hazards
     /// Only with <see cref="Administration"/>: the leader's planner returns random actions, or throws.
     /// </summary>
     RandomPlanner = 1 << 18,
+
+    /// <summary>Never drawn: slow, unreachable, miswired and powerless BMCs, with default settings.</summary>
+    Boards = 1 << 19,
 }

@@ -22,6 +22,9 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The hosts whose declared board is that of another machine, which is off.</summary>
     public HashSet<SimulatedHost> Miswired { get; } = [];
 
+    /// <summary>The hosts whose board has no power.</summary>
+    public HashSet<SimulatedHost> Dead { get; } = [];
+
     /// <summary>When a board last accepted "off".</summary>
     public long LastAcceptedMs { get; private set; }
 
@@ -48,10 +51,15 @@ internal sealed class SimulatedBoards(ClusterWorld world)
             await Task.Delay(s * Second, time, ct);
         }
 
-        await ReachAsync(from, time, ct);
+        await ReachAsync(from, request.Node, time, ct);
         if (world.Hosts.FirstOrDefault(host => host.Name == request.Node) is not { } target)
         {
             return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };
+        }
+
+        if (request.Action == FenceAction.On && !Miswired.Contains(target))
+        {
+            target.PowerOn();
         }
 
         if (request.Action != FenceAction.Off)
@@ -68,7 +76,7 @@ internal sealed class SimulatedBoards(ClusterWorld world)
 
         while (IsOn(target))
         {
-            await ReachAsync(from, time, ct);
+            await ReachAsync(from, request.Node, time, ct);
         }
 
         world.Check(!target.HasPower, "never twice", $"{target.Name} runs, and is verified off");
@@ -78,10 +86,10 @@ internal sealed class SimulatedBoards(ClusterWorld world)
 
     private bool IsOn(SimulatedHost host) => host.HasPower && !Miswired.Contains(host);
 
-    private async Task ReachAsync(SimulatedHost from, TimeProvider time, CancellationToken ct)
+    private async Task ReachAsync(SimulatedHost from, string node, TimeProvider time, CancellationToken ct)
     {
         await Task.Delay(TimeSpan.FromMilliseconds(100 + world.HazardRandom.Next(400)), time, ct);
-        for (var retries = 0; Unplugged.Contains(from); retries++)
+        for (var retries = 0; Unplugged.Contains(from) || Dead.Any(host => host.Name == node); retries++)
         {
             await (retries < RetriesMax ? Task.Delay(Second, time, ct) : throw new TimeoutException());
         }

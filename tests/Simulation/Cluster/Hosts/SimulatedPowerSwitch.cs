@@ -14,6 +14,14 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
 
     public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
     {
+        // Of a node in maintenance, the device's word is the proof.
+        if (request.Action == FenceAction.Status
+            && world.Hosts.FirstOrDefault(host => host.Name == request.Node) is { HasPower: false } off
+            && world.Hosts.Any(host => host.Core?.Snapshot.HasOwnMaintenance(off.Name) == true))
+        {
+            world.Truth.Proven(off);
+        }
+
         if (world.Moods.Boards is { } boards)
         {
             var host = world.Hosts.Single(one => one.Drivers.Contains(driver));

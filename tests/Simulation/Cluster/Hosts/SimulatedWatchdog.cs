@@ -15,6 +15,8 @@ internal sealed class SimulatedWatchdog(ClusterWorld world, SimulatedHost host) 
     private int _countdown;
     private bool _isOpen;
 
+    public bool PausesWithHost { get; set; }
+
     public string Identity => "model";
 
     public TimeSpan Timeout => TimeSpan.FromMilliseconds(TimeoutMs);

@@ -172,7 +172,7 @@ internal static class Boards
         script.Throughout(30, () => IsOnline(script, host));
     }
 
-    private static bool IsOnline(Script script, SimulatedHost host) =>
+    internal static bool IsOnline(Script script, SimulatedHost host) =>
         Status(script.Leader).Nodes.Any(node => node.Name == host.Name && node.State == NodeState.Online);
 
     private static SimulatedHost FailFenceTest(Script script)
@@ -195,7 +195,7 @@ internal static class Boards
     }
 
     /// <summary>Gives the hosts boards, and the cluster the default settings for fencing.</summary>
-    private static (SimulatedBoards Boards, SimulatedHost Serving, SimulatedHost Idle) Install(
+    internal static (SimulatedBoards Boards, SimulatedHost Serving, SimulatedHost Idle) Install(
         Script script, bool mayDeclareDelay = false)
     {
         var world = script.World;
@@ -203,7 +203,7 @@ internal static class Boards
         world.Moods.Boards = new SimulatedBoards(world);
         script.Change(Kind.Cluster, "cluster", found => found.Cluster.PriorityFencingDelay = null);
         script.Change(Kind.FenceDevice, "power", found => found.FenceDevice.Timeout = null);
-        foreach (var host in world.Hosts)
+        foreach (var host in world.Hosts.Where(one => !one.IsWitness))
         {
             script.Change(Kind.FencingLevel, host.Name, found => found.FencingLevel.PowerOn = false);
         }

@@ -4,6 +4,7 @@ using Microkernel.Node.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Simulation.Cluster.Scenarios;
 
@@ -77,6 +78,57 @@ internal static class Watchdogs
         script.Heal();
 
         script.Settle();
+    }
+
+    [Scenario(4, Hazards.Watchdog)]
+    public static void Host_IsCutOffInMaintenance_IsNeitherResetNorTakenForReset(Script script)
+    {
+        var host = InMaintenance(script);
+        var leader = script.Leader;
+
+        script.Isolate(host);
+        script.Throughout(60, () => script.AllRuns && host.Boots == 1);
+        script.ChangeCluster(leader, cluster => cluster.Maintenance = false);
+        script.Throughout(120, () => leader.Core!.Snapshot.Members[host.Name].Proof is null);
+        script.Heal();
+
+        script.Throughout(60, () => host.Boots == 1);
+        Expect(IsArmed(script, host));
+    }
+
+    [Scenario(4, Hazards.Watchdog)]
+    public static void Host_IsFencedOnRequestInMaintenance_IsReset(Script script)
+    {
+        var host = InMaintenance(script);
+
+        script.Ask(script.Leader, core => core.Operations.Fence(new() { Node = host.Name }, Call));
+
+        Expect(host.Boots == 2);
+    }
+
+    [Scenario(4, Hazards.Watchdog)]
+    public static void Watchdog_OfAVirtualMachine_ProvesNothingUnlessItIsTrusted(Script script)
+    {
+        var host = BusyFollower(script);
+        var leader = script.Leader;
+        host.Watchdog.PausesWithHost = true;
+        StopCore(script, host);
+        script.Wait(20);
+
+        Break(host);
+        script.Throughout(120, () => leader.Core!.Snapshot.Members[host.Name].Proof is null);
+        var device = leader.Core!.Snapshot.OfKind(Kind.FenceDevice).Single(one => one.FenceDevice.Agent == "watchdog");
+        script.Change(Kind.FenceDevice, device.Metadata.Name, found => found.FenceDevice.TrustAgent = true);
+
+        script.Within(180, () => script.AllRuns);
+    }
+
+    private static SimulatedHost InMaintenance(Script script)
+    {
+        var host = BusyFollower(script);
+        script.ChangeCluster(script.Leader, cluster => cluster.Maintenance = true);
+        script.Wait(2);
+        return host;
     }
 
     private static SimulatedHost BusyFollower(Script script)

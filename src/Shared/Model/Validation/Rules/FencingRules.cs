@@ -79,7 +79,8 @@ internal static class FencingRules
     /// <summary>Refuses to trust an agent's success where proof is to be had, or where it does nothing.</summary>
     public static void CheckTrust(V1.Object o, AgentTraitsTable agents, ProblemCollector problems)
     {
-        if (o.FenceDevice is { TrustAgent: true, Agent: var agent }
+        if (o.FenceDevice is { TrustAgent: true, Agent: var agent } && !BuiltInDevices.Has(agent)
+            && !FenceTarget.MissingAsOff.Any(o.FenceDevice.Parameters.ContainsKey)
             && (agents.OfFenceAgent(agent).RefusesTrust || !IsProgram(agent)))
         {
             problems.Add(o, "spec.trustAgent", "true", "Not for this agent, which is asked whether the node is off",

@@ -44,10 +44,11 @@ internal static class FencingWarnings
                     + "never lets a lost node's resources be recovered; trustAgent: true accepts its success as "
                     + "proof, but a false success then corrupts data";
             }
-            else if (device.FenceDevice.Parameters.ContainsKey("missing_as_off"))
+            else if (FenceTarget.MissingAsOff.Any(device.FenceDevice.Parameters.ContainsKey)
+                && !device.FenceDevice.TrustAgent)
             {
-                yield return $"{device.Title()}: with missing_as_off a node counts as off when the device does not know its"
-                    + " port: a wrong name, or a guest that has moved to another host, then corrupts data";
+                yield return $"{device.Title()}: missing_as_off is ignored without trustAgent: true, because a wrong"
+                    + " name, or a guest that has moved to another host, would count as off and corrupt data";
             }
         }
 

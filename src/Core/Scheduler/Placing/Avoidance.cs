@@ -1,0 +1,71 @@
+using Microkernel.Model;
+using Microkernel.Scheduling.Placing.Search;
+using Microkernel.Scheduling.State;
+
+namespace Microkernel.Scheduling.Placing;
+
+/// <summary>
+/// Lowers the score of nodes that are a bad place to move to. It bans no node, and drives nothing away: a node is not
+/// avoided by what runs there, is asked to move there, or must be with something that does.
+/// </summary>
+internal sealed class Avoidance
+{
+    /// <summary>Outweighs the preferences that people declare, but not INFINITY.</summary>
+    public const int Penalty = -Scores.Infinity / 10;
+
+    private readonly ClusterState _state;
+    private readonly NodeSet _doubted;
+    private readonly DisjointSets _together;
+    private readonly NodeSet[] _settled;
+
+    public Avoidance(ClusterState state)
+    {
+        _state = state;
+        _doubted = state.Where(node => node.Seen.Avoided.Count > 0);
+        _settled = new NodeSet[_doubted.Any ? state.Resources.Count : 0];
+        _together = new DisjointSets(_settled.Length);
+        if (_doubted.Any)
+        {
+            Settle();
+        }
+    }
+
+    /// <summary>Returns why a resource, or the role of a clone, avoids a node; null where it does not.</summary>
+    public string? Why(Instance instance, int node)
+    {
+        var avoided = _state.Nodes[node].Seen.Avoided;
+        return _doubted.Has(node) && !_settled[_together.Find(instance.Resource.Index)].Has(node)
+            ? avoided.GetValueOrDefault(instance.Declared.Name) ?? avoided.GetValueOrDefault("")
+            : null;
+    }
+
+    public int[] Lower(Instance instance, int[] scores) => _doubted.IsEmpty
+        ? scores
+        : [.. scores.Select((score, node) =>
+            Why(instance, node) is null || score >= Scores.Infinity ? score : score + Penalty)];
+
+    private void Settle()
+    {
+        foreach (var link in _state.Resources.SelectMany(resource => resource.Declared.Colocations))
+        {
+            if (link.IsTogether && (link.Leader.Clone is null || link.LeaderIsRole))
+            {
+                _together.Join(link.Follower.Index, link.Leader.Index);
+            }
+        }
+
+        foreach (var instance in _state.Instances)
+        {
+            _settled[_together.Find(instance.Resource.Index)] |=
+                instance.Declared.Clone is null ? instance.StickyOn : instance.Promoted;
+        }
+
+        foreach (var move in _state.Input.Moves)
+        {
+            foreach (var member in _state.Input.Configuration.MembersOf(move.Resource))
+            {
+                _settled[_together.Find(member.Index)] |= NodeSet.Of(_state.NodeNamed(move.To)?.Index ?? -1);
+            }
+        }
+    }
+}

@@ -1,0 +1,130 @@
+using Microkernel.Kernel.Fencing;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Hosts;
+using static Simulation.Cluster.Scenarios.Script;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Simulation.Cluster.Scenarios;
+
+/// <summary>A fencing that is late, held back or no longer needed leaves no dead end.</summary>
+internal static class WaysBack
+{
+    [Scenario(4)]
+    public static void Node_ReturnsDuringItsDelay_IsNotFenced(Script script)
+    {
+        var boards = Boards.Install(script).Boards;
+        var host = Follower(script);
+        script.Change(Kind.FenceDevice, "power", found => found.FenceDevice.Delay = new() { Seconds = 30 });
+        script.Isolate(host);
+        script.Within(20, () => script.Leader.Core!.Snapshot.InFlightFencings.ContainsKey(host.Name));
+
+        script.Heal();
+
+        script.Within(10, () => Boards.IsOnline(script, host));
+        script.Throughout(40, () => boards.LastAcceptedMs == 0);
+    }
+
+    [Scenario(4)]
+    public static void Request_MayStillLand_ItsHostJoinsAndIsAvoided(Script script)
+    {
+        var boards = Boards.Install(script).Boards;
+        var host = Follower(script);
+        boards.ActsAfterMs[host] = 19_000;
+        script.Isolate(host);
+        script.Within(20, () => boards.LastAcceptedMs > 0);
+
+        script.Heal();
+
+        script.Within(10, () => LateRequests.MayHit(host.Core!.Snapshot, host.Name));
+        script.Within(60, () => !host.HasPower && script.AllRuns);
+    }
+
+    [Scenario(4)]
+    public static void EmptyNode_CannotBeFenced_AServiceRestartsElsewhere(Script script)
+    {
+        var empty = Emptied(script);
+        script.World.Moods.Power = PowerMood.Refuses;
+        Break(empty);
+        script.Wait(15);
+
+        CrashAndExpectRestart(script);
+    }
+
+    [Scenario(2)]
+    public static void OneOfTwo_IsOffInItsMaintenance_AServiceRestartsElsewhere(Script script) =>
+        Node_IsOffInItsMaintenance_AServiceRestartsElsewhere(script);
+
+    [Scenario(4)]
+    public static void Node_IsOffInItsMaintenance_AServiceRestartsElsewhere(Script script)
+    {
+        var empty = Emptied(script);
+        script.Change(Kind.Node, empty.Name, found => found.Node.Maintenance = true);
+        script.Wait(2);
+        Break(empty);
+        script.Wait(15);
+
+        CrashAndExpectRestart(script);
+    }
+
+    [Scenario(4)]
+    public static void Host_BootsSlowlyAfterABlackout_GetsItsPowerBack(Script script)
+    {
+        Boards.Install(script);
+        var slow = Follower(script);
+        script.World.Hosts.ToList().ForEach(host => host.PowerOff("a blackout"));
+        script.Isolate(slow);
+        script.World.Hosts.ToList().ForEach(host => host.PowerOn());
+
+        script.Within(120, () => slow.Boots == 3);
+
+        script.Heal();
+        script.Settle();
+    }
+
+    [Scenario(2)]
+    public static void Host_StaysOffAfterABlackout_IsPoweredOnWithoutAQuorum(Script script)
+    {
+        var (_, one, other) = Boards.Install(script);
+        script.World.Hosts.ToList().ForEach(host => host.PowerOff("a blackout"));
+        script.Repair(one);
+        script.Wait(20);
+
+        script.Ask(one, core => core.Operations.PowerOn(new() { Node = other.Name }, Call));
+
+        script.Settle();
+    }
+
+    [Scenario(2)]
+    public static void Survivor_RestartsItsCoreWhileItFences_TakesOver(Script script)
+    {
+        var (boards, lost, survivor) = Boards.Install(script);
+        boards.Dead.Add(lost);
+        Break(lost);
+        script.Wait(15);
+
+        survivor.KillCore();
+        boards.Dead.Clear();
+
+        script.Within(60, () => RunsAll(survivor));
+    }
+
+    private static SimulatedHost Follower(Script script) => script.World.Hosts.First(host => host != script.Leader);
+
+    private static SimulatedHost Emptied(Script script)
+    {
+        script.Rest();
+        var host = Follower(script);
+        script.World.Harm.Troubled(host);
+        script.Change(Kind.Node, host.Name, found => found.Node.Standby = true);
+        script.Within(60, () => host.Active.Count == 0 && script.AllRuns);
+        script.Wait(10);
+        return host;
+    }
+
+    private static void CrashAndExpectRestart(Script script)
+    {
+        var service = ClusterManifest.Once[0];
+        script.World.Truth.Ended(script.PlaceOf(service), service);
+        script.Within(60, () => script.AllRuns);
+    }
+}
