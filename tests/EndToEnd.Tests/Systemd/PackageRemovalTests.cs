@@ -2,7 +2,7 @@ using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 
 namespace Microkernel.EndToEnd.Tests.Systemd;
 
-/// <summary>`apt remove` on a host that serves.</summary>
+/// <summary>`apt remove` and `systemctl stop` on a host that serves.</summary>
 [Collection(nameof(TwoSystemdHosts))]
 public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(kept, new UnitStack(), hosts: 2)
 {
@@ -26,6 +26,27 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
         await first.ShellAsync(
             "apt-get install --yes --no-install-recommends microkernel; systemctl start microkernel-node",
             Cancellation);
+        await cluster.WaitUntilWholeAsync();
+        await cluster.AssertUnhurtAsync(other, IsProbeWithoutDriver);
+    }
+
+    [Fact]
+    public async Task Core_IsStopped_DrainsItsHostButNotWhenItIsRestarted()
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+        var other = cluster.Beside(first);
+        await first.ShellAsync("systemctl restart microkerneld", Cancellation);
+        await cluster.WaitUntilWholeAsync();
+        await cluster.AssertRunsOnlyOnAsync(first);
+
+        await first.ShellAsync("systemctl stop microkerneld", Cancellation);
+
+        await cluster.ServingAsync(other: first);
+        await cluster.Admin.WaitForAsync(
+            other, status => status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT"),
+            $"{first.Name} has left in order");
+        await first.ShellAsync("systemctl start microkerneld", Cancellation);
         await cluster.WaitUntilWholeAsync();
         await cluster.AssertUnhurtAsync(other, IsProbeWithoutDriver);
     }
