@@ -14,6 +14,9 @@ internal sealed class JoinedCluster(Lab lab, bool isWholePackage = false)
 
     public Lab Lab => lab;
 
+    /// <summary>Gets the command that runs each daemon. Default: none, so a daemon that ends stays down.</summary>
+    public IReadOnlyList<string> Supervisor { get; init; } = [];
+
     public IReadOnlyList<Host> Hosts { get; } =
         [.. lab.Topology.Hosts.Where(host => RingsOf(host).Any()).Select(host => lab[host.Name])];
 
@@ -43,7 +46,9 @@ internal sealed class JoinedCluster(Lab lab, bool isWholePackage = false)
                 ',', RingsOf(host.Spec).Select(ring => lab.Topology.Network(ring).AddressOf(host.Spec)));
             Install(host, ClusterPrograms.Core, "--config", "/etc/microkernel/microkerneld.yaml",
                 "--driver-manifests", "/run/host/drivers.d");
-            await ShellAsync(host, $"{(token.Length == 0 ? "mkctl init large" : token)} --address {address}\n"
+            var enter = $"{(token.Length == 0 ? "mkctl init large" : token)} --address {address}";
+            // On a busy machine, the first node may not answer within the 5 s that a join allows.
+            await ShellAsync(host, $"{enter} || {enter} || {enter}\n"
                 + $"sh /run/services/service start {ClusterPrograms.Core}", ct);
             token = host == Hosts[^1] ? "" : await ShellAsync(
                 Hosts[0],
@@ -84,6 +89,6 @@ internal sealed class JoinedCluster(Lab lab, bool isWholePackage = false)
     private static IEnumerable<string> RingsOf(HostSpec host) =>
         host.Networks.Intersect([LabTopology.FirstRing, LabTopology.SecondRing]);
 
-    private static void Install(Host host, string program, params string[] arguments) =>
-        new HostService(host, program).Install([ClusterPrograms.OnHost(program), .. arguments]);
+    private void Install(Host host, string program, params string[] arguments) =>
+        new HostService(host, program).Install([.. Supervisor, ClusterPrograms.OnHost(program), .. arguments]);
 }
