@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Comparison.Pair;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Load.Subjects;
 using Microkernel.EndToEnd.Size;
@@ -21,6 +22,7 @@ internal static class CompareCommand
         Daily,
         Failover,
         Pauses,
+        Pair,
     }
 
     public static Command Create()
@@ -28,9 +30,17 @@ internal static class CompareCommand
         var rows = new Option<Rows>("--rows")
         {
             Description = "daily: commands, rest and a killed daemon. failover: a lost and a hung host. "
-                + "pauses: short cuts and pauses. Default: all.",
+                + "pauses: short cuts and pauses. pair: random faults on two hosts. Default: all except pair.",
         };
-        var command = new Command("compare", "Measures Microkernel, and the same on corosync and Pacemaker.") { rows };
+        var faults = new Option<int>("--faults")
+        {
+            Description = "Number of faults for --rows pair, at least 1. The first 8 include every kind.",
+            DefaultValueFactory = _ => 40,
+        };
+        var command = new Command("compare", "Measures Microkernel, and the same on corosync and Pacemaker.")
+        {
+            rows, faults,
+        };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             if ((await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing()
@@ -38,6 +48,11 @@ internal static class CompareCommand
             {
                 await Console.Error.WriteLineAsync(missing);
                 return 1;
+            }
+
+            if (parsed.GetValue(rows) is Rows.Pair)
+            {
+                return await PairComparison.RunAsync(parsed.GetValue(faults), cancellationToken);
             }
 
             var ours = await OfMicrokernelAsync(parsed.GetValue(rows), cancellationToken);

@@ -27,14 +27,14 @@ public static class IpmiSimulator
         (await Command.RunAsync(add, null, null, cancellationToken)).EnsureSuccess();
 
         var folder = Directory.CreateDirectory(Path.Combine("bmc", machine.Name)).FullName;
-        var configuration = Configuration(machine, address);
+        var configuration = Configuration(machine, address, ChassisOf(machine));
         await File.WriteAllTextAsync(Path.Combine(folder, "lan.conf"), configuration, cancellationToken);
         await File.WriteAllTextAsync(Path.Combine(folder, "bmc.emu"), Controller, cancellationToken);
         string[] shell = ["-c", "exec ipmi_sim -n -c lan.conf -f bmc.emu -s . >log 2>&1 </dev/null"];
         Process.Start(new ProcessStartInfo("sh", shell) { WorkingDirectory = folder })?.Dispose();
     }
 
-    private const string Controller = """
+    internal const string Controller = """
         mc_setbmc 0x20
         mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02 persist_sdr
         sel_enable 0x20 1000 0x0a
@@ -45,7 +45,7 @@ public static class IpmiSimulator
     private static string ChassisOf(HostSpec machine) =>
         $"sh {LabPaths.Asset("chassis-control")} {Path.GetFullPath(SiteDaemon.BmcSocket)} {machine.Name}";
 
-    private static string Configuration(HostSpec machine, string address) => $"""
+    internal static string Configuration(HostSpec machine, string address, string chassis) => $"""
         name "{machine.Name}"
         set_working_mc 0x20
           startlan 1
@@ -54,7 +54,7 @@ public static class IpmiSimulator
             allowed_auths_admin none md2 md5 straight
             guid a123456789abcdefa123456789abcd{machine.Number:x2}
           endlan
-          chassis_control "{ChassisOf(machine)}"
+          chassis_control "{chassis}"
           user 2 true "{User}" "{Password}" admin 10 none md2 md5 straight
 
         """;

@@ -1,0 +1,50 @@
+<configuration>
+  <resources>
+    <primitive id="bmc1" class="stonith" type="fence_ipmilan">
+      <instance_attributes id="bmc1-parameters">
+        <nvpair id="bmc1-pcmk_host_list" name="pcmk_host_list" value="n1"/>
+        <nvpair id="bmc1-pcmk_delay_base" name="pcmk_delay_base" value="5s"/>
+        <nvpair id="bmc1-ip" name="ip" value="10.1.4.201"/>
+        <nvpair id="bmc1-lanplus" name="lanplus" value="1"/>
+        <nvpair id="bmc1-cipher" name="cipher" value="3"/>
+        <nvpair id="bmc1-username" name="username" value="admin"/>
+        <nvpair id="bmc1-password" name="password" value="secret7"/>
+      </instance_attributes>
+      <operations><op id="bmc1-monitor" name="monitor" interval="60s"/></operations>
+    </primitive>
+    <primitive id="bmc2" class="stonith" type="fence_ipmilan">
+      <instance_attributes id="bmc2-parameters">
+        <nvpair id="bmc2-pcmk_host_list" name="pcmk_host_list" value="n2"/>
+        <nvpair id="bmc2-pcmk_delay_base" name="pcmk_delay_base" value="0s"/>
+        <nvpair id="bmc2-ip" name="ip" value="10.1.4.202"/>
+        <nvpair id="bmc2-lanplus" name="lanplus" value="1"/>
+        <nvpair id="bmc2-cipher" name="cipher" value="3"/>
+        <nvpair id="bmc2-username" name="username" value="admin"/>
+        <nvpair id="bmc2-password" name="password" value="secret7"/>
+      </instance_attributes>
+      <operations><op id="bmc2-monitor" name="monitor" interval="60s"/></operations>
+    </primitive>
+    <group id="site">
+      <primitive id="site-ip" class="ocf" provider="heartbeat" type="IPaddr2">
+        <instance_attributes id="site-ip-parameters">
+          <nvpair id="site-ip-ip" name="ip" value="10.1.4.152"/>
+          <nvpair id="site-ip-cidr_netmask" name="cidr_netmask" value="24"/>
+        </instance_attributes>
+        <operations><op id="site-ip-monitor" name="monitor" interval="30s"/></operations>
+      </primitive>
+      <primitive id="site-web" class="lsb" type="httpd">
+        <operations><op id="site-web-monitor" name="monitor" interval="60s"/></operations>
+      </primitive>
+    </group>
+  </resources>
+  <rsc_defaults>
+    <meta_attributes id="defaults">
+      <nvpair id="defaults-stickiness" name="resource-stickiness" value="100"/>
+    </meta_attributes>
+  </rsc_defaults>
+  <op_defaults>
+    <meta_attributes id="operations">
+      <nvpair id="operations-timeout" name="timeout" value="240s"/>
+    </meta_attributes>
+  </op_defaults>
+</configuration>
