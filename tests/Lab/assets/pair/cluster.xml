@@ -1,4 +1,9 @@
 <configuration>
+  <crm_config>
+    <cluster_property_set id="options">
+      <nvpair id="options-load" name="load-threshold" value="10000%"/>
+    </cluster_property_set>
+  </crm_config>
   <resources>
     <primitive id="bmc1" class="stonith" type="fence_ipmilan">
       <instance_attributes id="bmc1-parameters">
