@@ -35,6 +35,9 @@ internal sealed class MicrokernelPair : IPairSystem
             target.TurnOn();
             await site.RequireWholeAsync(this, ct);
         }
+
+        await JoinedCluster.ShellAsync(
+            cluster.Hosts[0], "for n in 1 2; do mkctl set fencinglevel/n$n-1 powerOn=true; done", ct);
     }
 
     public async Task<bool> SeesBothAsync(Host host, CancellationToken ct) =>
