@@ -115,6 +115,7 @@ public static class ManifestReader
         var spec = kind.Spec.Parser.ParseFrom([]);
         reader.Read(map.Find("spec") ?? new MappingNode([], map.Line, map.Column), spec, "spec");
         kind.Field.Accessor.SetValue(result, spec);
+        result.Metadata.EndedHolds.Add(Holds.Unset(result).Where(hold => reader.Positions.ContainsKey($"spec.{hold}")));
         return new Manifest(result, problems.File, map.Line, reader.Positions);
     }
 

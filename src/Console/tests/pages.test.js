@@ -4,7 +4,7 @@ import { readdirSync, statSync } from "node:fs";
 import { test } from "node:test";
 import { DrillVerdict } from "../generated/microkernel/v1/drill_pb.js";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
-import { RunState } from "../generated/microkernel/v1/status_pb.js";
+import { Advice, RunState } from "../generated/microkernel/v1/status_pb.js";
 import { checkAccess, go, picture } from "./browser.js";
 import { visit } from "./visit.js";
 import { busy, crisis, founded, large, office, resource, storage } from "./worlds.js";
@@ -180,7 +180,7 @@ test("1,000 resources on 64 nodes: shown after 1 s of work, updated after 200 ms
 
     const name = "service000-part0";
     const problems = [
-      { code: "MK-RESOURCE-FAILED", severity: Severity.CRITICAL, about: { kind: "Resource", name }, message: "it fell over" },
+      { code: "MK-RESOURCE-FAILED", advice: [Advice.CLEAN_UP], severity: Severity.CRITICAL, about: { kind: "Resource", name }, message: "it fell over" },
     ];
     const health = { severity: Severity.CRITICAL, headline: `${name} is down` };
     const updates = [];

@@ -4,7 +4,7 @@ import { AgentParameterType } from "../generated/microkernel/v1/agent_pb.js";
 import { DrillAssurance, DrillVerdict, DrillWeight } from "../generated/microkernel/v1/drill_pb.js";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
 import { Availability } from "../generated/microkernel/v1/health_pb.js";
-import { DriverState, NodeState, RunState } from "../generated/microkernel/v1/status_pb.js";
+import { Advice, DriverState, NodeState, RunState } from "../generated/microkernel/v1/status_pb.js";
 import { failover, month, planWithout, reported } from "./past.js";
 
 const before = (seconds) => timestampFromMs(Date.now() - 1000 * seconds);
@@ -104,6 +104,7 @@ export function office() {
   const problems = [
     {
       code: "MK-RESOURCE-FAILED",
+      advice: [Advice.CLEAN_UP],
       headline: "shop-web has failed",
       severity: Severity.CRITICAL,
       about: { kind: "Resource", name: "shop-web" },
@@ -361,6 +362,7 @@ export function crisis() {
   );
   const says = { "MK-RESOURCE-DOWN": "is down", "MK-RESOURCE-FAILED": "has failed", "MK-NODE-OFFLINE": "is offline" };
   const problem = (code, severity, kind, name, message, remedy) => ({
+    advice: { "MK-RESOURCE-FAILED": [Advice.CLEAN_UP], "MK-NODE-OFFLINE": [Advice.POWER_ON] }[code] ?? [],
     code,
     severity,
     about: { kind, name },

@@ -11,6 +11,9 @@ public static class DrillReports
     /// </summary>
     public const string Quarantined = "drill/quarantined";
 
+    /// <summary>Annotation of a Node that was released; fencings up to its time no longer count.</summary>
+    public const string Released = "drill/released";
+
     private const int NamesMax = 3;
 
     /// <summary>Returns the verdict for the loss of any one host.</summary>

@@ -24,4 +24,24 @@ public static class RivalPacemaker
         Remedy = "To take its resources over, begin with 'mkctl migrate check'."
             + $" If it has none, run on {host}: systemctl disable --now pacemaker corosync.",
     };
+
+    /// <summary>Returns why an object must not be applied during a cut-over; null where it may.</summary>
+    public static string? Against(V1.Object next, V1.Object? before)
+    {
+        if (next is { Metadata.Revision: 0 } and ({ Cluster: not null } or { Resource: not null })
+            && IsMarked(before) && !IsMarked(next))
+        {
+            return "Pacemaker may still manage the same services, and this would erase the record of the cut-over. "
+                + "Use 'mkctl set' or 'mkctl edit' until 'mkctl migrate take-over'";
+        }
+
+        return IsOnCorosyncsPort(next) && !IsOnCorosyncsPort(before)
+            ? $"port {Defaults.RingPort} would take corosync's packets, and Pacemaker would fence a node. Use 5415"
+            : null;
+    }
+
+    private static bool IsMarked(V1.Object? item) =>
+        item?.Metadata.Annotations.Keys.Any(name => name.StartsWith("migrate/", StringComparison.Ordinal)) == true;
+
+    private static bool IsOnCorosyncsPort(V1.Object? item) => item?.Ring is { Port: 0 or Defaults.RingPort };
 }

@@ -67,7 +67,8 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
     /// </summary>
     public async Task<GetPlanResponse> PlanAsync(string? lost, IEnumerable<(string Resource, string Node)> bans)
     {
-        var request = new GetPlanRequest { Objects = { drill.Objects }, Deleted = { drill.Deleted } };
+        var request =
+            new GetPlanRequest { Objects = { drill.Objects }, Deleted = { drill.Deleted }, WithoutObstacles = true };
         if (lost is not null)
         {
             request.LostNodes.Add(lost);

@@ -8,9 +8,6 @@ namespace Microkernel.Drill;
 /// <summary>Decides that a host which is fenced again and again goes into standby. Pure.</summary>
 internal static class Quarantine
 {
-    /// <summary>Annotation of a Node that was released; fencings up to its time no longer count.</summary>
-    public const string Released = "drill/released";
-
     private static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
     /// <summary>Returns the Node as it is to be; null where it stays as it is.</summary>
@@ -31,11 +28,13 @@ internal static class Quarantine
             next.Node.Standby = false;
             // A later standby is then an ordinary one.
             next.Metadata.Annotations.Remove(DrillReports.Quarantined);
-            next.Metadata.Annotations[Released] = Text(counted.DefaultIfEmpty(now).Max());
+            next.Metadata.Annotations[DrillReports.Released] = Text(counted.DefaultIfEmpty(now).Max());
             return next;
         }
         var released = DateTimeOffset.TryParse(
-            annotations.GetValueOrDefault(Released), CultureInfo.InvariantCulture, out var at) ? at : default;
+            annotations.GetValueOrDefault(DrillReports.Released), CultureInfo.InvariantCulture, out var at)
+            ? at
+            : default;
         if (counted.Count(began => began > released && began > now - Window) < limit)
         {
             return null;
@@ -44,12 +43,12 @@ internal static class Quarantine
         // An operator's standby must not become one that is ended for the last host.
         if (isLastHost || node.Node.Standby)
         {
-            next.Metadata.Annotations[Released] = Text(counted.Max());
+            next.Metadata.Annotations[DrillReports.Released] = Text(counted.Max());
             return next;
         }
 
         next.Node.Standby = true;
-        next.Metadata.Annotations.Remove(Released);
+        next.Metadata.Annotations.Remove(DrillReports.Released);
         next.Metadata.Annotations[DrillReports.Quarantined] = Text(counted.Max());
         return next;
     }

@@ -21,6 +21,7 @@ internal sealed class ReportBuilder
             if (finding.Message.Length > MessageLengthMax)
             {
                 finding.Message = finding.Message[..MessageLengthMax] + "…";
+                finding.Obstacle?.Reason = finding.Message;
             }
 
             _findings.TryAdd((finding.Weight, finding.Message), finding);

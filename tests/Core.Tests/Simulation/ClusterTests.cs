@@ -34,6 +34,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", "Boards", "--seeds", "60"));
 
     [Fact]
+    public async Task Operator_WhoForcesNothingAndFollowsTheAdvice_LosesNoHostAndEndsWell() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "Administration,Routine", "--seeds", "60"));
+
+    [Fact]
     public async Task Leader_LeavesBesideAWitnessThatWasDeclaredAMember_LeadershipComesToRest() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "12310632", "--seeds", "1"));
 

@@ -24,8 +24,9 @@ public sealed class TableTests
             "fencing/history/", "fencing/requests/", "fencing/results/", "fencing/shots/", "fencing/targets/",
             "fencing/worked/", "formation",
             "groups/events/", "groups/heads/", "heartbeat/keys", "highest-removed-id", "history", "leader",
-            "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "refreshes/", "removals/",
-            "renames/", "reports/", "resources/", "restarts/", "security/authority", "security/issued/",
+            "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "obstacles/", "refreshes/",
+            "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/",
+            "security/authority", "security/issued/",
             "security/revoked/", "security/tokens/", "security/trust/", "incidents/",
         ];
 

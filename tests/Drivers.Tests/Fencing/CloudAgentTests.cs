@@ -3,7 +3,7 @@ using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Fencing.Tests;
 
-/// <summary>Scripts that answer as the agents of clouds do, by their source. No real one is run.</summary>
+/// <summary>Scripts that answer as the agents of clouds do. Their failures are those of Debian's library.</summary>
 public sealed class CloudAgentTests : IDisposable
 {
     private readonly TestFolder _folder = new();
@@ -74,6 +74,22 @@ public sealed class CloudAgentTests : IDisposable
     [InlineData("EC_TIMED_OUT", FenceVerdict.NotVerified)]
     public async Task Failure_OfDebiansLibrary_IsARefusalIfRetryingWillNotHelp(string error, FenceVerdict verdict) =>
         Assert.Equal(verdict, (await OffAsync("fence_aws", $"*) {Fail(error)};;")).Verdict);
+
+    [Theory]
+    [InlineData(1, "", FenceVerdict.VerifiedOff)]
+    [InlineData(2, "", FenceVerdict.Refused)]
+    [InlineData(2, "/redfish/v1/Systems/1", FenceVerdict.VerifiedOff)]
+    public async Task Redfish_WithSeveralSystems_IsUsedOnlyIfOneIsNamed(int systems, string named, FenceVerdict verdict)
+    {
+        using var controller = new RedfishController(systems);
+
+        var off = await OffAsync(
+            "fence_redfish", "*=status*) exit 2;;", ("ip", controller.Address), ("ssl_insecure", "1"),
+            ("systems_uri", named));
+
+        Assert.Equal(verdict, off.Verdict);
+        Assert.Equal(verdict != FenceVerdict.Refused, File.Exists(_folder.File("calls")));
+    }
 
     private static string Fail(string error) =>
         $"PYTHONPATH=/usr/share/fence exec /usr/bin/python3 -Bc 'import fencing; fencing.fail(fencing.{error})'";

@@ -15,7 +15,7 @@ internal sealed class Statements(World world)
     [
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
-        "shut-out", "role-unknown", "claimed", "noncritical", "needs-no-fencing",
+        "shut-out", "role-unknown", "claimed", "noncritical", "needs-no-fencing", "avoided", "fence-requested",
     ];
 
     public void Do(string[] words)

@@ -150,7 +150,7 @@ internal sealed class ClusterWorld : IDisposable
     /// <summary>What the cluster is first told to run.</summary>
     public IReadOnlyList<Microkernel.V1.Object> Manifest => field ??=
         !Has(Hazards.Administration) ? ClusterManifest.Of(this)
-        : _options.Scenario is null ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
+        : _options.Scenario is null && !Has(Hazards.Routine) ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
         : GeneratedConfiguration.Infrastructure(Hosts);
 
     public bool Has(Hazards hazard) => _hazards.HasFlag(hazard);
@@ -170,6 +170,13 @@ internal sealed class ClusterWorld : IDisposable
         {
             Harm.ExcuseAll();
             scenario.Play(new Script(this));
+            return;
+        }
+
+        if (Has(Hazards.Routine))
+        {
+            Harm.ExcuseAll();
+            new Routine(new Script(this)).Play(_options);
             return;
         }
 

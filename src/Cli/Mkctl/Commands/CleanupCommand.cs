@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Failures;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands;
@@ -19,12 +20,18 @@ internal sealed class CleanupCommand : ClusterCommand
         HelpName = "NODE",
     };
 
+    private readonly Option<bool> _isStopped = new("--i-know-it-is-stopped")
+    {
+        Description = "Take it as stopped on --node without asking its agent. If it still runs there, data is lost.",
+    };
+
     /// <summary>Creates the command.</summary>
     public CleanupCommand(CommandEnvironment environment)
         : base("cleanup", "Clear failures of resources, and check them again.", environment)
     {
         Add(_resources);
         Add(_node);
+        Add(_isStopped);
     }
 
     /// <inheritdoc/>
@@ -33,11 +40,18 @@ internal sealed class CleanupCommand : ClusterCommand
         ("mkctl cleanup web", "Lets the cluster start it again after you have fixed the cause."),
         ("mkctl cleanup", "All failures of all resources."),
         ("mkctl cleanup web --node vapp2", "Failures on vapp2 alone."),
+        ("mkctl cleanup web --node vapp2 --i-know-it-is-stopped", "If its agent can no longer stop it there."),
     ];
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
+        if (session.Value(_isStopped) && (session.OptionalValue(_resources) is not [_] || session.Value(_node) is null))
+        {
+            throw new CommandFailure(
+                ExitCodes.Usage, "--i-know-it-is-stopped needs one RESOURCE and --node.", "mkctl cleanup --help");
+        }
+
         var names = session.OptionalValue(_resources) is { Length: > 0 } given
             ? given
             : await FailedAsync(session, cancellation);
@@ -50,6 +64,7 @@ internal sealed class CleanupCommand : ClusterCommand
                 Resource = names[done],
                 OtherResources = { names[(done + 1)..] },
                 Node = session.Value(_node) ?? string.Empty,
+                ConfirmStopped = session.Value(_isStopped),
             };
             var answer = await session.CallAsync(
                 $"Cleaning up {names[done]}",

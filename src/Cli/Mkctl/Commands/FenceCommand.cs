@@ -117,7 +117,8 @@ internal sealed class FenceCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Failed, e.Message,
-                $"Check the fence devices. Expect {request.Node} to be fenced as soon as they work. "
+                $"Check the fence devices. Expect {request.Node} to be fenced as soon as they work, "
+                + $"unless it reboots or you run 'mkctl cancel {request.Node}'. "
                 + $"If you are sure that the node is off: mkctl fence confirm {request.Node}",
                 e.Details);
         }

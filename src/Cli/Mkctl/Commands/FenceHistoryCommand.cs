@@ -80,7 +80,7 @@ internal sealed class FenceHistoryCommand : WatchableCommand
     };
 
     private static string Shot(FenceShot shot) =>
-        $"{shot.Action} by {shot.Device} ({Text(shot.Took.ToTimeSpan())}): "
+        $"{shot.Action} by {shot.Device}{(shot.Took is { } took ? $" ({Text(took.ToTimeSpan())})" : "")}: "
         + (shot.Succeeded ? shot.Action == "off" ? "verified" : "done" : shot.Reason);
 
     private static string Text(TimeSpan time) =>

@@ -24,6 +24,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
     private const int ObstacleLooks = 4;
 
     private List<string> _activeBefore = [];
+    private List<ResourceFailure> _failedBefore = [];
 
     /// <summary>Gets whether the user waits for the goal.</summary>
     public bool Waits { get; init; }
@@ -76,7 +77,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         try
         {
             var outlook = await WaitAsync(cancellation);
-            var risk = goal.Risk(outlook.Status);
+            var risk = goal.Risk(outlook.Status) ?? NotBack(outlook);
             if (risk is not null && !Forces)
             {
                 throw new CommandFailure(
@@ -95,6 +96,16 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
 
     private string TakeBack => goal.Undo.Length > 0 ? $" To take the request back: {goal.Undo}" : string.Empty;
 
+    /// <summary>Names a resource that ran before, and is down because its start has failed since.</summary>
+    private string? NotBack(Outlook outlook) => (
+        from resource in outlook.Status.Resources
+        where _activeBefore.Contains(resource.Name) && !resource.Disabled
+            && resource.Instances.All(instance => instance.State != RunState.Started)
+        from failure in resource.Failures
+        where failure.Operation == "start" && !_failedBefore.Contains(failure)
+        select $"{resource.Name} did not come back: its start failed on {failure.Node}: {failure.Reason}")
+        .FirstOrDefault();
+
     private IEnumerable<string> Others(Outlook outlook) =>
         WarnsOfOthers && outlook.Status.Quorate ? Outlooks.Nowhere(outlook, _activeBefore) : [];
 
@@ -107,6 +118,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         {
             _activeBefore = [.. outlook.Status.Resources.Where(resource => resource.Nodes.Count > 0)
                 .Select(resource => resource.Name)];
+            _failedBefore = [.. outlook.Status.Resources.SelectMany(resource => resource.Failures)];
             var obstacles = Outlooks.Few(goal.Obstacles(outlook));
             // Also one that is certain is looked at twice: an action may have ended between the plan and the status.
             if (obstacles.Count == 0 || (outlook.KnowsWhatRuns && !goal.IsDecided(outlook))

@@ -41,7 +41,8 @@ internal static class ManifestDiff
     // What the cluster keeps where a manifest does not say it.
     private static AuditChange AsApplied(V1.Object wanted, V1.Object? old)
     {
-        var next = Redaction.WithoutSecrets(wanted);
+        var next = Redaction.WithoutSecrets(wanted).Clone();
+        Holds.CarryOver(next, old);
         if (next.Node is { Id: 0 } node && old is not null)
         {
             node.Id = old.Node.Id;

@@ -76,6 +76,10 @@ internal static class SavedManifests
         if (next.Node is { } node && current is not null)
         {
             (node.Id, node.Role, node.Leave) = (current.Node.Id, current.Node.Role, current.Node.Leave);
+            if (next.Metadata.Annotations.Remove(DrillReports.Quarantined))
+            {
+                node.Standby = current.Node.Standby;
+            }
         }
 
         if (next.Secret is { } secret && current is not null)

@@ -1,6 +1,6 @@
 // What a button can do about problems. The rest of the catalogue (docs/operator-guide/runbooks.md) is for hands.
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
-import type { Problem } from "../../generated/microkernel/v1/status_pb.js";
+import { Advice, type Problem } from "../../generated/microkernel/v1/status_pb.js";
 import { operations } from "../api/clients";
 import { head, nodes } from "../api/status";
 import { to } from "../app/route";
@@ -50,23 +50,25 @@ const forOne: Record<string, (name: string) => Offer[]> = {
   "MK-FENCE-DEVICE-SLOW": (name) => [edit(`FenceDevice/${name}`)],
   "MK-FENCE-TARGET": () => page("Show the levels", "fencing"),
   "MK-FENCING-DISABLED": () => [{ ...edit("Cluster/cluster"), label: "Change the settings" }],
-  "MK-MAINTENANCE": () => [clusterMaintenance(false)],
   "MK-NO-FENCING": (node) => create("Set up fencing", to("new", "FenceDevice", node)),
-  "MK-NODE-LEFT": (node) => [rejoin(node)],
-  "MK-NODE-OFFLINE": (node) => [...page(`Show ${node}`, "node", node), powerOn(node)],
-  "MK-NODE-UNCLEAN": (node) => [fence(node), confirmOff(node)],
+  "MK-NODE-OFFLINE": (node) => page(`Show ${node}`, "node", node),
   "MK-RESOURCE-DEGRADED": (name) => page("Show why", "resource", name),
   "MK-RESOURCE-DOWN": (name) => [...page("Show why", "resource", name), ...(bansOf([name]).length > 0 ? [unban([wholeOf(name)])] : [])],
   "MK-RING-FAULT": () => page("Show the rings", "rings"),
-  "MK-WAITING-FOR-ALL": (name) =>
-    nodes.value.some((node) => node.name === name) ? [fence(name), confirmOff(name)] : page("Show the nodes", "nodes"),
+  "MK-WAITING-FOR-ALL": () => page("Show the nodes", "nodes"),
 };
 
-/** For any number of problems with one code. */
-const forAll: Record<string, (names: readonly string[]) => Offer[]> = {
-  "MK-NODE-QUARANTINED": (names) => [unstandby(names)],
-  "MK-RESOURCE-FAILED": (names) => [cleanUp(names)],
-  "MK-RESOURCE-FAILURES": (names) => [cleanUp(names)],
+const ofOne = (offer: (name: string) => Offer) => (names: readonly string[]) => (names.length === 1 ? [offer(names[0]!)] : []);
+
+/** The buttons for what the core advises, by the names of what the problems are about. */
+const advised: Partial<Record<Advice, (names: readonly string[]) => Offer[]>> = {
+  [Advice.CLEAN_UP]: (names) => [cleanUp(names)],
+  [Advice.FENCE]: ofOne(fence),
+  [Advice.CONFIRM_OFF]: ofOne(confirmOff),
+  [Advice.POWER_ON]: ofOne(powerOn),
+  [Advice.REJOIN]: ofOne(rejoin),
+  [Advice.END_STANDBY]: (names) => [unstandby(names)],
+  [Advice.END_MAINTENANCE]: () => [clusterMaintenance(false)],
 };
 
 /** Returns what can be done about problems that have one code. */
@@ -75,7 +77,8 @@ export function remediesOf(problems: readonly Problem[]): Offer[] {
   const names = problems.map(({ about }) => about?.name ?? "");
   if (code === "MK-QUORUM-LOST" || code === "MK-TWO-NODES") return alone();
   if (!head.value?.quorate) return [];
-  return forAll[code]?.(names) ?? (names.length === 1 ? forOne[code]?.(names[0]!) : undefined) ?? [];
+  const commands = [...new Set(problems.flatMap(({ advice }) => advice))].flatMap((one) => advised[one]?.(names) ?? []);
+  return [...commands, ...((names.length === 1 ? forOne[code]?.(names[0]!) : undefined) ?? [])];
 }
 
 /** Returns the advice of a problem; where there is a button, without the commands that do the same. */

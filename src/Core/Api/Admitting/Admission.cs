@@ -26,7 +26,7 @@ internal sealed record Change(
 /// </summary>
 internal sealed class Admission(
     PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer,
-    ClusterTracker tracker)
+    ClusterTracker tracker, IEnumerable<IObstacleSource> sources)
 {
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
@@ -61,6 +61,8 @@ internal sealed class Admission(
         {
             Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan, plans));
             Enforce(await HostAddressRule.CheckAsync(change));
+            Enforce(ServiceRule.Check(before, after));
+            Enforce(plan is null ? null : await TakeoverRule.CheckAsync(after, plan, earlierPlan, sources, ct));
 
             // The wait for a node that does not answer is long enough for it to be declared lost.
             var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean

@@ -69,10 +69,17 @@ internal static class StartFollowsRule
         }
         var driverless = NodesIn(snapshot, MemberState.Online)
             .Where(node => HasLostDriver(snapshot, node, end.Resource)).ToList();
-        if (driverless is [var unfit, ..]
-            && plan.Notices.Any(notice => notice.Code == "no-node" && notice.Resource == end.Resource))
+        if (plan.Notices.FirstOrDefault(one => one.Code == "no-node" && one.Resource == end.Resource) is { } nowhere)
         {
-            return $"{unfit} {Defect(unfit)}";
+            if (driverless is [var unfit, ..])
+            {
+                return $"{unfit} {Defect(unfit)}";
+            }
+
+            if (NeedsMore(change, end.Resource) || HasUnfitStandby(snapshot, end))
+            {
+                return $"{nowhere.Message}. Fix that first";
+            }
         }
         if (StartAfter(end, plan) is not { } start)
         {
@@ -114,6 +121,16 @@ internal static class StartFollowsRule
             : LateRequests.MayHit(snapshot, node) ? $"{LateRequests.Reason}. Repeat in a minute"
             : null;
     }
+
+    private static bool NeedsMore(Change change, string instance) =>
+        change.Before.DeclarationOf(instance) is { } old && change.After.DeclarationOf(instance) is { } next
+        && next.Resource.Utilization.Any(need => need.Value > old.Resource.Utilization.GetValueOrDefault(need.Key));
+
+    /// <summary>Whether it is drained, and its start has failed on another node.</summary>
+    private static bool HasUnfitStandby(ClusterSnapshot snapshot, PlannedAction end) =>
+        EmptyNodeRule.IsDrained(snapshot, end.Node) && NodesIn(snapshot, MemberState.Online).Any(node =>
+            node != end.Node && snapshot.Resources.GetValueOrDefault(new(node, end.Resource)) is { } record
+            && FailureCounts.LastOperation(record) == V1.Operation.Start);
 
     private static bool HasLostDriver(ClusterSnapshot snapshot, string node, string instance) =>
         snapshot.Reports.GetValueOrDefault(node) is { } report && snapshot.DeclarationOf(instance) is { } declared

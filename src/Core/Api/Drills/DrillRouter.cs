@@ -1,10 +1,13 @@
 using Grpc.Core;
+using Microkernel.Api.Admitting;
 using Microkernel.Api.Calls;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
+using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
 using Microkernel.V1;
 using Client = Microkernel.V1.DrillService.DrillServiceClient;
 
@@ -13,8 +16,32 @@ namespace Microkernel.Api.Drills;
 /// <summary>Routes calls to drill sidecars, and records the findings of the one on this node.</summary>
 internal sealed class DrillRouter(
     DriverRegistry drivers, NodeForwarder forwarder, ClusterTracker tracker, StateWriter writer, IQuorum quorum,
-    NodeIdentity self)
+    NodeIdentity self, TimeProvider time) : IObstacleSource
 {
+    /// <summary>A command waits for it.</summary>
+    private static readonly TimeSpan RecheckTimeout = TimeSpan.FromSeconds(8);
+
+    public string Name => "drill";
+
+    public async Task<ObstaclesRecord?> FindAsync(CancellationToken ct)
+    {
+        if (DrillInputs.Examiner(tracker.Current) is null)
+        {
+            return new ObstaclesRecord();
+        }
+
+        // A drill that outlasts this command is recorded for the next.
+        var drill = RunAsync(new RunDrillRequest { ReuseAnswers = true }, CancellationToken.None);
+        try
+        {
+            return ObstaclesOf((await drill.WaitAsync(RecheckTimeout, time, ct)).Report);
+        }
+        catch (Exception e) when (e is RpcException or TimeoutException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Passes a call to the core of another node, or answers it here.</summary>
     public Task<T> OnAsync<T>(
         string node, Func<Client, CallOptions, AsyncUnaryCall<T>> call, Func<Task<T>> here, CancellationToken ct) =>
@@ -39,12 +66,22 @@ internal sealed class DrillRouter(
             request, ct), ct);
     }
 
+    private static ObstaclesRecord ObstaclesOf(DrillReport report) =>
+        new() { Obstacles = { report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>() } };
+
     private async Task<RunDrillResponse> RunHereAsync(RunDrillRequest request, CancellationToken ct)
     {
-        var basis = DrillInputs.Of(await tracker.WaitForAsync(request.Revision, ct), quorum);
+        var examined = await tracker.WaitForAsync(request.Revision, ct);
+        var basis = DrillInputs.Of(examined, quorum);
         var response = await ToOwnSidecarAsync((sidecar, options) => sidecar.RunDrillAsync(request, options), ct);
         var report = response.Report;
         report.Basis = basis;
+        var found = ObstaclesOf(report);
+        foreach (var obstacle in found.Obstacles)
+        {
+            obstacle.Definition = TakeoverObstacles.DefinitionOf(examined, obstacle.Resource) ?? 0;
+        }
+
         // The drill after a change is repeated if the cluster changed again meanwhile. A full drill always counts, so
         // that a cluster that never rests gets its findings too.
         if (request.Preview || (request.ReuseAnswers && basis != DrillInputs.Of(tracker.Current, quorum)))
@@ -58,7 +95,9 @@ internal sealed class DrillRouter(
             loss.Moves.Clear();
         }
 
-        await writer.CommitAndWaitAsync(new Transaction().Put(ApiTables.Drill, kept), ct);
+        var record = new Transaction().Put(ApiTables.Drill, kept);
+        var isKnown = found.Equals(tracker.Current.Obstacles.GetValueOrDefault(Name) ?? new());
+        await writer.CommitAndWaitAsync(isKnown ? record : record.Put(Tables.Obstacles, Name, found), ct);
         return response;
     }
 

@@ -77,7 +77,7 @@ internal sealed class ObjectWriter(
         var changed = new List<Object>();
         foreach (var wanted in request.Objects)
         {
-            var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted);
+            var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted, response.Warnings);
             response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
             if (change == ApplyResult.Types.Change.Unchanged)
             {
@@ -98,7 +98,7 @@ internal sealed class ObjectWriter(
         var gone = prunedKeys.Where(after.Remove).Select(key => snapshot.Objects[key]).ToList();
         response.Results.Add(request.Prune.Select(one =>
             new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
-        changes.AddRange(Deleting(snapshot, gone));
+        changes.AddRange(Deleting(snapshot, gone, changed));
         var learnt = await lookup.FindNewTraitsAsync(snapshot, changed, ct);
         changes.AddRange(learnt.Select(one => Tables.AgentTraits.Put(one.Key, one.Value)));
         var planned = snapshot with
@@ -152,7 +152,7 @@ internal sealed class ObjectWriter(
             .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)).ToList();
         var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
         return new(
-            Deleting(snapshot, gone), gone.ConvertAll(found => new AuditChange { Old = found }),
+            Deleting(snapshot, gone, []), gone.ConvertAll(found => new AuditChange { Old = found }),
             revision => new DeleteResponse { Warnings = { warnings }, Revision = revision });
     }
 
@@ -204,11 +204,16 @@ internal sealed class ObjectWriter(
                 ? ["no Ring is left: without heartbeats the loss of a node is noticed late"]
                 : []);
 
-    private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone)
+    private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone, List<Object> applied)
     {
         var changes = gone.ConvertAll(found => Tables.Objects.Delete(ObjectCodec.Key(found)));
         if (gone.Count > 0 && Deletions.RecordOf(snapshot, gone) is { } deletion)
         {
+            var agents = deletion.Objects.Select(deleted => deleted.Resource?.Agent).OfType<string>().ToHashSet();
+            deletion.Successors.Add(
+                from one in applied
+                where agents.Contains(one.Resource?.Agent ?? "") && snapshot.Find(one.SpecCase, one.Name()) is null
+                select one.Name());
             changes.Add(Tables.Deletions.Put(Tables.DeletionKey(snapshot.Revision), deletion));
         }
 

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -12,7 +13,8 @@ namespace Microkernel.Api.Operations;
 /// Passes an operator's command for one resource on this node to its agent, under the resource's lock.
 /// </summary>
 internal sealed class AgentCommandRunner(
-    ClusterTracker tracker, LocalResources local, ResourceWorkers workers, NodeIdentity self)
+    ClusterTracker tracker, LocalResources local, ResourceWorkers workers, NodeIdentity self, StateWriter writer,
+    SecretVault vault, KernelContext kernel)
 {
     /// <summary>Has the agent do it, and waits for its end.</summary>
     /// <exception cref="RpcException">Nothing was done; the table of the method says which code means what.</exception>
@@ -31,7 +33,7 @@ internal sealed class AgentCommandRunner(
 
         if (request.Command == ManualActionPolicy.Command)
         {
-            ManualActionPolicy.Check(tracker.Current, request, self.Node);
+            await AdmitTestAsync(request);
         }
         else if (local.Find(request.Resource) is not { State: RecordedState.Started })
         {
@@ -48,6 +50,11 @@ internal sealed class AgentCommandRunner(
         };
         action.Notification["command"] = request.Command;
         var result = await workers.ExecuteOwnAsync(action);
+        if (result.Succeeded && ManualActionPolicy.ActionOf(request) == "stop")
+        {
+            await MarkTestedAsync(request.Resource, null);
+        }
+
         return new InstructResourceResponse
         {
             Succeeded = result.Succeeded,
@@ -55,4 +62,28 @@ internal sealed class AgentCommandRunner(
             Duration = result.Duration,
         };
     }
+
+    /// <summary>A start claims first and compares then, so of two at the same time at least one is refused.</summary>
+    private async Task AdmitTestAsync(InstructResourceRequest request)
+    {
+        ManualActionPolicy.Check(tracker.Current, request, self.Node);
+        if (ManualActionPolicy.ActionOf(request) != "start")
+        {
+            return;
+        }
+
+        await MarkTestedAsync(request.Resource, ResourceDefinition.Declared(tracker.Current, vault, request.Resource));
+        try
+        {
+            ManualActionPolicy.Check(await writer.ReadBarrierAsync(CancellationToken.None), request, self.Node);
+        }
+        catch (RpcException)
+        {
+            await MarkTestedAsync(request.Resource, null);
+            throw;
+        }
+    }
+
+    private Task MarkTestedAsync(string resource, ResourceDefinition? definition) =>
+        kernel.InvokeAsync(() => workers.Of(resource).MarkTestedAsync(definition));
 }

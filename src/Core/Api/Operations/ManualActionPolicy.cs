@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -13,6 +14,10 @@ internal static class ManualActionPolicy
     public const string Command = "test";
 
     private static readonly string[] Harmless = ["monitor", "validate-all"];
+
+    /// <summary>The action that a request tests; empty if it is no test.</summary>
+    public static string ActionOf(InstructResourceRequest request) =>
+        request.Command == Command ? request.Arguments.GetValueOrDefault("action") ?? "" : "";
 
     /// <summary>Refuses what would fight with the cluster, or run a resource twice.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION, with what to do first.</exception>
@@ -34,6 +39,8 @@ internal static class ManualActionPolicy
         }
 
         var elsewhere = ActiveState.Anywhere(snapshot)
+            .Concat(snapshot.Resources.Notable
+                .Where(pair => pair.Value.Kept == Node.V1.KeptClaim.Tested && Claims.IsHeld(snapshot, pair.Key)))
             .Where(pair => pair.Key.Node != node && InstanceNames.ResourceOf(pair.Key.Resource) == request.Resource)
             .ToList();
         if (action == "start" && elsewhere.Count > 0)

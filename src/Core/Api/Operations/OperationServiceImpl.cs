@@ -142,6 +142,13 @@ internal sealed class OperationServiceImpl(
                 $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand");
         }
 
+        var atRisk = snapshot.Members.Keys
+            .FirstOrDefault(node => node != request.Node && LateRequests.MayHit(snapshot, node));
+        if (atRisk is not null && !IsForced(request))
+        {
+            throw CallErrors.Precondition($"{atRisk} {LateRequests.Reason}. Repeat in a minute, or use --force");
+        }
+
         if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
         {
             throw CallErrors.Precondition(
@@ -188,7 +195,7 @@ internal sealed class OperationServiceImpl(
 
         var state = snapshot.Members.GetValueOrDefault(request.Node)?.State ?? MemberState.Unspecified;
         var isSuspect = SilenceProblems.SuspectSince(snapshot, request.Node) is not null;
-        // Its device may have answered just before the operator.
+        // That ends what is reserved for it.
         var isOffInMaintenance = state == MemberState.Offline && snapshot.HasOwnMaintenance(request.Node);
         if (state is MemberState.Online or MemberState.Offline && !isSuspect && !isOffInMaintenance)
         {

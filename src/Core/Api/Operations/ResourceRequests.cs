@@ -107,7 +107,13 @@ internal sealed class ResourceRequests(
         var failed = snapshot.Resources.OfResources(members.Contains)
             .Where(pair => request.Node.Length == 0 || pair.Key.Node == request.Node)
             .Where(pair => ResourceOutcome.NeedsCleanup(pair.Value)).ToList();
-        var cleanup = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp() };
+        if (request.ConfirmStopped && (request.Node.Length == 0
+            || !failed.Exists(pair => pair.Value.State is RecordedState.Failed or RecordedState.StopFailed)))
+        {
+            throw CallErrors.Precondition($"name a node on which {request.Resource} is in a failed state");
+        }
+
+        var cleanup = new CleanupRecord { Time = time.GetUtcNow().ToTimestamp(), Stopped = request.ConfirmStopped };
         var writes = failed.ConvertAll(one => Tables.Cleanups.Put(one.Key, cleanup));
         await WriteAllAsync(await admission.AdmitAsync(snapshot, writes, force: true, CancellationToken.None));
         return new CleanupResponse

@@ -10,7 +10,8 @@ namespace Microkernel.Api.Planning;
 /// <summary>Makes of an object in a request the one that is stored, for an apply and for its previews alike.</summary>
 internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 {
-    public (Object Next, ApplyResult.Types.Change Change) Merge(ClusterSnapshot snapshot, Object wanted)
+    public (Object Next, ApplyResult.Types.Change Change) Merge(
+        ClusterSnapshot snapshot, Object wanted, ICollection<string>? warnings = null)
     {
         if (wanted.SpecCase == Object.SpecOneofCase.None)
         {
@@ -34,6 +35,13 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         if (next.Node is { Id: 0 } node && before is not null)
         {
             node.Id = before.Node.Id;
+        }
+
+        RequireNoCutOver(snapshot, next, before);
+        foreach (var hold in Holds.CarryOver(next, before))
+        {
+            warnings?.Add($"{next.Title()}: spec.{hold} stays as a command has set it; "
+                + "to end that, use a command or give the field a value");
         }
 
         next.Metadata.Revision = 0;
@@ -64,5 +72,15 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         }
 
         return (next, ApplyResult.Types.Change.Configured);
+    }
+
+    /// <summary>While Pacemaker may manage the same services, only the marks of the cut-over keep both apart.</summary>
+    private static void RequireNoCutOver(ClusterSnapshot snapshot, Object next, Object? before)
+    {
+        if (RivalPacemaker.IsExpected(snapshot.OfKind(Object.SpecOneofCase.Cluster))
+            && RivalPacemaker.Against(next, before) is { } objection)
+        {
+            throw CallErrors.Precondition($"{next.Title()}: {objection}");
+        }
     }
 }

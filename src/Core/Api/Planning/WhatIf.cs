@@ -23,7 +23,11 @@ internal static class WhatIf
         {
             // A preview overwrites nothing, so it does not matter who has changed the object since it was read.
             var wanted = declared.Clone();
-            wanted.Metadata?.Revision = 0;
+            if (wanted.Metadata is { Revision: > 0 } read)
+            {
+                read.Revision = snapshot.Find(wanted.SpecCase, read.Name)?.Metadata.Revision ?? 0;
+            }
+
             var next = merger.Merge(snapshot, wanted).Next;
             objects = objects.SetItem(ObjectCodec.Key(next), next);
         }
@@ -70,6 +74,7 @@ internal static class WhatIf
                 : snapshot.Deletions,
             Members = members,
             Moves = moves,
+            Obstacles = request.WithoutObstacles ? ClusterSnapshot.Empty.Obstacles : snapshot.Obstacles,
         });
     }
 

@@ -38,6 +38,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         ClaimKept = new("MK-CLAIM-KEPT", Severity.Warning),
         SharedIdentity = new("MK-SHARED-IDENTITY", Severity.Critical),
         CannotJoin = new("MK-CANNOT-JOIN", Severity.Critical),
+        FenceWithdrawn = new("MK-FENCE-WITHDRAWN", Severity.Warning),
         NodeSuspect = new("MK-NODE-SUSPECT", Severity.Warning),
         LargeFrames = new("MK-LARGE-FRAMES", Severity.Warning),
         NoLeader = new("MK-NO-LEADER", Severity.Warning),
@@ -78,7 +79,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Alert,
         Arbiter, ArbiterDisk, File, FileReplaced,
         Planner, ActionRefused, ClaimKept, Internal,
-        CannotJoin, NodeSuspect, LargeFrames, NearMiss,
+        CannotJoin, FenceWithdrawn, NodeSuspect, LargeFrames, NearMiss,
         InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
     ];
 
@@ -86,7 +87,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
     public static IReadOnlyList<ProblemKind> KnownWithoutQuorum { get; } = [QuorumLost, TwoNodes, Store, Certificate];
 
     /// <summary>Makes a problem of this kind about an object.</summary>
-    public Problem About(string kind, string name, Sentence message, string remedy) => new()
+    public Problem About(string kind, string name, Sentence message, string remedy, params Advice[] advice) => new()
     {
         Code = Code,
         Severity = Severity,
@@ -94,6 +95,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Message = message.ToString(),
         Arguments = { message.Arguments },
         Remedy = remedy,
+        Advice = { advice },
     };
 
     /// <summary>Returns a status without the problems that may be over without its node knowing.</summary>

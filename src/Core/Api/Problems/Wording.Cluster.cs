@@ -16,7 +16,7 @@ internal static partial class Wording
     public static Problem Maintenance(string cluster) =>
         ProblemKind.Maintenance.About("Cluster", cluster,
             $"The cluster is in maintenance: nothing is started, stopped or recovered.",
-            "When done: mkctl maintenance off");
+            "When done: mkctl maintenance off", Advice.EndMaintenance);
 
     public static Problem FencingDisabled(string cluster) =>
         ProblemKind.FencingDisabled.About("Cluster", cluster,
@@ -30,7 +30,7 @@ internal static partial class Wording
             + $"{(fenced is null ? "" : fenced + " is being fenced. ")}{outlook}",
             fenced is null
                 ? "Bring nodes or networks back. Nothing is started without a quorum."
-                : $"Wait: {node} continues alone as soon as {fenced} is verified off.");
+                : $"Wait: whichever of {node} and {fenced} fences the other first continues alone.");
 
     public static Problem TwoNodes(string self, string node, string reason, bool continuesByItself, bool isHeard) =>
         ProblemKind.TwoNodes.About("Node", node,

@@ -16,12 +16,13 @@ internal static partial class Wording
                 : "Its resources are not recovered until it is fenced.")}",
             isBeingFenced && failures == 0
                 ? $"Wait for the fencing to end. If you know that it is off: mkctl fence confirm {node}."
-                : $"If you know that it is off: mkctl fence confirm {node}. To try again: mkctl fence {node}.");
+                : $"If you know that it is off: mkctl fence confirm {node}. To try again: mkctl fence {node}.",
+            isBeingFenced && failures == 0 ? [Advice.ConfirmOff] : [Advice.Fence, Advice.ConfirmOff]);
 
     public static Problem NodeLeft(string node) =>
         ProblemKind.NodeLeft.About("Node", node,
             $"{node} has left gracefully.",
-            $"If it is off, power it on. Otherwise: mkctl node up {node}");
+            $"If it is off, power it on. Otherwise: mkctl node up {node}", Advice.Rejoin, Advice.PowerOn);
 
     public static Problem NewNodeOffline(string node, string reason, NodeSpec? declared, bool isWitness) =>
         ProblemKind.NodeOffline.About("Node", node,
@@ -41,7 +42,8 @@ internal static partial class Wording
             cannotJoin ? $"See {ProblemKind.CannotJoin.Code} first."
             : hasReported ? "Its core has reported since, but it joins only when heartbeats pass both ways. "
                 + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port."
-            : $"Find out why it was lost. It joins by itself once it has power: mkctl node power-on {node}");
+            : $"Find out why it was lost. It joins by itself once it has power: mkctl node power-on {node}",
+            cannotJoin || hasReported ? [] : [Advice.PowerOn]);
 
     public static Problem NodeLeftBehind(string node, string reason, bool isWitness) =>
         (isWitness ? ProblemKind.WitnessLost : ProblemKind.NodeOffline).About("Node", node,
@@ -52,7 +54,8 @@ internal static partial class Wording
     public static Problem NodeAwaited(string node, string reason) =>
         ProblemKind.WaitingForAll.About("Node", node,
             $"Nothing starts before {node} is back or fenced: {reason}.",
-            $"Power it on. To continue without it now: mkctl fence {node}");
+            $"Power it on. To continue without it now: mkctl fence {node}",
+            Advice.PowerOn, Advice.Fence, Advice.ConfirmOff);
 
     public static Problem NodeNotMet(string node, string reason, bool isWitness) =>
         ProblemKind.NodeOffline.About("Node", node,
@@ -176,6 +179,11 @@ internal static partial class Wording
         ProblemKind.NodeUnclean.About("Node", node,
             $"{node} is being fenced. A request that was sent may take effect even if the node answers again.",
             "Wait for the fencing to end.");
+
+    public static Problem FenceWithdrawn(string node) =>
+        ProblemKind.FenceWithdrawn.About("Node", node,
+            $"The fencing of {node} was stopped, but its device may have accepted the request already.",
+            $"Wait for a minute. If the host goes off and stays off: mkctl node power-on {node}");
 
     public static Problem CoreMissing(string node, double seconds, double limit) =>
         ProblemKind.CoreMissing.About("Node", node,

@@ -41,18 +41,18 @@ internal static partial class Wording
     public static Problem ResourceFailed(string resource, IEnumerable<string> nodes, string reason) =>
         ProblemKind.ResourceFailed.About("Resource", resource,
             $"{resource} failed on {nodes}: {reason}",
-            $"Fix the cause, then: mkctl cleanup {resource}");
+            $"Fix the cause, then: mkctl cleanup {resource}", Advice.CleanUp);
 
     public static Problem ResourceFailures(string resource, IEnumerable<ResourceFailure> failures) =>
         ProblemKind.ResourceFailures.About("Resource", resource,
             $"{string.Join("; ", failures.Select(failure => Describe(resource, failure)))}",
-            $"Fix the cause, then: mkctl cleanup {resource}");
+            $"Fix the cause, then: mkctl cleanup {resource}", Advice.CleanUp);
 
     public static Problem FencedForStop(string resource, IEnumerable<string> nodes) =>
         ProblemKind.ResourceFailures.About("Resource", resource,
             $"{resource} failed to stop on {nodes}, which only the end of that boot resolved. If a stop fails "
             + $"again it stays blocked, and no node is fenced for it.",
-            $"Fix the cause, then: mkctl cleanup {resource}");
+            $"Fix the cause, then: mkctl cleanup {resource}", Advice.CleanUp);
 
     public static Problem AgentSilent(string resource, string node, string agent) =>
         ProblemKind.ResourceFailures.About("Resource", resource,

@@ -73,7 +73,8 @@ internal static class DrillSummary
         where node.Node.Standby && node.Metadata.Annotations.ContainsKey(DrillReports.Quarantined)
         select ProblemKind.NodeQuarantined.About("Node", node.Name(),
             $"{node.Name()} was fenced too often within an hour: it is in standby, and gets no resources until it is released.",
-            $"See why with 'mkctl fence history {node.Name()}'. When that is fixed: mkctl unstandby {node.Name()}");
+            $"See why with 'mkctl fence history {node.Name()}'. When that is fixed: mkctl unstandby {node.Name()}",
+            Advice.EndStandby);
 
     /// <summary>One problem for each object and weight, however many losses it matters for.</summary>
     private static IEnumerable<Problem> Found(DrillReport report, GetStatusResponse status) =>

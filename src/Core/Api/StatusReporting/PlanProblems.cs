@@ -26,6 +26,15 @@ internal static class PlanProblems
             yield return Wording.Undeclared(forgotten.Key, forgotten.Order(StringComparer.Ordinal));
         }
 
+        foreach (var node in snapshot.Reservations.Keys.Select(at => at.Node).Distinct())
+        {
+            foreach (var instance in Reservations.On(snapshot, node).Keys
+                .Where(one => !Claims.IsHeld(snapshot, new(node, one))))
+            {
+                yield return Wording.ClaimKept(InstanceNames.ResourceOf(instance), instance, node, isRole: false);
+            }
+        }
+
         foreach (var (at, record) in snapshot.Resources.Notable.Where(pair => pair.Value.Kept != KeptClaim.Unspecified
             && snapshot.HasOwnMaintenance(pair.Key.Node) && Claims.IsHeld(snapshot, pair.Key)))
         {

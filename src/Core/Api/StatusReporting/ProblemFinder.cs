@@ -143,7 +143,9 @@ internal static class ProblemFinder
         }
         else if (node is { State: NodeState.Online, Fencing: true } && status.Quorate)
         {
-            problems.Add(Wording.FencingContinues(node.Name));
+            problems.Add(LateRequests.MayHit(snapshot, node.Name)
+                ? Wording.FenceWithdrawn(node.Name)
+                : Wording.FencingContinues(node.Name));
         }
         else if (StoreHistory.IsLeftBehind(snapshot.Members.GetValueOrDefault(node.Name))
             && !HasReportedAgain(node.Name, snapshot))

@@ -43,7 +43,8 @@ internal static class ApiServices
         services.AddSingleton<AlertReceivers>();
         services.AddAlias<IFencingAudit, AuditTrail>();
         services.AddSingleton<NodeForwarder>();
-        services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>();
+        services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>()
+            .AddAlias<IObstacleSource, DrillRouter>();
         services.AddSingleton<HistoryMetrics>().AddSingleton<HistorySources>().AddAlias<IHistory, HistoryRecorder>();
         services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>().AddSingleton<NodeRemoval>()
             .AddSingleton<RemovalRequests>();

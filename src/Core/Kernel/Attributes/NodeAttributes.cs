@@ -17,6 +17,7 @@ internal static class NodeAttributes
     private const string UniquePrefix = "unique:";
     private const string BootPrefix = "boot:";
     private const string ProblemPrefix = "problem:";
+    private const string ObstaclePrefix = "obstacle:";
     private const string NeedsPrefix = "needs:";
     private const string ClusterPrefix = "cluster:";
 
@@ -164,6 +165,20 @@ internal static class NodeAttributes
             }
         }
     }
+
+    /// <summary>What drivers report against takeovers on their nodes.</summary>
+    public static IEnumerable<TakeoverObstacle> Obstacles(ClusterSnapshot snapshot) =>
+        from reported in snapshot.Attributes
+        where reported.Key.Name.StartsWith(ObstaclePrefix, StringComparison.Ordinal)
+            && IsCurrent(snapshot, reported.Key.Node, reported.Value)
+        let parts = reported.Value.Value.Split(' ', 2)
+        select new TakeoverObstacle
+        {
+            Resource = InstanceNames.ResourceOf(snapshot.Renamed.NameOf(reported.Key.Name[ObstaclePrefix.Length..])),
+            Node = reported.Key.Node,
+            Code = parts[0],
+            Reason = parts[^1],
+        };
 
     private static string? ReportedOf(ClusterSnapshot snapshot, ResourceOnNode at, string prefix) =>
         snapshot.Attributes.GetValueOrDefault(

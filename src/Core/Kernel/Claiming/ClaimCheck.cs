@@ -35,18 +35,28 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         .. (Limit is null ? Nodes.Intersect([Own.ExpectedFrom]) : Nodes).Select(Unchanged),
     ];
 
-    /// <summary>
-    /// The records on nodes in maintenance that decide it. A person may have changed those at any time.
-    /// </summary>
-    public IEnumerable<ResourceOnNode> ToProbeFirst => action.Order is Order.Start or Order.Promote && Limit is not null
-        ? Nodes.Where(other => snapshot.HasOwnMaintenance(other) && IsOnline(other)).SelectMany(RivalsOn)
-            .Where(rival => Claims.IsLookedFor(snapshot, rival))
-        : [];
+    /// <summary>The records that decide it, and that a person or a hypervisor may have outdated at any time.</summary>
+    public IEnumerable<ResourceOnNode> ToProbeFirst => InPeoplesHands.Union(PossibleArrivals)
+        .Where(rival => IsOnline(rival.Node));
+
+    private IEnumerable<ResourceOnNode> InPeoplesHands =>
+        action.Order is Order.Start or Order.Promote && Limit is not null
+            ? Nodes.Where(snapshot.HasOwnMaintenance).SelectMany(RivalsOn).Where(at => Claims.IsLookedFor(snapshot, at))
+            : [];
+
+    /// <summary>A hypervisor can complete a migration after its agent was killed.</summary>
+    private IEnumerable<ResourceOnNode> PossibleArrivals =>
+        from source in action.Order == Order.Start ? Nodes : IsRecovery ? [node] : []
+        let destination = RecordOf(_at with { Node = source }).MayHaveLeftFor
+        where destination.Length > 0 && destination != node && snapshot.RunsResources(destination)
+        select _at with { Node = destination };
 
     private ResourceRecord Own => RecordOf(_at);
 
     private IEnumerable<string> Nodes =>
         snapshot.OfKind(Kind.Node).Select(found => found.Name()).Union(snapshot.Members.Keys);
+
+    private bool IsRecovery => action.Order == Order.Stop && Own.State == RecordedState.Failed;
 
     private bool Activates =>
         action.Order is Order.Start or Order.Promote or Order.Expect or Order.MigrateTo or Order.MigrateFrom;
@@ -62,7 +72,8 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     };
 
     /// <summary>Returns why the action must not begin; null where it may.</summary>
-    public Refusal? Judge() => AgainstRelease() ?? AgainstAction() ?? AgainstClaim() ?? AgainstPredecessor();
+    public Refusal? Judge() =>
+        AgainstRelease() ?? AgainstAction() ?? AgainstClaim() ?? AgainstPredecessor() ?? AgainstArrival();
 
     /// <summary>What is known of the other nodes holds only for a start with the definition of this snapshot.</summary>
     public Refusal? AgainstDefinition(ResourceRecord begun) => action.Order == Order.Start
@@ -119,25 +130,15 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         return rivals.Count < limit ? null : first with { AlsoBy = [.. rivals.Skip(1).Select(rival => rival.By)] };
     }
 
-    /// <summary>A deleted resource that has yet to stop can be the same service under another name.</summary>
-    private Refusal? AgainstPredecessor()
-    {
-        if (action.Order != Order.Start || snapshot.Find(Kind.Resource, _resource) is not { } own)
-        {
-            return null;
-        }
-        return (
-            from deleted in snapshot.Deleted
-            where deleted.Resource is not null && (UsesOf(deleted).Intersect(UsesOf(own)).Any()
-                || (own.Resource.Parameters.Count > 0 && snapshot.DigestOf(deleted) == snapshot.DigestOf(own)))
-            from at in snapshot.Resources.Notable.Select(pair => pair.Key)
-            where InstanceNames.ResourceOf(at.Resource) == deleted.Name() && Claims.IsHeld(snapshot, at)
-            select new Refusal(at, $"the deleted {at.Resource} is the same service, and may be active on {at.Node}"))
-            .FirstOrDefault();
+    private Refusal? AgainstPredecessor() =>
+        action.Order == Order.Start && snapshot.Find(Kind.Resource, _resource) is { } own
+            ? new Predecessors(snapshot, own).Find()
+            : null;
 
-        IEnumerable<(string, string)> UsesOf(V1.Object resource) =>
-            ExclusiveUses.Of(resource, snapshot.Agents).Select(use => (use.Kind, use.Name));
-    }
+    private Refusal? AgainstArrival() => (
+        from at in PossibleArrivals
+        where Activates && snapshot.Members.GetValueOrDefault(at.Node)?.State == MemberState.Unclean
+        select new Refusal(at, $"its interrupted migration may have ended on {at.Node}")).FirstOrDefault();
 
     private Refusal? Against(ResourceOnNode rival)
     {

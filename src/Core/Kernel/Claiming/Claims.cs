@@ -2,6 +2,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
+using Outcome = Microkernel.Driver.V1.Outcome;
 
 namespace Microkernel.Kernel.Claiming;
 
@@ -17,7 +18,28 @@ internal static class Claims
         ActiveState.IsPossible(record) || record.Kept != KeptClaim.Unspecified;
 
     /// <summary>Whether the claim of a record includes the promoted role.</summary>
-    public static bool IncludesRole(ResourceRecord record) => record.Promoted || record.Kept == KeptClaim.Promoted;
+    public static bool IncludesRole(ResourceRecord record) =>
+        record.Promoted || record.LostRole || record.Kept == KeptClaim.Promoted;
+
+    /// <summary>
+    /// Whether a claim follows the declaration instead of the definition in it: it rests on a probe that could not
+    /// tell, and a stop with that definition was of no use either.
+    /// </summary>
+    public static bool IsUnbound(ResourceRecord record) =>
+        record is { Unconfirmed: true, State: RecordedState.StopFailed or RecordedState.Unspecified };
+
+    /// <summary>
+    /// Whether nobody has seen an instance run, and its agent refuses the definition or is incomplete. No fencing helps
+    /// with that, so the claim ends with its declaration.
+    /// </summary>
+    public static bool IsRefused(ResourceRecord record) =>
+        record is { Unconfirmed: true, State: RecordedState.StopFailed, LastFailure: { } failure }
+        && (Outcome)failure.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere;
+
+    /// <summary>Whether an agent has failed on an instance, so that "not running" no longer releases it.</summary>
+    public static bool NeedsStop(ResourceRecord record, string bootId) =>
+        record is { State: RecordedState.Failed or RecordedState.StopFailed, Unconfirmed: false, UnmanagedFinding: "" }
+        && record.LastFailure is { Operation: not "probe" } && record.BootId == bootId;
 
     /// <summary>Stands for the agent, parameters and Files that the claim of a record is about.</summary>
     public static ulong FingerprintOf(ResourceRecord record) => Fingerprints.Of(record.Digest, record.Files);
@@ -61,7 +83,7 @@ internal static class Claims
     public static bool IsCurrent(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record)
     {
         var member = snapshot.Members.GetValueOrDefault(at.Node);
-        if (record.Incarnation != member?.Incarnation || Refreshes.IsDue(snapshot, at, record))
+        if (record.Incarnation != member?.Incarnation || member.MayBeBooting || Refreshes.IsDue(snapshot, at, record))
         {
             return false;
         }
@@ -69,14 +91,20 @@ internal static class Claims
         {
             return true;
         }
+
+        var declared = snapshot.Find(Kind.Resource, InstanceNames.ResourceOf(at.Resource));
         if (record.Kept != KeptClaim.Unspecified)
         {
-            return !snapshot.IsManagedOn(at.Resource, at.Node);
+            var isTriedOut = record.Kept == KeptClaim.Tested && declared is not null && snapshot.IsDisabled(declared);
+            return isTriedOut || !snapshot.IsManagedOn(at.Resource, at.Node);
         }
-        if (record.State != RecordedState.Stopped
-            || snapshot.Find(Kind.Resource, InstanceNames.ResourceOf(at.Resource)) is not { } declared)
+        if (declared is null)
         {
-            return true;
+            return !IsRefused(record);
+        }
+        if (record.State != RecordedState.Stopped)
+        {
+            return !IsUnbound(record) || FingerprintOf(record) == snapshot.FingerprintOf(declared);
         }
 
         // A node in maintenance is probed before each start elsewhere, which takes a node that answers.
@@ -150,7 +178,8 @@ internal static class Claims
         from at in LapsedOn(snapshot, node)
         select at;
 
-    private static IEnumerable<ResourceOnNode> LapsedOn(ClusterSnapshot snapshot, string node) =>
+    /// <summary>The records of a node whose claims have ended with its boot, or because it is off.</summary>
+    public static IEnumerable<ResourceOnNode> LapsedOn(ClusterSnapshot snapshot, string node) =>
         from pair in snapshot.Resources.NotableOn(node)
         where IsMade(pair.Value) && !IsHeld(snapshot, pair.Key)
         select pair.Key;

@@ -14,8 +14,8 @@ internal static class FenceRace
     /// <summary>How often a device that did not answer is asked again.</summary>
     public static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>Assumed of a device that has never been seen to switch its node off.</summary>
-    public static readonly TimeSpan Unmeasured = TimeSpan.FromSeconds(20);
+    /// <summary>How long any device may take to act. One that was quick in a test can be slow in a fault.</summary>
+    private static readonly TimeSpan SlowDevice = TimeSpan.FromSeconds(20);
 
     /// <summary>How much later than the loser the winner may get its device's answer.</summary>
     private static readonly TimeSpan Skew = AskInterval + TimeSpan.FromSeconds(1);
@@ -35,18 +35,27 @@ internal static class FenceRace
     }
 
     /// <summary>How long a node waits in addition to the declared delays.</summary>
-    public static TimeSpan ExtraWait(ClusterSnapshot snapshot, string self, string other)
-    {
-        var handicap = Handicap(snapshot, self, other);
-        var measured = FenceTrust.LastWorked(snapshot, self)?.Took.ToTimeSpan();
-        if (!Yields(snapshot, self, other) || !snapshot.FencingLevelsOf(self).Any())
-        {
-            return TimeSpan.Zero;
-        }
+    public static TimeSpan ExtraWait(ClusterSnapshot snapshot, string self, string other) =>
+        Yields(snapshot, self, other) && snapshot.FencingLevelsOf(self).Any()
+            ? Waits.Longest(TimeToLand(snapshot, self) - Handicap(snapshot, self, other), TimeSpan.Zero)
+            : TimeSpan.Zero;
 
-        var needed = Skew + (measured * 1.25 ?? Unmeasured) + DelayOf(snapshot, self, device => device.RandomDelay);
-        return Waits.Longest(needed - handicap, TimeSpan.Zero);
-    }
+    /// <summary>
+    /// The same for a node that begins late, or at which a request is aimed already. The other does not know that, so
+    /// a winner then lets the loser's whole turn pass.
+    /// </summary>
+    public static TimeSpan LateWait(ClusterSnapshot snapshot, string self, string other) =>
+        Yields(snapshot, self, other) || !snapshot.FencingLevelsOf(self).Any()
+            ? ExtraWait(snapshot, self, other)
+            : Declared(snapshot, other, self) + ExtraWait(snapshot, other, self) + TimeToLand(snapshot, self);
+
+    /// <summary>How long after accepting a request a node's device must have switched it off.</summary>
+    public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node) =>
+        Waits.Longest(SlowDevice, FenceTrust.SlowestFencing(snapshot, node) * 1.25);
+
+    /// <summary>How long after the beginning of the other's turn its request must have switched a node off.</summary>
+    private static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
+        Skew + TimeToAct(snapshot, node) + DelayOf(snapshot, node, device => device.RandomDelay);
 
     /// <summary>How much later than the other a node fences by the declared delays.</summary>
     private static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>

@@ -39,6 +39,10 @@ internal static class FenceTrust
             ? worked
             : null;
 
+    /// <summary>The longest that a node's present targets have taken to switch it off, or zero.</summary>
+    public static TimeSpan SlowestFencing(ClusterSnapshot snapshot, string node) =>
+        LastWorked(snapshot, node)?.Took.ToTimeSpan() ?? TimeSpan.Zero;
+
     /// <summary>The levels that must not be used, each with the first device that is to blame.</summary>
     public static IEnumerable<(Object Level, string Device, string Reason)> Distrusted(ClusterSnapshot snapshot) =>
         from level in snapshot.FenceTargets.Values.Any(target => target.SaidOff)

@@ -23,7 +23,7 @@ internal sealed class FencingCoordinator(
     private readonly HashSet<string> _underWay = [];
 
     /// <summary>Whether the fencing of a node is under way, this leader's or a slow one of an earlier leader.</summary>
-    public bool IsUnderWay(string node) => IsBeingFenced(node) || pending.MayHit(node);
+    public bool IsUnderWay(string node) => IsBeingFenced(node) || (pending.MayHit(node) && !IsMember(node));
 
     /// <summary>Whether this node is fencing a node now, so that another fence action would do nothing.</summary>
     public bool IsBeingFenced(string node) => _underWay.Contains(node);
@@ -59,10 +59,6 @@ internal sealed class FencingCoordinator(
         finally
         {
             _underWay.Remove(request.Node);
-            if (request.Decision is { HasLeftARequest: true })
-            {
-                late.Add(tracker.Current, request.Node);
-            }
         }
     }
 
@@ -81,7 +77,8 @@ internal sealed class FencingCoordinator(
             var devices = FencingLevels.DevicesOf(level);
             events.Record(MembershipEvents.Left(request.Node, $"{devices} reports it off during its maintenance"));
             await (request.TakeOver?.Invoke(devices) ?? Task.CompletedTask);
-            await recorder.RecordProofAsync(request, level, time.GetElapsedTime(began).ToDuration(), null, ct);
+            await recorder.RecordProofAsync(
+                request with { OnlyAsks = true }, level, time.GetElapsedTime(began).ToDuration(), switching: null, ct);
         }
         finally
         {
@@ -108,6 +105,11 @@ internal sealed class FencingCoordinator(
         }
     }
 
+    /// <summary>A core that was admitted must be judged like any other, or its loss would go unnoticed.</summary>
+    private bool IsMember(string node) =>
+        tracker.Current.Members.GetValueOrDefault(node) is { State: Node.V1.MemberState.Online } member
+        && tracker.Current.Reports.GetValueOrDefault(node)?.Incarnation == member.Incarnation;
+
     private async Task<string?> RunLevelsAsync(ClusterSnapshot snapshot, FencingRequest request, CancellationToken ct)
     {
         var node = request.Node;
@@ -133,6 +135,11 @@ internal sealed class FencingCoordinator(
             record.Shots.Add(power.IsCompleted ? shots : []);
             if (level is null)
             {
+                if (request.Decision is { HasLeftARequest: true })
+                {
+                    late.Add(tracker.Current, node);
+                }
+
                 var problem = ProblemOf(snapshot, record);
                 await recorder.RecordFailureAsync(request, record, problem, ct);
                 return problem;

@@ -114,7 +114,7 @@ internal sealed class FencingLevels(
     }
 
     private static FenceShot Failed(Object level, string device, string reason) =>
-        new() { Level = level.FencingLevel.Level, Device = device, Action = "off", Reason = reason };
+        new() { Level = level.FencingLevel.Level, Device = device, Action = "off", Reason = reason, Took = new() };
 
     private async Task<bool> TryLevelAsync(
         ClusterSnapshot snapshot, FencingRequest request, Object level, Power seen, List<FenceShot> shots,

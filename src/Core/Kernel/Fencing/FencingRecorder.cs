@@ -45,6 +45,7 @@ internal sealed partial class FencingRecorder(
             Device = FencingLevels.DevicesOf(level),
             Time = result.Time,
             Duration = took,
+            WasOff = request.OnlyAsks,
             BootId = UnfencingPolicy.BootToEnd(snapshot, node, level.FencingLevel),
         };
         var off = new MemberTransition(MemberEvent.ProvenOff, $"verified off by {result.Proof.Device}")
@@ -59,7 +60,7 @@ internal sealed partial class FencingRecorder(
             fenced.Put(Tables.FencingWorked, node, new FencingWorkedRecord
             {
                 Time = result.Time,
-                Took = switching.Value.ToDuration(),
+                Took = Waits.Longest(switching.Value, FenceTrust.SlowestFencing(snapshot, node)).ToDuration(),
                 Targets = { level.FencingLevel.Devices.Select(step => FenceTrust.KeyOf(snapshot, node, step)) },
             });
         }

@@ -11,6 +11,9 @@ internal sealed record FencingRequest(string Node, string Reason, LeaderToken Au
     /// <summary>Whether the other is still lost; asked before each attempt.</summary>
     public Func<bool>? IsWanted { get; init; }
 
+    /// <summary>Whether the devices are asked and switch nothing.</summary>
+    public bool OnlyAsks { get; init; }
+
     /// <summary>Takes over, given the devices that verified the other off. Nothing can be written before.</summary>
     public Func<string, Task>? TakeOver { get; init; }
 

@@ -40,4 +40,13 @@ internal sealed class InFlightFencing(ClusterTracker tracker, StateWriter writer
         _firstSeen.TryAdd((node, shot.LeaderRevision), time.GetTimestamp());
         return time.GetElapsedTime(_firstSeen[(node, shot.LeaderRevision)]) < shot.Bound.ToTimeSpan();
     }
+
+    /// <summary>The writes that forget those of earlier leaders that can no longer take effect.</summary>
+    public List<Etcdserverpb.RequestOp> ForgetEnded(ClusterSnapshot snapshot) =>
+    [
+        .. from shot in snapshot.InFlightFencings
+           where shot.Value.LeaderRevision != snapshot.LeaderRevision && !MayHit(shot.Key)
+               && snapshot.Members.GetValueOrDefault(shot.Key)?.State == MemberState.Online
+           select Tables.InFlightFencings.Delete(shot.Key),
+    ];
 }

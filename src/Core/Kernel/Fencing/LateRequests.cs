@@ -22,8 +22,7 @@ internal sealed class LateRequests(TimeProvider time) : Controller, IReportSourc
 
     public void Add(ClusterSnapshot snapshot, string node)
     {
-        var measured = FenceTrust.LastWorked(snapshot, node)?.Took.ToTimeSpan() ?? TimeSpan.Zero;
-        _until[node] = time.Uptime() + Waits.Longest(FenceRace.Unmeasured, measured);
+        _until[node] = time.Uptime() + FenceRace.TimeToAct(snapshot, node);
         Changed?.Invoke();
         Wake();
     }

@@ -103,6 +103,7 @@ internal sealed class MemberRecorder(
 
     private bool IsStillLost(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
         || (MayReturn(snapshot, node) && !IsReturning(snapshot, node)
+            && snapshot.Cluster.FencingEnabled && !FencingHold.HoldsFencing(snapshot, node)
             && !MembershipPolicy.WouldAdmit(InputOf(snapshot), observer.Of(snapshot, node)));
 
     /// <summary>A boot has ended all that the fencing was meant to end.</summary>

@@ -20,6 +20,9 @@ internal sealed record TakeoverInput(RaftStatus Status, string Self, NodeEvidenc
 
     public string Other => Evidence.Node;
 
+    /// <summary>Whether this core has had no quorum since it started.</summary>
+    public bool HasRestartedAlone { get; init; }
+
     /// <summary>Where this node stands with the arbiter.</summary>
     public TwoNodeState Standing { get; init; }
 
@@ -129,7 +132,14 @@ internal static class TakeoverPolicy
 
     /// <summary>How long the other may fence first, apart from the delays of its devices.</summary>
     public static TimeSpan Wait(TakeoverInput input) => PriorityFencing.Of(input.Snapshot, input.Self, input.Other)
-        + (MayFenceBack(input) ? FenceRace.ExtraWait(input.Snapshot, input.Self, input.Other) : TimeSpan.Zero);
+        + (!MayFenceBack(input) ? TimeSpan.Zero
+            : input.HasRestartedAlone || IsAimedAt(input.Snapshot, input.Self)
+                ? FenceRace.LateWait(input.Snapshot, input.Self, input.Other)
+            : FenceRace.ExtraWait(input.Snapshot, input.Self, input.Other));
+
+    private static bool IsAimedAt(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
+        || snapshot.InFlightFencings.ContainsKey(node)
+        || snapshot.Reports.Values.Any(report => report.MayLosePower.Contains(node));
 
     private static bool MayFenceBack(TakeoverInput input) => input.Standing != TwoNodeState.HoldsLease
         && input.Evidence.Peer is not ({ State: PeerState.Left } or { State: PeerState.Heard, CoreAttached: false });

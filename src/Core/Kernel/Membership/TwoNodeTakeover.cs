@@ -36,6 +36,7 @@ internal sealed partial class TwoNodeTakeover(
     private readonly TimeApart _apart = new(time, IdleInterval);
     private FencingTurn? _lastTurn;
     private bool _wasReady;
+    private bool _hadQuorum;
     private TimeSpan _nextQuestionAt;
     private Failure? _failure;
     private LeaderToken? _authority;
@@ -153,6 +154,7 @@ internal sealed partial class TwoNodeTakeover(
         }
 
         _wasReady = isReady;
+        _hadQuorum |= status.HasQuorum;
         if (status.IsWaitingForOthers)
         {
             await ResumeAsync(ct);
@@ -326,6 +328,7 @@ internal sealed partial class TwoNodeTakeover(
 
         return new TakeoverInput(status, self.Node, observer.Of(tracker.Current, other), _apart.Elapsed)
         {
+            HasRestartedAlone = !_hadQuorum,
             Standing = lease.Standing,
             LeaseRefusal = lease.Refusal,
         };

@@ -31,8 +31,7 @@ internal readonly record struct InstanceState(
     };
 
     public static InstanceState Of(ResourceRecord record) => new(
-        record.State, record is { JustDemoted: true, Promoted: false } ? InstanceRole.Demoted : RoleOf(record.Promoted),
-        record.Pending, record.Unfinished, record.MigratedTo, record.ExpectedFrom);
+        record.State, RoleOf(record), record.Pending, record.Unfinished, record.MigratedTo, record.ExpectedFrom);
 
     /// <summary>Returns a copy of a record in this state.</summary>
     public ResourceRecord AppliedTo(ResourceRecord record) => new(record)
@@ -40,6 +39,7 @@ internal readonly record struct InstanceState(
         State = Observed,
         Promoted = Role == InstanceRole.Promoted,
         JustDemoted = Role == InstanceRole.Demoted,
+        LostRole = Role == InstanceRole.Lost,
         Pending = Pending,
         Unfinished = Unfinished,
         MigratedTo = MigratedTo,
@@ -73,7 +73,7 @@ internal readonly record struct InstanceState(
             (Order.Start or Order.Demote or Order.MigrateFrom, Outcome.Ok) => false,
             (Order.Probe, Outcome.Ok) => response.State == ResourceState.Promoted,
             (Order.Promote or Order.Probe, _) => true,
-            _ => Role == InstanceRole.Promoted || response.State == ResourceState.Promoted,
+            _ => Role is InstanceRole.Promoted or InstanceRole.Lost || response.State == ResourceState.Promoted,
         };
         return new InstanceState(
             observed,
@@ -104,7 +104,9 @@ internal readonly record struct InstanceState(
         var isPromoted = isPromotable && observed == RecordedState.Started
             ? response.State == ResourceState.Promoted
             : Role == InstanceRole.Promoted && response.Outcome != Outcome.NotRunning;
-        return this with { Observed = observed, Role = RoleOf(isPromoted) };
+        var isLost = observed == RecordedState.Failed && !isPromoted
+            && Role is InstanceRole.Promoted or InstanceRole.Lost;
+        return this with { Observed = observed, Role = isLost ? InstanceRole.Lost : RoleOf(isPromoted) };
     }
 
     /// <summary>What was observed no longer counts. This is the one way in which a node asks for a probe.</summary>
@@ -116,6 +118,14 @@ internal readonly record struct InstanceState(
 
     /// <summary>The host has booted, which ended every role and every action.</summary>
     public InstanceState Reboot() => this with { Role = InstanceRole.Unpromoted, Unfinished = null };
+
+    private static InstanceRole RoleOf(ResourceRecord record) => record switch
+    {
+        { Promoted: true } => InstanceRole.Promoted,
+        { LostRole: true } => InstanceRole.Lost,
+        { JustDemoted: true } => InstanceRole.Demoted,
+        _ => InstanceRole.Unpromoted,
+    };
 
     private static InstanceRole RoleOf(bool isPromoted) => isPromoted ? InstanceRole.Promoted : InstanceRole.Unpromoted;
 }
@@ -129,4 +139,7 @@ internal enum InstanceRole
 
     /// <summary>No monitor has run since its demotion. Some agents, such as pgsql, demote by stopping.</summary>
     Demoted,
+
+    /// <summary>It was promoted, and is "not running". It is not demoted, but claims the role.</summary>
+    Lost,
 }

@@ -40,6 +40,7 @@ internal static class MonitorOutcome
         }
 
         next.Since = context.Now.ToTimestamp();
+        next.Unconfirmed &= response.Outcome != Outcome.Ok;
         if (!context.IsManaged)
         {
             next.Kept = Claims.Kept(before, next, context.BootId);

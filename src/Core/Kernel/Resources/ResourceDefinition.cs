@@ -1,5 +1,6 @@
 using Google.Protobuf.Collections;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
@@ -74,7 +75,8 @@ internal sealed record ResourceDefinition(
     public static ResourceDefinition? Started(
         ClusterSnapshot snapshot, SecretVault vault, string resource, ResourceRecord? record)
     {
-        if (record is not { Agent.Length: > 0 })
+        if (record is not { Agent.Length: > 0 }
+            || (Claims.IsUnbound(record) && snapshot.DeclarationOf(resource) is not null))
         {
             return Declared(snapshot, vault, resource);
         }

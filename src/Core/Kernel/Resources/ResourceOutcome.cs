@@ -23,6 +23,7 @@ internal static class ResourceOutcome
     {
         var longest = Waits.Longest(timeout, ActionTimeouts.OfUnfinished(before));
         var next = InstanceState.Of(before).Begin(request.Order, request.Peer, longest).AppliedTo(before);
+        next.MayHaveLeftFor = request.Order == Order.MigrateTo ? request.Peer : next.MayHaveLeftFor;
         if (request.Order is Order.Expect or Order.MigrateFrom or Order.Start)
         {
             StartWith(next, definition);
@@ -37,7 +38,8 @@ internal static class ResourceOutcome
         ActionContext context)
     {
         before ??= new ResourceRecord();
-        var (state, failed) = Judge(kind, response, before.State, MayHaveRun(before, context.BootId));
+        var mayHaveRun = MayHaveRun(before, context.BootId);
+        var (state, failed) = Judge(kind, response, before.State, mayHaveRun);
         if (kind == Order.Demote && !failed && definition.OnlyDemotedFor.Contains(FailureCounts.LastOperation(before)))
         {
             state = RecordedState.Started;
@@ -47,6 +49,14 @@ internal static class ResourceOutcome
         var next = InstanceState.Of(before).End(kind, response, state, definition.IsPromotable).AppliedTo(before);
         next.NotWatchedSince = null;
         next.Forgotten = false;
+        next.Unconfirmed = state is RecordedState.Failed or RecordedState.StopFailed
+            && (kind == Order.Probe ? !mayHaveRun || before.Unconfirmed : before.Unconfirmed)
+            && response.State is not (ResourceState.Started or ResourceState.Promoted);
+        if (!failed && kind is Order.Start or Order.MigrateTo or Order.MigrateFrom)
+        {
+            next.MayHaveLeftFor = "";
+        }
+
         next.LookedRevision = context.Revision;
         next.Since = state == before.State ? before.Since : context.Now.ToTimestamp();
         next.UnmanagedFinding = isStopped && !context.IsManaged ? before.UnmanagedFinding : "";
@@ -175,6 +185,15 @@ internal static class ResourceOutcome
         return next;
     }
 
+    /// <summary>The record of a failed instance that is taken as stopped without its agent's word.</summary>
+    public static ResourceRecord ConfirmedStopped(ResourceRecord before, ActionContext context) => new()
+    {
+        State = RecordedState.Stopped,
+        Since = context.Now.ToTimestamp(),
+        LookedRevision = context.Revision,
+        StoppedAs = Claims.FingerprintOf(before),
+    };
+
     /// <summary>A record that makes the leader probe the resource.</summary>
     public static ResourceRecord NotKnown(ResourceRecord before) =>
         InstanceState.Of(before).Invalidate().AppliedTo(before);
@@ -191,10 +210,14 @@ internal static class ResourceOutcome
     /// Whether something of it may run since an earlier moment of this boot. An agent that was removed meanwhile proves
     /// nothing then.
     /// </summary>
-    public static bool MayHaveRun(ResourceRecord record, string bootId) => record.BootId.Length > 0
-        ? record.BootId == bootId
+    public static bool MayHaveRun(ResourceRecord record, string bootId) => record switch
+    {
+        // It is only reserved, and was last seen stopped.
+        { Kept: KeptClaim.Active or KeptClaim.Promoted } when !ActiveState.IsPossible(record) => false,
+        { BootId.Length: > 0 } => record.BootId == bootId,
         // As an earlier version of this program wrote it.
-        : record.State is RecordedState.Started or RecordedState.Failed or RecordedState.StopFailed;
+        _ => record.State is RecordedState.Started or RecordedState.Failed or RecordedState.StopFailed,
+    };
 
     /// <summary>What a guest needs is in its file, which may have changed since it was read.</summary>
     private static bool HasStaleNeeds(ResourceRecord record) =>

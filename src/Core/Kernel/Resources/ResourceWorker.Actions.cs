@@ -1,7 +1,9 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using ExecuteRequest = Microkernel.Node.V1.ExecuteRequest;
@@ -53,14 +55,21 @@ internal sealed partial class ResourceWorker
             await ClaimAsync(probe, InstanceState.Of(Record).StopExpecting().AppliedTo(Record));
         }
 
+        var hasFailed = Claims.NeedsStop(Record, self.BootId) && tracker.Current.IsManagedOn(Name, self.Node);
+        if (KnownWithoutAgent(probe, hasFailed) is { } known)
+        {
+            Write(known);
+            return Answer(failure: null, new ExecuteResponse());
+        }
+
         var response = await runner.FindAsync(probe);
         if (response.Outcome != Outcome.NotRunning)
         {
             return End(probe, response);
         }
 
-        // A start or stop that broke off may have left what no monitor sees.
-        if (Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop
+        // A failure, or a start or stop that broke off, may have left what no monitor sees.
+        if ((hasFailed || Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop)
             && tracker.Current.IsManagedOn(Name, self.Node))
         {
             var stop = probe.Then(Order.Stop);
@@ -73,6 +82,21 @@ internal sealed partial class ResourceWorker
 
         var (last, found) = await runner.FindOtherAsync(probe) ?? (probe, response);
         return End(last, found);
+    }
+
+    /// <summary>The result of a probe that no answer of the agent could change; otherwise null.</summary>
+    private ResourceRecord? KnownWithoutAgent(ActionStep probe, bool hasFailed)
+    {
+        var began = probe.Began;
+        var isDeleted = began.Find(V1.Object.SpecOneofCase.Resource, InstanceNames.ResourceOf(Name)) is null;
+        if (isDeleted && Claims.IsRefused(Record))
+        {
+            return ResourceOutcome.ConfirmedStopped(Record, ActionContext.Of(began, began, instance, self, time));
+        }
+
+        // A restart of the core repairs nothing, so a failure and its block stand.
+        var isOnlyRestarted = Own is null && !Refreshes.IsDue(began, new(self.Node, Name), Record);
+        return hasFailed && isOnlyRestarted && Record is { Unfinished: null, MigratedTo: "" } ? Record : null;
     }
 
     private async Task<ExecuteResponse> ChangeAsync(ActionStep step)

@@ -39,7 +39,8 @@ internal sealed partial class ResourceWorker(
     /// Clears the failures so far, and waits until the store has the record. If an operation that is under way fails,
     /// that failure stays.
     /// </summary>
-    public async Task CleanUpAsync()
+    /// <param name="isStopped">An operator has confirmed that what has failed is stopped.</param>
+    public async Task CleanUpAsync(bool isStopped = false)
     {
         var asked = local.RecordOf(instance);
         await HandleAsync(() =>
@@ -49,9 +50,40 @@ internal sealed partial class ResourceWorker(
                 return;
             }
 
-            Write(record.LastFailure is null || record.LastFailure.Equals(asked?.LastFailure)
-                ? ResourceOutcome.WithFailuresCleared(record)
-                : FailureCounts.OnlyLast(record));
+            if (record.LastFailure is not null && !record.LastFailure.Equals(asked?.LastFailure))
+            {
+                Write(FailureCounts.OnlyLast(record));
+            }
+            else if (isStopped && record.State is RecordedState.Failed or RecordedState.StopFailed)
+            {
+                var now = tracker.Current;
+                Write(ResourceOutcome.ConfirmedStopped(record, ActionContext.Of(now, now, instance, self, time)));
+            }
+            else
+            {
+                Write(ResourceOutcome.WithFailuresCleared(record));
+            }
+        });
+        await local.FlushAsync(instance, stopping);
+    }
+
+    /// <summary>
+    /// Claims a stopped instance for a test of its agent, or releases it with null, and waits until the store has that.
+    /// </summary>
+    public async Task MarkTestedAsync(ResourceDefinition? definition)
+    {
+        await HandleAsync(() =>
+        {
+            var next = Unanswered();
+            if (definition is not null && next is { Kept: KeptClaim.Unspecified, State: RecordedState.Stopped })
+            {
+                definition.WriteTo(next);
+                Write(new(next) { Kept = KeptClaim.Tested, BootId = self.BootId });
+            }
+            else if (definition is null && next.Kept == KeptClaim.Tested)
+            {
+                Write(new(ResourceOutcome.NotKnown(next)) { Kept = KeptClaim.Unspecified });
+            }
         });
         await local.FlushAsync(instance, stopping);
     }

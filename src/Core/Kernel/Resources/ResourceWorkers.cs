@@ -88,7 +88,7 @@ internal sealed class ResourceWorkers(
     {
         try
         {
-            await Of(at.Resource).CleanUpAsync();
+            await Of(at.Resource).CleanUpAsync(tracker.Current.Cleanups.GetValueOrDefault(at) is { Stopped: true });
             await writer.CommitAndWaitAsync(new Transaction().Delete(Tables.Cleanups, at), ct);
         }
         finally

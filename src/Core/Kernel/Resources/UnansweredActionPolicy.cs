@@ -24,6 +24,9 @@ internal sealed class UnansweredActionPolicy(DriverRegistry drivers, DriverGrace
         AbsenceKind? absence = error is NoDriverException ? gracePeriod.Of(agent) : null;
         return step.Kind switch
         {
+            // A failed probe would be followed by a stop that fails too, and the host of a healthy service be fenced.
+            Order.Probe when absence is not null && step.Before is { State: RecordedState.Started, Unfinished: null }
+                && ResourceOutcome.MayHaveRun(step.Before, self.BootId) => null,
             // Its agents are on this host, so "not installed" would pass for "not running" although nobody has looked.
             Order.Probe when absence == AbsenceKind.Missing && drivers.LostAgentClasses.Contains(AgentClass.Of(agent))
                 && !ResourceOutcome.MayHaveRun(step.Before, self.BootId) => null,

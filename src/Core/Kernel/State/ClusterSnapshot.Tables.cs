@@ -51,6 +51,14 @@ internal sealed partial record ClusterSnapshot
         init => Set(Tables.AgentTraits, value);
     }
 
+    public Rows<ResourceOnNode, ReservationRecord> Reservations => RowsOf(Tables.Reservations);
+
+    public Rows<string, ObstaclesRecord> Obstacles
+    {
+        get => RowsOf(Tables.Obstacles);
+        init => Set(Tables.Obstacles, value);
+    }
+
     public Rows<string, FenceRequestRecord> FenceRequests
     {
         get => RowsOf(Tables.FenceRequests);

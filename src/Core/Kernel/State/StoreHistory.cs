@@ -23,7 +23,8 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         Tables.Removals, Tables.Cleanups,
     ];
 
-    private static readonly Table[] Observations = [Tables.Reports, Tables.Grants, Tables.DeviceChecks];
+    private static readonly Table[] Observations =
+        [Tables.Reports, Tables.Grants, Tables.DeviceChecks, Tables.Reservations, Tables.Obstacles];
 
     /// <summary>Whether a node has neither reported nor been taken for lost since a restore.</summary>
     public static bool IsUnmet(MemberRecord? member) =>

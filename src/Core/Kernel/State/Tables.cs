@@ -37,6 +37,13 @@ internal static class Tables
     public static readonly Table<ResourceOnNode, CleanupRecord> Cleanups =
         new("cleanups/", NodeAndResource, CleanupRecord.Parser);
 
+    /// <summary>By the names that agents know instances by.</summary>
+    public static readonly Table<ResourceOnNode, ReservationRecord> Reservations =
+        new("reservations/", NodeAndResource, ReservationRecord.Parser);
+
+    /// <summary>By the sidecar that has found them.</summary>
+    public static readonly Table<string, ObstaclesRecord> Obstacles = new("obstacles/", Name, ObstaclesRecord.Parser);
+
     /// <summary>A row's revision says when probes were last requested. An empty name stands for all.</summary>
     public static readonly Table<ResourceOnNode, Empty> Refreshes = new("refreshes/", NodeAndResource, Empty.Parser);
 
@@ -119,7 +126,7 @@ internal static class Tables
         Resources, Objects, Deletions, Attributes, Reports, Members, Moves, Restarts, Removals, Cleanups, Refreshes,
         Renames, EarlierFiles, EarlierDefinitions, AgentTraits, FenceRequests, FenceResults, DeviceChecks, FenceAgents,
         InFlightFencings, Grants, FencingHistory, Groups, GroupEvents, Events, ObjectsGuard, Leader, HeartbeatKey,
-        Formation, Arbiter, MemberList, HighestRemovedId, History, FenceTargets, FencingWorked,
+        Formation, Arbiter, MemberList, HighestRemovedId, History, FenceTargets, FencingWorked, Reservations, Obstacles,
     ];
 
     /// <summary>Has the revision, since the end of one restart must not delete the next.</summary>

@@ -1,3 +1,4 @@
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
@@ -18,6 +19,11 @@ internal static class FailedStops
         if (record.State != RecordedState.StopFailed)
         {
             return false;
+        }
+
+        if (Claims.IsRefused(record))
+        {
+            return true;
         }
 
         var resource = InstanceNames.ResourceOf(at.Resource);

@@ -17,7 +17,7 @@ namespace Microkernel.Kernel.Transitions;
 internal sealed class LeaderController(
     LeaderToken leader, LeaderWriter writer, IQuorum quorum, ClusterTracker tracker, MemberRecorder members,
     Unfencer unfencer, LeaderPlanner planner, TransitionExecutor executor, TransitionPublisher publisher,
-    EventRecorder events, TimeProvider time) : Controller
+    InFlightFencing inFlight, EventRecorder events, TimeProvider time) : Controller
 {
     /// <summary>Silence grows without any event, so it is judged at least this often.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
@@ -44,6 +44,7 @@ internal sealed class LeaderController(
 
         await writer.WriteAsync(WatchdogFence.AnswerRebooted(snapshot, time.GetUtcNow()), ct);
         await writer.WriteAsync(MutualFencing.DropLosers(tracker.Current, quorum.Leader), ct);
+        await writer.WriteAsync(inFlight.ForgetEnded(tracker.Current), ct);
         await members.RecordAsync(tracker.Current, ct);
         await writer.WriteAsync(Deletions.Forget(tracker.Current), ct);
         unfencer.Dispatch(tracker.Current, ct);
@@ -63,6 +64,12 @@ internal sealed class LeaderController(
         {
             // The write wakes this controller again.
             await writer.WriteAsync([.. Refreshes.Writes(scopes)], ct);
+            return;
+        }
+
+        if (Reservations.Update(snapshot) is { Count: > 0 } reservations)
+        {
+            await writer.WriteAsync(reservations, ct);
             return;
         }
 

@@ -63,7 +63,9 @@ internal static class ResourceObservations
                 ? new ReportedUtilization(record.UtilizationDigest, record.Utilization)
                 : null,
             PromotionScore = NodeAttributes.PromotionScoreOf(attributes, snapshot.Renamed.InstanceNameOf(at.Resource)),
-            MayBePromoted = isAwaited ? Claims.IncludesRole(record) : record.Promoted,
+            MayBePromoted = isAwaited || KeepsLostRole(snapshot, at, record)
+                ? Claims.IncludesRole(record)
+                : record.Promoted,
             RoleUnknown = ResourceOutcome.IsRoleUnknown(record),
             MigratedTo = Migrations.Ended(record),
             MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,
@@ -79,6 +81,13 @@ internal static class ResourceObservations
             snapshot.DeclarationOf(at.Resource) is { } declared
             && DefinitionDigest.Of(declared.Resource) != record.Digest;
     }
+
+    /// <summary>A promotion elsewhere waits for a stop anyway. The plan must know the role if none follows.</summary>
+    private static bool KeepsLostRole(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
+        record.LostRole && (!snapshot.IsManagedOn(at.Resource, at.Node)
+            || snapshot.Members.GetValueOrDefault(at.Node)?.State != MemberState.Online
+            || snapshot.DeclarationOf(at.Resource)?.Resource.Operations
+                .Any(one => one is { Operation: Operation.Monitor, OnFail: V1.OnFail.Block }) == true);
 
     private static ObservedState StateOf(ResourceRecord record) => record.State switch
     {

@@ -44,6 +44,7 @@ internal sealed class SchedulerInputs
         var reported = _dampening.Settle(snapshot, uptime);
         var byResource = underWay.GroupBy(key => key.Resource).ToDictionary(keys => keys.Key, keys => keys.ToHashSet());
         var needed = NeededNodes.Of(snapshot);
+        var obstacles = TakeoverObstacles.Of(snapshot);
         return new SchedulerInput
         {
             Time = now,
@@ -55,6 +56,7 @@ internal sealed class SchedulerInputs
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
                     snapshot, node, reported.GetValueOrDefault(node.Name()) ?? NoAttributes, byResource, now))
+                    .Select(one => one with { Avoided = AvoidedOn(snapshot, one.Name, obstacles[one.Name]) })
                     .Select(one => needed.ContainsKey(one.Name) ? one with { Standby = false, Leaving = false } : one),
             ],
             Moves =
@@ -74,6 +76,19 @@ internal sealed class SchedulerInputs
         snapshot.Resources.NotableOn(node).Any(pair => Claims.IsMade(pair.Value)
             && !Claims.IsCurrent(snapshot, pair.Key, pair.Value)
             && snapshot.DeclarationOf(pair.Key.Resource) is not null);
+
+    private static Dictionary<string, string> AvoidedOn(
+        ClusterSnapshot snapshot, string node, IEnumerable<TakeoverObstacle> obstacles)
+    {
+        var avoided = obstacles.DistinctBy(obstacle => obstacle.Resource)
+            .ToDictionary(obstacle => obstacle.Resource, obstacle => $"cannot take it over: {obstacle.Reason}");
+        if (LateRequests.MayHit(snapshot, node))
+        {
+            avoided[""] = LateRequests.Reason;
+        }
+
+        return avoided;
+    }
 
     private NodeObservation NodeOf(
         ClusterSnapshot snapshot, Object node, Dictionary<string, string> reported,
@@ -112,7 +127,7 @@ internal sealed class SchedulerInputs
             Capacity = NodeAttributes.CapacityOf(node, attributes),
             Unfenced = !UnfencingPolicy.Missing(snapshot, name).Any(),
             FenceRequested = snapshot.FenceRequests.ContainsKey(name),
-            Avoided = LateRequests.MayHit(snapshot, name) ? new() { [""] = LateRequests.Reason } : NoAttributes,
+            Reserved = Reservations.On(snapshot, name),
             FenceUnderWay = underWay.GetValueOrDefault("", NoActions)
                 .Contains(new ActionKey(ActionKind.Fence, name, "")),
             Resources =

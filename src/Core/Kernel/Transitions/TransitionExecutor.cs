@@ -225,7 +225,7 @@ internal sealed partial class TransitionExecutor(
         }
 
         await Task.WhenAll(check.ToProbeFirst.Select(at => dispatcher.SendAsync(
-            at.Node, new() { Resource = at.Resource, Order = Order.Probe, Reason = "its node is in maintenance" },
+            at.Node, new() { Resource = at.Resource, Order = Order.Probe, Reason = "it may be there unnoticed" },
             snapshot, ct)));
         if (expect is not null)
         {

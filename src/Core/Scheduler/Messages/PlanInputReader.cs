@@ -44,6 +44,7 @@ public static class PlanInputReader
         FenceUnderWay = node.FenceUnderWay,
         FenceRequested = node.FenceRequested,
         Avoided = node.Avoided,
+        Reserved = node.Reserved,
         Attributes = node.Attributes,
         Capacity = node.Capacity,
         Resources = [.. node.Resources.Select(Read)],

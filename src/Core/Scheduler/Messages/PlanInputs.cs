@@ -62,6 +62,7 @@ public static class PlanInputs
         FenceUnderWay = node.FenceUnderWay,
         FenceRequested = node.FenceRequested,
         Avoided = { node.Avoided.ToDictionary() },
+        Reserved = { node.Reserved.ToDictionary() },
         Attributes = { node.Attributes.ToDictionary() },
         Capacity = { node.Capacity.ToDictionary() },
         Resources = { node.Resources.Select(of) },

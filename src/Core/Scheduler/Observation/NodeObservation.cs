@@ -49,6 +49,9 @@ public sealed record NodeObservation
     /// <summary>Gets whether its fencing was requested, which maintenance does not hold back.</summary>
     public bool FenceRequested { get; init; }
 
+    /// <summary>Gets the instances that start nowhere during its maintenance; true where a role waits too.</summary>
+    public IReadOnlyDictionary<string, bool> Reserved { get; init; } = ReadOnlyDictionary<string, bool>.Empty;
+
     /// <summary>Gets why resources should go elsewhere if they can, by resource; "" stands for all.</summary>
     public IReadOnlyDictionary<string, string> Avoided { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 

@@ -45,6 +45,7 @@ internal enum ReasonKind
     // Of what is declared.
     Disabled, GroupDisabled, StaysUnpromoted, NotPromotable, Orphan, Unmanaged, DefinitionChanged, Reloadable,
     Location, BelowZero, Unhealthy, NotOptedIn, NotDiscovered, NoCapacity, Locked, NoPromotionScore, PromotionBelowZero,
+    Reserved, MigrationFailed, StopRefused,
 
     // Of failures.
     Failed, Doubtful, FailureFences, FailureCausesStandby, FailureStops, FailureBlocks, HasCostANode, FailedAndPinned,

@@ -60,6 +60,9 @@ internal static class ReasonText
         ReasonKind.NotOptedIn => $"no location allows {r.Node}, and the cluster is not symmetric",
         ReasonKind.NotDiscovered => $"{r.Node} is not among the nodes of its exclusive discovery",
         ReasonKind.NoCapacity => $"{r.Node} does not say how much {r.Text} it has",
+        ReasonKind.Reserved => $"it is reserved for {r.Node} until the maintenance of that node ends",
+        ReasonKind.MigrationFailed =>
+            $"its live migration failed, so it stays on {r.Node} until the next try; a restart moves it at once",
         ReasonKind.Locked => $"it waits for {r.Node}, which left gracefully",
         ReasonKind.NoPromotionScore => $"its agent reports no promotion score on {r.Node}",
         ReasonKind.PromotionBelowZero => $"its promotion score on {r.Node} is {Score(r.Number)}",
@@ -78,6 +81,7 @@ internal static class ReasonText
             + (r.Cause?.Kind == ReasonKind.HasCostANode
                 ? $"; when it is fixed: mkctl cleanup {r.Cause.Resource}"
                 : "; clean up when it is fixed"),
+        ReasonKind.StopRefused => "its agent refuses to act, which a fencing would not change",
         ReasonKind.HasCostANode => $"a failed stop of {r.Resource} has cost one node already",
         ReasonKind.FailedAndPinned => $"it may have failed on {r.Node}, and is unmanaged or blocked there",
         ReasonKind.Unfit => r.Text.Contains(r.Node, StringComparison.Ordinal) ? r.Text : $"on {r.Node}, {r.Text}",

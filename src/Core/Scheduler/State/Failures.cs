@@ -64,8 +64,13 @@ internal static class Failures
 
     /// <summary>Returns why a failure does not have its node fenced; null where it does.</summary>
     public static Reason? AgainstFencing(ClusterState state, Instance instance, Node node) =>
-        ClusterStateReader.AgainstFencing(state, node) ?? (!instance.Declared.Managed ? new Reason(ReasonKind.Unmanaged)
-            : instance.On(node.Index).MayNotFence ? new Reason(ReasonKind.HasCostANode, instance.Name) : null);
+        ClusterStateReader.AgainstFencing(state, node) ?? instance.On(node.Index) switch
+        {
+            _ when !instance.Declared.Managed => new Reason(ReasonKind.Unmanaged),
+            { MayNotFence: false } => null,
+            { LastFailure.Scope: not FailureScope.Passing } => new Reason(ReasonKind.StopRefused),
+            _ => new Reason(ReasonKind.HasCostANode, instance.Name),
+        };
 
     public static Operation OperationOf(ResourceObservation seen) => seen.State == ObservedState.StopFailed
         ? Operation.Stop : seen.LastFailure?.Operation ?? Operation.Monitor;
@@ -144,6 +149,27 @@ internal static class Failures
         }
 
         void Ban(Reason reason) => instance.Bans = instance.Bans.With(node.Index, reason);
+    }
+
+    /// <summary>
+    /// Leaves a guest running whose live migration has just failed, unless it must stop anyway, its host is going
+    /// down, or a restart is declared as the answer.
+    /// </summary>
+    public static void KeepUnmigrated(ClusterState state, Instance instance)
+    {
+        if (instance is not { MayMigrate: false, StopReason: null, Declared: { Spec.AllowMigrate: true, Clone: null } }
+            || instance.Active.Count != 1 || instance.Steady - instance.Outdated != instance.Active)
+        {
+            return;
+        }
+
+        var node = state.Nodes[instance.Active.First];
+        var mayRestart = node.Seen.Leaving || instance.Declared.Spec.Operations.Any(
+            operation => operation is { Operation: Operation.MigrateTo, OnFail: not OnFail.Unspecified });
+        if (!mayRestart && instance.On(node.Index).LastFailure is { Operation: Operation.MigrateTo })
+        {
+            instance.Frozen = instance.Frozen.With(node.Index, node.Because(ReasonKind.MigrationFailed));
+        }
     }
 
     /// <summary>A failed stop cannot be ignored, and a demotion does not repair it.</summary>

@@ -12,6 +12,7 @@ namespace Microkernel.Scheduling.State;
 internal sealed class InstanceReader(ClusterState state)
 {
     private readonly NodeSet _members = state.Where(node => !node.Seen.Witness);
+    private readonly NodeSet _reserving = state.Where(node => node.Seen.Reserved.Count > 0);
     private readonly NodeSet _unmet =
         state.Where(node => node.Seen.Condition == NodeCondition.Unknown) & state.Unreachable;
 
@@ -60,6 +61,8 @@ internal sealed class InstanceReader(ClusterState state)
         }
 
         ReadUnknown(instance);
+        ReadReservations(instance);
+        Failures.KeepUnmigrated(state, instance);
         ReadFrozen(instance);
         if (state.Cluster.ShutdownLock && declared.Clone is null)
         {
@@ -371,6 +374,29 @@ internal sealed class InstanceReader(ClusterState state)
         if ((unmet.Any ? unmet : hidden) is { Any: true } nodes)
         {
             instance.MayRunUnseen = MayRunOn(nodes.First);
+        }
+    }
+
+    private void ReadReservations(Instance instance)
+    {
+        foreach (var index in _reserving)
+        {
+            var node = state.Nodes[index];
+            if (!node.Seen.Reserved.TryGetValue(instance.Name, out var isPromoted))
+            {
+                continue;
+            }
+
+            var reason = node.Because(ReasonKind.Reserved);
+            if (isPromoted)
+            {
+                instance.RoleBans = instance.RoleBans.With(NodeSet.All - instance.Promoted, reason);
+            }
+
+            if (!instance.Resource.IsAnonymous || instance.Resource.Max == 1)
+            {
+                instance.StartBans = instance.StartBans.With(NodeSet.All, reason);
+            }
         }
     }
 

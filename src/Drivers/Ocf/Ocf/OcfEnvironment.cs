@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Net;
+using System.Net.NetworkInformation;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 
@@ -33,6 +35,7 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
     {
         var environment = Base(operation.Resource);
         Add(environment, operation.Parameters);
+        AddPresentNetmask(environment);
         AddMeta(environment, operation.Meta);
         var milliseconds = ((long)operation.Timeout.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
         environment[MetaName("timeout")] = milliseconds;
@@ -118,6 +121,29 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
             var former = name.Replace("_unpromoted_", "_slave_", StringComparison.Ordinal)
                 .Replace("_promoted_", "_master_", StringComparison.Ordinal);
             environment.TryAdd(former, value);
+        }
+    }
+
+    /// <summary>
+    /// Without a netmask, IPaddr2 derives one from the routes at each call. Once those have changed, it no longer sees
+    /// its address, and reports a stop that has removed nothing.
+    /// </summary>
+    private void AddPresentNetmask(Dictionary<string, string> environment)
+    {
+        const string Netmask = "OCF_RESKEY_cidr_netmask";
+        if (type is not ("IPaddr2" or "IPaddr") || environment.GetValueOrDefault(Netmask, "").Length > 0
+            || !IPAddress.TryParse(environment.GetValueOrDefault("OCF_RESKEY_ip"), out var address))
+        {
+            return;
+        }
+
+        var present = NetworkInterface.GetAllNetworkInterfaces()
+            .Where(link => link.NetworkInterfaceType != NetworkInterfaceType.Loopback)
+            .SelectMany(link => link.GetIPProperties().UnicastAddresses)
+            .FirstOrDefault(one => one.Address.Equals(address));
+        if (present is not null)
+        {
+            environment[Netmask] = present.PrefixLength.ToString(CultureInfo.InvariantCulture);
         }
     }
 

@@ -26,6 +26,10 @@ public static partial class ExclusiveUses
         }
     }
 
+    /// <summary>Returns the unit or init script that an agent stands for; null for other agents.</summary>
+    public static string? ServiceOf(string agent) =>
+        agent.Split(':', 2) is ["lsb" or "systemd" or "service", var name] ? Decoration().Replace(name, "") : null;
+
     private static IEnumerable<string> NamesIn(string kind, string value) => kind switch
     {
         "address" => [IPAddress.TryParse(value.Split('/', '%')[0], out var address) ? $"{address}" : value],
@@ -36,4 +40,7 @@ public static partial class ExclusiveUses
 
     [GeneratedRegex("/{2,}")]
     private static partial Regex Slashes();
+
+    [GeneratedRegex(@"^/etc/init\.d/|\.service$")]
+    private static partial Regex Decoration();
 }

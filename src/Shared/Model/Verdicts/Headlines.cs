@@ -37,6 +37,7 @@ public static class Headlines
         ["MK-FENCE-DEVICE"] = "Fence device % does not answer",
         ["MK-FENCE-DEVICE-SLOW"] = "Fence device % is slow",
         ["MK-FENCE-TARGET"] = "Fencing level % may switch off the wrong node",
+        ["MK-FENCE-WITHDRAWN"] = "% may still lose its power",
         ["MK-FENCING-DISABLED"] = "Fencing is disabled",
         ["MK-FILE"] = "File % cannot be written on a host",
         ["MK-FILE-REPLACED"] = "File % has replaced other content",

@@ -44,6 +44,17 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
                 notChecked[resource.Name()] = check.NotChecked;
             }
 
+            foreach (var fault in faults.Where(one => one.Finding.Weight == DrillWeight.Obstacle))
+            {
+                fault.Finding.Obstacle = new TakeoverObstacle
+                {
+                    Resource = fault.Resource,
+                    Node = fault.Node,
+                    Code = "MK-DRILL",
+                    Reason = fault.Finding.Message,
+                };
+            }
+
             if (!faults.Exists(fault => fault.FailsStart) || round == RoundsMax)
             {
                 break;

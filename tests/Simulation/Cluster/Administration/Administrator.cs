@@ -109,6 +109,7 @@ internal sealed class Administrator
                 node.Node.Role = NodeRole.Member;
             }
         }
+        sound.ForEach(found => found.Metadata.EndedHolds.Add(Holds.Unset(found)));
         var others = snapshot.Objects.Values.ExceptBy(sound.Select(ObjectCodec.Key), ObjectCodec.Key).ToList();
         var apply = new ApplyRequest
         {

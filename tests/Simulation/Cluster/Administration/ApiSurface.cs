@@ -34,6 +34,9 @@ internal static class ApiSurface
         ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
         ["ObjectMeta.generation"] = Stamped,
         ["ObjectMeta.created"] = Stamped,
+        ["ObjectMeta.holds"] = Stamped,
+        ["ObjectMeta.ended_holds"] = "an edit with a revision has the same effect, and is drawn",
+        ["CleanupRequest.confirm_stopped"] = "it is an operator's word, which may be false; a scenario plays it",
     };
 
     /// <summary>The calls that are drawn.</summary>

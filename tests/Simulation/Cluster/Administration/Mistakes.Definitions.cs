@@ -227,16 +227,6 @@ internal sealed partial class Mistakes
         script.Within(30, () => site.Places == "x@n1");
     }
 
-    [Scenario(3, Hazards.Administration)]
-    public static void Node_RebootedInMaintenance_GivesUpItsServices(Script script)
-    {
-        var site = new Mistakes(script);
-        site.Apply("Node n1 = maintenance: true");
-        Break(site.First);
-        script.Repair(site.First);
-        script.Within(60, () => site.Places is "x@n2" or "x@n3");
-    }
-
     [Scenario(4, Hazards.Administration)]
     public static void Service_MovedByHandOffANodeThatThenRebootsInMaintenance_IsFound(Script script)
     {

@@ -22,6 +22,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>A secret value with which every action fails.</summary>
     public string? Revoked { get; set; }
 
+    /// <summary>The id for which every action answers "not configured".</summary>
+    public string? Refused { get; set; }
+
     /// <summary>The instance whose agent does not answer for now.</summary>
     public string? Hanging { get; set; }
 
@@ -45,6 +48,11 @@ internal sealed class ServiceAgents(ClusterWorld world)
             await Task.Delay(half, time);
         }
         while (request.Resource == Hanging);
+        if (id == Refused)
+        {
+            return new() { Outcome = Outcome.FailedEverywhere, ExitCode = 6, Started = time.GetUtcNow().ToTimestamp() };
+        }
+
         var response = Failures.Remove((host, request.Action)) || request.SecretParameters.Any(p => p.Value == Revoked)
             || !TryAct(host, request, id)
             ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }

@@ -66,4 +66,7 @@ internal enum Hazards
 
     /// <summary>Never drawn: slow, unreachable, miswired and powerless BMCs, with default settings.</summary>
     Boards = 1 << 19,
+
+    /// <summary>Only with <see cref="Administration"/>: ordinary work with slips, and the status's advice.</summary>
+    Routine = 1 << 20,
 }

@@ -28,6 +28,7 @@ internal sealed class BoardFaults(Script script)
         {
             var victim = hosts[_random.Next(hosts.Count)];
             _world.Harm.Troubled(victim);
+            hosts.ForEach(host => boards.ActsAfterMs[host] = _random.Next(20_000));
             var isHealthyAfterwards = Strike(boards, victim);
             _world.RunUntil(_world.NowMs + _random.Next(3000, 60_000), null);
             Mend(boards);
@@ -77,6 +78,17 @@ internal sealed class BoardFaults(Script script)
             case Fault.RingsAreCut:
                 script.Isolate(victim);
                 break;
+            case Fault.CoreRestartsInACut:
+                script.Isolate(victim);
+                script.Wait(_random.Next(10));
+                victim.KillCore();
+                return false;
+            case Fault.RingsAreCutInAFenceTest:
+                var core = script.Leader.Core!;
+                core.Process.Do(() => _ = core.Operations.Fence(new() { Node = victim.Name }, Call));
+                script.Wait(1 + _random.Next(5));
+                script.Isolate(victim);
+                return false;
             case Fault.BoardIsMiswired:
                 boards.Miswired.Add(victim);
                 script.Wait(75);
@@ -123,6 +135,8 @@ internal sealed class BoardFaults(Script script)
         HostIsUnplugged,
         HostAndBoardAreUnplugged,
         RingsAreCut,
+        CoreRestartsInACut,
+        RingsAreCutInAFenceTest,
         BoardIsMiswired,
         PowerFailsWithBoard,
         DisksStall,

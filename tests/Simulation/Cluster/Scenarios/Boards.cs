@@ -91,6 +91,7 @@ internal static class Boards
         script.Repair(loser);
         script.Rest();
 
+        boards.ActsAfterMs[loser] = 20_000;
         script.Isolate(loser);
 
         script.Throughout(90, () => winner.HasPower);

@@ -184,6 +184,7 @@ internal sealed class Script(ClusterWorld world)
         var found = host.Core!.Snapshot.Find(kind, name)!.Clone();
         change(found);
         found.Metadata.Revision = 0;
+        found.Metadata.EndedHolds.Add(Holds.Unset(found));
         Ask(host, core => core.Get<ObjectWriter>()
             .ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended), $"changes {name}");
     }

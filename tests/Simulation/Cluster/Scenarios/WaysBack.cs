@@ -1,4 +1,5 @@
 using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
@@ -37,6 +38,52 @@ internal static class WaysBack
 
         script.Within(10, () => LateRequests.MayHit(host.Core!.Snapshot, host.Name));
         script.Within(60, () => !host.HasPower && script.AllRuns);
+    }
+
+    [Scenario(2)]
+    public static void Request_MayStillLand_TheOtherHostIsNotFencedMeanwhile(Script script)
+    {
+        var (boards, serving, idle) = Boards.Install(script);
+        boards.ActsAfterMs[serving] = 19_000;
+        boards.Unplugged.Add(serving);
+        script.Isolate(serving);
+        script.Within(60, () => boards.LastAcceptedMs > 0);
+        boards.Unplugged.Clear();
+        script.Heal();
+        script.Within(10, () => Reports(serving, "MK-FENCE-WITHDRAWN"));
+
+        var check = new Microkernel.V1.GetPlanRequest { CheckedFence = new() { Node = idle.Name } };
+        Expect(script.Ask(idle, core => core.Operations.GetPlan(check, Call)).Notices.Any(n => n.Code == "refused"));
+        script.Isolate(idle);
+
+        script.Throughout(90, () => idle.HasPower);
+    }
+
+    [Scenario(4)]
+    public static void Maintenance_BeginsDuringTheDelay_EndsTheFencing(Script script)
+    {
+        var boards = Boards.Install(script).Boards;
+        var host = Follower(script);
+        script.Change(Kind.FenceDevice, "power", found => found.FenceDevice.Delay = new() { Seconds = 30 });
+        script.Isolate(host);
+        script.Within(20, () => script.Leader.Core!.Snapshot.InFlightFencings.ContainsKey(host.Name));
+
+        script.Change(Kind.Cluster, "cluster", found => found.Cluster.Maintenance = true);
+
+        script.Throughout(60, () => boards.LastAcceptedMs == 0);
+    }
+
+    [Scenario(2)]
+    public static void Node_AtWhichAnEarlierLeaderAimed_CanBeFencedAtOnce(Script script)
+    {
+        Boards.Install(script);
+        var host = Follower(script);
+        var shot = new Transaction().Put(Tables.InFlightFencings, host.Name, new() { Bound = new() { Seconds = 600 } });
+        script.Ask(script.Leader, core => core.Get<StateWriter>().CommitAndWaitAsync(shot, default));
+
+        script.Ask(script.Leader, core => core.Operations.Fence(new() { Node = host.Name }, Call));
+
+        Expect(!host.HasPower);
     }
 
     [Scenario(4)]

@@ -84,6 +84,8 @@ internal sealed class MaintenanceCommand : ChangeCommand
         switch (item.SpecCase)
         {
             case SpecCase.Cluster:
+                // It need not be declared yet, and then has no revision that shows a command.
+                item.Metadata.Holds.Add(_on && item.Metadata.Revision == 0 ? ["maintenance"] : []);
                 item.Cluster.Maintenance = _on;
                 break;
             case SpecCase.Node:

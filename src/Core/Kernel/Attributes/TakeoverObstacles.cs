@@ -1,0 +1,21 @@
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+using Object = Microkernel.V1.Object;
+
+namespace Microkernel.Kernel.Attributes;
+
+/// <summary>What drivers and sidecars have found against a resource taking over on a node (ADR 0063). Pure.</summary>
+internal static class TakeoverObstacles
+{
+    /// <summary>Those that concern the present definitions, by node. A driver withdraws its own.</summary>
+    public static ILookup<string, TakeoverObstacle> Of(ClusterSnapshot snapshot) =>
+        snapshot.Obstacles.Values.SelectMany(found => found.Obstacles)
+            .Where(obstacle => obstacle.Definition == DefinitionOf(snapshot, obstacle.Resource))
+            .Concat(NodeAttributes.Obstacles(snapshot)).ToLookup(obstacle => obstacle.Node);
+
+    /// <summary>Stands for a resource's definition; null if it is not declared.</summary>
+    public static ulong? DefinitionOf(ClusterSnapshot snapshot, string resource) =>
+        snapshot.Find(Object.SpecOneofCase.Resource, resource) is { } declared
+            ? snapshot.FingerprintOf(declared)
+            : null;
+}

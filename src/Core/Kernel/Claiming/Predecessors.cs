@@ -1,0 +1,68 @@
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Model.Agents;
+using Microkernel.Node.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Kernel.Claiming;
+
+/// <summary>
+/// Finds the claims of other names that a start must wait for. A claim holds the disk, address, unit or script that it
+/// was started with, even if a change has given that to another resource. What two declarations share, they share on
+/// purpose. Pure.
+/// </summary>
+internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
+{
+    private readonly List<(string Kind, string Name)> _uses = UsesOf(snapshot, starting);
+
+    public Refusal? Find() => _uses.Count == 0 && snapshot.Deletions.IsEmpty ? null : (
+        from pair in snapshot.Resources.Notable
+        let resource = InstanceNames.ResourceOf(pair.Key.Resource)
+        where resource != starting.Name()
+        let conflict = ConflictWith(resource, pair.Value)
+        where conflict is not null && Claims.IsHeld(snapshot, pair.Key)
+        select new Refusal(pair.Key, $"{conflict}, and may be active on {pair.Key.Node}")).FirstOrDefault();
+
+    private static List<(string Kind, string Name)> UsesOf(ClusterSnapshot snapshot, V1.Object resource) =>
+    [
+        .. ExclusiveUses.Of(resource, snapshot.Agents).Select(use => (use.Kind, use.Name)),
+        .. ExclusiveUses.ServiceOf(resource.Resource.Agent) is { } service ? new[] { ("service", service) } : [],
+    ];
+
+    private string? ConflictWith(string resource, ResourceRecord claim)
+    {
+        if (snapshot.Find(Kind.Resource, resource) is { } declared)
+        {
+            return claim.Digest != snapshot.DigestOf(declared)
+                && Shared(declared, claim).Except(UsesOf(snapshot, declared)).ToList() is [var (kind, name), ..]
+                ? $"{resource} was started with the {kind} {name}"
+                : null;
+        }
+
+        return snapshot.FindPlanned(Kind.Resource, resource) is { } deleted
+            && (Shared(deleted, claim).Any() || IsRenamed(deleted) || IsReplaced(deleted))
+            ? $"the deleted {resource} may be the same service"
+            : null;
+    }
+
+    private IEnumerable<(string Kind, string Name)> Shared(V1.Object declared, ResourceRecord claim)
+    {
+        var started = declared.Clone();
+        if (claim.Agent.Length > 0)
+        {
+            started.Resource.Agent = claim.Agent;
+            started.Resource.Parameters.Clear();
+            started.Resource.Parameters.Add(claim.Parameters);
+        }
+
+        return UsesOf(snapshot, started).Intersect(_uses);
+    }
+
+    private bool IsRenamed(V1.Object deleted) =>
+        starting.Resource.Parameters.Count > 0 && snapshot.DigestOf(deleted) == snapshot.DigestOf(starting);
+
+    /// <summary>Whether one change has deleted it and added this resource, with the same agent.</summary>
+    private bool IsReplaced(V1.Object deleted) =>
+        deleted.Resource.Agent == starting.Resource.Agent && snapshot.Deletions.Values.Any(
+            deletion => deletion.Successors.Contains(starting.Name()) && deletion.Objects.Contains(deleted));
+}

@@ -1,0 +1,82 @@
+using Google.Protobuf;
+using Google.Protobuf.Reflection;
+using Microkernel.V1;
+
+namespace Microkernel.Model;
+
+/// <summary>
+/// A hold keeps the cluster from acting, as maintenance or a disabled resource does. It belongs to the one who set it:
+/// a manifest that is silent about a hold ends it only if a manifest has set it (ADR 0062). Pure.
+/// </summary>
+public static class Holds
+{
+    /// <summary>The fields of specs that are holds, each with the value that makes it one.</summary>
+    private static readonly Dictionary<string, object> Values = new()
+    {
+        ["maintenance"] = true,
+        ["stopAllResources"] = true,
+        ["standby"] = true,
+        ["leave"] = true,
+        ["managed"] = false,
+        ["targetRole"] = TargetRole.Stopped,
+    };
+
+    /// <summary>Returns the holds that are in force on an object, whoever has set them.</summary>
+    public static IEnumerable<string> On(V1.Object item) =>
+        FieldsOf(item).Where(field => IsHeld(item.Spec()!, field)).Select(field => field.JsonName);
+
+    /// <summary>Returns the holds of an object's kind to which it gives no value. False looks the same.</summary>
+    public static IEnumerable<string> Unset(V1.Object item) =>
+        FieldsOf(item).Where(field => !HasValue(item.Spec()!, field)).Select(field => field.JsonName);
+
+    /// <summary>Makes an applied object into what is stored; returns the holds that it was silent about.</summary>
+    /// <param name="next">What is applied. It has a revision if it is an edit of the object as it was read.</param>
+    /// <param name="before">What is stored; null for nothing.</param>
+    public static List<string> CarryOver(V1.Object next, V1.Object? before)
+    {
+        var meta = next.Metadata;
+        var owned = before is null ? meta.Holds.ToList() : [.. before.Metadata.Holds.Intersect(On(before))];
+        var kept = new List<string>();
+        if (before is not null && meta.Revision > 0)
+        {
+            owned.AddRange(On(next).Except(On(before)));
+        }
+        else if (before is not null)
+        {
+            kept.AddRange(owned.Intersect(Unset(next)).Except(meta.EndedHolds));
+            foreach (var field in FieldsOf(next).Where(one => kept.Contains(one.JsonName)))
+            {
+                field.Accessor.SetValue(next.Spec(), Values[field.JsonName]);
+            }
+
+            KeepQuarantine(meta, before.Metadata);
+        }
+
+        meta.EndedHolds.Clear();
+        meta.Holds.Clear();
+        meta.Holds.Add(On(next).Intersect(owned));
+        return kept;
+    }
+
+    /// <summary>Whether a node is in quarantine, or was released from it, is no part of a manifest.</summary>
+    private static void KeepQuarantine(ObjectMeta next, ObjectMeta before)
+    {
+        foreach (var name in (string[])[DrillReports.Quarantined, DrillReports.Released])
+        {
+            if (before.Annotations.TryGetValue(name, out var value))
+            {
+                next.Annotations[name] = value;
+            }
+        }
+    }
+
+    private static IEnumerable<FieldDescriptor> FieldsOf(V1.Object item) =>
+        item.Spec()?.Descriptor.Fields.InFieldNumberOrder().Where(field => Values.ContainsKey(field.JsonName)) ?? [];
+
+    private static bool IsHeld(IMessage spec, FieldDescriptor field) =>
+        HasValue(spec, field) && Values[field.JsonName].Equals(field.Accessor.GetValue(spec));
+
+    private static bool HasValue(IMessage spec, FieldDescriptor field) => field.HasPresence
+        ? field.Accessor.HasValue(spec)
+        : field.Accessor.GetValue(spec) is not (false or TargetRole.Unspecified);
+}
