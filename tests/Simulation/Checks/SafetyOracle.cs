@@ -158,6 +158,7 @@ internal sealed class SafetyOracle
     private void Begin(Microkernel.Raft.V1.Recovery epoch)
     {
         _epoch = epoch;
+        _appliedProposals.ExceptWith(_applied.Where(lost => lost.Index > epoch.LastIndex).Select(one => one.Proposal));
         _leaderOfTerm.Clear();
         _votes.Clear();
         _applied.Clear();

@@ -117,12 +117,13 @@ internal sealed partial class SimulatedMember
         var configuration = 0;
         foreach (var entry in ready.Committed)
         {
+            var isCurrent = _world.Oracle.IsCurrent(Node);
             if (entry.Term > _position.Term)
             {
                 RefuseBefore(entry.Term);
             }
 
-            if (_world.Oracle.IsCurrent(Node))
+            if (isCurrent)
             {
                 _world.Oracle.Applies(Id, entry, Node.Term);
             }

@@ -279,6 +279,7 @@ internal sealed partial class Mistakes
         site.Second.KillCore();
         script.Within(10, () => site._site.Leader is not null);
         Expect(!site.Call(new RestartRequest { Resources = { "db" } }));
+        script.World.Moods.Power = PowerMood.Refuses;
         Break(site.Second);
         script.Wait(15);
         site.Call(new RestartRequest { Resources = { "db" } });

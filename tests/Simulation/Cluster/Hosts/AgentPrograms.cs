@@ -27,6 +27,9 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
 
     public static ExecuteResponse TimedOut => Ended(Outcome.TimedOut, ResourceState.Unspecified, "not done in time");
 
+    /// <summary>Whether a demote timed out behind a stuck action. The stop after it has to end the role too.</summary>
+    public bool HasMissedDemote { get; set; }
+
     public bool IsIdle => _running.Count == 0;
 
     /// <summary>The action that has not ended on a resource; null when there is none.</summary>
@@ -36,6 +39,7 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
     {
         _running.Clear();
         _incoming.Clear();
+        HasMissedDemote = false;
     }
 
     /// <summary>Starts an agent.</summary>
@@ -206,6 +210,12 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
         if (mood == AgentMood.Fails)
         {
             return Failed(1, "it does not stop");
+        }
+
+        if (resource == ClusterManifest.Replica && HasMissedDemote)
+        {
+            HasMissedDemote = false;
+            world.Truth.Stopped(host, ClusterManifest.Promoted);
         }
 
         world.Truth.Stopped(host, resource);

@@ -129,6 +129,7 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
             await Task.Delay(earlier.IsOverdue ? request.Timeout.ToTimeSpan() : TimeSpan.FromSeconds(2), time);
             if (host.Programs.Of(request.Resource) is { } still)
             {
+                host.Programs.HasMissedDemote |= still.IsOverdue && request.Action == ResourceAction.Demote;
                 return still.IsOverdue
                     ? AgentPrograms.TimedOut
                     : throw new RpcException(

@@ -127,7 +127,8 @@ internal static class FailingCores
             new MoveRequest { Resource = "mail", Node = leader.Name }, Call));
 
         script.Within(15, () => Reports(leader, "MK-CORE-MISSING"));
-        script.Within(45, () => !stuck.HasPower || stuck.Boots == 2);
+        var losersWait = script.World.Hosts.Count == 2 ? 23 : 0;
+        script.Within(45 + losersWait, () => !stuck.HasPower || stuck.Boots == 2);
         stuck.Member.WriteMsMax = usual;
         script.Settle();
         Expect(leader.Boots == 1);

@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
@@ -22,10 +23,12 @@ internal static class Requests
         script.Ask(host, core => core.Operations.Restart(new RestartRequest { Resources = { "shop" } }, Call));
         script.Within(20, () => host.Programs.Of("disk") is not null);
         Expect(Status(host).Pending is [{ Kind: PendingKind.Restart, About.Name: "shop" }]);
+        var address = new ResourceOnNode(host.Name, "address");
+        var started = host.Core!.Snapshot.Resources[address].StartSequence;
 
         script.Leader.KillCore();
 
-        script.Within(200, () => !host.Active.Contains("address"));
+        script.Within(200, () => host.Core?.Snapshot.Resources.GetValueOrDefault(address)?.StartSequence > started);
         script.Within(60, () => script.AllRuns);
         script.World.Harm.AtRest();
         script.Wait(30);

@@ -250,8 +250,7 @@ internal static class TwoNodes
 
         script.Heal();
 
-        script.Within(30, () => Status(a).Quorate && Status(a).Problems.Any(problem =>
-            problem.Message.StartsWith($"{b.Name} is being fenced.", StringComparison.Ordinal)));
+        script.Within(30, () => Status(a).Quorate && Reports(a, "MK-FENCE-WITHDRAWN"));
         script.Within(30, () => !b.HasPower);
     }
 
