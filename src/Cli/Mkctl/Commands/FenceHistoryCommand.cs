@@ -76,6 +76,7 @@ internal sealed class FenceHistoryCommand : WatchableCommand
     {
         { ConfirmedByHand: true } => new Cell("confirmed", Tone.Warning),
         { VerifiedOff: true } => new Cell("off", Tone.Good),
+        { Withdrawn: true } => new Cell("withdrawn", Tone.Warning),
         _ => new Cell("FAILED", Tone.Bad),
     };
 

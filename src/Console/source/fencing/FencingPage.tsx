@@ -84,12 +84,14 @@ function Health({ device }: { device: string }) {
   );
 }
 
-const resultOf = ({ confirmedByHand, verifiedOff }: FencingRecord): DisplayState =>
+const resultOf = ({ confirmedByHand, verifiedOff, withdrawn }: FencingRecord): DisplayState =>
   confirmedByHand
     ? { word: "confirmed by hand", tone: "uneasy", shape: "half" }
     : verifiedOff
       ? { word: "verified off", tone: "good", shape: "full" }
-      : { word: "failed", tone: "bad", shape: "cross" };
+      : withdrawn
+        ? { word: "withdrawn", tone: "uneasy", shape: "half" }
+        : { word: "failed", tone: "bad", shape: "cross" };
 
 const Past = ({ records }: { records: readonly FencingRecord[] }) => (
   <Table

@@ -7,7 +7,7 @@ internal static partial class Wording
 {
     public static Problem FenceDeviceFails(string device, string reason) =>
         ProblemKind.FenceDevice.About("FenceDevice", device,
-            $"Fence device {device} does not answer: {reason}",
+            $"Fence device {device} fails its check: {reason}",
             "Fix it now: without it the resources of a lost node stay down.");
 
     public static Problem FenceDeviceSlow(string device, double seconds, double limit, double needed) =>

@@ -41,9 +41,10 @@ internal static partial class Wording
             $"{node} is offline: {reason}.",
             cannotJoin ? $"See {ProblemKind.CannotJoin.Code} first."
             : hasReported ? "Its core has reported since, but it joins only when heartbeats pass both ways. "
-                + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port."
+                + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port. "
+                + $"If it is off again: mkctl node power-on {node}"
             : $"Find out why it was lost. It joins by itself once it has power: mkctl node power-on {node}",
-            cannotJoin || hasReported ? [] : [Advice.PowerOn]);
+            cannotJoin ? [] : [Advice.PowerOn]);
 
     public static Problem NodeLeftBehind(string node, string reason, bool isWitness) =>
         (isWitness ? ProblemKind.WitnessLost : ProblemKind.NodeOffline).About("Node", node,

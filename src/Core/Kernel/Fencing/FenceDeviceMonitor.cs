@@ -90,7 +90,7 @@ internal sealed class FenceDeviceMonitor(
 
         events.Record(isFailing
             ? EventFactory.About("FenceDevice", device, "FenceDeviceFailed", Severity.Critical,
-                $"fence device {device} does not answer: {reason}")
+                $"fence device {device} fails its check: {reason}")
             : EventFactory.About(
                 "FenceDevice", device, "FenceDeviceAnswers", Severity.Info, $"fence device {device} answers again"));
     }

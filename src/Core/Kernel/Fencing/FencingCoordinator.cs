@@ -140,6 +140,7 @@ internal sealed class FencingCoordinator(
                     late.Add(tracker.Current, node);
                 }
 
+                record.Withdrawn = request.Decision is { HasExpired: true };
                 var problem = ProblemOf(snapshot, record);
                 await recorder.RecordFailureAsync(request, record, problem, ct);
                 return problem;

@@ -200,7 +200,14 @@ internal sealed partial class ResourceRunner(
         try
         {
             var response = await CallAsync(demote);
-            events.Record(OperationEvents.Ended(Order.Demote, demote.Request.Resource, response, failure: null));
+            if (response.Outcome == Outcome.Ok)
+            {
+                events.Record(OperationEvents.Ended(Order.Demote, demote.Request.Resource, response, failure: null));
+            }
+            else
+            {
+                LogNotDemoted(logger, demote.Request.Resource, response.Reason);
+            }
         }
         catch (RpcException e)
         {
