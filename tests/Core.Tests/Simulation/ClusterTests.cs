@@ -34,6 +34,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", "Boards", "--seeds", "60"));
 
     [Fact]
+    public async Task Winner_RestartsInACutAndTakesItselfForTheLoser_OneHostStaysOn() => Assert.Equal(
+        0, await SimulateAsync("--hazards", "Boards", "--hosts", "2", "--first", "61783", "--seeds", "1"));
+
+    [Fact]
     public async Task Operator_WhoForcesNothingAndFollowsTheAdvice_LosesNoHostAndEndsWell() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration,Routine", "--seeds", "60"));
 

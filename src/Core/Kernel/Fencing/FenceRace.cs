@@ -41,13 +41,19 @@ internal static class FenceRace
             : TimeSpan.Zero;
 
     /// <summary>
-    /// The same for a node that begins late, or at which a request is aimed already. The other does not know that, so
-    /// a winner then lets the loser's whole turn pass.
+    /// The same for a node that begins late, or at which a request is aimed already. The other does not know that, and
+    /// a core that has restarted may lack the last changes. So it lets a loser's whole turn pass, whoever wins.
     /// </summary>
-    public static TimeSpan LateWait(ClusterSnapshot snapshot, string self, string other) =>
-        Yields(snapshot, self, other) || !snapshot.FencingLevelsOf(self).Any()
-            ? ExtraWait(snapshot, self, other)
-            : Declared(snapshot, other, self) + ExtraWait(snapshot, other, self) + TimeToLand(snapshot, self);
+    public static TimeSpan LateWait(ClusterSnapshot snapshot, string self, string other)
+    {
+        if (!snapshot.FencingLevelsOf(self).Any())
+        {
+            return TimeSpan.Zero;
+        }
+
+        var othersWait = Waits.Longest(Handicap(snapshot, other, self), TimeToLand(snapshot, other));
+        return othersWait + TimeToLand(snapshot, self) + ExtraWait(snapshot, self, other);
+    }
 
     /// <summary>How long after accepting a request a node's device must have switched it off.</summary>
     public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node) =>

@@ -12,6 +12,7 @@ namespace Simulation.Cluster.Scenarios;
 internal sealed class BoardFaults(Script script)
 {
     private const int Rounds = 2;
+    private const int ActsAfterMsMax = 20_000;
 
     /// <summary>An agent that was started just before a fault ended may be quicker than the next heartbeat.</summary>
     private const int NoticeMs = 500;
@@ -28,13 +29,14 @@ internal sealed class BoardFaults(Script script)
         {
             var victim = hosts[_random.Next(hosts.Count)];
             _world.Harm.Troubled(victim);
-            hosts.ForEach(host => boards.ActsAfterMs[host] = _random.Next(20_000));
+            hosts.ForEach(host => boards.ActsAfterMs[host] = _random.Next(ActsAfterMsMax));
             var isHealthyAfterwards = Strike(boards, victim);
             _world.RunUntil(_world.NowMs + _random.Next(3000, 60_000), null);
             Mend(boards);
             var endedMs = _world.NowMs;
 
             script.Wait(40);
+            script.Within(60, () => _world.NowMs > boards.LastAcceptedMs + ActsAfterMsMax, "all requests have landed");
             SafetyOracle.Check(hosts.Exists(host => host.HasPower), "one stays on", "all hosts are off");
             SafetyOracle.Check(
                 !isHealthyAfterwards || boards.LastAcceptedMs < endedMs + NoticeMs, "a decision expires",
