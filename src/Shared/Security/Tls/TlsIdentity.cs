@@ -75,7 +75,7 @@ public sealed class TlsIdentity
     /// <summary>
     /// Says which certificates the members use. A member's certificate counts whatever this host's clock says, unless
     /// it had ended when the one in use began: none can be renewed before the members have met, and a node that was off
-    /// learns of renewals only then.
+    /// learns of renewals only then. It must have ended by this clock too, since a wrong one may have dated the other.
     /// </summary>
     public void ExemptFromExpiry(IEnumerable<MemberCertificate> inUse) => _inUse = [.. inUse];
 
@@ -143,7 +143,8 @@ public sealed class TlsIdentity
     }
 
     private bool IsExempt(PeerIdentity peer) => peer.Role == Role.Node && _inUse.Any(known => known.Node == peer.Name &&
-        (known.Serial.Equals(peer.Serial, StringComparison.OrdinalIgnoreCase) || known.NotBefore < peer.NotAfter));
+        (known.Serial.Equals(peer.Serial, StringComparison.OrdinalIgnoreCase) || known.NotBefore < peer.NotAfter
+            || _time.GetUtcNow() < peer.NotAfter));
 
     private sealed record State(
         SslStreamCertificateContext? Own, IReadOnlyList<X509Certificate2> Authorities, FrozenSet<string> Revoked)

@@ -70,6 +70,17 @@ public sealed class JudgeTests : IDisposable
     }
 
     [Fact]
+    public void Judge_BeginsSoonAndReplacesOneThatAWrongClockDatedYearsAhead_AcceptsIt()
+    {
+        var node = _pki.Identity(Role.Node, "n1");
+        node.ExemptFromExpiry([new("n2", "01", TestPki.Now.AddYears(3))]);
+
+        var shown = _pki.Identity(Role.Node, "n2", at: TestPki.Now.AddHours(2)).Certificate;
+
+        Assert.Equal(TlsRefusal.None, node.Judge(shown, null, "office").Refusal);
+    }
+
+    [Fact]
     public void Judge_ExpiredAndInUseByAMember_AcceptsItUnlessRevokedOrOfAStranger()
     {
         var expired = _pki.Identity(
