@@ -67,6 +67,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await First.ShellAsync("cp /var/backups/*.mkb /srv/shared; mkctl label site-web added=later", Cancellation);
         await Second.ShellAsync("cp /srv/shared/*.mkb /var/backups", Cancellation);
 
+        await First.ShellAsync("mkctl maintenance on", Cancellation);
         await OnBothAsync("systemctl stop microkerneld");
         await OnBothAsync(host => page.RunAsync(host, "mv"));
         await page.RunAsync(Second, "mkctl restore");
