@@ -180,7 +180,13 @@ test("1,000 resources on 64 nodes: shown after 1 s of work, updated after 200 ms
 
     const name = "service000-part0";
     const problems = [
-      { code: "MK-RESOURCE-FAILED", advice: [Advice.CLEAN_UP], severity: Severity.CRITICAL, about: { kind: "Resource", name }, message: "it fell over" },
+      {
+        code: "MK-RESOURCE-FAILED",
+        advice: [Advice.CLEAN_UP],
+        severity: Severity.CRITICAL,
+        about: { kind: "Resource", name },
+        message: "it fell over",
+      },
     ];
     const health = { severity: Severity.CRITICAL, headline: `${name} is down` };
     const updates = [];
