@@ -157,6 +157,8 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await page.RunAsync(First, "mkctl get all");
         await GuidePage.TypeAsync(First, "mkctl disable site --wait");
         await GuidePage.TypeAsync(First, "mkctl apply -f /root/declared.yaml --wait");
+        await OnBothAsync("! pidof apache2");
+        await GuidePage.TypeAsync(First, "mkctl enable site --wait");
         await _site.AssertServesAsync(First);
 
         await GuidePage.TypeAsync(First, "mkctl move site --to vapp2 --wait");
