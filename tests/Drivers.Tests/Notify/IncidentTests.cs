@@ -346,6 +346,25 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Move_WhoseStartFails_CountsTheOutageFromTheStop()
+    {
+        _night.Status.Resources[0].State = RunState.Starting;
+        _night.Happens("OperationStarted", Severity.Info, "web", "operation", "stop").Pass(45)
+            .Happens("OperationFailed", Severity.Warning, "web", "operation", "start").Pass(9).StartsWeb().Pass(60);
+
+        Assert.EndsWith("web back after 54.0 s", _night.Subjects.Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Stop_AfterALiveMigration_IsNoPartOfALaterOutage()
+    {
+        _night.Happens("OperationStarted", Severity.Info, "web", "operation", "stop").Pass(45)
+            .Happens("MonitorFailed", Severity.Warning, "web").Pass(2).StartsWeb().Pass(60);
+
+        Assert.EndsWith("web back after 2.0 s", _night.Subjects.Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Hosts_AllLoseTheirPowerAndComeBackTogether_IsReportedWithoutAGuessAtTheOutage()
     {
         foreach (var node in (string[])["a", "b", "c"])

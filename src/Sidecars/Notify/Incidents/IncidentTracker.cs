@@ -77,6 +77,8 @@ internal sealed class IncidentTracker
             tracker.Take(happened);
         }
 
+        Interruptions.Forget(state, status);
+
         // Storing the state raises the revision: following that would never end.
         if (events.Count > 0 || state.Revision == 0)
         {
@@ -127,10 +129,12 @@ internal sealed class IncidentTracker
             }
 
             Outages.TakeCause(incident, happened);
+            Interruptions.Backdate(_state, incident);
         }
         else
         {
-            Outages.TakeOperation(_state.Incidents, happened, _status);
+            Outages.TakeOperation(_state, happened, _status);
+            Interruptions.Take(_state, happened, _status);
         }
     }
 
@@ -259,6 +263,7 @@ internal sealed class IncidentTracker
 
         Outages.Settle(incident, _status, resource =>
             _topics.GetValueOrDefault(Topics.OfResource(resource)).Incident is { } other && other != incident);
+        Interruptions.Backdate(_state, incident);
         if (Outages.IsAnyOpen(incident, _status))
         {
             incident.Reported = Severity.Critical;

@@ -41,7 +41,7 @@ internal static class Outages
     }
 
     /// <summary>Takes any other event: stops begin outages, starts and promotions end them.</summary>
-    public static void TakeOperation(IEnumerable<Incident> incidents, Event happened, GetStatusResponse status)
+    public static void TakeOperation(NotifyState state, Event happened, GetStatusResponse status)
     {
         var operation = OperationOf(happened);
         var ends = happened.Code == "OperationSucceeded" && operation is "start" or "promote";
@@ -57,7 +57,7 @@ internal static class Outages
 
         // Instances of a clone come and go with their nodes while the others serve.
         var isService = !resource.Disabled && (!resource.Cloned || operation is "promote" or "demote");
-        foreach (var incident in incidents.Where(incident => incident.Phase != Phase.Over))
+        foreach (var incident in state.Incidents.Where(incident => incident.Phase != Phase.Over))
         {
             var last = incident.Facts.Outages.LastOrDefault(outage => outage.Resource == resource.Name);
             var isConsequence = isService && IsAcute(incident) && !IsNewer(resource, incident)
@@ -67,6 +67,10 @@ internal static class Outages
                 if (last is null && isConsequence && incident.HasLoss)
                 {
                     last = Begin(incident, resource.Name, null);
+                }
+                else if (last is null && isConsequence && state.Interrupted.TryGetValue(resource.Name, out var stopped))
+                {
+                    last = Begin(incident, resource.Name, stopped);
                 }
 
                 // The start of a replica does not bring the primary back.
