@@ -37,6 +37,22 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
 
         var started = definition with { SecretParameters = values };
         using var turn = changed.Count == 0 ? null : await files.UseAsync(definition, changed, CancellationToken.None);
+        if (await WithStandInsOnlyAsync(started, changed, deleted) is { } aside)
+        {
+            var seen = await probe(aside, "aside");
+            if (seen.Outcome == Outcome.NotRunning)
+            {
+                return null;
+            }
+
+            var result = Runs(seen) && stop is not null ? await stop(aside, "aside-stop") : seen;
+            if (result.Outcome == Outcome.Ok)
+            {
+                return result;
+            }
+        }
+
+        // The agent needs its file at the real path.
         // A revoked password, or a file in another place, can fail every action, and no node is fenced for that.
         Func<ExecuteResponse, bool> isFound = secrets.Count > 0 || deleted.Count > 0 ? Runs : MayRun;
         return await files.WithEarlierAsync(changed, async () => await FindAsync(
@@ -49,6 +65,23 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
     {
         var standIn = await files.WithStandInsAsync(definition);
         return standIn is null ? null : await FindAsync(standIn, "stand-in", Runs, probe, stop);
+    }
+
+    /// <summary>
+    /// The definition that shows the agent the earlier contents while other programs keep reading the declared ones.
+    /// Null unless each changed File is named by a parameter and has got its stand-in.
+    /// </summary>
+    private async Task<ResourceDefinition?> WithStandInsOnlyAsync(
+        ResourceDefinition started, List<V1.Object> changed, List<V1.Object> deleted)
+    {
+        var paths = changed.Select(file => file.File.Path).ToHashSet();
+        if (paths.Count == 0 || !paths.IsSubsetOf(started.Parameters.Values))
+        {
+            return null;
+        }
+
+        var aside = await files.WithStandInsAsync(started, [.. changed, .. deleted], evenIfInPlace: true);
+        return aside is null || paths.Overlaps(aside.Parameters.Values) ? null : aside;
     }
 
     private static bool Runs(ExecuteResponse probe) => probe.Outcome == Outcome.Ok;

@@ -88,6 +88,19 @@ internal sealed class LocalFiles(
     public async Task<string?> PutForProbeAsync(IEnumerable<Object> files, CancellationToken ct) =>
         tracker.Current.IsInMaintenance(self.Node) ? null : LastError(files) ?? await PutAsync(files, ct);
 
+    /// <summary>Restores Files that were removed by hand. A stop goes ahead whether that works or not.</summary>
+    public async Task PutForStopAsync(IEnumerable<Object> files)
+    {
+        try
+        {
+            await PutForProbeAsync(files, CancellationToken.None);
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Unavailable)
+        {
+            // The resource may have another driver than the one that writes files.
+        }
+    }
+
     /// <summary>Puts Files in place as they are declared now; answers why one is not, or null.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: this core has yet to catch up with the store, or the driver is
     /// restarting.</exception>
@@ -107,11 +120,12 @@ internal sealed class LocalFiles(
     /// </summary>
     /// <remarks>Earlier contents, if they are given, get stand-ins of their own.</remarks>
     public async Task<ResourceDefinition?> WithStandInsAsync(
-        ResourceDefinition definition, List<Object>? earlier = null)
+        ResourceDefinition definition, List<Object>? earlier = null, bool evenIfInPlace = false)
     {
         var paths = new Dictionary<string, string>();
         foreach (var file in (earlier ?? tracker.Current.FilesOf(definition.Name))
-            .Where(file => !IsInPlace(file) && definition.Parameters.Values.Contains(file.File.Path)))
+            .Where(file => evenIfInPlace || !IsInPlace(file))
+            .Where(file => definition.Parameters.Values.Contains(file.File.Path)))
         {
             using var lease = await UseDriverAsync(file.Name(), CancellationToken.None);
             var (snapshot, sequence) = Newest();

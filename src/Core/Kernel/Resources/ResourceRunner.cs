@@ -113,6 +113,12 @@ internal sealed partial class ResourceRunner(
 
     public async Task<ExecuteResponse> StopAsync(ActionStep stop, ResourceRecord record)
     {
+        // Without a quorum, a file that was repaired by hand is left alone.
+        if (stop.IsOfLeader)
+        {
+            await files.PutForStopAsync(stop.Began.FilesOf(stop.Request.Resource));
+        }
+
         if (record.Promoted)
         {
             await DemoteBeforeStopAsync(stop.Then(Order.Demote));
@@ -132,6 +138,12 @@ internal sealed partial class ResourceRunner(
         }
 
         var other = await hidden.FindDeclaredAsync(stop.Definition, probe, CallOf(stop, Order.Stop)) ?? earlier;
+        if (other is null && response.Outcome is not (Outcome.Ok or Outcome.NotRunning)
+            && await files.WithStandInsAsync(stop.Definition) is { } standIn)
+        {
+            response = await CallAsync(stop.Then(Order.Stop, "stand-in-stop", standIn));
+        }
+
         if (other is not null || !ResourceOutcome.NeverRan(record, response))
         {
             return other ?? response;
