@@ -35,7 +35,8 @@ public class ResourceProblemsTests
     [Theory]
     [InlineData("ocf", "MK-RESOURCE-FAILURES", "db cannot run on b: not installed")]
     [InlineData(
-        "lsb", "MK-DRIVER-MISSING", "No driver on b runs ocf: agents: their resources run on other nodes only.")]
+        "lsb", "MK-DRIVER-MISSING",
+        "No driver on b runs ocf: agents: their resources run on other nodes only. Their state there is unknown.")]
     public void Find_NotInstalledOnOneNode_NamesTheAgentOrOnceTheDriver(string served, string code, string message)
     {
         var snapshot = Snapshots.Online("b")

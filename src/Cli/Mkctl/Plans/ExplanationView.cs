@@ -29,6 +29,13 @@ internal static class ExplanationView
             }
 
             table.Write(session.Out, session.Style, session.TableWidth);
+            var doubts = explanation.Obstacles
+                .Select(one => $"{one.Node} cannot take it over ({one.Code}): {one.Reason}")
+                .Concat(explanation.UnknownOn.Select(one => $"Its state on {one.Key} is unknown: {one.Value}"));
+            foreach (var doubt in doubts)
+            {
+                session.Out.WriteLine(session.Style.Paint(SafeText.Line(doubt), Tone.Warning));
+            }
         }
     }
 }

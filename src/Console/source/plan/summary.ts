@@ -25,7 +25,7 @@ export function summaryOf({ actions, notices }: GetPlanResponse, now: readonly R
     const known = byName.get(resourceOf(resource));
     return code === "no-node" && known?.nodes.length === 0 && !known.disabled;
   };
-  const blocked = notices.filter((notice) => notice.blocked && !isOld(notice));
+  const blocked = notices.filter((notice) => (notice.blocked && !isOld(notice)) || notice.code === "cannot-take-over");
   const fenced = actions.filter(({ operation }) => operation === "fence").map(({ node }) => node);
   const losses = blocked.map(({ message }) => message);
   const steps: string[] = [];

@@ -97,6 +97,16 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
         )}
       </p>
       {resource.reason && <p>{plain(resource.reason)}</p>}
+      {resource.obstacles.map(({ node, code, reason }) => (
+        <p key={`${node} ${reason}`} class="banner uneasy">
+          <strong>{node} cannot take it over</strong> ({code}): {plain(reason)}
+        </p>
+      ))}
+      {Object.entries(resource.unknownOn).map(([node, reason]) => (
+        <p key={node} class="faint">
+          Its state on {node} is unknown: {plain(reason)}
+        </p>
+      ))}
       {resource.instances
         .filter((one) => resource.cloned || one.progress)
         .map((one) => (

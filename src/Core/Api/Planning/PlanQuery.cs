@@ -27,6 +27,7 @@ internal sealed class PlanQuery(
             response.Explanations.Add(Explain(input, plan, snapshot, request.Explain));
         }
 
+        KnownObstacles.AddTo(response, snapshot);
         return response;
     }
 

@@ -21,7 +21,7 @@ internal static partial class Wording
 
     public static Problem NodeLeft(string node) =>
         ProblemKind.NodeLeft.About("Node", node,
-            $"{node} has left gracefully.",
+            $"{node} has left gracefully. What is started there by hand is unknown until it returns.",
             $"If it is off, power it on. Otherwise: mkctl node up {node}", Advice.Rejoin, Advice.PowerOn);
 
     public static Problem NewNodeOffline(string node, string reason, NodeSpec? declared, bool isWitness) =>
@@ -107,7 +107,8 @@ internal static partial class Wording
         (ProblemKind.DriverMissing with { Severity = blocks ? Severity.Critical : Severity.Warning })
         .About("Node", node,
             $"No driver on {node} runs {agents}: their resources "
-            + $"{(blocks ? "do not start before it is there" : "run on other nodes only")}.",
+            + $"{(blocks ? "do not start before it is there" : "run on other nodes only")}. "
+            + $"Their state there is unknown.",
             $"Start that driver on {node}, or install it there.{(blocks ? " " + IfRemoved("NAME") : "")}");
 
     public static Problem DriverUnreachable(string node, string driver, string reason) =>

@@ -82,7 +82,7 @@ internal static partial class Wording
 
     public static Problem FileFails(string file, string node, string reason) =>
         ProblemKind.File.About("File", file,
-            $"{reason}. What needs it does not start there.",
+            $"{reason}. What needs it does not start there, and its state there may be unknown.",
             $"Fix the cause on {node}; it tries again every 10 seconds.");
 
     public static Problem FileReplaced(string file, string path, string node, string savedIn) =>

@@ -1,3 +1,4 @@
+using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
@@ -33,6 +34,7 @@ internal static class ResourceStatuses
 
         var records = InstanceStatuses.ByResource(
             snapshot, publisher.UnderWayKeys.Select(key => new ResourceOnNode(key.Node, key.Resource)));
+        var obstacles = TakeoverObstacles.Of(snapshot).SelectMany(onNode => onNode).ToLookup(one => one.Resource);
         return snapshot.OfKind(Object.SpecOneofCase.Resource)
             .Concat(snapshot.Deleted.Where(deleted => deleted.Resource is not null))
             .OrderBy(found => place.TryGetValue(found.Name(), out var at)
@@ -41,14 +43,15 @@ internal static class ResourceStatuses
             .ThenBy(found => place.TryGetValue(found.Name(), out var at) ? at.Index : 0)
             .Select(found => StatusOf(
                 monitoring, publisher, heldUp, found, place.GetValueOrDefault(found.Name()).Group,
-                [.. records[found.Name()]], now))
+                [.. records[found.Name()]], obstacles[found.Name()], now))
             .Where(status => !status.Deleted || status.Instances.Count > 0);
     }
 
     private static ResourceStatus StatusOf(
         MonitoringGaps monitoring, TransitionPublisher publisher, IReadOnlyDictionary<string, string> heldUp,
         Object resource, Object? group,
-        IReadOnlyList<(ResourceOnNode At, ResourceRecord Record)> records, DateTimeOffset now)
+        IReadOnlyList<(ResourceOnNode At, ResourceRecord Record)> records, IEnumerable<TakeoverObstacle> obstacles,
+        DateTimeOffset now)
     {
         var name = resource.Name();
         var failureTimeout = resource.Resource.EffectiveFailureTimeout();
@@ -69,6 +72,8 @@ internal static class ResourceStatuses
             Promotable = (resource.Resource.Clone_ ?? group?.Group.Clone_)?.Promotable is not null,
             Created = resource.Metadata.Created,
             State = RunState.Stopped,
+            Obstacles = { obstacles },
+            UnknownOn = { BlindSpots.Of(monitoring.Snapshot, name) },
         };
         foreach (var (at, record) in records)
         {
