@@ -40,34 +40,45 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         .Where(rival => IsOnline(rival.Node));
 
     private IEnumerable<ResourceOnNode> InPeoplesHands =>
-        action.Order is Order.Start or Order.Promote && Limit is not null
+        AddsCopy && Limit is not null
             ? Nodes.Where(snapshot.HasOwnMaintenance).SelectMany(RivalsOn).Where(at => Claims.IsLookedFor(snapshot, at))
             : [];
 
     /// <summary>A hypervisor can complete a migration after its agent was killed.</summary>
     private IEnumerable<ResourceOnNode> PossibleArrivals =>
-        from source in action.Order == Order.Start ? Nodes : IsRecovery ? [node] : []
+        from source in PossibleSources
         let destination = RecordOf(_at with { Node = source }).MayHaveLeftFor
         where destination.Length > 0 && destination != node && snapshot.RunsResources(destination)
         select _at with { Node = destination };
+
+    private IEnumerable<string> PossibleSources => action.Order switch
+    {
+        Order.Start => Nodes,
+        Order.Stop when Own.State == RecordedState.Failed => [node],
+        _ => [],
+    };
 
     private ResourceRecord Own => RecordOf(_at);
 
     private IEnumerable<string> Nodes =>
         snapshot.OfKind(Kind.Node).Select(found => found.Name()).Union(snapshot.Members.Keys);
 
-    private bool IsRecovery => action.Order == Order.Stop && Own.State == RecordedState.Failed;
+    private bool IsPromotion => action.Order == Order.Promote;
 
-    private bool Activates =>
-        action.Order is Order.Start or Order.Promote or Order.Expect or Order.MigrateTo or Order.MigrateFrom;
+    private bool AddsCopy => action.Order is Order.Start or Order.Promote;
+
+    private bool IsMigration => action.Order is Order.Expect or Order.MigrateTo or Order.MigrateFrom;
+
+    private bool Activates => AddsCopy || IsMigration;
 
     /// <summary>How many may have what the action claims; null where any number may, or it claims nothing.</summary>
     private long? Limit => snapshot.CloneOf(_resource) switch
     {
         _ when !Activates => null,
-        var clone when action.Order == Order.Promote =>
-            clone?.Promotable is not { } roles ? 0 : roles.HasMax ? roles.Max : 1,
-        { GloballyUnique: false } clone => clone.HasMax && clone.Max < snapshot.HostCount ? clone.Max : null,
+        { Promotable: { } roles } when IsPromotion => roles.HasMax ? roles.Max : 1,
+        _ when IsPromotion => 0,
+        { GloballyUnique: false, HasMax: true } clone when clone.Max < snapshot.HostCount => clone.Max,
+        { GloballyUnique: false } => null,
         _ => 1,
     };
 
@@ -76,11 +87,12 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         AgainstRelease() ?? AgainstAction() ?? AgainstClaim() ?? AgainstPredecessor() ?? AgainstArrival();
 
     /// <summary>What is known of the other nodes holds only for a start with the definition of this snapshot.</summary>
-    public Refusal? AgainstDefinition(ResourceRecord begun) => action.Order == Order.Start
-        && (snapshot.Find(Kind.Resource, _resource) is not { } declared
-            || snapshot.FingerprintOf(declared) != Claims.FingerprintOf(begun))
-        ? new Refusal(_at, "its definition has just changed")
-        : null;
+    public Refusal? AgainstDefinition(ResourceRecord begun)
+    {
+        var isAsDeclared = snapshot.Find(Kind.Resource, _resource) is { } declared
+            && snapshot.FingerprintOf(declared) == Claims.FingerprintOf(begun);
+        return action.Order != Order.Start || isAsDeclared ? null : new Refusal(_at, "its definition has just changed");
+    }
 
     /// <summary>What is on its way to this node may arrive after an agent here has found nothing.</summary>
     private Refusal? AgainstRelease()
@@ -120,11 +132,11 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         {
             return null;
         }
+
         var needsFencing =
             snapshot.DeclarationOf(_resource)?.Resource.Requires is not (V1.Requires.Quorum or V1.Requires.Nothing);
-        var isMigration = action.Order is not (Order.Start or Order.Promote);
         var rivals = Nodes.Where(other => needsFencing || IsOnline(other)).SelectMany(RivalsOn)
-            .Where(rival => rival != _at && !(isMigration && rival == _peer))
+            .Where(rival => rival != _at && !(IsMigration && rival == _peer))
             .Select(Against).OfType<Refusal>().ToList();
         var first = rivals.FirstOrDefault(new Refusal(_at, "its clone allows none"));
         return rivals.Count < limit ? null : first with { AlsoBy = [.. rivals.Skip(1).Select(rival => rival.By)] };
@@ -142,18 +154,22 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
 
     private Refusal? Against(ResourceOnNode rival)
     {
-        var record = RecordOf(rival);
-        var isRole = action.Order == Order.Promote;
-        if (Claims.IsHeld(snapshot, rival) && (!isRole || Claims.IncludesRole(record)
-            || record.State == RecordedState.Unspecified || !Claims.IsCurrent(snapshot, rival, record)))
+        if (Claims.IsHeld(snapshot, rival) && (!IsPromotion || MayBePromoted(rival)))
         {
-            return new Refusal(rival, $"{rival.Resource} may be {(isRole ? "promoted" : "active")} on {rival.Node}");
+            var claimed = IsPromotion ? "promoted" : "active";
+            return new Refusal(rival, $"{rival.Resource} may be {claimed} on {rival.Node}");
         }
 
-        // A migration makes no further copy.
-        return action.Order is Order.Start or Order.Promote && Claims.IsUnknown(snapshot, rival)
+        return AddsCopy && Claims.IsUnknown(snapshot, rival)
             ? new Refusal(rival, $"the state of {rival.Resource} on {rival.Node} is unknown")
             : null;
+    }
+
+    private bool MayBePromoted(ResourceOnNode rival)
+    {
+        var record = RecordOf(rival);
+        var isRoleKnown = record.State != RecordedState.Unspecified && Claims.IsCurrent(snapshot, rival, record);
+        return !isRoleKnown || Claims.IncludesRole(record);
     }
 
     /// <summary>
@@ -162,15 +178,14 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     /// </summary>
     private IEnumerable<ResourceOnNode> RivalsOn(string other)
     {
-        var isRole = action.Order == Order.Promote;
-        var declared = isRole ? snapshot.InstancesOf(_resource) : [action.Resource];
+        var declared = IsPromotion ? snapshot.InstancesOf(_resource) : [action.Resource];
         var claimed = snapshot.Resources.NotableOn(other).Select(pair => pair.Key).Where(rival =>
             InstanceNames.ResourceOf(rival.Resource) == _resource && Claims.IsHeld(snapshot, rival)
-            && (isRole || rival.Resource == _resource || action.Resource == _resource));
+            && (IsPromotion || rival.Resource == _resource || action.Resource == _resource));
         return declared.Select(instance => new ResourceOnNode(other, instance)).Union(claimed);
     }
 
-    private Compare Unchanged(string other) => action.Order == Order.Promote && action.Resource != _resource
+    private Compare Unchanged(string other) => IsPromotion && action.Resource != _resource
         ? StoreOperations.NoneAfter(KeyOf(other, _resource) + ":", snapshot.Revision)
         : StoreOperations.NotAfter(KeyOf(other, action.Resource), snapshot.Revision);
 

@@ -2,14 +2,13 @@ using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
-using Outcome = Microkernel.Driver.V1.Outcome;
 
 namespace Microkernel.Kernel.Claiming;
 
 /// <summary>
 /// A claim says that an instance may be active on a node, in one boot of it. It is part of the node's record of the
-/// instance, so it is written in the same transaction, and the records of earlier versions are claims too. Nothing that
-/// is declared releases one (ADR 0043). Pure.
+/// instance, so it is written in the same transaction, and the records of earlier versions are claims too. This class
+/// reads the claims of a cluster; <see cref="ClaimRules"/> says what releases one. Pure.
 /// </summary>
 internal static class Claims
 {
@@ -20,26 +19,6 @@ internal static class Claims
     /// <summary>Whether the claim of a record includes the promoted role.</summary>
     public static bool IncludesRole(ResourceRecord record) =>
         record.Promoted || record.LostRole || record.Kept == KeptClaim.Promoted;
-
-    /// <summary>
-    /// Whether a claim follows the declaration instead of the definition in it: it rests on a probe that could not
-    /// tell, and a stop with that definition was of no use either.
-    /// </summary>
-    public static bool IsUnbound(ResourceRecord record) =>
-        record is { Unconfirmed: true, State: RecordedState.StopFailed or RecordedState.Unspecified };
-
-    /// <summary>
-    /// Whether nobody has seen an instance run, and its agent refuses the definition or is incomplete. No fencing helps
-    /// with that, so the claim ends with its declaration.
-    /// </summary>
-    public static bool IsRefused(ResourceRecord record) =>
-        record is { Unconfirmed: true, State: RecordedState.StopFailed, LastFailure: { } failure }
-        && (Outcome)failure.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere;
-
-    /// <summary>Whether an agent has failed on an instance, so that "not running" no longer releases it.</summary>
-    public static bool NeedsStop(ResourceRecord record, string bootId) =>
-        record is { State: RecordedState.Failed or RecordedState.StopFailed, Unconfirmed: false, UnmanagedFinding: "" }
-        && record.LastFailure is { Operation: not "probe" } && record.BootId == bootId;
 
     /// <summary>Stands for the agent, parameters and Files that the claim of a record is about.</summary>
     public static ulong FingerprintOf(ResourceRecord record) => Fingerprints.Of(record.Digest, record.Files);
@@ -57,24 +36,19 @@ internal static class Claims
             return false;
         }
 
+        if (snapshot.Members.GetValueOrDefault(at.Node) is not { State: MemberState.Offline } member)
+        {
+            return true;
+        }
+
         // A node is also offline when it is silent and declared a witness, which proves nothing.
-        return snapshot.Members.GetValueOrDefault(at.Node) is not { State: MemberState.Offline } member
-            || (member.Proof is null && report is not { Left: true } && ActiveState.IsPossible(record));
+        var isProvenEmpty = member.Proof is not null || report is { Left: true };
+        return !isProvenEmpty && ActiveState.IsPossible(record);
     }
 
     /// <summary>Whether it is the claim of a resource that was declared after a backup that is now restored.</summary>
     public static bool IsForgotten(ClusterSnapshot snapshot, ResourceOnNode at) =>
         snapshot.Resources[at].Forgotten && snapshot.DeclarationOf(at.Resource) is null && IsHeld(snapshot, at);
-
-    /// <summary>
-    /// What stays claimed after a probe or a monitor outside of management, whatever it saw: a person may be in the
-    /// middle of a restart.
-    /// </summary>
-    public static KeptClaim Kept(ResourceRecord before, ResourceRecord seen, string bootId) =>
-        before.Agent.Length == 0 || StaleRecordFilter.IsOfOtherBoot(before, bootId) ? KeptClaim.Unspecified
-        : IncludesRole(before) && !seen.Promoted ? KeptClaim.Promoted
-        : IsMade(before) && seen.State == RecordedState.Stopped ? KeptClaim.Active
-        : KeptClaim.Unspecified;
 
     /// <summary>
     /// Whether a record describes the present. It is knowledge about one run of one core, about one definition with its
@@ -87,7 +61,9 @@ internal static class Claims
         {
             return false;
         }
-        if (record is not { Pending: PendingOrder.Unspecified, ExpectedFrom: "" } || !KeepsClaims(snapshot, at.Node))
+
+        var isChanging = record is not { Pending: PendingOrder.Unspecified, ExpectedFrom: "" };
+        if (isChanging || !KeepsClaims(snapshot, at.Node))
         {
             return true;
         }
@@ -95,21 +71,23 @@ internal static class Claims
         var declared = snapshot.Find(Kind.Resource, InstanceNames.ResourceOf(at.Resource));
         if (record.Kept != KeptClaim.Unspecified)
         {
-            var isTriedOut = record.Kept == KeptClaim.Tested && declared is not null && snapshot.IsDisabled(declared);
-            return isTriedOut || !snapshot.IsManagedOn(at.Resource, at.Node);
-        }
-        if (declared is null)
-        {
-            return !IsRefused(record);
-        }
-        if (record.State != RecordedState.Stopped)
-        {
-            return !IsUnbound(record) || FingerprintOf(record) == snapshot.FingerprintOf(declared);
+            return IsStillKept(snapshot, at, record, declared);
         }
 
+        if (declared is null)
+        {
+            return ClaimRules.StateOf(record) != ClaimState.Refused;
+        }
+
+        if (record.State != RecordedState.Stopped)
+        {
+            return !ClaimRules.FollowsDeclaration(record) || FingerprintOf(record) == snapshot.FingerprintOf(declared);
+        }
+
+        var isStoppedAsDeclared = record.StoppedAs == 0 || record.StoppedAs == snapshot.FingerprintOf(declared);
         // A node in maintenance is probed before each start elsewhere, which takes a node that answers.
-        return (record.StoppedAs == 0 || record.StoppedAs == snapshot.FingerprintOf(declared))
-            && (member.State == MemberState.Online || !snapshot.HasOwnMaintenance(at.Node));
+        var isLostInMaintenance = member.State != MemberState.Online && snapshot.HasOwnMaintenance(at.Node);
+        return isStoppedAsDeclared && !isLostInMaintenance;
     }
 
     /// <summary>Whether an instance may be active on a node without a record that says so.</summary>
@@ -152,37 +130,13 @@ internal static class Claims
                 .Where(instance => IsUnknown(snapshot, new ResourceOnNode(node, instance)))
             : [];
 
-    /// <summary>
-    /// The refreshes that are due because a node in maintenance has lost its claims, by a boot or by going offline. A
-    /// person may have moved those resources before that, so every node is probed, as at the end of the maintenance.
-    /// </summary>
-    public static HashSet<ResourceOnNode> LapsedInMaintenance(ClusterSnapshot snapshot) =>
-    [
-        .. from node in snapshot.Members.Keys
-           where snapshot.HasOwnMaintenance(node)
-           let lapsed = Math.Max(snapshot.Members.RevisionOf(node), snapshot.Reports.RevisionOf(node))
-           from at in LapsedOn(snapshot, node)
-           let scope = Refreshes.All with { Resource = InstanceNames.ResourceOf(at.Resource) }
-           where snapshot.Refreshes.GetValueOrDefault(scope) < lapsed
-               && snapshot.Refreshes.GetValueOrDefault(Refreshes.All) < lapsed
-           select scope,
-    ];
-
-    /// <summary>
-    /// The records of witnesses whose claims have ended. No probe replaces them, and they would count again once a
-    /// restore has made their proof void.
-    /// </summary>
-    public static IEnumerable<ResourceOnNode> LapsedOnWitnesses(ClusterSnapshot snapshot) =>
-        from node in snapshot.Members.Keys
-        where !snapshot.RunsResources(node) && !snapshot.HasOwnMaintenance(node)
-        from at in LapsedOn(snapshot, node)
-        select at;
-
-    /// <summary>The records of a node whose claims have ended with its boot, or because it is off.</summary>
-    public static IEnumerable<ResourceOnNode> LapsedOn(ClusterSnapshot snapshot, string node) =>
-        from pair in snapshot.Resources.NotableOn(node)
-        where IsMade(pair.Value) && !IsHeld(snapshot, pair.Key)
-        select pair.Key;
+    /// <summary>A kept claim is probed once the cluster is in charge again.</summary>
+    private static bool IsStillKept(
+        ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record, V1.Object? declared)
+    {
+        var isUnderTest = record.Kept == KeptClaim.Tested && declared is not null && snapshot.IsDisabled(declared);
+        return isUnderTest || !snapshot.IsManagedOn(at.Resource, at.Node);
+    }
 
     private static bool KeepsClaims(ClusterSnapshot snapshot, string node) =>
         snapshot.Reports.GetValueOrDefault(node) is not { KeepsClaims: false };

@@ -23,7 +23,7 @@ internal static class Reservations
         var begun =
             from node in snapshot.Members.Keys
             where snapshot.HasOwnMaintenance(node)
-            from at in Claims.LapsedOn(snapshot, node)
+            from at in LapsedClaims.On(snapshot, node)
             let record = snapshot.Resources[at]
             let stored = at with { Resource = snapshot.Renamed.InstanceNameOf(at.Resource) }
             let isPromoted = Claims.IncludesRole(record)

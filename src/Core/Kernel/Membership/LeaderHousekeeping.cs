@@ -45,7 +45,7 @@ internal sealed partial class LeaderHousekeeping(
         changes.Add(snapshot.Attributes
             .Where(attribute => !NodeAttributes.IsCurrent(snapshot, attribute.Key.Node, attribute.Value))
             .Select(attribute => Tables.Attributes.Delete(attribute.Key)));
-        foreach (var lapsed in Claims.LapsedOnWitnesses(snapshot).Take(Transaction.BatchMax))
+        foreach (var lapsed in LapsedClaims.OnWitnesses(snapshot).Take(Transaction.BatchMax))
         {
             var stored = lapsed with { Resource = snapshot.Renamed.InstanceNameOf(lapsed.Resource) };
             changes.If(Tables.Resources.NotAfter(stored, snapshot.Revision)).Delete(Tables.Resources, stored);

@@ -43,7 +43,7 @@ internal static class MonitorOutcome
         next.Unconfirmed &= response.Outcome != Outcome.Ok;
         if (!context.IsManaged)
         {
-            next.Kept = Claims.Kept(before, next, context.BootId);
+            next.Kept = ClaimRules.Kept(before, next, context.BootId);
         }
         if (before.State == RecordedState.Stopped)
         {

@@ -76,7 +76,7 @@ internal sealed record ResourceDefinition(
         ClusterSnapshot snapshot, SecretVault vault, string resource, ResourceRecord? record)
     {
         if (record is not { Agent.Length: > 0 }
-            || (Claims.IsUnbound(record) && snapshot.DeclarationOf(resource) is not null))
+            || (ClaimRules.FollowsDeclaration(record) && snapshot.DeclarationOf(resource) is not null))
         {
             return Declared(snapshot, vault, resource);
         }

@@ -78,7 +78,7 @@ internal static class ResourceOutcome
         {
             next.StoppedAs = isStopped ? definition.Fingerprint : 0;
             next.Kept = kind == Order.Probe && !context.IsManaged
-                ? Claims.Kept(before, next, context.BootId)
+                ? ClaimRules.Kept(before, next, context.BootId)
                 : KeptClaim.Unspecified;
         }
 

@@ -55,10 +55,10 @@ internal sealed partial class ResourceWorker
             await ClaimAsync(probe, InstanceState.Of(Record).StopExpecting().AppliedTo(Record));
         }
 
-        var hasFailed = Claims.NeedsStop(Record, self.BootId) && tracker.Current.IsManagedOn(Name, self.Node);
-        if (KnownWithoutAgent(probe, hasFailed) is { } known)
+        var hasFailed = !ClaimRules.IsReleasedBy(ClaimEvent.NotFound, Record, self.BootId)
+            && tracker.Current.IsManagedOn(Name, self.Node);
+        if (TryAnswerWithoutAgent(probe, hasFailed))
         {
-            Write(known);
             return Answer(failure: null, new ExecuteResponse());
         }
 
@@ -69,8 +69,9 @@ internal sealed partial class ResourceWorker
         }
 
         // A failure, or a start or stop that broke off, may have left what no monitor sees.
-        if ((hasFailed || Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop)
-            && tracker.Current.IsManagedOn(Name, self.Node))
+        var needsStop = (hasFailed || Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop)
+            && tracker.Current.IsManagedOn(Name, self.Node);
+        if (needsStop)
         {
             var stop = probe.Then(Order.Stop);
             var stopped = await ChangeAsync(stop);
@@ -81,22 +82,30 @@ internal sealed partial class ResourceWorker
         }
 
         var (last, found) = await runner.FindOtherAsync(probe) ?? (probe, response);
-        return End(last, found);
+        return End(last, found, isAfterStop: needsStop);
     }
 
-    /// <summary>The result of a probe that no answer of the agent could change; otherwise null.</summary>
-    private ResourceRecord? KnownWithoutAgent(ActionStep probe, bool hasFailed)
+    /// <summary>Records the result of a probe if no answer of the agent could change it.</summary>
+    private bool TryAnswerWithoutAgent(ActionStep probe, bool hasFailed)
     {
         var began = probe.Began;
         var isDeleted = began.Find(V1.Object.SpecOneofCase.Resource, InstanceNames.ResourceOf(Name)) is null;
-        if (isDeleted && Claims.IsRefused(Record))
+        if (isDeleted && ClaimRules.StateOf(Record) == ClaimState.Refused)
         {
-            return ResourceOutcome.ConfirmedStopped(Record, ActionContext.Of(began, began, instance, self, time));
+            var now = ActionContext.Of(began, began, instance, self, time);
+            Write(ResourceOutcome.ConfirmedStopped(Record, now), ClaimEvent.Deleted);
+            return true;
         }
 
         // A restart of the core repairs nothing, so a failure and its block stand.
         var isOnlyRestarted = Own is null && !Refreshes.IsDue(began, new(self.Node, Name), Record);
-        return hasFailed && isOnlyRestarted && Record is { Unfinished: null, MigratedTo: "" } ? Record : null;
+        var stands = hasFailed && isOnlyRestarted && Record is { Unfinished: null, MigratedTo: "" };
+        if (stands)
+        {
+            Write(Record);
+        }
+
+        return stands;
     }
 
     private async Task<ExecuteResponse> ChangeAsync(ActionStep step)
@@ -114,7 +123,7 @@ internal sealed partial class ResourceWorker
         }
         catch (NoDriverException) when (!before.Promoted)
         {
-            Write(before);
+            Write(before, ClaimEvent.NeverBegan);
             throw;
         }
     }
@@ -129,6 +138,7 @@ internal sealed partial class ResourceWorker
         }
 
         var begun = ResourceOutcome.Begin(Unanswered(), step.Request, step.Definition, timeout);
+        ClaimRules.AssertBeginning(step.Kind, begun);
         if (step.Kind == Order.Stop)
         {
             MultipleActiveStop.Count(begun, tracker.Current, Name, self, time);
@@ -158,7 +168,7 @@ internal sealed partial class ResourceWorker
         catch (RpcException)
         {
             // The store may have the beginning. This overwrites it as soon as the store takes anything.
-            Write(before);
+            Write(before, ClaimEvent.NeverBegan);
             throw;
         }
 
@@ -171,11 +181,10 @@ internal sealed partial class ResourceWorker
         await SaveClaimAsync(step.Began);
     }
 
-    private Node.V1.ExecuteResponse End(ActionStep step, ExecuteResponse response)
+    private Node.V1.ExecuteResponse End(ActionStep step, ExecuteResponse response, bool isAfterStop = false)
     {
-        var (next, failure) = ResourceOutcome.Apply(
-            Record, step.Definition, step.Kind, response,
-            ActionContext.Of(step.Began, tracker.Current, instance, self, time));
+        var now = ActionContext.Of(step.Began, tracker.Current, instance, self, time);
+        var (next, failure) = ResourceOutcome.Apply(Record, step.Definition, step.Kind, response, now);
         if (step.Kind is Order.Start or Order.MigrateFrom && failure is null)
         {
             next.StartSequence = local.NextStartSequence();
@@ -183,8 +192,17 @@ internal sealed partial class ResourceWorker
             next.Reloadable.Add(runner.ReloadableOf(step));
         }
 
+        var cause = step.Kind switch
+        {
+            Order.Stop => ClaimEvent.Stopped,
+            Order.Probe when isAfterStop => ClaimEvent.Stopped,
+            Order.Probe => now.IsManaged ? ClaimEvent.NotFound : ClaimEvent.NotFoundUnmanaged,
+            _ when UnansweredActionPolicy.NeverBegan(response) => ClaimEvent.NeverBegan,
+            _ => ClaimEvent.Other,
+        };
+
         // That a probe found nothing is written before the leader gets its answer, with other such results.
-        Write(next, flush: step.Kind != Order.Probe || next.State != RecordedState.Stopped);
+        Write(next, cause, flush: step.Kind != Order.Probe || next.State != RecordedState.Stopped);
         if (step.Kind != Order.Probe || failure is not null)
         {
             events.Record(OperationEvents.Ended(step.Kind, step.Request.Resource, response, failure));

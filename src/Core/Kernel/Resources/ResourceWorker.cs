@@ -56,8 +56,8 @@ internal sealed partial class ResourceWorker(
             }
             else if (isStopped && record.State is RecordedState.Failed or RecordedState.StopFailed)
             {
-                var now = tracker.Current;
-                Write(ResourceOutcome.ConfirmedStopped(record, ActionContext.Of(now, now, instance, self, time)));
+                var now = ActionContext.Of(tracker.Current, tracker.Current, instance, self, time);
+                Write(ResourceOutcome.ConfirmedStopped(record, now), ClaimEvent.Confirmed);
             }
             else
             {
@@ -160,9 +160,10 @@ internal sealed partial class ResourceWorker(
         }
     }
 
-    private void Write(ResourceRecord record, bool flush = true)
+    private void Write(ResourceRecord record, ClaimEvent cause = ClaimEvent.Other, bool flush = true)
     {
         Invariant.Holds(_isHandling, "a record changes only while its worker handles a message");
+        ClaimRules.AssertChange(Record, cause, record, self.BootId);
         local.Set(instance, record, flush);
         ScheduleMonitors();
     }

@@ -21,7 +21,7 @@ internal static class FailedStops
             return false;
         }
 
-        if (Claims.IsRefused(record))
+        if (ClaimRules.StateOf(record) == ClaimState.Refused)
         {
             return true;
         }

@@ -60,7 +60,7 @@ internal sealed class LeaderController(
 
     private async Task PlanAndDispatchAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        if (Claims.LapsedInMaintenance(snapshot) is { Count: > 0 } scopes)
+        if (LapsedClaims.InMaintenance(snapshot) is { Count: > 0 } scopes)
         {
             // The write wakes this controller again.
             await writer.WriteAsync([.. Refreshes.Writes(scopes)], ct);
