@@ -37,4 +37,7 @@ internal sealed record ClusterOptions
 
     /// <summary>Tells what happens in words; slow.</summary>
     public bool IsTold { get; init; }
+
+    /// <summary>Shared by all worlds of a run.</summary>
+    public Checks.Judgments Judgments { get; } = new();
 }

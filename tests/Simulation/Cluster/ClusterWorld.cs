@@ -153,6 +153,8 @@ internal sealed class ClusterWorld : IDisposable
         : _options.Scenario is null && !Has(Hazards.Routine) ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
         : GeneratedConfiguration.Infrastructure(Hosts);
 
+    public Judgments Judgments => _options.Judgments;
+
     public bool Has(Hazards hazard) => _hazards.HasFlag(hazard);
 
     /// <summary>Lets the cluster form, be troubled and come to rest.</summary>

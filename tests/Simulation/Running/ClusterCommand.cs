@@ -85,7 +85,7 @@ internal static class ClusterCommand
             {
                 KeepsGoing = parsed.GetValue(keepGoing),
             };
-            var failure = run.Run(ct);
+            var failure = run.Run(ct) ?? options.Judgments.Report(options.Hazards, parsed.GetValue(seeds));
             if (failure is not null)
             {
                 Console.WriteLine(failure);

@@ -4,6 +4,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
+using Simulation.Cluster.Checks;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Scenarios;
 
@@ -82,12 +83,16 @@ internal sealed class Consequences
             && !_preview.Actions.Any(action => action.Operation is "start" or "fence"
                 && (action.Operation == "fence" || after.CloneOf(Outlook.ResourceOf(action.Resource)) is not null))
             && after.Attributes == _before.Attributes && after.Members == _before.Members;
+        if (isComplete)
+        {
+            _site.World.Judgments.Count(Judgments.StopAnnounced);
+        }
+
         foreach (var copy in _site.Services.Stopped)
         {
             var name = _before.Renamed.NameOf(copy.Instance);
             _site.World.Check(
-                !isComplete || Has(_preview!, "stop", name), "a command stops only what it announced",
-                $"{copy} stopped");
+                !isComplete || Has(_preview!, "stop", name), Judgments.StopAnnounced, $"{copy} stopped");
             _site.World.Check(
                 IsForced || !isStuck || Has(_idle, "stop", name) || !Has(plan, "fence", "") || !Has(plan, "start", name)
                     || after.Resources.Values.Any(record => record.LastFailure is not null) || !_site.IsSteady,

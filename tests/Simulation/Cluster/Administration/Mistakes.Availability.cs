@@ -111,6 +111,10 @@ internal sealed partial class Mistakes
 
         Expect(!site.Call(new MoveRequest { Resource = "db", Node = "n2" }) && site.Places == "x@n1");
         Expect(site.WouldRefuse(new() { Moves = { new MoveRequest { Resource = "db", Node = "n2" } } }));
+        Expect(Status(site.Second).Resources.Single().Obstacles.Single().Code == "MK-TEST");
+        Expect(site._site.Plan(new() { Explain = "db" }).Explanations.Single().Obstacles.Single().Node == "n2");
+        Expect(site._site.Plan(new() { LostNodes = { "n1", "n3", "n4" } }).Notices
+            .Any(notice => notice.Code == "cannot-take-over"));
         Break(site.First);
         script.Within(60, () => site.Places is "x@n3" or "x@n4");
         Expect(site.Call(new MoveRequest { Resource = "db", Node = "n2", Force = true }));
@@ -152,5 +156,56 @@ internal sealed partial class Mistakes
 
         script.Throughout(30, () => site.Services.Copies.Count() < 2);
         Expect(site.Services.Copies.Single().Id == "y");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void File_RemovedJustBeforeAStop_IsRestoredForIt(Script script)
+    {
+        var site = new Mistakes(script, ByFile);
+        script.World.Agents!.StopNeedsItsFile = true;
+
+        site.First.Files.Remove("/etc/one");
+        site.Call(new MoveRequest { Resource = "db", Node = "n2" });
+
+        Expect(site.Places == "x@n2" && site.IsNobodyFenced);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void File_LostTogetherWithItsService_TheStopUsesAStandIn(Script script)
+    {
+        var site = new Mistakes(script, ByFile);
+        script.World.Agents!.StopNeedsItsFile = true;
+
+        site.First.ReadOnlyPath = "/etc";
+        site.First.Files.Remove("/etc/one");
+        site.Services.End(site.Services.Copies.Single());
+
+        script.Within(60, () => site.Places == "x@n2");
+        Expect(site.IsNobodyFenced);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void File_ChangedSinceAStart_KeepsItsContentsDuringTheStop(Script script)
+    {
+        var site = new Mistakes(script, ByFile);
+        site.Apply("File a = path: /etc/one, text: y");
+        script.World.Agents!.Slow = "db";
+
+        site._commands.Call(site._site.Leader!, new MoveRequest { Resource = "db", Node = "n2" });
+
+        script.Throughout(60, () => site.First.Files["/etc/one"] == "y");
+        Expect(site.Places == "y@n2");
+    }
+
+    [Scenario(4, Hazards.Administration)]
+    public static void Host_ThatIsDownOrLacksAFile_IsReportedAsUnknown(Script script)
+    {
+        var site = new Mistakes(script, ByFile);
+        Expect(Status(site.First).Resources.Single().UnknownOn.Count == 0);
+
+        site.Second.ReadOnlyPath = "";
+        site.Apply("Node n3 = leave: true");
+
+        script.Within(30, () => Status(site.First).Resources.Single().UnknownOn.Keys.SequenceEqual(["n2", "n3"]));
     }
 }

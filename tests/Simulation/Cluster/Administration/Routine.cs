@@ -4,6 +4,7 @@ using Microkernel.V1;
 using Simulation.Checks;
 using Simulation.Cluster.Fields;
 using Simulation.Cluster.Scenarios;
+using static Simulation.Cluster.Checks.Judgments;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Simulation.Cluster.Administration;
@@ -16,7 +17,7 @@ namespace Simulation.Cluster.Administration;
 internal sealed class Routine
 {
     private const int Rounds = 3, AdviceRoundsMax = 12;
-    private const string Slip = "slip", NoHostLost = "no command costs a host", AdviceHelps = "the advice is enough";
+    private const string Slip = "slip";
 
     private const string Manifests = "Resource disk = parameters: { id: a }; Resource db = parameters: { id: b }; "
         + "Group shop = members: [disk, db]; Resource guest = parameters: { id: c }, allowMigrate: true";
@@ -24,7 +25,7 @@ internal sealed class Routine
     private readonly Site _site;
     private readonly Commands _commands;
     private readonly Mishaps _mishaps;
-    private int _accepted;
+    private bool _isAnyAccepted;
 
     public Routine(Script script)
     {
@@ -32,6 +33,14 @@ internal sealed class Routine
         _commands = new Commands(_site);
         _mishaps = new Mishaps(_site);
         script.World.Agents!.Refused = Slip;
+        _site.Services.AreThings = true;
+        foreach (var host in _site.Hosts)
+        {
+            host.Traits[Stage.Read(Manifests).First().Resource.Agent] = new()
+            {
+                ExclusiveUses = { new Microkernel.Driver.V1.ExclusiveUse { Kind = "disk", Parameters = { "id" } } },
+            };
+        }
     }
 
     /// <summary>The simulated device is slow, and a near miss is shown for an hour.</summary>
@@ -40,7 +49,7 @@ internal sealed class Routine
             && problem.Code != "MK-NEAR-MISS")];
 
     private bool IsAllWell => _site.IsSteady && Problems.Count == 0
-        && _site.Services.Copies.Select(copy => copy.Instance).Intersect(["disk", "db", "guest"]).Count() == 3;
+        && _site.Services.Copies.Select(copy => copy.Id).Intersect(["a", "b", "c"]).Count() == 3;
 
     public void Play(ClusterOptions options)
     {
@@ -61,21 +70,20 @@ internal sealed class Routine
             }
             else if (random.OneIn(2))
             {
+                _isAnyAccepted = false;
                 WithoutLoss(NoHostLost, () => Work(random));
+                CountIf(_isAnyAccepted, NoHostLost);
             }
 
             WithoutLoss(AdviceHelps, FollowAdvice);
         }
-
-        SafetyOracle.Check(
-            options.Steps is not null || _accepted >= Rounds, "the checks judge", $"{_accepted} calls were accepted");
     }
 
     private void Work(Random random)
     {
         var resource = random.Pick("disk", "db", "guest");
         var node = random.Pick(_site.Hosts.Where(host => !host.IsWitness)).Name;
-        switch (random.Next(5))
+        switch (random.Next(7))
         {
             case 0:
                 Apply($"Resource {resource} = parameters: {{ id: {Slip} }}");
@@ -97,6 +105,19 @@ internal sealed class Routine
                 break;
             case 3:
                 Hold(Kind.Node, node, (found, on) => found.Node.Standby = on);
+                break;
+            case 4:
+                // Two resources get each other's disk.
+                Apply("Resource disk = parameters: { id: c }; Resource guest = parameters: { id: a }");
+                Meanwhile(random, resource);
+                Apply(Manifests);
+                break;
+            case 5:
+                // A disk is replaced, and the old one is kept under another name. Then that is undone.
+                Apply("Resource disk = parameters: { id: e }; Resource archive = parameters: { id: a }");
+                Meanwhile(random, resource);
+                Call(new DeleteRequest { Objects = { new ObjectReference { Kind = "Resource", Name = "archive" } } });
+                Apply(Manifests);
                 break;
             default:
                 Call(new MoveRequest { Resource = resource, Node = node });
@@ -121,13 +142,15 @@ internal sealed class Routine
         Apply(kind == Kind.Node ? $"{Manifests}; Node {name} =" : Manifests);
         SafetyOracle.Check(
             held is null || Holds.On(held).SequenceEqual(Holds.On(_site.Leader?.Snapshot.Find(kind, name) ?? held)),
-            "a hold stays", $"a manifest has ended that of {name}");
+            HoldStays, $"a manifest has ended that of {name}");
+        CountIf(held is not null && Holds.On(held).Any(), HoldStays);
         _site.Settle();
         _commands.Change(kind, name, found => set(found, false));
     }
 
     private void FollowAdvice()
     {
+        _isAnyAccepted = false;
         for (var round = 0; round < AdviceRoundsMax && !IsAllWell; round++)
         {
             foreach (var problem in _site.Settle() ? Problems : [])
@@ -140,13 +163,14 @@ internal sealed class Routine
 
         SafetyOracle.Check(
             IsAllWell, AdviceHelps, $"{(_site.Leader is null ? "no leader" : string.Join(", ", Problems))}");
+        CountIf(_isAnyAccepted, AdviceHelps);
     }
 
     private void Follow(Advice advice, string name)
     {
         if (advice == Advice.PowerOn && _site.Leader is { } leader)
         {
-            _site.Ask(leader, () => leader.Operations.PowerOn(new() { Node = name }, Script.Call));
+            _isAnyAccepted |= _site.Ask(leader, () => leader.Operations.PowerOn(new() { Node = name }, Script.Call));
         }
         else if (advice is Advice.CleanUp or Advice.Fence)
         {
@@ -163,8 +187,16 @@ internal sealed class Routine
         SafetyOracle.Check(lost is null, rule, $"{lost?.Name} was fenced");
     }
 
+    private void CountIf(bool hasJudged, string rule)
+    {
+        if (hasJudged)
+        {
+            _site.World.Judgments.Count(rule);
+        }
+    }
+
     private void Apply(string objects) => Call(new ApplyRequest { Objects = { Stage.Read(objects) } });
 
     private void Call(IMessage request) =>
-        _accepted += _site.Leader is { } leader && _commands.Call(leader, request) ? 1 : 0;
+        _isAnyAccepted |= _site.Leader is { } leader && _commands.Call(leader, request);
 }

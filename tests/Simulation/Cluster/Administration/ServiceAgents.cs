@@ -34,6 +34,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Whether a demotion that finds no service reports success.</summary>
     public bool DemotesWhatIsNotThere { get; set; }
 
+    /// <summary>Whether a stop fails if the file that names the service is missing.</summary>
+    public bool StopNeedsItsFile { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
@@ -93,6 +96,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
         switch (request.Action)
         {
             case ResourceAction.Start when id.Length == 0 && request.Parameters.ContainsKey("config"):
+            case ResourceAction.Stop when id.Length == 0 && StopNeedsItsFile:
                 return false;
             case ResourceAction.Start:
                 Services.Start(host, request.Resource, id);

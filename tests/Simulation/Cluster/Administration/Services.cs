@@ -39,8 +39,14 @@ internal sealed class Services(ClusterWorld world)
     /// <summary>What agents have stopped.</summary>
     public List<Copy> Stopped { get; } = [];
 
+    /// <summary>
+    /// Whether each id is one thing, like a disk, that an agent finds under any name. Otherwise the name is part of
+    /// the service, like that of a pid file.
+    /// </summary>
+    public bool AreThings { get; set; }
+
     public Copy? Find(SimulatedHost host, string instance, string id) =>
-        Copies.FirstOrDefault(copy => copy.Host == host && copy.Instance == instance && copy.Id == id);
+        Copies.FirstOrDefault(copy => copy.Host == host && copy.Id == id && (AreThings || copy.Instance == instance));
 
     /// <summary>Learns the exceptions that a configuration makes.</summary>
     public void Declared(ClusterSnapshot snapshot)
@@ -72,7 +78,7 @@ internal sealed class Services(ClusterWorld world)
         var copy = new Copy(host, host.Boots, instance, id);
         _copies.Add(copy);
         world.Tell(host.Name, $"{copy} is active");
-        Check(copy, other => other.Instance == instance, AllowedOf(copy).Active, "active");
+        Check(copy, other => AreThings || other.Instance == instance, AllowedOf(copy).Active, "active");
         return copy;
     }
 
@@ -95,8 +101,8 @@ internal sealed class Services(ClusterWorld world)
 
     private void Check(Copy added, Func<Copy, bool> counts, int allowed, string role)
     {
-        var same = Copies.Where(copy =>
-            ResourceOf(copy) == ResourceOf(added) && copy.Id == added.Id && counts(copy) && !IsHidden(copy)).ToList();
+        var same = Copies.Where(copy => (AreThings || ResourceOf(copy) == ResourceOf(added))
+            && copy.Id == added.Id && counts(copy) && !IsHidden(copy)).ToList();
         world.Check(same.Count <= allowed, "nothing runs twice", $"{string.Join(" and ", same)} are {role}");
     }
 
