@@ -4,7 +4,7 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
-/// <summary>Resources and nodes get other names and addresses, as docs/operator-guide/planned-work.md has it.</summary>
+/// <summary>Resources and nodes get other names and addresses, as the operator's guide describes.</summary>
 public sealed class RenameTests : ClusterTest
 {
     [Fact]
