@@ -16,7 +16,7 @@ public sealed class LayeringTests
         "Api",
         "Configuration", "Calls", "Probes", "History", "Audit", "Planning", "Admitting", "Security", "Objects",
         "Problems", "Verdicts", "StatusReporting", "Members", "Operations",
-        "Drills", "Alerts", "Metrics", "WebConsole", "Services");
+        "Drills", "Jobs", "Alerts", "Metrics", "WebConsole", "Services");
 
     private static void AssertLayers(string project, params List<string> fromBottom) => Assert.Empty(
         from folder in new DirectoryInfo(Path.Combine(Repository.Root, "src", "Core", project)).GetDirectories()

@@ -21,6 +21,7 @@ internal static class Program
         ["microkernel-driver-ocf"] = Drivers.Ocf.Program.Main,
         ["microkernel-driver-xen"] = Drivers.Xen.Program.Main,
         ["microkernel-etcd-gateway"] = EtcdGateway.Program.Main,
+        ["microkernel-jobs"] = Jobs.Program.Main,
         ["microkernel-journal"] = Journal.Program.Main,
         ["microkernel-notify"] = Notify.Program.Main,
         ["microkernel-signin"] = SignIn.Program.Main,

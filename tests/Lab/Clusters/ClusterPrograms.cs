@@ -31,6 +31,9 @@ public static class ClusterPrograms
     /// <summary>Checks whether a failover would work.</summary>
     public const string Drill = "microkernel-drill";
 
+    /// <summary>The sidecar for jobs and recipes.</summary>
+    public const string Jobs = "microkernel-jobs";
+
     /// <summary>Sends notifications.</summary>
     public const string Notify = "microkernel-notify";
 

@@ -15,7 +15,7 @@ public static class UpCommand
     /// <summary>Creates <c>lab up</c>.</summary>
     public static Command Create()
     {
-        var lean = new Option<bool>("--lean") { Description = "Leave out the drill, notifications and sign-in." };
+        var lean = new Option<bool>("--lean") { Description = "Omit the drill, jobs, notifications and sign-in." };
         var systemd = new Option<string[]>("--systemd")
         {
             Description = "Instead, boot two empty hosts with systemd and these Debian packages.",

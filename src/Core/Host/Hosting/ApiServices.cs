@@ -4,6 +4,7 @@ using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Drills;
 using Microkernel.Api.History;
+using Microkernel.Api.Jobs;
 using Microkernel.Api.Members;
 using Microkernel.Api.Metrics;
 using Microkernel.Api.Objects;
@@ -46,6 +47,7 @@ internal static class ApiServices
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>()
             .AddAlias<IObstacleSource, DrillRouter>();
         services.AddSingleton<HistoryMetrics>().AddSingleton<HistorySources>().AddAlias<IHistory, HistoryRecorder>();
+        services.AddSingleton<JobsSidecar>();
         services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>().AddSingleton<NodeRemoval>()
             .AddSingleton<RemovalRequests>();
         services.AddSingleton<CoreMetrics>().AddSingleton<ScrapedStatus>().AddSingleton<MetricsPage>()
