@@ -1,9 +1,9 @@
 using Microkernel.Cli.Commands.Guests;
-using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Tests.Cluster;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Tests.Commands;
 

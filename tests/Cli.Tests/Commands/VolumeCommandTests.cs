@@ -1,7 +1,6 @@
-using Microkernel.Cli.Commands.Guests;
-using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Tests.Cluster;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Tests.Commands;
 
@@ -11,14 +10,14 @@ public class VolumeCommandTests
     [Theory]
     [InlineData("create pool slow a=/dev/sdc", "2 disks")]
     [InlineData("create volume new fast:100M", "4M too little")]
-    [InlineData("create volume new fast:20", "such as fast:20G")]
+    [InlineData("create volume new fast", "such as fast:20G")]
     [InlineData("create volume new slow:20M", "no pool named 'slow'")]
     [InlineData("create volume old fast:20M", "still holds the data of old")]
     [InlineData("create vm mail --memory 1G --disk fast:48M --disk fast:48M", "4M too little")]
     [InlineData("create vm mail --memory 1G --disk fast:8M --image /image", "at least 24M")]
     [InlineData("create volume new fast:8M --nfs c --address 10.0.0.9", "--directory")]
     [InlineData("create volume new fast:8M --nfs c --directory /srv", "the address for clients")]
-    [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither --directory")]
+    [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither a directory")]
     [InlineData("create volume new fast:8M --iscsi c --address 10.0.0.9", "no iscsi driver")]
     [InlineData("create volume snapshots fast:8M", "LVM's 'snapshot'")]
     [InlineData("create volume new fast:8M --directory /mnt/", "that of other-files")]
@@ -142,8 +141,8 @@ public class VolumeCommandTests
             {
                 new V1.Object { Metadata = new() { Name = "a" }, Node = new() },
                 StorageObjects.Pool("fast", [("a", "/dev/sdb", "10.0.0.1"), ("b", "/dev/sdb", "10.0.0.2")]),
-                StorageObjects.Volume("data", Storage.ParseSpace("", "fast:16M")),
-                StorageObjects.Volume("web-disk0", Storage.ParseSpace("", "fast:16M")),
+                StorageObjects.Volume("data", new() { ["pool"] = "fast", ["size"] = "16M" }),
+                StorageObjects.Volume("web-disk0", new() { ["pool"] = "fast", ["size"] = "16M" }),
                 GuestObjects.Guest("web", new() { ["volumes"] = "web-disk0" }),
                 more,
             },

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.CommandLine;
 
@@ -49,9 +50,19 @@ internal abstract class ClusterCommand : Command
     private async Task<int> RunAsync(ParseResult arguments, CancellationToken cancellation)
     {
         using var session = new CommandSession(_environment, arguments, DefaultTimeout);
-        return session.Format == OutputFormat.Nagios && !IsNagiosPlugin
-            ? throw CommandFailure.Usage(
-                "--output", "nagios", "table, wide, json, yaml or name; nagios is for 'mkctl status'")
-            : await RunAsync(session, cancellation);
+        if (session.Format == OutputFormat.Nagios && !IsNagiosPlugin)
+        {
+            throw CommandFailure.Usage(
+                "--output", "nagios", "table, wide, json, yaml or name; nagios is for 'mkctl status'");
+        }
+
+        try
+        {
+            return await RunAsync(session, cancellation);
+        }
+        catch (MistakeException e)
+        {
+            throw MistakeFailures.Of(e.Mistake, e.Mistake.Field);
+        }
     }
 }

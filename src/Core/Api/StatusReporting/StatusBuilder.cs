@@ -65,6 +65,11 @@ internal sealed class StatusBuilder(
         };
         response.Nodes.Add(snapshot.OfKind(Object.SpecOneofCase.Node).OrderBy(node => node.Name(), NameOrder.Instance)
             .Select(node => NodeOf(view, node)));
+        foreach (var node in response.Nodes)
+        {
+            StorageReports.AddTo(node);
+        }
+
         foreach (var (name, why) in NeededNodes.Of(snapshot))
         {
             response.Nodes.First(node => node.Name == name).Needed = why;

@@ -120,8 +120,8 @@ public class CreateTests
     [Theory]
     [InlineData("a=/dev/x", "2 to 16 disks")]
     [InlineData("a=/dev/x d=/dev/y", "each node once, out of a, b, c")]
-    [InlineData("a=/dev/x b=sdb", "a node and the path of its disk")]
-    [InlineData("a=/dev/x b=/dev/y --portal b=nowhere", "a node and its address")]
+    [InlineData("a=/dev/x b=sdb", "NODE=DISK: 'sdb': expected the path of a disk")]
+    [InlineData("a=/dev/x b=/dev/y --portal b=nowhere", "--portal: 'nowhere': expected an IP address")]
     public async Task Storage_WithWrongDisks_CreatesNothing(string disks, string expected)
     {
         await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.V1;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Create;
 
@@ -42,7 +43,7 @@ internal sealed class CreateColocationCommand : CreateCommand
     {
         var (resource, with) = (session.Value(_resource), session.Value(_with));
         var name = $"{resource}-with-{with}";
-        Refuse(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Colocation, name);
+        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Colocation, name);
         return
         [
             new V1.Object

@@ -4,6 +4,7 @@ using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows;
 using SpecCase = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Cli.Commands.Create;
@@ -53,7 +54,7 @@ internal sealed class CreateFenceDeviceCommand : CreateCommand
     {
         var name = session.Value(_name);
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
-        Refuse(all, SpecCase.FenceDevice, name);
+        NewNames.Require(all, SpecCase.FenceDevice, name);
         var device = new V1.Object
         {
             Metadata = Named(name),

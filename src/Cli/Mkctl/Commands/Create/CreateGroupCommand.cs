@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.V1;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Create;
 
@@ -34,7 +35,7 @@ internal sealed class CreateGroupCommand : CreateCommand
         CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        Refuse(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Group, name);
+        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Group, name);
         return
         [
             new V1.Object { Metadata = Named(name), Group = new GroupSpec { Members = { session.Value(_members) } } },

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.V1;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Create;
 
@@ -42,7 +43,7 @@ internal sealed class CreateLocationCommand : CreateCommand
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
         var role = _role.ReadFor(session, all, resource);
         var name = $"{resource}{(role == Role.Promoted ? "-promoted" : string.Empty)}-on-{node}";
-        Refuse(all, V1.Object.SpecOneofCase.Location, name);
+        NewNames.Require(all, V1.Object.SpecOneofCase.Location, name);
         return
         [
             new V1.Object

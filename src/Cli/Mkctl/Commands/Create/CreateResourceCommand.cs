@@ -5,6 +5,7 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows;
 using SpecCase = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Cli.Commands.Create;
@@ -72,7 +73,7 @@ internal sealed class CreateResourceCommand : CreateCommand
     {
         var name = session.Value(_name);
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
-        Refuse(all, SpecCase.Resource, name);
+        NewNames.Require(all, SpecCase.Resource, name);
         var created = new V1.Object
         {
             Metadata = Named(name),
@@ -124,7 +125,7 @@ internal sealed class CreateResourceCommand : CreateCommand
             return there;
         }
 
-        Refuse(all, SpecCase.Group, group);
+        NewNames.Require(all, SpecCase.Group, group);
         return group != member
             ? new V1.Object { Metadata = Named(group), Group = new GroupSpec { Members = { member } } }
             : throw CommandFailure.Usage("--group", group, "another name than the resource's");

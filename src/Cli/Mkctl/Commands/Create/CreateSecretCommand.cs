@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Create;
 
@@ -38,7 +39,7 @@ internal sealed class CreateSecretCommand : CreateCommand
         CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        Refuse(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Secret, name);
+        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Secret, name);
         _values ??= SecretOption.Ask(session, name, session.Value(_keys));
         return [SecretOption.Create(name, _values)];
     }

@@ -3,8 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
-using Microkernel.Driver;
-using Microkernel.Model;
+using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -109,40 +108,37 @@ internal sealed class CreateVmCommand : StorageChangeCommand
     protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var name = Storage.CheckName(session.Value(_name));
-        var disks = session.Value(_disks)!.Select(text => Storage.ParseSpace(_disks.Name, text)).ToList();
-        disks.ForEach(disk => disk["promoted-by"] = "guest");
-        var volumes = disks.Select((_, index) => $"{name}-disk{index}").ToList();
-        var objects = GuestObjects.Guest(name, await ParametersAsync(session, volumes, cancellation)).ToList();
+        var recipe = new GuestRecipe
+        {
+            Name = session.Value(_name),
+            Memory = session.Value(_memory),
+            CpuModel = session.Value(_cpuModel) ?? "",
+            Disks = { session.Value(_disks)!.Select(text => RecipeArguments.Disk(_disks.Name, text)) },
+            Image = PathOf(session, _image) ?? "",
+            Iso = PathOf(session, _iso) ?? "",
+            Bridges = { session.Value(_bridges) ?? [] },
+            SshKeys = await ReadAsync(session, _keys, cancellation) ?? "",
+            Emulate = session.Value(_emulate),
+            Reuse = session.Value(_reuse),
+        };
+
+        // The recipe refuses it too, but a private key should not even leave this host.
+        if (recipe.SshKeys.Contains("PRIVATE KEY", StringComparison.Ordinal))
+        {
+            throw CommandFailure.Usage(_keys.Name, session.Value(_keys), "public keys, but this is a private key");
+        }
+
+        if (session.Value(_cpus) is { } cpus)
+        {
+            recipe.Cpus = cpus;
+        }
+
         if (await ReadAsync(session, _userData, cancellation) is { } userData)
         {
-            var secret = GuestObjects.SecretOf(name);
-            objects.Add(SecretOption.Create(secret, new Dictionary<string, string> { ["user-data"] = userData }));
-            objects[0].Resource.SecretParameters["user-data"] = new() { Secret = secret, Key = "user-data" };
+            recipe.UserData = userData;
         }
 
-        var storage = await Storage.ReadAsync(session, cancellation);
-        var nodes = GuestObjects.NodesOf(storage, disks.Select(disk => disk["pool"]));
-        storage.RequireDriver("libvirt", nodes);
-        objects.AddRange(GuestObjects.Hosts(storage.All, nodes));
-        objects.AddRange(volumes.Zip(disks, StorageObjects.Volume).SelectMany(made => made));
-        storage.RequireNew(objects, session.Value(_reuse));
-        storage.RequireRoom(objects);
-
-        var first = objects.First(o => o.Name() == volumes[0]);
-        var files = new HostImages(session, storage.PoolNamed(Storage.PoolOf(first)));
-        if (PathOf(session, _iso) is { } iso)
-        {
-            await files.RequireEverywhereAsync(iso, cancellation);
-        }
-
-        if (PathOf(session, _image) is { } image)
-        {
-            first.Resource.Parameters["image"] = image;
-            first.Resource.Parameters["source"] = await files.FindAsync(image, Storage.SizeOf(first), cancellation);
-        }
-
-        return objects;
+        return await RecipeCalls.ExpandAsync(session, new() { Guest = recipe }, OptionOf, cancellation);
     }
 
     private static string? PathOf(CommandSession session, Option<string?> option) => session.Value(option) switch
@@ -165,36 +161,10 @@ internal sealed class CreateVmCommand : StorageChangeCommand
         }
     }
 
-    private async Task<Dictionary<string, string>> ParametersAsync(
-        CommandSession session, List<string> volumes, CancellationToken cancellation)
+    private string OptionOf(string field) => field.Split('[')[0] switch
     {
-        var memory = session.Value(_memory);
-        if (AgentSize.ParseMiB(memory) is null)
-        {
-            throw CommandFailure.Usage(_memory.Name, memory, AgentSize.Expected);
-        }
-
-        if (session.Value(_cpus) is < 1 or > 255)
-        {
-            throw CommandFailure.Usage(_cpus.Name, $"{session.Value(_cpus)}", "1 to 255");
-        }
-
-        var keys = await ReadAsync(session, _keys, cancellation) ?? "";
-        if (keys.Contains("PRIVATE KEY", StringComparison.Ordinal))
-        {
-            throw CommandFailure.Usage(_keys.Name, session.Value(_keys), "public keys, but this is a private key");
-        }
-
-        return new Dictionary<string, string>
-        {
-            ["memory"] = memory!,
-            ["cpus"] = $"{session.Value(_cpus)}",
-            ["cpu-model"] = session.Value(_cpuModel) ?? "",
-            ["volumes"] = string.Join(',', volumes),
-            ["bridges"] = string.Join(',', session.Value(_bridges) ?? []),
-            ["iso"] = PathOf(session, _iso) ?? "",
-            ["ssh-keys"] = keys.Trim(),
-            ["accelerator"] = session.Value(_emulate) ? "tcg" : "",
-        }.Where(pair => pair.Value.Length > 0).ToDictionary();
-    }
+        "name" => _name.Name,
+        "disks" => _disks.Name,
+        _ => $"--{field.Replace('_', '-')}",
+    };
 }

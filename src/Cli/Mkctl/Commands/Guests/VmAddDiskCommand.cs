@@ -1,10 +1,12 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
+using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Model;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -40,9 +42,9 @@ internal sealed class VmAddDiskCommand : StorageChangeCommand
     protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var disk = Storage.ParseSpace(_space.Name, session.Value(_space));
-        disk["promoted-by"] = "guest";
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var space = RecipeArguments.Disk(_space.Name, session.Value(_space));
+        var disk = GuestObjects.Disk(space.Pool, SizeText.Check(_space.Name, space.Size));
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var name = guest.Name();
         if (storage.Status.Of([name]).Any(resource => resource.Nodes.Count > 0))
@@ -54,7 +56,7 @@ internal sealed class VmAddDiskCommand : StorageChangeCommand
 
         var volumes = GuestObjects.VolumesOf(guest);
         var first = storage.Find("volume", StorageObjects.VolumeAgent, volumes[0]);
-        GuestObjects.NodesOf(storage, [Storage.PoolOf(first), disk["pool"]]);
+        GuestObjects.NodesOf(storage, [Storage.PoolOf(first), space.Pool], "POOL");
         var volume = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{name}-disk{n}").Except(volumes).First();
         V1.Object[] objects = [.. StorageObjects.Volume(volume, disk), .. GuestObjects.Uses(name, volume)];
         storage.RequireNew(objects, session.Value(_reuse));

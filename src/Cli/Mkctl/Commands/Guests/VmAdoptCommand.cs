@@ -1,7 +1,9 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -58,7 +60,7 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
     {
         var definition = await ReadAsync(session.Value(_file), cancellation);
         var name = Storage.CheckName(session.Value(_name) ?? definition.Name, _name.Name);
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var pool = storage.PoolNamed(session.Value(_pool)!);
         var source = session.Value(_from)!;
         if (!pool.Nodes.Contains(source))
@@ -71,12 +73,13 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
         var parameters = definition.Parameters;
         parameters["volumes"] = string.Join(',', volumes);
         var objects = GuestObjects.Guest(name, parameters).Concat(GuestObjects.Hosts(storage.All, pool.Nodes)).ToList();
+        var images = new HostImages(new SessionReader(session), pool);
         foreach (var (volume, image) in volumes.Zip(definition.Images))
         {
             objects.AddRange(StorageObjects.Volume(volume, new()
             {
                 ["pool"] = pool.Name,
-                ["size"] = $"{await new HostImages(session, pool).MeasureAsync(source, image, cancellation)}M",
+                ["size"] = $"{await images.MeasureAsync(_file.Name, source, image, cancellation)}M",
                 ["promoted-by"] = "guest",
                 ["image"] = image,
                 ["source"] = source,

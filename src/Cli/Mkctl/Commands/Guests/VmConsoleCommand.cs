@@ -8,6 +8,7 @@ using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.Rpc;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -35,7 +36,7 @@ internal sealed class VmConsoleCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var name = guest.Name();
         var node = storage.Status.Of([name]).SelectMany(MoveGoal.PlacesOf).FirstOrDefault()

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Model;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -26,7 +27,7 @@ internal sealed class VmDeleteCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var name = guest.Name();
         var volumes = GuestObjects.VolumesOf(guest);

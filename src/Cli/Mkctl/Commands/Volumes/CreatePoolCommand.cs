@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
+using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -38,15 +39,17 @@ internal sealed class CreatePoolCommand : StorageChangeCommand
     ];
 
     /// <inheritdoc/>
-    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
+    protected override Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var name = Storage.CheckName(session.Value(_name));
-        var storage = await Storage.ReadAsync(session, cancellation);
-        var hosts = CreateStorageCommand.Hosts(session, storage.All, _disks, _addresses, disksMax: 2);
-        var objects = StorageObjects.Pool(name, hosts);
-        storage.RequireNew(objects, mayReuse: false);
-        storage.RequireDriver("drbd", hosts.Select(host => host.Node));
-        return objects;
+        var hosts = RecipeArguments.Hosts(session, _disks, _addresses);
+        var recipe = new PoolRecipe { Name = session.Value(_name), Hosts = { hosts } };
+        return RecipeCalls.ExpandAsync(session, new() { Pool = recipe }, OptionOf, cancellation);
     }
+
+    private string OptionOf(string field) => field switch
+    {
+        "name" => _name.Name,
+        _ => RecipeArguments.IsAddress(field) ? _addresses.Name : _disks.Name,
+    };
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Failures;
+using Microkernel.Cli.Commands.Create;
+using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -64,57 +65,30 @@ internal sealed class CreateVolumeCommand : StorageChangeCommand
     ];
 
     /// <inheritdoc/>
-    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
+    protected override Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var name = Storage.CheckName(session.Value(_name));
-        var parameters = Storage.ParseSpace(_space.Name, session.Value(_space));
-        if (session.Value(_directory) is { } directory)
+        var space = RecipeArguments.Disk(_space.Name, session.Value(_space));
+        var recipe = new VolumeRecipe
         {
-            parameters["file-system"] = directory is ['/', _, ..]
-                ? "ext4"
-                : throw CommandFailure.Usage(_directory.Name, directory, "an absolute path other than /");
-        }
-
-        V1.Object[] objects = [.. StorageObjects.Volume(name, parameters), .. UsersOf(name, session)];
-        var storage = await Storage.ReadAsync(session, cancellation);
-        storage.RequireNew(objects, session.Value(_reuse));
-        storage.RequireRoom(objects);
-        var path = session.Value(_directory)?.TrimEnd('/');
-        var mount = storage.OfAgent("ocf:heartbeat:Filesystem")
-            .FirstOrDefault(o => o.Resource.Parameters.GetValueOrDefault("directory")?.TrimEnd('/') == path);
-        if (path is not null && mount is not null)
-        {
-            throw CommandFailure.Usage(_directory.Name, path, $"another one than that of {mount.Metadata.Name}");
-        }
-
-        if (session.Value(_iscsi) is not null)
-        {
-            storage.RequireDriver("iscsi", storage.PoolNamed(parameters["pool"]).Nodes);
-        }
-
-        var servers = new[] { VolumeExport.NfsAgent, "ocf:heartbeat:exportfs", "ocf:heartbeat:nfsserver" };
-        return session.Value(_nfs) is not null && servers.SelectMany(storage.OfAgent).FirstOrDefault() is { } other
-            ? throw new CommandFailure(
-                ExitCodes.Refused, $"{other.Metadata.Name} already uses the hosts' NFS server; nothing was changed.",
-                "A host has only one. Put the files into a directory of that export.")
-            : objects;
-    }
-
-    private V1.Object[] UsersOf(string name, CommandSession session)
-    {
-        var address = session.Value(_address);
-        return (session.Value(_directory), session.Value(_nfs), session.Value(_iscsi)) switch
-        {
-            (_, null, null) when address is not null =>
-                throw CommandFailure.Usage(_address.Name, address, "none without --nfs or --iscsi"),
-            (null, null, null) => [],
-            ({ } directory, null, null) => StorageObjects.Mount(name, directory),
-            ({ } directory, [_, ..] clients, null) => VolumeExport.At(name, address).Nfs(directory, clients),
-            (null, null, [_, ..] initiators) => VolumeExport.At(name, address).Iscsi(initiators),
-            (_, var clients, null) => throw CommandFailure.Usage(_nfs.Name, clients, "clients, and --directory"),
-            (_, _, var initiators) =>
-                throw CommandFailure.Usage(_iscsi.Name, initiators, "initiators, and neither --directory nor --nfs"),
+            Name = session.Value(_name),
+            Pool = space.Pool,
+            Size = space.Size,
+            Reuse = session.Value(_reuse),
         };
+        session.IfGiven(_directory, directory => recipe.Directory = directory);
+        session.IfGiven(_nfs, clients => recipe.NfsClients = clients);
+        session.IfGiven(_iscsi, initiators => recipe.IscsiInitiators = initiators);
+        session.IfGiven(_address, address => recipe.Address = address);
+        return RecipeCalls.ExpandAsync(session, new() { Volume = recipe }, OptionOf, cancellation);
     }
+
+    private string OptionOf(string field) => field switch
+    {
+        "name" => _name.Name,
+        "pool" or "size" => _space.Name,
+        "nfs_clients" => _nfs.Name,
+        "iscsi_initiators" => _iscsi.Name,
+        _ => $"--{field}",
+    };
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -26,7 +27,7 @@ internal sealed class PoolDeleteCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var pool = storage.PoolNamed(session.Value(_name));
         var name = pool.Name;
         if (storage.VolumesIn(name).FirstOrDefault() is { } volume)

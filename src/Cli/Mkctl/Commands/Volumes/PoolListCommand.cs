@@ -20,7 +20,7 @@ internal sealed class PoolListCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var rows =
             from pool in storage.Pools
             from node in pool.Nodes

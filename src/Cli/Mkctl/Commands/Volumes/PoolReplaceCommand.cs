@@ -34,7 +34,7 @@ internal sealed class PoolReplaceCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var pool = storage.PoolNamed(session.Value(_name));
         if (session.Value(_disk).Split('=', 2) is not [var node, ['/', ..] disk] || !pool.Nodes.Contains(node))
         {

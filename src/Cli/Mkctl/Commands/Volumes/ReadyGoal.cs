@@ -3,6 +3,7 @@ using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 

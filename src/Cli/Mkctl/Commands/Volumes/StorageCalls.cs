@@ -1,14 +1,20 @@
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
 /// <summary>The calls that the commands for pools, volumes and guests share.</summary>
 internal static class StorageCalls
 {
+    public static async Task<Storage> ReadAsync(CommandSession session, CancellationToken cancellation) => Storage.Of(
+        await DeclaredObjects.ListAsync(session, null, cancellation),
+        await session.ReadStatusAsync("Reading", cancellation));
+
     public static Task<InstructResourceResponse> TryInstructAsync(
         CommandSession session, InstructResourceRequest request, CancellationToken cancellation) => session.CallAsync(
         $"Asking {request.Node}",

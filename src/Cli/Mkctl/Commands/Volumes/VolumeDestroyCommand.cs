@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -34,7 +35,7 @@ internal sealed class VolumeDestroyCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var declared = storage.OfAgent(StorageObjects.VolumeAgent).FirstOrDefault(o => o.Name() == name);
         var holder = declared is null ? storage.Pools.FirstOrDefault(one => one.Stored.Contains(name)) : null;
         var pool = holder

@@ -2,7 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
-using Microkernel.Driver;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -33,8 +33,8 @@ internal sealed class VolumeGrowCommand : StorageChangeCommand
         CommandSession session, CancellationToken cancellation)
     {
         var size = session.Value(_size);
-        var sizeMiB = AgentSize.ParseMiB(size) ?? throw CommandFailure.Usage(_size.Name, size, AgentSize.Expected);
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var sizeMiB = SizeText.ParseMiB(size) ?? throw CommandFailure.Usage(_size.Name, size, SizeText.Expected);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var volume = storage.Find("volume", StorageObjects.VolumeAgent, session.Value(_name)).Clone();
         var pool = storage.PoolNamed(Storage.PoolOf(volume));
         var allocatedMiB = pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(volume.Metadata.Name));

@@ -1,6 +1,7 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -22,7 +23,7 @@ internal sealed class VolumeListCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await Storage.ReadAsync(session, cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
         var rows =
             from pool in storage.Pools
             let declared = storage.VolumesIn(pool.Name).Select(volume => volume.Name()).ToList()

@@ -3,10 +3,10 @@ using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Cli.Commands.Volumes;
+namespace Microkernel.Workflows.Volumes;
 
-/// <summary>The objects that declare pools and volumes. The console's wizard makes the same. Pure.</summary>
-internal static class StorageObjects
+/// <summary>The objects that declare pools and volumes.</summary>
+public static class StorageObjects
 {
     public const string PoolAgent = "drbd:pool", VolumeAgent = "drbd:volume";
 
@@ -49,6 +49,9 @@ internal static class StorageObjects
         Metadata = new() { Name = name },
         Resource = new ResourceSpec { Agent = agent, Parameters = { parameters }, FailureTimeout = Minute },
     };
+
+    public static Object Secret(string name, string key, string value) =>
+        new() { Metadata = new() { Name = name }, Secret = new() { Values = { [key] = value } } };
 
     /// <summary>Lets a clone run on a node, and on no node that is not named in this way.</summary>
     public static Object OnlyOn(string resource, string node) => new()

@@ -1,16 +1,13 @@
-using System.Globalization;
-using Microkernel.Cli.Failures;
-using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Commands.Volumes;
+namespace Microkernel.Workflows.Volumes;
 
 /// <summary>What a node reports of its half of a pool, in MiB.</summary>
-internal sealed record PoolHalf(long Size, long Free, IReadOnlyDictionary<string, long> Volumes);
+public sealed record PoolHalf(long Size, long Free, IReadOnlyDictionary<string, long> Volumes);
 
 /// <summary>A pool as it is declared and reported.</summary>
-internal sealed record Pool(V1.Object Declared, GetStatusResponse Status)
+public sealed record Pool(V1.Object Declared, GetStatusResponse Status)
 {
     public string Name => Declared.Name();
 
@@ -31,27 +28,27 @@ internal sealed record Pool(V1.Object Declared, GetStatusResponse Status)
 
     /// <summary>Returns a node's half; null while the pool does not run there, or its disk is lost.</summary>
     public PoolHalf? On(string node) =>
-        Status.Nodes.FirstOrDefault(one => one.Name == node && Storage.IsPresent(one))?.Attributes
-            .GetValueOrDefault($"pool:{Name}")?.Split(' ') is [var size, var free, .. var volumes]
+        Status.Nodes.FirstOrDefault(one => one.Name == node && Storage.IsPresent(one))?.EffectivePool(Name) is { } space
             ? new PoolHalf(
-                Number(size), Number(free),
-                volumes.Select(one => one.Split('=')).ToDictionary(pair => pair[0], pair => Number(pair[1])))
+                space.SizeBytes >> 20, space.FreeBytes >> 20,
+                space.VolumeBytes.ToDictionary(volume => volume.Key, volume => volume.Value >> 20))
             : null;
 
-    /// <exception cref="CommandFailure">A node does not report its half.</exception>
+    /// <exception cref="MistakeException">A node does not report its half.</exception>
     public void RequireWhole()
     {
         if (Nodes.FirstOrDefault(node => On(node) is null) is { } node)
         {
-            throw new CommandFailure(
-                ExitCodes.Refused, $"The pool {Name} is not available on {node}; nothing was changed.",
+            throw Mistakes.Refused(
+                "", $"The pool {Name} is not available on {node}",
                 "See 'mkctl status'.");
         }
     }
 
     /// <summary>Refuses volumes that do not fit. Those that are declared and not yet allocated count too.</summary>
     /// <param name="volumes">All volumes of the pool, as they are to be.</param>
-    public void RequireRoom(IReadOnlyList<V1.Object> volumes)
+    /// <param name="field">The field to blame.</param>
+    public void RequireRoom(IReadOnlyList<V1.Object> volumes, string field)
     {
         RequireWhole();
         foreach (var node in Nodes)
@@ -61,14 +58,12 @@ internal sealed record Pool(V1.Object Declared, GetStatusResponse Status)
                 0, FootprintOf(Storage.SizeOf(volume)) - FootprintOf(half.Volumes.GetValueOrDefault(volume.Name()))));
             if (needed > half.Free)
             {
-                throw new CommandFailure(
-                    ExitCodes.Refused,
-                    $"The pool {Name} has {AgentSize.Format(half.Free)} free on {node}, which is "
-                        + $"{AgentSize.Format(needed - half.Free)} too little; nothing was changed.",
+                throw Mistakes.Refused(
+                    field,
+                    $"The pool {Name} has {SizeText.Format(half.Free)} free on {node}, which is "
+                        + $"{SizeText.Format(needed - half.Free)} too little",
                     "Choose a smaller size, or see 'mkctl volume list' for what takes the space.");
             }
         }
     }
-
-    private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -1,22 +1,21 @@
 using System.Net;
-using Microkernel.Cli.Failures;
 using Microkernel.Model;
 
-namespace Microkernel.Cli.Commands.Volumes;
+namespace Microkernel.Workflows.Volumes;
 
-/// <summary>The objects that serve a volume to clients, at an address that moves with it. Pure.</summary>
-internal sealed record VolumeExport(string Volume, IPAddress Address, string? PrefixLength)
+/// <summary>The objects that serve a volume to clients, at an address that moves with it.</summary>
+public sealed record VolumeExport(string Volume, IPAddress Address, string? PrefixLength)
 {
     public const string NfsAgent = "ocf:microkernel:nfs";
     public const int IscsiPort = 3260;
 
-    /// <exception cref="CommandFailure">The address is missing or malformed.</exception>
+    /// <exception cref="MistakeException">The address is missing or malformed.</exception>
     public static VolumeExport At(string volume, string? address)
     {
         var parts = (address ?? "").Split('/', 2);
         return IPAddress.TryParse(parts[0], out var parsed) && (parts.Length == 1 || byte.TryParse(parts[1], out _))
             ? new(volume, parsed, parts.ElementAtOrDefault(1))
-            : throw CommandFailure.Usage("--address", address, "the address for clients, such as 10.1.4.150/24");
+            : throw Mistakes.Invalid("address", address, "the address for clients, such as 10.1.4.150/24");
     }
 
     /// <summary>The address comes last, so that no client reaches a server that is not ready.</summary>

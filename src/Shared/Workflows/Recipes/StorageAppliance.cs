@@ -1,11 +1,12 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Cli.Commands.Create;
+namespace Microkernel.Workflows.Recipes;
 
-/// <summary>The objects of a storage appliance. The console's wizard makes the same. Pure.</summary>
+/// <summary>The objects of a storage appliance.</summary>
 /// <param name="Name">Name of the group; those of all other objects begin with it.</param>
 /// <param name="Hosts">Each node with its disk, and the address at which it exports that.</param>
 /// <param name="Address">What clients use.</param>
@@ -32,7 +33,7 @@ internal sealed record StorageAppliance(
         Object[] members = [Array(), .. Service()];
         return
         [
-            SecretOption.Create($"{Name}-legs", new Dictionary<string, string> { ["password"] = Password }),
+            StorageObjects.Secret($"{Name}-legs", "password", Password),
             .. Hosts.SelectMany(host => Leg(host.Node, host.Disk, host.Portal)),
             .. members,
             new() { Metadata = Named(Name), Group = new GroupSpec { Members = { members.Select(o => o.Name()) } } },

@@ -2,11 +2,11 @@ using System.Net;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Commands.Volumes;
+namespace Microkernel.Workflows.Volumes;
 
-/// <summary>Finds the resources that <c>mkctl create volume</c> has declared with a volume. Pure.</summary>
+/// <summary>Finds the resources that <c>mkctl create volume</c> has declared with a volume.</summary>
 /// <remarks>Anybody can choose their names, so each must also do nothing but serve this volume.</remarks>
-internal sealed class VolumeUsers(IReadOnlyList<V1.Object> all, string volume)
+public sealed class VolumeUsers(IReadOnlyList<V1.Object> all, string volume)
 {
     public IEnumerable<string> Names =>
         [.. Files is null ? Array.Empty<string>() : [$"{volume}-files", .. NfsNames()], .. IscsiNames()];

@@ -1,12 +1,10 @@
-using Microkernel.Cli.Commands.Volumes;
-using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Commands.Guests;
+namespace Microkernel.Workflows.Volumes;
 
-/// <summary>The objects that declare a guest. The console's wizard makes the same. Pure.</summary>
-internal static class GuestObjects
+/// <summary>The objects that declare a guest.</summary>
+public static class GuestObjects
 {
     public const string Agent = "libvirt:domain";
 
@@ -17,6 +15,10 @@ internal static class GuestObjects
 
     public static string[] VolumesOf(V1.Object guest) =>
         (guest.Resource.Parameters.GetValueOrDefault("volumes") ?? "").Split(',', StringSplitOptions.TrimEntries);
+
+    /// <summary>Returns the parameters of a guest's volume.</summary>
+    public static Dictionary<string, string> Disk(string pool, string size) =>
+        new() { ["pool"] = pool, ["size"] = size, ["promoted-by"] = "guest" };
 
     public static V1.Object[] Guest(string name, Dictionary<string, string> parameters)
     {
@@ -55,12 +57,12 @@ internal static class GuestObjects
     }
 
     /// <summary>Returns the two nodes that all volumes of a guest are on.</summary>
-    /// <exception cref="CommandFailure">Their pools are on different nodes.</exception>
-    public static IReadOnlyList<string> NodesOf(Storage storage, IEnumerable<string> pools)
+    /// <exception cref="MistakeException">Their pools are on different nodes.</exception>
+    public static IReadOnlyList<string> NodesOf(Storage storage, IEnumerable<string> pools, string field)
     {
-        var all = pools.Select(storage.PoolNamed).ToList();
+        var all = pools.Select(pool => storage.PoolNamed(pool, field)).ToList();
         return all.Find(pool => !pool.Nodes.SequenceEqual(all[0].Nodes)) is { } odd
-            ? throw CommandFailure.Usage("POOL", odd.Name, $"a pool on {string.Join(" and ", all[0].Nodes)}")
+            ? throw Mistakes.Invalid(field, odd.Name, $"a pool on {string.Join(" and ", all[0].Nodes)}")
             : all[0].Nodes;
     }
 }

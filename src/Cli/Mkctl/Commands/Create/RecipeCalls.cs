@@ -1,0 +1,38 @@
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Failures;
+using Microkernel.V1;
+using Microkernel.Workflows.Recipes;
+
+namespace Microkernel.Cli.Commands.Create;
+
+/// <summary>Has the cluster expand a recipe, or runs the same code here if it cannot.</summary>
+internal static class RecipeCalls
+{
+    /// <summary>Returns the objects of a recipe.</summary>
+    /// <exception cref="CommandFailure">It has a mistake; <paramref name="optionOf"/> names its field.</exception>
+    public static async Task<IReadOnlyList<V1.Object>> ExpandAsync(
+        CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken cancellation)
+    {
+        var answer = await AskAsync(session, request, cancellation);
+        return answer.Mistakes is [var mistake, ..]
+            ? throw MistakeFailures.Of(mistake, optionOf(mistake.Field))
+            : answer.Objects;
+    }
+
+    private static async Task<ExpandResponse> AskAsync(
+        CommandSession session, ExpandRequest request, CancellationToken cancellation)
+    {
+        try
+        {
+            return await session.ReadAsync(
+                "Checking",
+                (invoker, options) => new RecipeService.RecipeServiceClient(invoker).ExpandAsync(request, options),
+                cancellation);
+        }
+        catch (CommandFailure e) when (e.IsUnknownCall || e.ExitCode == ExitCodes.Refused)
+        {
+            // Without the sidecar or the role for it, the caller's own rights decide.
+            return await RecipeBook.ExpandAsync(request, new SessionReader(session), cancellation);
+        }
+    }
+}

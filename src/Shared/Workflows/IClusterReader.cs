@@ -1,0 +1,14 @@
+using Microkernel.V1;
+
+namespace Microkernel.Workflows;
+
+/// <summary>The calls by which a recipe looks at the cluster.</summary>
+public interface IClusterReader
+{
+    Task<IReadOnlyList<V1.Object>> ListAsync(CancellationToken cancellation);
+
+    Task<GetStatusResponse> GetStatusAsync(CancellationToken cancellation);
+
+    /// <summary>Puts a question to a resource's agent on one node.</summary>
+    Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken cancellation);
+}

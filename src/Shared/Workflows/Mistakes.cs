@@ -1,0 +1,24 @@
+using Microkernel.V1;
+
+namespace Microkernel.Workflows;
+
+/// <summary>Words the kinds of mistakes.</summary>
+public static class Mistakes
+{
+    /// <summary>The value is null where it is missing, or must not be shown.</summary>
+    public static MistakeException Invalid(string field, string? value, string expected) => Of(
+        RecipeMistakeKind.Invalid, field, value is null ? $"expected {expected}" : $"'{value}': expected {expected}");
+
+    public static MistakeException NotFound(string field, string message, string remedy) =>
+        Of(RecipeMistakeKind.NotFound, field, message, remedy);
+
+    public static MistakeException Refused(string field, string message, string remedy, params string[] details) =>
+        Of(RecipeMistakeKind.Refused, field, message, remedy, details);
+
+    public static MistakeException Failed(string field, string message) =>
+        Of(RecipeMistakeKind.Failed, field, message, "Fix that and repeat.");
+
+    private static MistakeException Of(
+        RecipeMistakeKind kind, string field, string message, string remedy = "", params string[] details) =>
+        new(new() { Kind = kind, Field = field, Message = message, Remedy = remedy, Details = { details } });
+}

@@ -1,0 +1,50 @@
+using System.Globalization;
+using System.Net;
+using Microkernel.V1;
+
+namespace Microkernel.Workflows.Recipes;
+
+/// <summary>The recipe for a storage appliance.</summary>
+internal static class NewAppliance
+{
+    /// <summary>The array's device is named after it, and the kernel's names are short.</summary>
+    private const int NameLengthMax = 28;
+
+    private const int DisksMax = 16;
+
+    public static IReadOnlyList<V1.Object> Expand(ApplianceRecipe recipe, IReadOnlyList<V1.Object> all, string password)
+    {
+        if (recipe.Name.Length > NameLengthMax)
+        {
+            throw Mistakes.Invalid("name", recipe.Name, $"at most {NameLengthMax} characters");
+        }
+
+        var address = recipe.Address.Split('/', 2);
+        if (!IPAddress.TryParse(address[0], out _) || (address is [_, var length] && !byte.TryParse(length, out _)))
+        {
+            throw Mistakes.Invalid("address", recipe.Address, "an address, such as 10.1.4.150/24");
+        }
+
+        var directory = DirectoryOf(recipe);
+        var objects = new StorageAppliance(
+            recipe.Name, RecipeHosts.Check(recipe.Hosts, all, DisksMax), address[0], address.ElementAtOrDefault(1),
+            recipe.Clients, directory, FreeFileSystemId(all), password).Objects();
+        NewNames.Require(all, objects.Reverse());
+        return objects;
+    }
+
+    private static string? DirectoryOf(ApplianceRecipe recipe) => recipe switch
+    {
+        { Iscsi: true, HasDirectory: true } => throw Mistakes.Invalid("directory", recipe.Directory, "none with iSCSI"),
+        { Iscsi: true } => null,
+        { HasDirectory: false } => $"/srv/{recipe.Name}",
+        { Directory: ['/', ..] } => recipe.Directory,
+        _ => throw Mistakes.Invalid("directory", recipe.Directory, "an absolute path"),
+    };
+
+    private static int FreeFileSystemId(IEnumerable<V1.Object> all) => 1 + all
+        .Where(o => o.Resource?.Agent == "ocf:heartbeat:exportfs")
+        .Select(o => int.TryParse(
+            o.Resource.Parameters.GetValueOrDefault("fsid"), CultureInfo.InvariantCulture, out var id) ? id : 0)
+        .DefaultIfEmpty().Max();
+}

@@ -1,0 +1,101 @@
+using Microkernel.Model;
+using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Workflows.Recipes;
+
+/// <summary>The recipe for a guest on new volumes.</summary>
+internal static class NewGuest
+{
+    private const int CpusMax = 255;
+
+    public static async Task<List<V1.Object>> ExpandAsync(
+        GuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
+    {
+        Check(recipe);
+        var volumes = recipe.Disks.Select((_, index) => $"{recipe.Name}-disk{index}").ToList();
+        var objects = GuestObjects.Guest(recipe.Name, ParametersOf(recipe, volumes)).ToList();
+        if (recipe.HasUserData)
+        {
+            var secret = GuestObjects.SecretOf(recipe.Name);
+            objects.Add(StorageObjects.Secret(secret, "user-data", recipe.UserData));
+            objects[0].Resource.SecretParameters["user-data"] = new() { Secret = secret, Key = "user-data" };
+        }
+
+        var nodes = GuestObjects.NodesOf(storage, recipe.Disks.Select(disk => disk.Pool), "disks");
+        storage.RequireDriver("libvirt", nodes);
+        objects.AddRange(GuestObjects.Hosts(storage.All, nodes));
+        foreach (var (volume, disk) in volumes.Zip(recipe.Disks))
+        {
+            objects.AddRange(StorageObjects.Volume(volume, GuestObjects.Disk(disk.Pool, disk.Size)));
+        }
+
+        storage.RequireNew(objects, recipe.Reuse);
+        storage.RequireRoom(objects, "disks");
+
+        var images = new HostImages(cluster, storage.PoolNamed(recipe.Disks[0].Pool));
+        if (recipe.Iso.Length > 0)
+        {
+            await images.RequireEverywhereAsync("iso", recipe.Iso, cancellation);
+        }
+
+        if (recipe.Image.Length > 0)
+        {
+            var first = objects.First(o => o.Name() == volumes[0]);
+            var source = await images.FindAsync(recipe.Image, Storage.SizeOf(first), cancellation);
+            first.Resource.Parameters["image"] = recipe.Image;
+            first.Resource.Parameters["source"] = source;
+        }
+
+        return objects;
+    }
+
+    private static void Check(GuestRecipe recipe)
+    {
+        Storage.CheckName(recipe.Name);
+        SizeText.Check("memory", recipe.Memory);
+        if (recipe.Disks.Count == 0)
+        {
+            throw Mistakes.Invalid("disks", null, "at least one disk");
+        }
+
+        foreach (var (index, disk) in recipe.Disks.Index())
+        {
+            SizeText.Check($"disks[{index}].size", disk.Size);
+        }
+
+        if (recipe is { HasCpus: true, Cpus: < 1 or > CpusMax })
+        {
+            throw Mistakes.Invalid("cpus", $"{recipe.Cpus}", $"1 to {CpusMax}");
+        }
+
+        if (recipe.SshKeys.Contains("PRIVATE KEY", StringComparison.Ordinal))
+        {
+            throw Mistakes.Invalid("ssh_keys", null, "public keys, but this is a private key");
+        }
+
+        CheckPath("image", recipe.Image);
+        CheckPath("iso", recipe.Iso);
+    }
+
+    private static void CheckPath(string field, string path)
+    {
+        if (path.Length > 0 && !path.StartsWith('/'))
+        {
+            throw Mistakes.Invalid(field, path, "an absolute path");
+        }
+    }
+
+    private static Dictionary<string, string> ParametersOf(GuestRecipe recipe, List<string> volumes) =>
+        new Dictionary<string, string>
+        {
+            ["memory"] = recipe.Memory,
+            ["cpus"] = recipe.HasCpus ? $"{recipe.Cpus}" : "",
+            ["cpu-model"] = recipe.CpuModel,
+            ["volumes"] = string.Join(',', volumes),
+            ["bridges"] = string.Join(',', recipe.Bridges),
+            ["iso"] = recipe.Iso,
+            ["ssh-keys"] = recipe.SshKeys.Trim(),
+            ["accelerator"] = recipe.Emulate ? "tcg" : "",
+        }.Where(pair => pair.Value.Length > 0).ToDictionary();
+}

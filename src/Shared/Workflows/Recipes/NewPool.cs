@@ -1,0 +1,18 @@
+using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Workflows.Recipes;
+
+/// <summary>The recipe for a pool.</summary>
+internal static class NewPool
+{
+    public static V1.Object[] Expand(PoolRecipe recipe, Storage storage)
+    {
+        var name = Storage.CheckName(recipe.Name);
+        var hosts = RecipeHosts.Check(recipe.Hosts, storage.All, countMax: 2);
+        var objects = StorageObjects.Pool(name, hosts);
+        storage.RequireNew(objects, mayReuse: false);
+        storage.RequireDriver("drbd", hosts.Select(host => host.Node));
+        return objects;
+    }
+}
