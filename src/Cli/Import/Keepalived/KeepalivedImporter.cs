@@ -1,5 +1,6 @@
 using Microkernel.Import.Sources;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 using static Microkernel.Import.ImportSeverity;
 

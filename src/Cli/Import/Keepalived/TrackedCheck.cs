@@ -1,4 +1,5 @@
 using Microkernel.Import.Sources;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Import.Keepalived;

@@ -1,7 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.V1;
 
-namespace Microkernel.Import.Keepalived;
+namespace Microkernel.Model.Agents;
 
 /// <summary>Makes clones that keep an attribute of their node at 1 while a check passes, and else at 0.</summary>
 public static class HostCheck

@@ -1,0 +1,130 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using Microkernel.Model;
+using Microkernel.Model.Agents;
+using Microkernel.V1;
+
+namespace Microkernel.Workflows.Recipes;
+
+/// <summary>The recipe for an address that follows a healthy host, as keepalived gives it.</summary>
+public static class NewAddress
+{
+    public const int CheckIntervalSeconds = 2, CheckTimeoutSeconds = 5;
+
+    /// <summary>Label of all objects that belong to one address; its value is the name.</summary>
+    private const string Label = "address";
+
+    private const int PreferenceScore = 100;
+    private const int InterfaceLengthMax = 15;
+
+    internal static List<V1.Object> Expand(AddressRecipe recipe, IReadOnlyList<V1.Object> all)
+    {
+        var name = recipe.Name;
+        var address = ReadAddress(recipe.Address);
+        List<V1.Object> objects = [new() { Metadata = Named(name), Resource = address }];
+        if (recipe.HasCheck)
+        {
+            objects.AddRange(CommandCheck(name, recipe.Check));
+        }
+
+        if (recipe.HasInterface)
+        {
+            address.Parameters["nic"] = recipe.Interface;
+            objects.AddRange(LinkCheck(name, recipe.Interface));
+        }
+
+        if (recipe.HasPrefer)
+        {
+            // The cluster's stickiness could outweigh the preference.
+            address.Stickiness = 1;
+            objects.Add(Preference(name, recipe.Prefer, all));
+        }
+
+        foreach (var made in objects)
+        {
+            NewNames.Require(all, made.SpecCase, made.Name());
+            made.Metadata.Labels[Label] = name;
+        }
+
+        return objects;
+    }
+
+    internal static ResourceSpec ReadAddress(string text)
+    {
+        var parts = text.Split('/', 2);
+        // .NET also takes 10.1.4 for an address, and reads 010 as octal.
+        if (!IPAddress.TryParse(parts[0], out var ip)
+            || (ip.AddressFamily == AddressFamily.InterNetwork && ip.ToString() != parts[0]))
+        {
+            throw Mistakes.Invalid("address", text, "an address, such as 10.1.4.150/24");
+        }
+
+        var spec = new ResourceSpec { Agent = "ocf:heartbeat:IPaddr2", Parameters = { ["ip"] = ip.ToString() } };
+        if (parts is [_, var prefix])
+        {
+            var bits = ip.GetAddressBytes().Length * 8;
+            if (!byte.TryParse(prefix, CultureInfo.InvariantCulture, out var length) || length == 0 || length > bits)
+            {
+                throw Mistakes.Invalid("address", text, $"a prefix length from 1 to {bits}");
+            }
+
+            if (length < bits - 1 && new IPNetwork(ip, length).BaseAddress.Equals(ip))
+            {
+                throw Mistakes.Invalid("address", text, "the address of a host, not that of its network");
+            }
+
+            spec.Parameters["cidr_netmask"] = length.ToString(CultureInfo.InvariantCulture);
+        }
+
+        return spec;
+    }
+
+    private static V1.Object[] CommandCheck(string name, string command)
+    {
+        if (string.IsNullOrWhiteSpace(command))
+        {
+            throw Mistakes.Invalid("check", command, "a shell command, such as 'pidof haproxy'");
+        }
+
+        var check = $"{name}-check";
+        return Require(name, check, HostCheck.OfCommand(check, command, CheckIntervalSeconds, CheckTimeoutSeconds));
+    }
+
+    private static V1.Object[] LinkCheck(string name, string link)
+    {
+        if (link.Length is 0 or > InterfaceLengthMax || link.Any(sign => sign is '/' or ':' or <= ' '))
+        {
+            throw Mistakes.Invalid("interface", link, "the name of an interface, such as eth0");
+        }
+
+        var check = $"{name}-link";
+        return Require(name, check, HostCheck.OfLink(check, link));
+    }
+
+    /// <summary>Returns a check, and the ban from the nodes where it has not passed.</summary>
+    private static V1.Object[] Require(string name, string check, ResourceSpec clone)
+    {
+        var fails = new AttributeTest { Attribute = check, Comparison = AttributeComparison.NotEqual, Value = "1" };
+        var ban = HostCheck.Location(name, Scores.MinusInfinity, fails);
+        return
+        [
+            new() { Metadata = Named(check), Resource = clone },
+            new() { Metadata = Named($"{check}-passes"), Location = ban },
+        ];
+    }
+
+    private static V1.Object Preference(string name, string node, IEnumerable<V1.Object> all)
+    {
+        var nodes = RecipeHosts.Members(all);
+        if (!nodes.Contains(node))
+        {
+            throw Mistakes.Invalid("prefer", node, $"one of {string.Join(", ", nodes)}");
+        }
+
+        var location = new LocationSpec { Resource = name, Node = node, Score = PreferenceScore };
+        return new() { Metadata = Named($"{name}-preferred"), Location = location };
+    }
+
+    private static ObjectMeta Named(string name) => new() { Name = name };
+}
