@@ -31,6 +31,7 @@ public sealed class ScriptedCluster : IAsyncDisposable
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = null);
         _server = builder.Build();
         _server.MapGrpcService<ScriptedObjects>();
+        _server.MapGrpcService<ScriptedRecipes>();
         _server.MapGrpcService<ScriptedStatus>();
         _server.MapGrpcService<ScriptedOperations>();
         _server.MapGrpcService<ScriptedNodes>();
