@@ -130,6 +130,7 @@ internal sealed class StatusBuilder(
         problems.ForEach(problem => problem.Headline = Headlines.Of(problem));
         status.Problems.Clear();
         status.Problems.Add(problems);
+        ProblemSummaries.AddTo(status);
         status.Health = HealthSummary.Of(status);
     }
 

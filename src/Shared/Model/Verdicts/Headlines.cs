@@ -87,6 +87,27 @@ public static class Headlines
         : ByCode.GetValueOrDefault(problem.Code, "% has a problem")
             .Replace("%", problem.About?.Name ?? "The cluster", StringComparison.Ordinal);
 
+    /// <summary>Returns one headline for several problems of a code.</summary>
+    public static string OfAll(IReadOnlyList<Problem> problems)
+    {
+        var first = problems[0];
+        var count = problems.DistinctBy(problem => problem.About?.Name).Count();
+        if (count == 1)
+        {
+            return Of(first);
+        }
+
+        var subject = first.About?.Kind switch
+        {
+            "Resource" => $"{count} resources",
+            "Node" => $"{count} nodes",
+            _ => null,
+        };
+        return subject is not null && ByCode.GetValueOrDefault(first.Code)?.Split(' ', 3) is ["%", var verb, var rest]
+            ? $"{subject} {Plural(verb)} {rest}"
+            : $"{Of(first)}, and {count - 1} more like it";
+    }
+
     /// <summary>Begins a sentence about some names, as "web is", "web and db are" or "5 resources are".</summary>
     public static string Are(IReadOnlyList<string> names, string plural) =>
         $"{Some(names, plural)} {(names.Count == 1 ? "is" : "are")}";
@@ -94,4 +115,13 @@ public static class Headlines
     /// <summary>Lists one or two names, and counts more.</summary>
     public static string Some(IReadOnlyList<string> names, string plural) =>
         names.Count <= 2 ? string.Join(" and ", names) : $"{names.Count} {plural}";
+
+    private static string Plural(string verb) => verb switch
+    {
+        "is" => "are",
+        "was" => "were",
+        "has" => "have",
+        "does" => "do",
+        _ => verb.TrimEnd('s'),
+    };
 }
