@@ -23,6 +23,8 @@ public sealed partial class DriverHost : IAsyncDisposable
     private readonly string _name;
     private readonly IdleMemory? _idle;
     private readonly IdleLine _idleLine;
+    private readonly SoleInstance? _sole;
+    private readonly HostChecker? _checker;
     private bool _published;
 
     internal DriverHost(
@@ -44,9 +46,9 @@ public sealed partial class DriverHost : IAsyncDisposable
         web.Services.AddSingleton(new HostMetrics(_gate));
         web.Services.AddSingleton(_metrics);
         web.Services.AddSingleton<OperationRunner>();
-        var instance = new ActiveInstance(Path.Combine(options.DriverDirectory, builder.Name, "generation"), session);
+        var folder = Path.Combine(options.DriverDirectory, builder.Name);
+        var instance = new ActiveInstance(Path.Combine(folder, "generation"), session);
         session.Activated += instance.Record;
-        web.Services.AddSingleton(new ActionGuard(new ProgramRecords(options.ActionFolder(builder.Name)), instance));
         web.Services.AddSingleton(new DriverDescription(
             builder.Name, builder.Version, Guid.NewGuid().ToString("N"), builder.Capabilities));
         web.Services.AddSingleton(_idleLine = new IdleLine(SocketPath, hasWork));
@@ -57,6 +59,22 @@ public sealed partial class DriverHost : IAsyncDisposable
         web.Services.AddSingleton(loggers);
         _logger = loggers.CreateLogger<DriverHost>();
         var setup = new DriverSetup(arguments, state, session, loggers, builder.Time);
+        // Two instances of other drivers overlap on purpose during a swap.
+        if (builder.Capabilities.Contains(Capability.Resources))
+        {
+            _sole = new SoleInstance(Path.Combine(folder, "acting"), session, _logger);
+            session.Activated += _sole.TakeOver;
+            session.Deactivated += _sole.Resign;
+            web.Services.AddSingleton(_sole);
+            web.Services.AddSingleton(new ActionGuard(new(options.ActionFolder(builder.Name)), instance, _sole));
+        }
+
+        if (builder.HostCheck?.Invoke(setup) is { } check)
+        {
+            _checker = new HostChecker(check, new CheckedResources(Path.Combine(folder, "checked")), state, setup);
+            web.Services.AddSingleton(_checker);
+        }
+
         var resources = new AgentCatalogue<IResourceAgent>([.. builder.ResourceClasses.Select(make => make(setup))]);
         var fencing = new AgentCatalogue<IFenceAgent>([.. builder.FenceClasses.Select(make => make(setup))]);
         web.Services.AddSingleton(resources);
@@ -125,6 +143,7 @@ public sealed partial class DriverHost : IAsyncDisposable
         try
         {
             await _gate.DrainAsync(limit.Token);
+            _sole?.Resign();
         }
         catch (OperationCanceledException)
         {
@@ -149,6 +168,7 @@ public sealed partial class DriverHost : IAsyncDisposable
         }
 
         _idle?.Dispose();
+        _checker?.Dispose();
         await _application.DisposeAsync();
         _metrics.Dispose();
         _notice.Dispose();

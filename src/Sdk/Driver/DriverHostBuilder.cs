@@ -48,6 +48,8 @@ public sealed class DriverHostBuilder
 
     internal IReadOnlyList<Capability> Capabilities => _capabilities;
 
+    internal Func<DriverSetup, IHostCheck>? HostCheck { get; private set; }
+
     internal List<Func<DriverSetup, IAgentClass<IResourceAgent>>> ResourceClasses { get; } = [];
 
     internal List<Func<DriverSetup, IAgentClass<IFenceAgent>>> FenceClasses { get; } = [];
@@ -68,6 +70,13 @@ public sealed class DriverHostBuilder
     {
         ResourceClasses.Add(create);
         return AddCapability(Capability.Resources);
+    }
+
+    /// <summary>Has this host checked for the driver's resources, also while they run elsewhere.</summary>
+    public DriverHostBuilder CheckHost(Func<DriverSetup, IHostCheck> make)
+    {
+        HostCheck = make;
+        return this;
     }
 
     /// <summary>Adds a class of fence agents; the driver then serves FencingService.</summary>

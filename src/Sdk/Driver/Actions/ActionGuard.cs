@@ -7,7 +7,7 @@ namespace Microkernel.Driver;
 /// the driver, and lets nobody call the resource inactive while one of them lives.
 /// </summary>
 /// <remarks>Callers take turns for each resource.</remarks>
-internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instance)
+internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instance, SoleInstance sole)
 {
     /// <summary>
     /// How long a caller is kept waiting before it is refused; a core waits 5 s longer than an action may take.
@@ -23,6 +23,11 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
     /// <exception cref="Grpc.Core.RpcException">UNAVAILABLE.</exception>
     public async Task AdmitAsync(string resource)
     {
+        while (sole.AwaitsPredecessor)
+        {
+            await Task.Delay(Pause);
+        }
+
         using var patience = new CancellationTokenSource(Patience);
         if ((await WaitAsync(resource, program => program.Runs, patience.Token))
             .Find(program => program.Runs) is not { } earlier)
@@ -131,7 +136,10 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
     {
         foreach (var record in records.Of(resource))
         {
-            if (record.Phase == ProgramPhase.Started && record.Deadline < HostProcess.Now
+            // A stop or a migration is waited for instead: to break it off could only do harm.
+            var isAbandoned = record.Began <= sole.KilledAt
+                && record.Action is ResourceAction.Start or ResourceAction.Promote;
+            if (record.Phase == ProgramPhase.Started && (isAbandoned || record.Deadline < HostProcess.Now)
                 && ProgramRemains.Of(record) is { Runs: true } late)
             {
                 ProgramRemains.Kill(late.Record, ProgramPhase.Killed, records);

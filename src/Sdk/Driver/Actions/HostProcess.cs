@@ -15,6 +15,7 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
 
     private const int SigKill = 9;
     private const int ClockBootTime = 7;
+    private const string BootIdPath = "/proc/sys/kernel/random/boot_id";
 
     /// <summary>Ticks since the boot: the clock of the starts of processes, and the same for every driver.</summary>
     public static long Now
@@ -25,6 +26,9 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
             return (time.Seconds * (long)TicksPerSecond) + (time.Nanoseconds / (1_000_000_000 / TicksPerSecond));
         }
     }
+
+    /// <summary>Tells this boot from others, in which the same keys stood for other processes.</summary>
+    internal static string BootId { get; } = File.Exists(BootIdPath) ? File.ReadAllText(BootIdPath).Trim() : "";
 
     /// <summary>Lists all living processes.</summary>
     public static List<HostProcess> All() =>

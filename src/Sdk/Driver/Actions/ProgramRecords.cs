@@ -7,11 +7,10 @@ namespace Microkernel.Driver;
 /// <param name="folder">Folder of the files; made when the first is written.</param>
 internal sealed class ProgramRecords(string folder)
 {
-    private const string BootIdPath = "/proc/sys/kernel/random/boot_id";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     /// <summary>First line of each file: the folder may be on a disk, where it outlives a boot.</summary>
-    private readonly string _boot = (File.Exists(BootIdPath) ? File.ReadAllText(BootIdPath).Trim() : "") + "\n";
+    private readonly string _boot = HostProcess.BootId + "\n";
 
     /// <summary>By mark, the records that the folder did not take.</summary>
     private readonly ConcurrentDictionary<string, ProgramRecord> _unsaved = new();

@@ -14,7 +14,8 @@ internal sealed class DriverGrpcService(
     MetricCollector metrics,
     IdleLine idleLine,
     TimeProvider time,
-    DriverStopping stopping) : DriverService.DriverServiceBase
+    DriverStopping stopping,
+    SoleInstance? sole = null) : DriverService.DriverServiceBase
 {
     private static readonly TimeSpan BeatDefault = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan BeatMin = TimeSpan.FromMilliseconds(100);
@@ -56,6 +57,7 @@ internal sealed class DriverGrpcService(
         try
         {
             await gate.DrainAsync(context.CancellationToken);
+            sole?.Resign();
             return new DrainResponse();
         }
         catch (OperationCanceledException)

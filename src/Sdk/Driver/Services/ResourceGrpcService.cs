@@ -13,7 +13,8 @@ internal sealed partial class ResourceGrpcService(
     DriverSession session,
     IStatePublisher state,
     TimeProvider time,
-    ILogger<ResourceGrpcService> logger) : ResourceService.ResourceServiceBase, IDisposable
+    ILogger<ResourceGrpcService> logger,
+    HostChecker? checker = null) : ResourceService.ResourceServiceBase, IDisposable
 {
     private readonly OperationLog<ExecuteResponse> _log = new();
     private readonly RepeatedResults _results = new();
@@ -172,6 +173,7 @@ internal sealed partial class ResourceGrpcService(
     private async Task<ExecuteResponse> ExecuteAsync(
         IResourceAgent agent, ResourceOperation operation, CancellationToken deadline)
     {
+        checker?.Follow(operation);
         var started = time.GetUtcNow();
         var stamp = time.GetTimestamp();
         var result = await TryExecuteAsync(agent, operation, deadline);

@@ -12,7 +12,7 @@ internal sealed class StateHub(TimeProvider time, int queueCapacity = StateHub.D
     private readonly Lock _lock = new();
     private readonly LatestByKey<ResourceChange> _resources = new(c => c.State == ResourceState.Stopped);
     private readonly LatestByKey<PeerChange> _peers = new(c => c.State == PeerState.Left);
-    private readonly LatestByKey<AttributeChange> _attributes = new(_ => false);
+    private readonly LatestByKey<AttributeChange> _attributes = new(c => c is { Value: "", Number: 0 });
     private readonly List<StateSubscription> _subscriptions = [];
     private Health _health = new() { State = Health.Types.State.Healthy };
     private ulong _sequence, _taken;
@@ -96,6 +96,18 @@ internal sealed class StateHub(TimeProvider time, int queueCapacity = StateHub.D
                 ? _attributes.Remove(key)
                 : _attributes.Set(key, change);
             if (changed)
+            {
+                Send(message => message.Attribute = change.Clone());
+            }
+        }
+    }
+
+    /// <summary>Keeps a deletion in the snapshots: the cluster may have a value from an earlier instance.</summary>
+    public void PublishEvenIfEmpty(AttributeChange change)
+    {
+        lock (_lock)
+        {
+            if (_attributes.Set($"{change.Node}/{change.Name}", change))
             {
                 Send(message => message.Attribute = change.Clone());
             }

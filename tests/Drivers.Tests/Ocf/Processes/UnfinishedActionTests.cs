@@ -230,9 +230,51 @@ public sealed class UnfinishedActionTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Instance_ReplacedWithoutBeingTold_StartsNothing()
+    public async Task Instance_StalledInAStart_IsEndedWithItsAgentBeforeItsSuccessorActs()
+    {
+        _folder.Script("start", "note agent $$; wait_for go");
+        await using var stalled = await StartDriverAsync();
+        var start = ActAsync(stalled, ResourceAction.Start);
+        await Eventually.TrueAsync(() => File.Exists(_folder.File("agent")), "the start has begun");
+        await Subprocess.RunAsync("/bin/kill", "-STOP", $"{stalled.Process.Id}");
+        await using var successor = await StartDriverAsync();
+
+        var probe = await ActAsync(successor, ResourceAction.Monitor);
+
+        Assert.Equal(Outcome.NotRunning, probe.Outcome);
+        Assert.False(Lives("agent"));
+        await Assert.ThrowsAsync<RpcException>(() => start);
+    }
+
+    [Fact]
+    public async Task Instance_DrainedForASwap_LivesOn()
+    {
+        await using var old = await StartDriverAsync();
+        await old.Driver.DrainAsync(new(), cancellationToken: Cancel);
+        await using var successor = await StartDriverAsync();
+        await ActAsync(successor, ResourceAction.Stop);
+
+        Assert.NotNull(await old.Driver.GetHealthAsync(new(), cancellationToken: Cancel));
+    }
+
+    [Fact]
+    public async Task Instance_ThatReadsAnOldActivationLate_LeavesItsSuccessorAlone()
+    {
+        await using var old = await StartDriverAsync();
+        await old.Driver.DrainAsync(new(), cancellationToken: Cancel);
+        await using var successor = await StartDriverAsync();
+
+        await old.Driver.ActivateAsync(
+            new() { Generation = 1, Activation = Activation.Active }, cancellationToken: Cancel);
+
+        Assert.Equal(Outcome.Ok, (await ActAsync(successor, ResourceAction.Stop)).Outcome);
+    }
+
+    [Fact]
+    public async Task Instance_ReplacedByOneThatCannotFindIt_StartsNothing()
     {
         await using var stalled = await StartDriverAsync();
+        File.Delete(_folder.File("ocf/acting"));
         await using var successor = await StartDriverAsync();
         await ActAsync(successor, ResourceAction.Stop);
 
