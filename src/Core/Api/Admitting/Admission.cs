@@ -26,7 +26,7 @@ internal sealed record Change(
 /// </summary>
 internal sealed class Admission(
     PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer,
-    ClusterTracker tracker, IEnumerable<IObstacleSource> sources)
+    ClusterTracker tracker, IEnumerable<IObstacleSource> sources, TimeProvider time)
 {
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
@@ -62,7 +62,9 @@ internal sealed class Admission(
             Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan, plans));
             Enforce(await HostAddressRule.CheckAsync(change));
             Enforce(ServiceRule.Check(before, after));
-            Enforce(plan is null ? null : await TakeoverRule.CheckAsync(after, plan, earlierPlan, sources, ct));
+            Enforce(plan is null
+                ? null
+                : await new TakeoverRule(plan, earlierPlan).CheckAsync(after, sources, tracker, time, ct));
 
             // The wait for a node that does not answer is long enough for it to be declared lost.
             var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
@@ -74,6 +76,9 @@ internal sealed class Admission(
                     after with { Members = after.Members.SetItems(lost) }, force, ct);
             }
         }
+
+        // Last, so that an operator who forces a restart has heard of every other risk.
+        Enforce(plan is null ? null : EditRule.Check(change, plan, earlierPlan, plans));
 
         void Enforce(Objection? objection)
         {

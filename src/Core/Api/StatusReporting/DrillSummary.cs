@@ -80,6 +80,8 @@ internal static class DrillSummary
     private static IEnumerable<Problem> Found(DrillReport report, GetStatusResponse status) =>
         report.Findings.Where(finding => !status.Problems.Any(known => known.Code == finding.Problem
             && finding.About.Equals(known.About)))
+            // The drill has these from the status, which knows of a repair sooner.
+            .Where(finding => finding.Problem != ProblemKind.StartsAtBoot.Code)
             .GroupBy(finding => finding.Weight)
             .SelectMany(alike => alike.GroupBy(finding => finding.About).Take(ProblemsMax)
                 .Select(same => KindOf(alike.Key).About(same.Key.Kind, same.Key.Name,

@@ -137,6 +137,7 @@ internal static class NodeAttributes
         attribute.StartsWith(PromotionPrefix, StringComparison.Ordinal) ? attribute[PromotionPrefix.Length..]
         : attribute.StartsWith(ProgressPrefix, StringComparison.Ordinal) ? attribute[ProgressPrefix.Length..]
         : attribute.StartsWith(ProblemPrefix, StringComparison.Ordinal) ? attribute[ProblemPrefix.Length..]
+        : attribute.StartsWith(ObstaclePrefix, StringComparison.Ordinal) ? attribute[ObstaclePrefix.Length..]
         : null;
 
     /// <summary>What only one node may have and several do: what it is, its value, and the nodes.</summary>
