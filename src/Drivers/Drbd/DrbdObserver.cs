@@ -58,6 +58,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
                 new() { Name = $"progress:{resource.Name}", Value = _rate.Follow(resource.Last) },
                 new() { Name = $"needs:{resource.Name}", Value = resource.Needs },
                 ResourceProblem.Attribute(resource.Name, resource.StatusProblem),
+                ResourceObstacle.Attribute(resource.Name, CopyObstacles.Of(resource)),
             ],
         };
         return resource.Volume?.Follow(resource, seen) ?? seen;

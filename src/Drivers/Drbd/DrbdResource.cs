@@ -13,7 +13,9 @@ namespace Microkernel.Drivers.Drbd;
 /// <param name="spec">What is declared.</param>
 internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 {
-    private const string SplitBrain = "MK-DRBD-SPLIT-BRAIN", Disconnected = "MK-DRBD-DISCONNECTED";
+    public const string SplitBrain = "MK-DRBD-SPLIT-BRAIN", Disconnected = "MK-DRBD-DISCONNECTED";
+    public const string StandAlone = "MK-DRBD-STANDALONE", Diskless = "MK-DRBD-DISKLESS";
+
     private const string Misconfigured = "MK-DRBD-CONFIGURATION";
 
     public string Name => name;
@@ -146,7 +148,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
         if (state.StandingAlone.ToList() is { Count: > 0 } alone)
         {
-            return ("MK-DRBD-STANDALONE",
+            return (StandAlone,
                 $"{node} does not replicate with {NamesOf(alone)}: the connection was ended by an operator, or refused as"
                 + $" the kernel's log says. To restore it: drbdadm connect {ConnectionName(alone[0])}");
         }
@@ -178,7 +180,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
             ? $"drbdadm adjust {spec.Name}"
             : $"mkctl pool replace {Volume.Volume.Pool} {node}=DISK";
         return state.Disks.Any(disk => disk.IsLost)
-            ? ("MK-DRBD-DISKLESS",
+            ? (Diskless,
                 $"{node} has lost its disk and works with that of its peer: replace it, then {remedy}")
             : null;
     }

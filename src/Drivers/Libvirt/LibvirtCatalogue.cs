@@ -32,8 +32,13 @@ internal static class LibvirtCatalogue
     {
         Name = "libvirt:domain",
         Summary = "Runs an x86-64 guest on replicated volumes, with KVM or, on a Xen host, with Xen.",
-        Description = "The driver writes the guest's definition for libvirt. A changed parameter restarts the guest.",
-        Traits = new() { ExclusiveUses = { new ExclusiveUse { Kind = "volume", Parameters = { "volumes" } } } },
+        Description = "The driver writes the guest's definition for libvirt. A changed parameter needs a restart.",
+        Traits = new()
+        {
+            ExclusiveUses = { new ExclusiveUse { Kind = "volume", Parameters = { "volumes" } } },
+            RestartNeedsConsent = true,
+            UtilizationParameters = { [Memory] = "memory" },
+        },
         Parameters =
         {
             new Parameter(Text("memory", "Its memory, such as 2G.")) { Required = true },

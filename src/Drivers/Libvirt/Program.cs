@@ -36,6 +36,7 @@ public static class Program
                     "libvirt", new HostAgent(files, volumes, hypervisor),
                     new DomainAgent(files, volumes, hypervisor, setup));
             })
+            .CheckHost(setup => new GuestCheck(new VolumeHooks(setup.Value(volumeFolder)), Hypervisor.OfThisHost()))
             .AllowIdle()
             .RunAsync(args);
     }

@@ -62,6 +62,12 @@ internal sealed class VolumeHooks(string folder)
     /// <summary>Whether this host has allowed a second writer, and has not yet taken that back.</summary>
     public bool IsShared(string volume) => Has(volume, "shared");
 
+    /// <summary>Returns why this host's copy of a volume cannot take over; null if nothing is known.</summary>
+    public ResourceObstacle? ObstacleOf(string volume) => Exists(volume) && Has(volume, "obstacle")
+        && File.ReadAllText(PathOf(volume, "obstacle")).Split(' ', 2) is [var code, var reason]
+            ? new(code, reason)
+            : null;
+
     private bool Has(string volume, string suffix) => File.Exists(PathOf(volume, suffix));
 
     private string PathOf(string volume, string suffix) => $"{folder}/{volume}.{suffix}";

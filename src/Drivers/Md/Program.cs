@@ -20,6 +20,7 @@ public static class Program
                 + "'microkernel-driver-md release DISK...' hands the legs of a stopped array back to mdadm.");
         // Writes to an array wait for this driver when a leg fails, also when nothing declares the array any more.
         builder.AllowIdle(unless: () => Directory.EnumerateFileSystemEntries("/sys/block", "md*").Any());
+        builder.CheckHost(setup => new AssemblyCheck(setup.Session));
         return await builder.AddResources(ArrayAgent.CreateClass).RunAsync(args);
     }
 }

@@ -63,6 +63,7 @@ public static class Program
         builder.AddResources(Scripts);
         builder.AddResources(Units);
         builder.AddResources(setup => new ServiceAgentClass(Scripts(setup), Units(setup)));
+        builder.CheckHost(setup => new BootCheck(new UnitFiles(setup.Value(systemdDirectory))));
         builder.AddOption(filesDirectory).AddService(
             Capability.Files,
             setup => new FileGrpcService(setup, new FileRecords(setup.Value(filesDirectory), setup.Time)));
@@ -71,8 +72,7 @@ public static class Program
         LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup));
 
         SystemdAgentClass Units(DriverSetup setup) => units ??= new SystemdAgentClass(
-            setup.Value(systemdDirectory), new SystemdBus(setup.Value(systemBus)),
-            new ResourceNotes(Path.Combine(setup.Value(stateDirectory), "units")), Watch(setup), setup);
+            setup.Value(systemdDirectory), new SystemdBus(setup.Value(systemBus)), Watch(setup));
 
         FailureWatch Watch(DriverSetup setup) => watch ??= new FailureWatch(
             Path.Combine(setup.Value(stateDirectory), "daemons"), new SystemdBus(setup.Value(systemBus)), setup);

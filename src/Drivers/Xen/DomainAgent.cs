@@ -43,7 +43,8 @@ internal sealed class DomainAgent(
                     : Watched(resource, monitored, domain.ToResult());
             case ResourceAction.Reload:
                 return await DomainChange.RunAsync(
-                    await names.FindAsync(resource, settings, cancellationToken), settings, cancellationToken);
+                    resource, await names.FindAsync(resource, settings, cancellationToken), settings,
+                    cancellationToken);
             case ResourceAction.MigrateTo:
                 return await LeaveAsync(
                     resource, settings, operation.PeerNode, operation.Timeout, cancellationToken);
@@ -94,7 +95,7 @@ internal sealed class DomainAgent(
         watch.Remove(resource);
         await DomainStop.RunAsync(name, patience, cancellationToken);
         names.Remove(resource);
-        return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
+        return Stopped(resource);
     }
 
     private async Task<ResourceResult> LeaveAsync(
@@ -126,8 +127,11 @@ internal sealed class DomainAgent(
             throw;
         }
         names.Remove(resource);
-        return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
+        return Stopped(resource);
     }
+
+    private static ResourceResult Stopped(string resource) =>
+        new(Outcome.Ok, ResourceState.Stopped) { Attributes = [ResourceProblem.Attribute(resource, null)] };
 
     private ResourceResult Watched(string resource, string name, ResourceResult result)
     {

@@ -36,6 +36,7 @@ public static class Program
         builder.AddResources(setup => XenAgents.Create(
             setup, setup.Value(stateDirectory), new MigrationTransport(setup.Value(transport)),
             new HostCapacity(setup.Value(vcpusPerCpu))));
+        builder.CheckHost(setup => new AutostartCheck(setup.Session));
         return await builder.AllowIdle().RunAsync(args);
     }
 }

@@ -96,6 +96,43 @@ public sealed class ProblemTests : IDisposable
         Assert.Empty(splits.Find("r0", resource.Last!));
     }
 
+    [Theory]
+    [InlineData("Connected", "UpToDate", "^$")]
+    [InlineData("Connected", "Inconsistent", "^$")]
+    [InlineData("Connected", "Diskless", "^MK-DRBD-DISKLESS ")]
+    [InlineData("Connecting", "Inconsistent", "^MK-DRBD-DISCONNECTED .* is inconsistent")]
+    [InlineData("Connecting", "UpToDate", "^MK-DRBD-DISCONNECTED .* may have missed writes")]
+    [InlineData("StandAlone", "Outdated", "^MK-DRBD-STANDALONE .* is outdated")]
+    public void Secondary_ThatDoesNotCatchUpByItself_CannotTakeOver(string connection, string disk, string obstacle)
+    {
+        var resource = Resource(connection);
+        resource.Last = resource.Last! with { Role = "Secondary", Disks = [new DrbdDisk(0, disk, 1000)] };
+
+        Assert.Matches(obstacle, ResourceObstacle.Attribute("r0", CopyObstacles.Of(resource)).Value);
+    }
+
+    [Fact]
+    public void SplitBrain_IsAnObstacleOnlyOnTheSecondary()
+    {
+        var resource = Resource("StandAlone");
+        resource.SplitFrom = resource.Last!.Connections;
+        Assert.Null(CopyObstacles.Of(resource));
+
+        resource.Last = resource.Last with { Role = "Secondary" };
+
+        Assert.Equal("MK-DRBD-SPLIT-BRAIN", CopyObstacles.Of(resource)?.Code);
+    }
+
+    [Fact]
+    public void Secondary_KnownToDiffer_CannotTakeOver()
+    {
+        var resource = Resource("Connected");
+        resource.Last = resource.Last! with { Role = "Secondary" };
+        resource.Finding = Verification.Finding.Suspect;
+
+        Assert.Equal("MK-DRBD-MISMATCH", CopyObstacles.Of(resource)?.Code);
+    }
+
     private static DrbdResource Resource(string connection, params IReadOnlyList<string> suspended)
     {
         var spec = SpecReader.Read(

@@ -74,6 +74,29 @@ public sealed class GuestDefinitionTests
         Assert.Equal((3, id, isSuspended, isDying), (domain.Number, domain.Id, domain.IsSuspended, domain.IsDying));
     }
 
+    [Theory]
+    [InlineData("memory", "4G", true, null)]
+    [InlineData("memory", "5G", true, "it has 4096 MiB of memory, and 5120 are needed")]
+    [InlineData("bridges", "br0,br1", true, "it has no bridge br1")]
+    [InlineData("accelerator", "kvm", false, "it has no /dev/kvm")]
+    [InlineData("accelerator", "tcg", false, null)]
+    public void Host_ThatLacksWhatAGuestNeeds_NamesIt(string name, string value, bool hasKvm, string? reason) =>
+        Assert.Equal(reason, new GuestHost(4096, ["br0"], [], hasKvm, HasLibvirt: true).Against(Guest(name, value)));
+
+    [Fact]
+    public async Task Guest_WhoseVolumeCannotTakeOver_HasThatObstacle()
+    {
+        using var folder = new TestFolder();
+        folder.Script("a.hook", "");
+        WholeFile.Write(folder.File("a.obstacle"), "MK-DRBD-DISKLESS no disk");
+        var values = new Dictionary<string, string> { ["memory"] = "2G", ["volumes"] = "a" };
+
+        var found = await new GuestCheck(new VolumeHooks(folder.Path), new KvmHypervisor()).CheckAsync(
+            new("web", "libvirt:domain", new(values, AgentParameters.None.Values)), CancellationToken.None);
+
+        Assert.Equal(new ResourceObstacle("MK-DRBD-DISKLESS", "no disk"), found.Obstacle);
+    }
+
     private static XElement Xml(GuestSpec guest) =>
         XElement.Parse(DomainXml.ForKvm(guest, new GuestFiles("/run/guests")));
 

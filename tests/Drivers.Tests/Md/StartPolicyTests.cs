@@ -9,6 +9,15 @@ namespace Microkernel.Drivers.Tests.Md;
 
 public sealed class StartPolicyTests
 {
+    [Theory]
+    [InlineData(true, "n1", false)]
+    [InlineData(true, "n1 n2", true)]
+    [InlineData(false, "n1", true)]
+    [InlineData(false, "n2", false)]
+    public void Standby_OnWhichLegsFail_HasAnObstacleIfNoCurrentOneIsLeft(bool isWhole, string failing, bool has) =>
+        Assert.Equal(
+            has, AssemblyCheck.Judge(Record(Current, isWhole ? Current : Behind), failing.Split(' ')) is not null);
+
     [Fact]
     public void Mirror_OneOfTwoCurrentLegs_StartsAndRecordsTheOtherAsBehind()
     {

@@ -30,8 +30,7 @@ public static class OcfDriver
         return driver;
 
         SystemdAgentClass Units(DriverSetup setup) =>
-            new(systemdDirectory, new SystemdBus(systemBus), new ResourceNotes(
-                Path.Combine(state, "units")), Watch(setup), setup);
+            new(systemdDirectory, new SystemdBus(systemBus), Watch(setup));
 
         FailureWatch Watch(DriverSetup setup) =>
             watch ??= new(Path.Combine(state, "daemons"), new SystemdBus(systemBus), setup);

@@ -86,7 +86,7 @@ internal sealed record DrbdState(
     }
 
     /// <summary>Whether a peer is connected that has a disk.</summary>
-    private bool IsConnected => Connections.Any(connection => connection.IsConnected
+    public bool IsConnected => Connections.Any(connection => connection.IsConnected
         && !Replications.Any(peer => peer.Peer == connection.Peer && peer.IsClient));
 
     /// <summary>Says it in one line for people.</summary>

@@ -52,8 +52,25 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
         }
     }
 
-    public void Withdraw() =>
-        Array.ForEach([PathOf("hook"), PathOf("open"), PathOf("shared"), PathOf("guest")], File.Delete);
+    /// <summary>Leaves the copy's obstacle for the guest's driver; empty for none.</summary>
+    public void PassOn(string obstacle)
+    {
+        var path = PathOf("obstacle");
+        try
+        {
+            if (!File.Exists(path) || File.ReadAllText(path) != obstacle)
+            {
+                WholeFile.Write(path, obstacle);
+            }
+        }
+        catch (IOException)
+        {
+            // A full file system must not fail a monitor.
+        }
+    }
+
+    public void Withdraw() => Array.ForEach(
+        [PathOf("hook"), PathOf("open"), PathOf("shared"), PathOf("guest"), PathOf("obstacle")], File.Delete);
 
     /// <summary>Forbids a second primary, even if the peer has allowed it: DRBD passes that setting on.</summary>
     public async Task ForbidSecondPrimaryAsync(CancellationToken deadline)

@@ -52,6 +52,11 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
             _wasConnected = true;
         }
 
+        if (Volume.IsForGuest && setup.Session.IsActive)
+        {
+            new GuestAccess(parts, resource).PassOn(attributes["obstacle"].Value);
+        }
+
         Start(tasks, resource);
         attributes["volume"].Value = $"{tasks.DeviceMiB} {state.Role} {(state.IsUpToDate ? "complete" : "partial")}";
         var content = _content;

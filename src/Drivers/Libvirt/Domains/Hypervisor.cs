@@ -28,6 +28,9 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         ? Directory.GetFiles(DefinitionFolder, "*.xml").Select(file => Path.GetFileNameWithoutExtension(file))
         : [];
 
+    /// <summary>Whether it can run guests without emulating their CPU.</summary>
+    public virtual bool CanAccelerate => true;
+
     protected abstract string DefinitionFolder { get; }
 
     /// <summary>Xen's dom0 cannot use KVM, so a host never has a choice.</summary>

@@ -11,10 +11,12 @@ internal sealed class KvmHypervisor() : Hypervisor("qemu")
     /// <summary>ESRCH.</summary>
     private const int NoProcess = 3;
 
+    public override bool CanAccelerate => File.Exists("/dev/kvm");
+
     protected override string DefinitionFolder => "/etc/libvirt/qemu";
 
     public override string DefinitionOf(GuestSpec guest, GuestFiles files) =>
-        guest.IsEmulated || File.Exists("/dev/kvm")
+        guest.IsEmulated || CanAccelerate
             ? DomainXml.ForKvm(guest, files)
             : throw new ResourceActionException(
                 Outcome.FailedHere,

@@ -56,6 +56,19 @@ internal static class DiskFinder
         }
     }
 
+    /// <summary>Whether this host has the disk of a leg, and that fails all I/O.</summary>
+    public static bool IsFailing(string leg)
+    {
+        try
+        {
+            return DevicesOf(leg).ToList() is [_, ..] devices && devices.TrueForAll(IsLost);
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Returns the logical sector size of a block device, as "sdb1" or "md0".</summary>
     public static int SectorBytesOf(string device)
     {

@@ -32,10 +32,13 @@ internal static class OcfAgentTraits
         ["ocf:heartbeat:drbd"] = Takes("DRBD resource", ["drbd_resource"]),
         ["ocf:linbit:drbd"] = Takes("DRBD resource", ["drbd_resource"]),
         // Two machines may be made from one file, where each has a name of its own.
-        ["ocf:heartbeat:Xen"] = Takes("virtual machine", ["name", "xmfile"]),
-        ["ocf:heartbeat:VirtualDomain"] = Takes("virtual machine", ["config"]),
+        ["ocf:heartbeat:Xen"] = Guest("name", "xmfile"),
+        ["ocf:heartbeat:VirtualDomain"] = Guest("config"),
         ["ocf:heartbeat:iSCSITarget"] = Takes("iSCSI target", ["iqn"]),
     };
+
+    private static AgentTraits Guest(params string[] parameters) =>
+        new(Takes("virtual machine", parameters)) { RestartNeedsConsent = true };
 
     private static AgentTraits Takes(string kind, string[] parameters, params string[] sharedIf) => new()
     {

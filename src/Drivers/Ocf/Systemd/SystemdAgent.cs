@@ -7,7 +7,7 @@ using Tmds.DBus.Protocol;
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>A unit of systemd as a resource: systemd does the work, the cluster alone decides.</summary>
-internal sealed class SystemdAgent(string name, SystemdUnit unit, BootWatch boot, FailureWatch watch) : IResourceAgent
+internal sealed class SystemdAgent(string name, SystemdUnit unit, FailureWatch watch) : IResourceAgent
 {
     private static readonly TimeSpan MonitorTimeout = TimeSpan.FromSeconds(100);
 
@@ -80,7 +80,6 @@ internal sealed class SystemdAgent(string name, SystemdUnit unit, BootWatch boot
                 $"systemd runs it: see 'systemctl status {unit.Name}' on that node");
         }
 
-        boot.Watch(operation.Resource, unit.Name);
         try
         {
             // Ends before the operation does, so that the result names the cause and not a timeout.

@@ -7,22 +7,19 @@ namespace Microkernel.Drivers.Ocf;
 /// Agents "systemd:NAME", the units of this host: services, and with their endings sockets, mounts, timers, paths and
 /// targets.
 /// </summary>
-internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposable
+internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
 {
     private static readonly TimeSpan QuestionPatience = TimeSpan.FromSeconds(2);
 
     private readonly UnitFiles _files;
     private readonly SystemdBus _bus;
     private readonly UnitOverride _override;
-    private readonly BootWatch _boot;
     private readonly FailureWatch _watch;
 
     /// <param name="folder">Folder of units that last until the next boot.</param>
     /// <param name="bus">Where systemd is found.</param>
-    /// <param name="notes">Keeps the unit of each resource.</param>
     /// <param name="watch">Watches the units that run.</param>
-    /// <param name="setup">The driver's state and clock.</param>
-    public SystemdAgentClass(string folder, SystemdBus bus, ResourceNotes notes, FailureWatch watch, DriverSetup setup)
+    public SystemdAgentClass(string folder, SystemdBus bus, FailureWatch watch)
     {
         if (!Path.IsPathRooted(folder))
         {
@@ -30,7 +27,6 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
         }
 
         (_files, _bus, _override, _watch) = (new UnitFiles(folder), bus, new UnitOverride(folder), watch);
-        _boot = new BootWatch(_files, notes, setup.State, setup.Time);
     }
 
     public string Name => "systemd";
@@ -40,10 +36,8 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
     public IResourceAgent? Find(string agent) =>
         _files.FullName(agent[(agent.IndexOf(':', StringComparison.Ordinal) + 1)..]) is { } unit
         && (_files.Has(unit) || !IsUnknownToSystemd(unit))
-            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override, _files), _boot, _watch)
+            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override, _files), _watch)
             : null;
-
-    public void Dispose() => _boot.Dispose();
 
     /// <summary>
     /// A missing file proves nothing: each reload removes the generated units and makes them again. systemd answers

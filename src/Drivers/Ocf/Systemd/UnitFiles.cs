@@ -44,6 +44,12 @@ internal sealed partial class UnitFiles(string folder)
     public bool Has(string unit) =>
         Search.Any(place => Exists(place, unit) || Exists(place, Instance().Replace(unit, "@")));
 
+    /// <summary>Whether a unit has a file that no generator made. systemd then ignores an init script.</summary>
+    public bool IsNative(string unit) => Search.Except(Generated).Any(place => Exists(place, unit));
+
+    public bool IsMasked(string unit) =>
+        Search.Any(place => new FileInfo(Path.Combine(place, unit)).LinkTarget == "/dev/null");
+
     /// <summary>Whether `systemctl enable` has hung a unit on another one.</summary>
     public bool IsEnabled(string unit) => IsLinked(unit, [Local, folder], "*");
 

@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Xen.Events;
 
 namespace Microkernel.Drivers.Xen.Domains;
 
@@ -18,6 +19,8 @@ internal static class DomainCatalogue
         {
             // Two guests may be made from one file, where each has a name of its own.
             ExclusiveUses = { new ExclusiveUse { Kind = "virtual machine", Parameters = { "name", "config" } } },
+            RestartNeedsConsent = true,
+            UtilizationParameters = { [HostCapacity.Memory] = "memory", [HostCapacity.Processors] = "vcpus" },
         },
         Parameters =
         {

@@ -8,10 +8,9 @@ namespace Microkernel.Drivers.Xen.Domains;
 /// <summary>Gives a running domain another size, and pauses it or lets it continue.</summary>
 internal static class DomainChange
 {
-    /// <exception cref="ResourceActionException">Xen does not do it: memory above maxmem of its file, for
-    /// one.</exception>
+    /// <summary>What Xen refuses, as memory above maxmem, is a problem: a failure would restart the guest.</summary>
     public static async Task<ResourceResult> RunAsync(
-        string name, DomainSettings settings, CancellationToken cancellationToken)
+        string resource, string name, DomainSettings settings, CancellationToken cancellationToken)
     {
         var domain = await DomainView.SettledAsync(name, cancellationToken);
         if (domain.Entry is not { IsOver: false } entry)
@@ -19,6 +18,23 @@ internal static class DomainChange
             return domain.ToResult();
         }
 
+        try
+        {
+            var changed = await ChangeAsync(name, entry, settings, cancellationToken);
+            return changed with { Attributes = [.. changed.Attributes, ResourceProblem.Attribute(resource, null)] };
+        }
+        catch (ResourceActionException e)
+        {
+            var problem = new ResourceProblem(
+                "MK-GUEST-STATE", $"{resource} keeps running without its new settings: {e.Message.TrimEnd('.')}.",
+                $"Take the change back, or apply it: mkctl restart {resource}");
+            return domain.ToResult() with { Attributes = [ResourceProblem.Attribute(resource, problem)] };
+        }
+    }
+
+    private static async Task<ResourceResult> ChangeAsync(
+        string name, DomainEntry entry, DomainSettings settings, CancellationToken cancellationToken)
+    {
         var wanted = await DomainConfiguration.ReadAsync(settings, cancellationToken);
         if (wanted.MemoryMiB != entry.MemoryMiB)
         {

@@ -40,6 +40,14 @@ internal static class HostHealth
                     $"the core of {node.Name} does not reach that of {peer}", Quorum.CutRemedy);
             }
         }
+
+        foreach (var problem in snapshot.Status.Problems.Where(one => one.Code == "MK-STARTS-AT-BOOT"))
+        {
+            var finding = Finding.Of(
+                DrillWeight.Warning, DrillCheck.Host, "Resource", problem.About.Name, problem.Message, problem.Remedy);
+            yield return new DrillFinding(finding) { Problem = problem.Code };
+        }
+
         foreach (var resource in snapshot.Status.Resources.Where(one => !snapshot.Ignores(one.Name, "all")))
         {
             if (resource.Instances.FirstOrDefault(instance => instance.Progress is not null) is { } busy)

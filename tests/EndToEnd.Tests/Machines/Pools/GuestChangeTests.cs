@@ -117,6 +117,8 @@ public sealed class GuestChangeTests : GuestTest
     private async Task GetsMoreHardwareAsync()
     {
         var memory = Last("memory");
+        await RefusedAsync("set web memory=1T --force", "could run nowhere");
+        await RefusedAsync("set web memory=160M", "would restart web");
 
         await MkctlAsync("disable web --wait");
         await MkctlAsync("vm add-disk web fast:8M");

@@ -1,0 +1,24 @@
+using Microkernel.Drivers.Libvirt.Domains;
+
+namespace Microkernel.Drivers.Libvirt;
+
+/// <summary>What a host has for guests. Pure.</summary>
+/// <param name="MemoryMiB">All of its memory.</param>
+/// <param name="Interfaces">Its network interfaces.</param>
+/// <param name="OwnGuests">The guests that are defined in its libvirt.</param>
+/// <param name="CanAccelerate">Whether it has KVM or Xen.</param>
+/// <param name="HasLibvirt">Whether libvirt's socket exists.</param>
+internal sealed record GuestHost(
+    long MemoryMiB, IEnumerable<string> Interfaces, IEnumerable<string> OwnGuests, bool CanAccelerate, bool HasLibvirt)
+{
+    /// <summary>Returns why it cannot run a guest; null if nothing is known against that.</summary>
+    public string? Against(GuestSpec guest) => guest switch
+    {
+        _ when !HasLibvirt => "libvirt does not run there",
+        { IsEmulated: false } when !CanAccelerate => "it has no /dev/kvm",
+        _ when guest.MemoryMiB > MemoryMiB => $"it has {MemoryMiB} MiB of memory, and {guest.MemoryMiB} are needed",
+        _ when guest.Bridges.Except(Interfaces).FirstOrDefault() is { } bridge => $"it has no bridge {bridge}",
+        _ when OwnGuests.Contains(guest.Name) => $"its libvirt has its own {guest.Name} (see 'virsh undefine')",
+        _ => null,
+    };
+}

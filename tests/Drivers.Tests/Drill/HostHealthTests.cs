@@ -1,0 +1,19 @@
+using Microkernel.Drill.Checks;
+using Microkernel.V1;
+
+namespace Microkernel.Drill.Tests;
+
+public sealed class HostHealthTests
+{
+    [Fact]
+    public void Resource_ThatAHostStartsAtBoot_IsAWarningWithTheRemedyOfTheStatus()
+    {
+        var snapshot = Surveys.Of("a", "");
+        snapshot.Status.Problems.Add(
+            new Problem { Code = "MK-STARTS-AT-BOOT", About = new() { Name = "web" }, Remedy = "Disable it." });
+
+        var found = Assert.Single(HostHealth.Judge(snapshot, new Dictionary<string, HostView> { ["a"] = new(new()) }));
+
+        Assert.Equal((DrillWeight.Warning, "web", "Disable it."), (found.Weight, found.About.Name, found.Remedy));
+    }
+}
