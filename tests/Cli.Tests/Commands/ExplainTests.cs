@@ -43,6 +43,30 @@ public class ExplainTests
     }
 
     [Fact]
+    public async Task ProblemCode_EachOfTheManual_IsExplainedInPlainTextWithoutACluster()
+    {
+        var codes = File.ReadLines(Path.Combine(Repository.Root, "docs/operator-guide/runbooks.md"))
+            .Where(line => line.StartsWith("### MK-", StringComparison.Ordinal)).Select(line => line[4..]).ToList();
+        Assert.Contains("MK-NODE-OFFLINE", codes);
+        foreach (var code in codes)
+        {
+            var run = await CommandRun.StartAsync("explain", code.ToLowerInvariant());
+
+            Assert.Matches($@"^{code}\n\n\S", run.Output);
+            Assert.DoesNotMatch(@"`|\*\*|\]\(|##|\| ---|<!--", run.Output);
+        }
+    }
+
+    [Fact]
+    public async Task ProblemCode_Misspelt_GetsTheNearestOne()
+    {
+        var run = await CommandRun.StartAsync("explain", "MK-NODE-OFLINE");
+
+        Assert.Equal(ExitCodes.NotFound, run.ExitCode);
+        Assert.Contains("Did you mean MK-NODE-OFFLINE?", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Explain_UnknownField_SuggestsTheNearest()
     {
         var run = await CommandRun.StartAsync("explain", "resource.spec.operatoins");

@@ -9,12 +9,12 @@ using Microkernel.Model;
 
 namespace Microkernel.Cli.Explain;
 
-/// <summary><c>mkctl explain</c>: what manifests may say, and what it means.</summary>
+/// <summary><c>mkctl explain</c>: what a problem code or a field of a manifest means.</summary>
 internal sealed class ExplainCommand : ClusterCommand
 {
     private readonly Argument<string> _path = new("KIND")
     {
-        Description = "A kind, or a field of it: KIND.spec.FIELD.",
+        Description = "A kind, a field of it (KIND.spec.FIELD), or a problem code such as MK-NODE-OFFLINE.",
     };
 
     private readonly Option<bool> _recursive = new("--recursive")
@@ -24,8 +24,7 @@ internal sealed class ExplainCommand : ClusterCommand
 
     /// <summary>Creates the command.</summary>
     public ExplainCommand(CommandEnvironment environment)
-        : base(
-            "explain", "Explain the fields of manifests, with their types and defaults.", environment)
+        : base("explain", "Explain a problem code, or the fields of manifests.", environment)
     {
         Add(_path);
         Add(_recursive);
@@ -34,6 +33,7 @@ internal sealed class ExplainCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
+        ("mkctl explain MK-NODE-OFFLINE", "What this problem means, and what to do about it."),
         ("mkctl explain resource", "The fields of a resource."),
         ("mkctl explain resource.spec.operations", "The fields of one operation."),
         ("mkctl explain cluster.heartbeatTimeout", "One field; 'spec' may be left out."),
@@ -42,6 +42,15 @@ internal sealed class ExplainCommand : ClusterCommand
     /// <inheritdoc/>
     protected override Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
+        if (Runbook.IsCode(session.Value(_path)))
+        {
+            var runbook = Runbook.Find(session.Value(_path));
+            session.Print(
+                StructuredResult.Of(("code", runbook.Code), ("description", runbook.Markdown)), [runbook.Code],
+                () => Show(session, runbook));
+            return Task.FromResult(ExitCodes.Ok);
+        }
+
         var comments = ProtoComments.Read();
         var subject = Subject.Find(session.Value(_path));
         var fields = subject.Fields is null
@@ -55,6 +64,20 @@ internal sealed class ExplainCommand : ClusterCommand
             fields.Select(field => field.Path),
             () => Show(session, subject, text, fields, comments));
         return Task.FromResult(ExitCodes.Ok);
+    }
+
+    private static void Show(CommandSession session, Runbook runbook)
+    {
+        session.Out.WriteLine(session.Style.Paint(runbook.Code, Tone.Strong));
+        foreach (var line in runbook.Lines(Math.Clamp(session.Terminal.Width, 20, 120)))
+        {
+            session.Out.WriteLine(line);
+        }
+
+        if (runbook.Pages.Any())
+        {
+            session.Out.WriteLine($"\nSee also:\n  {string.Join("\n  ", runbook.Pages)}");
+        }
     }
 
     private static void Show(

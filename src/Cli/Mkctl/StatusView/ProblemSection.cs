@@ -24,6 +24,8 @@ internal static class ProblemSection
         {
             Write(page, status, same.First(), [.. same.Skip(1).Select(p => p.About.Name)]);
         }
+
+        page.WriteText($"For a problem's run-book: mkctl explain {status.Problems[0].Code}", tone: Tone.Faint);
     }
 
     private static void Write(StatusPage page, GetStatusResponse status, Problem problem, List<string> others)
