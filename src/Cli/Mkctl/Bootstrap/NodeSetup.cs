@@ -25,7 +25,7 @@ internal sealed record NodeSetup(string ConfigurationFile, PkiDirectory Pki)
         }
     }
 
-    /// <summary>Writes the settings of the core.</summary>
+    /// <summary>Writes the settings of the core. A host that joins its cluster again keeps its own ones.</summary>
     /// <param name="cluster">Name of the cluster.</param>
     /// <param name="node">Name of the node.</param>
     /// <param name="members">All members, <c>name=ID@host:port</c>.</param>
@@ -33,7 +33,8 @@ internal sealed record NodeSetup(string ConfigurationFile, PkiDirectory Pki)
     /// <param name="listen">Where the core listens; null for its default.</param>
     /// <param name="clusterToken">The token of a restored cluster.</param>
     public void WriteConfiguration(
-        string cluster, string node, IEnumerable<string> members, bool joins, string? listen, string clusterToken = "")
+        string cluster, string node, IReadOnlyList<string> members, bool joins, string? listen,
+        string clusterToken = "")
     {
         var lines = new List<string>
         {
@@ -68,6 +69,14 @@ internal sealed record NodeSetup(string ConfigurationFile, PkiDirectory Pki)
 
         lines.Add("initial-cluster:");
         lines.AddRange(members.Select(member => $"  - '{member}'"));
+        if (joins && File.Exists(ConfigurationFile))
+        {
+            var addresses = members.Where(member => member.StartsWith($"{node}=", StringComparison.Ordinal))
+                .SelectMany(member => member.Split('@', '!')[1].Split(',')).ToList();
+            var former = File.ReadAllText(ConfigurationFile);
+            lines.AddRange(LocalSettings.Kept(former, string.Join('\n', lines), addresses));
+        }
+
         PemFiles.WritePublic(ConfigurationFile, string.Join('\n', lines) + "\n");
     }
 }

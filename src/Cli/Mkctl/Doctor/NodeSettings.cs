@@ -46,7 +46,7 @@ internal sealed class NodeSettings
         var settings = new NodeSettings { File = file };
         try
         {
-            using var text = System.IO.File.OpenText(file);
+            using var text = SettingsFile.Open(file);
             var yaml = new YamlStream();
             yaml.Load(text);
             settings.Take(yaml);

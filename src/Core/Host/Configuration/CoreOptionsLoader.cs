@@ -1,4 +1,5 @@
 using Microkernel.Api.Configuration;
+using Microkernel.Model;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
@@ -106,7 +107,7 @@ public static class CoreOptionsLoader
         var values = new Dictionary<string, string>();
         try
         {
-            using var reader = File.OpenText(file);
+            using var reader = SettingsFile.Open(file);
             var yaml = new YamlStream();
             yaml.Load(reader);
             if (yaml.Documents.Count == 0)

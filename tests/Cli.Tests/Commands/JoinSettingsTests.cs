@@ -1,0 +1,51 @@
+using Microkernel.Cli.Bootstrap;
+using Microkernel.Cli.Doctor;
+using Microkernel.Security.Bootstrap;
+
+namespace Microkernel.Cli.Tests.Commands;
+
+/// <summary>What <c>mkctl join --force</c> does with the settings that a host had.</summary>
+public sealed class JoinSettingsTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+
+    private string Settings => _folder.File("microkerneld.yaml");
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("# The board's own.\nwatchdog: /dev/watchdog1\n", true)]
+    [InlineData("trusted-proxies:\n- 10.0.0.8\n- 10.0.0.9\n", true)]
+    [InlineData("listen: '10.0.0.2:7400'\n", true)]
+    [InlineData("listen: '10.9.9.2:7400'\n", false)]
+    [InlineData("tls-cert: /etc/ssl/vapp2.crt\n", false)]
+    public void Join_UnderANewName_KeepsTheSettingsThatStillFit(string setting, bool isKept)
+    {
+        var text = Join("office", setting);
+
+        Assert.Equal(isKept, text.Contains(setting, StringComparison.Ordinal));
+        Assert.DoesNotContain("vapp2", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Join_ToAnotherCluster_KeepsNothing() =>
+        Assert.DoesNotContain("store:", Join("shop", "store: etcd://10.0.0.7\n"), StringComparison.Ordinal);
+
+    [Fact]
+    public void Setting_KeptAndThenAppendedByAScript_IsStillRead()
+    {
+        Join("office", "watchdog: /dev/watchdog1\n");
+        File.AppendAllText(Settings, "watchdog: /dev/watchdog1\n");
+
+        Assert.Equal("/dev/watchdog1", NodeSettings.Read(Settings).Watchdog);
+    }
+
+    private string Join(string cluster, string ownSettings)
+    {
+        var setup = new NodeSetup(Settings, new PkiDirectory(PkiDirectory.Default));
+        setup.WriteConfiguration("office", "vapp2", ["vapp2=2@10.0.0.2:7400"], joins: true, listen: null);
+        File.AppendAllText(Settings, ownSettings);
+        setup.WriteConfiguration(cluster, "east", ["east=3@10.0.0.2:7400"], joins: true, listen: null);
+        return File.ReadAllText(Settings);
+    }
+}
