@@ -15,6 +15,7 @@ public class VolumeCommandTests
     [InlineData("create volume old fast:20M", "still holds the data of old")]
     [InlineData("create vm mail --memory 1G --disk fast:48M --disk fast:48M", "4M too little")]
     [InlineData("create vm mail --memory 1G --disk fast:8M --image /image", "at least 24M")]
+    [InlineData("create vm mail --memory 1G --disk fast:8M --user-data /bin/sh", "unpack a compressed file")]
     [InlineData("create volume new fast:8M --nfs c --address 10.0.0.9", "--directory")]
     [InlineData("create volume new fast:8M --nfs c --directory /srv", "the address for clients")]
     [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither a directory")]

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
@@ -153,7 +154,13 @@ internal sealed class CreateVmCommand : StorageChangeCommand
     {
         try
         {
-            return PathOf(session, option) is { } path ? await File.ReadAllTextAsync(path, cancellation) : null;
+            return PathOf(session, option) is { } path
+                ? await File.ReadAllTextAsync(path, new UTF8Encoding(false, throwOnInvalidBytes: true), cancellation)
+                : null;
+        }
+        catch (DecoderFallbackException)
+        {
+            throw CommandFailure.Usage(option.Name, session.Value(option), "UTF-8 text; unpack a compressed file");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
