@@ -80,13 +80,15 @@ public class GetTests
         Assert.Equal([Web, Password], ManifestReader.Read(run.Output).Select(m => m.Object));
     }
 
-    [Fact]
-    public async Task Get_OneAsJson_IsOneManifest()
+    [Theory]
+    [InlineData("fence-devices", "web")]
+    [InlineData("FenceDevice/web")]
+    public async Task Get_OneAsJson_IsOneManifest(params string[] named)
     {
         await using var cluster = await ScriptedCluster.StartAsync();
         cluster.Answer<GetRequest>(_ => new GetResponse { Object = Web });
 
-        var run = await cluster.RunAsync("get", "fence-devices", "web", "-o", "json");
+        var run = await cluster.RunAsync(["get", .. named, "-o", "json"]);
 
         var metadata = JsonDocument.Parse(run.Output).RootElement.GetProperty("metadata");
         Assert.Equal("web", metadata.GetProperty("name").GetString());

@@ -144,10 +144,10 @@ internal sealed class CommandSession : IDisposable
         .Any(option => option.Name == ClusterCommand.Force && _arguments.GetValue(option));
 
     /// <summary>Returns the value of an argument that must be given.</summary>
-    public T Value<T>(Argument<T> argument) => _arguments.GetRequiredValue(argument);
+    public T Value<T>(Argument<T> argument) => KindPrefix.Remove(argument, _arguments.GetRequiredValue(argument));
 
     /// <summary>Returns the value of an argument that may be left out.</summary>
-    public T? OptionalValue<T>(Argument<T> argument) => _arguments.GetValue(argument);
+    public T? OptionalValue<T>(Argument<T> argument) => KindPrefix.Remove(argument, _arguments.GetValue(argument));
 
     /// <summary>Calls the cluster; shows on a terminal what takes longer than a second.</summary>
     /// <param name="doing">What is done, as "Fencing vapp2".</param>

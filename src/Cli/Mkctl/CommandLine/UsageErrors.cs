@@ -26,9 +26,26 @@ internal static class UsageErrors
     /// <summary>Returns the failure.</summary>
     public static CommandFailure Of(ParseResult arguments)
     {
+        if (Familiar(arguments) is { } ours)
+        {
+            return new CommandFailure(
+                ExitCodes.Usage, $"There is no such command. Did you mean 'mkctl {ours}'?", $"mkctl {ours} --help");
+        }
+
         var messages = Missing(arguments) ?? Unknown(arguments)
             ?? [.. arguments.Errors.Select(e => e.Message).Distinct()];
         return new CommandFailure(ExitCodes.Usage, messages[0], HelpOf(arguments), [.. messages.Skip(1)]);
+    }
+
+    /// <summary>The parser skips an unknown word, and so takes "resource move" for "move" with a stray word.</summary>
+    private static string? Familiar(ParseResult arguments)
+    {
+        var words = arguments.Tokens
+            .Where(token => token.Type == TokenType.Command || arguments.UnmatchedTokens.Contains(token.Value))
+            .Select(token => token.Value).Take(2).ToList();
+        return words.Exists(arguments.UnmatchedTokens.Contains)
+            ? FamiliarCommands.Find(words, arguments.RootCommandResult.Command)
+            : null;
     }
 
     private static List<string>? Missing(ParseResult arguments)

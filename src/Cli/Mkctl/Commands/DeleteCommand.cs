@@ -14,7 +14,7 @@ internal sealed class DeleteCommand : ClusterCommand
 {
     private readonly Argument<string?> _kind = new("KIND")
     {
-        Description = "Kind of the objects.",
+        Description = "Kind of the objects. Alternatively, write each object as KIND/NAME.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -103,14 +103,19 @@ internal sealed class DeleteCommand : ClusterCommand
                 : throw CommandFailure.Usage("KIND", kind, "nothing, as -f names the objects");
         }
 
-        if (kind is null || names.Length == 0)
+        if (kind is not null && !kind.Contains('/') && names.Length == 0 && !KindArgument.TryParse(kind, out _))
+        {
+            throw CommandFailure.Usage("KIND", kind, $"a kind before the name, such as resource/{kind}");
+        }
+
+        var objects = kind is null ? [] : KindArgument.ParseObjects(kind, names);
+        if (objects.Count == 0)
         {
             throw new CommandFailure(
                 ExitCodes.Usage, kind is null ? "KIND and NAME, or -f, are missing." : "NAME is missing.",
                 "mkctl delete --help");
         }
 
-        var parsed = KindArgument.Parse(kind);
-        return [.. names.Select(name => new ObjectReference { Kind = parsed.Name, Name = name })];
+        return objects.ConvertAll(one => new ObjectReference { Kind = one.Kind.Name, Name = one.Name });
     }
 }

@@ -51,30 +51,31 @@ internal sealed class GetCommand : WatchableCommand
     /// <inheritdoc/>
     protected override async Task<int> ShowAsync(CommandSession session, CancellationToken cancellation)
     {
-        var kind = KindArgument.ParseOrAll(session.Value(_kind));
+        var kind = KindArgument.ParseOrAll(session.Value(_kind).Split('/')[0]);
         var names = session.OptionalValue(_names) ?? [];
         if (kind is null && names.Length > 0)
         {
             throw CommandFailure.Usage("NAME", names[0], "a KIND before it, not 'all'");
         }
 
-        var objects = names.Length > 0
-            ? await GetAsync(session, kind!, names, cancellation)
+        var named = KindArgument.ParseObjects(session.Value(_kind), names);
+        var objects = named.Count > 0
+            ? await GetAsync(session, named, cancellation)
             : (await session.ReadAsync(
                 "Reading",
                 (invoker, options) => new ObjectService.ObjectServiceClient(invoker)
                     .ListAsync(new ListRequest { Kind = kind?.Name ?? string.Empty }, options),
                 cancellation)).Objects.ToList();
         objects = _sort.Sort(session, await _selection.SelectAsync(session, objects, cancellation));
-        Print(session, kind, objects, isSingle: names.Length == 1);
+        Print(session, kind, objects, isSingle: named.Count == 1);
         return ExitCodes.Ok;
     }
 
     private static async Task<List<V1.Object>> GetAsync(
-        CommandSession session, Kind kind, string[] names, CancellationToken cancellation)
+        CommandSession session, List<(Kind, string)> named, CancellationToken cancellation)
     {
         var objects = new List<V1.Object>();
-        foreach (var name in names)
+        foreach (var (kind, name) in named)
         {
             var answer = await session.ReadAsync(
                 $"Reading {kind}/{name}",

@@ -29,6 +29,13 @@ internal static class KindArgument
         return Kinds.TryGet(folded, out kind) || (folded.EndsWith('s') && Kinds.TryGet(folded[..^1], out kind));
     }
 
+    /// <summary>Reads <c>KIND NAME...</c>, or <c>KIND/NAME...</c> as <c>-o name</c> prints it.</summary>
+    /// <exception cref="CommandFailure">There is no such kind, or the two forms are mixed.</exception>
+    public static List<(Kind Kind, string Name)> ParseObjects(string first, IEnumerable<string> others) =>
+        first.Contains('/')
+            ? [.. others.Prepend(first).Select(ParseObject)]
+            : [.. others.Select(name => (Parse(first), name))];
+
     /// <summary>Reads a kind.</summary>
     /// <exception cref="CommandFailure">There is no such kind.</exception>
     public static Kind Parse(string text)
@@ -42,4 +49,8 @@ internal static class KindArgument
         var hint = near is null ? string.Empty : $" (did you mean {near}?)";
         throw CommandFailure.Usage("KIND", text, $"one of {Kinds.Names}{hint}");
     }
+
+    private static (Kind, string) ParseObject(string text) => text.Split('/', 2) is [var kind, { Length: > 0 } name]
+        ? (Parse(kind), name)
+        : throw CommandFailure.Usage("NAME", text, "KIND/NAME, such as resource/web");
 }

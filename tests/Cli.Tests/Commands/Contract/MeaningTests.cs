@@ -16,6 +16,13 @@ public class MeaningTests
     [InlineData("set ip cidr_netmsk=", "Did you mean 'cidr_netmask'?")]
     [InlineData("create resource other IPaddr2 ip=10.0.0.6 cidr_netmsk=16", "Did you mean 'cidr_netmask'?")]
     [InlineData("create resource other apache2", "Write one of lsb:apache2, systemd:apache2.")]
+    [InlineData("stop ip", "Did you mean 'mkctl disable'?")]
+    [InlineData("resource stop ip", "Did you mean 'mkctl disable'?")]
+    [InlineData("resource move ip b", "Did you mean 'mkctl move'?")]
+    [InlineData("node standby a", "Did you mean 'mkctl standby'?")]
+    [InlineData("node stop a", "Did you mean 'mkctl node down'?")]
+    [InlineData("delete ip", "such as resource/ip")]
+    [InlineData("delete resource/ip web", "expected KIND/NAME")]
     [InlineData("move ip a --to b", "--to: 'b': expected nothing, as a is named already")]
     public async Task Words_MeantOtherwise_ChangeNothingAndAreAnsweredWithWhatWasMeant(string command, string said)
     {
@@ -26,6 +33,18 @@ public class MeaningTests
         Assert.Contains(said, run.Error, StringComparison.Ordinal);
         Assert.Equal(ExitCodes.Usage, run.ExitCode);
         Assert.Empty(cluster.Applied);
+    }
+
+    [Theory]
+    [InlineData("disable Resource/ip", "Resource/ip ")]
+    [InlineData("delete resource/ip", "Resource/ip deleted")]
+    public async Task Object_WrittenAsKindAndName_IsFound(string command, string said)
+    {
+        await using var cluster = await StartAsync();
+
+        var run = await cluster.RunAsync(command.Split(' '));
+
+        Assert.StartsWith(said, run.Output, StringComparison.Ordinal);
     }
 
     [Theory]
