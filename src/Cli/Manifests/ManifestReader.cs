@@ -21,24 +21,15 @@ public static class ManifestReader
     /// <exception cref="ManifestException">Something is wrong; the exception lists all that was found.</exception>
     public static IReadOnlyList<Manifest> Read(string text, string? file = null)
     {
-        var problems = new ProblemList(file);
-        var manifests = new List<Manifest>();
-        foreach (var node in YamlTreeReader.Read(text, problems).SelectMany(Unfold))
+        try
         {
-            if (manifests.Count == ManifestLimits.ObjectsMax)
-            {
-                throw problems.Fatal(node.Line, node.Column, $"More than {ManifestLimits.ObjectsMax} objects");
-            }
-
-            if (ReadObject(node, problems) is { } manifest)
-            {
-                manifests.Add(manifest);
-            }
+            return ReadObjects(text, file);
         }
-
-        return problems.Problems.Count == 0
-            ? manifests
-            : throw new ManifestException([.. problems.Problems.OrderBy(p => p.Line).ThenBy(p => p.Column)]);
+        catch (ManifestException e) when (PasteMistakes.Find(text, file) is { } mistake)
+        {
+            // What the parser makes of the rest is only a consequence.
+            throw new ManifestException([.. e.Problems.Where(problem => problem.Line == 0), mistake]);
+        }
     }
 
     /// <summary>Reads every object of a stream of UTF-8 text, no more of it than the bound.</summary>
@@ -68,6 +59,28 @@ public static class ManifestReader
         }
 
         return Read(text.ToString(), file);
+    }
+
+    private static List<Manifest> ReadObjects(string text, string? file)
+    {
+        var problems = new ProblemList(file);
+        var manifests = new List<Manifest>();
+        foreach (var node in YamlTreeReader.Read(text, problems).SelectMany(Unfold))
+        {
+            if (manifests.Count == ManifestLimits.ObjectsMax)
+            {
+                throw problems.Fatal(node.Line, node.Column, $"More than {ManifestLimits.ObjectsMax} objects");
+            }
+
+            if (ReadObject(node, problems) is { } manifest)
+            {
+                manifests.Add(manifest);
+            }
+        }
+
+        return problems.Problems.Count == 0
+            ? manifests
+            : throw new ManifestException([.. problems.Problems.OrderBy(p => p.Line).ThenBy(p => p.Column)]);
     }
 
     // A list of objects is what JSON has in place of documents; "kind: List" is how some tools write it.

@@ -79,6 +79,11 @@ public class ManifestReaderTests
     [InlineData("kind: Node\nspec:\n  role:Witness\n  id: 3\n", 3, 7, "no space after the colon; expected role: VALUE")]
     [InlineData("kind: Node\nspec:\n  attributes:\n    rack:b1\n", 4, 5,
         "no space after the colon, found \"rack:b1\"; expected rack: VALUE")]
+    [InlineData("kind: Node\nmetadata:\n\u00A0 name: a\n", 3, 1, "This is a no-break space (U+00A0)")]
+    [InlineData("kind:\u00A0Node\nmetadata: { name: a }\n", 1, 6, "This is a no-break space (U+00A0)")]
+    [InlineData("kind: Node\u200B\nmetadata: { name: a }\n", 1, 11, "This is an invisible character (U+200B)")]
+    [InlineData("```yaml\nkind: Node\nmetadata: { name: a }\n```\n", 1, 1, "This line is a Markdown fence")]
+    [InlineData("kind: File\nspec:\n  content: |\n    ```\n    \u00A0\n```\n", 6, 1, "This line is a Markdown fence")]
     public void Read_MistakeOfSpacing_SaysWhereAndWhatToType(string text, int line, int column, string part)
     {
         var problem = Assert.Single(Problems(text));
