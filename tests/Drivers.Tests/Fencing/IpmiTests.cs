@@ -36,6 +36,17 @@ public sealed class IpmiTests
     }
 
     [Fact]
+    public async Task Ipmilan_WithoutIpmitool_SaysWhatToInstall()
+    {
+        await using var driver = await FencingDriver.StartAsync("/usr/sbin");
+
+        var answer = await driver.FenceAsync(FencingDriver.Request(
+            "fence:fence_ipmilan", FenceAction.Status, ("ip", "127.0.0.1"), ("ipmitool_path", "/no/such/ipmitool")));
+
+        Assert.Equal("Install ipmitool on every node.", Model.Agents.FenceAgentErrors.InstallRemedy(answer.Reason));
+    }
+
+    [Fact]
     public async Task Ipmilan_WrongPassword_IsNotVerifiedAndNotShown()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/ipmi_sim"), "needs the package openipmi");

@@ -1,3 +1,4 @@
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Problems;
@@ -8,7 +9,7 @@ internal static partial class Wording
     public static Problem FenceDeviceFails(string device, string reason) =>
         ProblemKind.FenceDevice.About("FenceDevice", device,
             $"Fence device {device} fails its check: {reason}",
-            "Fix it now: without it the resources of a lost node stay down.");
+            FenceAgentErrors.InstallRemedy(reason) ?? "Fix it now: without it the resources of a lost node stay down.");
 
     public static Problem FenceDeviceSlow(string device, double seconds, double limit, double needed) =>
         ProblemKind.FenceDeviceSlow.About("FenceDevice", device,

@@ -87,7 +87,8 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
     /// <summary>Says in one sentence how an action of the agent failed.</summary>
     public string Reason(string action)
     {
-        var said = PythonWarning().Replace(Output, "").Split('\n').LastOrDefault(line => line.Trim().Length > 0) ?? "";
+        var output = UsageHint().Replace(PythonWarning().Replace(Output, ""), "");
+        var said = LogTime().Replace(output, "").Split('\n').LastOrDefault(line => line.Trim().Length > 0) ?? "";
         if (said.Length > ReasonLengthMax)
         {
             said = string.Concat(said.AsSpan(0, ReasonLengthMax), "…");
@@ -105,6 +106,14 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
     /// </summary>
     [GeneratedRegex(@"^\S+:\d+: \w+Warning: .*(\n  .*)?", RegexOptions.Multiline)]
     private static partial Regex PythonWarning();
+
+    /// <summary>The library prints this after the real cause, also when that is a missing program.</summary>
+    [GeneratedRegex("^.*Please use '-h' for usage", RegexOptions.Multiline)]
+    private static partial Regex UsageHint();
+
+    /// <summary>With its time, the same failure would be a new finding at each check.</summary>
+    [GeneratedRegex(@"^[\d-]{10} [\d:,]{12} ", RegexOptions.Multiline)]
+    private static partial Regex LogTime();
 
     [GeneratedRegex(@"\boff\b", RegexOptions.IgnoreCase)]
     private static partial Regex Off();

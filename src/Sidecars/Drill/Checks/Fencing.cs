@@ -158,7 +158,8 @@ internal static class Fencing
                 $"{device} reports that {node} is off while it runs, so a host that hangs would count as fenced and keep running",
                 $"Correct the outlet, port or key of {node} on {device}."),
             (_, Answer.Failed) => (State.Broken, $"{device} does not give the status of {node}: {answer.Reason}",
-                $"Check the address and password of {device}, and the outlet of {node}."),
+                FenceAgentErrors.InstallRemedy(answer.Reason)
+                    ?? $"Check the address and password of {device}, and the outlet of {node}."),
             (_, Answer.NoDriver) => (State.Broken, $"{device} cannot be used to fence {node}: no fencing driver acts",
                 "Start microkernel-driver-fencing."),
             (_, Answer.OnlyToFence) => (State.Unknown,
