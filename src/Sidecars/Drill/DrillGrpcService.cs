@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Drill.Hosts;
+using Microkernel.Drill.Hosts.Services;
 using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -61,6 +62,7 @@ internal sealed class DrillGrpcService(
             }
 
             response.Problems.Add(await LocalView.ProblemsAsync(core, ct));
+            response.Problems.Add(await OwnUnits.ProblemsAsync(session.Node, ct));
         }
 
         response.Unreached.Add(await LocalView.UnreachedAsync(core, request.Peers, ct));

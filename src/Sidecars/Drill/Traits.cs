@@ -18,6 +18,12 @@ internal static class Traits
     /// <summary>The addresses of its own host that a file names, or that a port is bound to.</summary>
     public const string OwnAddresses = "own addresses";
 
+    /// <summary>The programs that an agent looks for and that its host has, separated by commas.</summary>
+    public const string Tools = "tools";
+
+    /// <summary>Stands for either program among <see cref="Tools"/>, as agents take whichever they find.</summary>
+    public const string HttpClient = "curl or wget";
+
     /// <summary>The number of a user or group.</summary>
     public const string Id = "id";
 

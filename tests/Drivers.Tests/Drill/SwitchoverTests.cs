@@ -95,6 +95,15 @@ public sealed class SwitchoverTests
     }
 
     [Fact]
+    public void Proof_WhileTheAgentsOwnCheckFails_DoesNotCount()
+    {
+        var snapshot = RunningOn("a") with { Proofs = Proofs.Of(RunningOn("b"), new(), Now) };
+        var failover = new Failover([new DrillMove { Resource = "web", Node = "b" }], []) { Doubted = [("web", "b")] };
+
+        Assert.Equal(DrillAssurance.NoObstacleFound, Takeovers.Of(snapshot, "a", failover, []).Single().Assurance);
+    }
+
+    [Fact]
     public void Proof_OfAResourceThatIsYetToRestart_IsNotTaken() => Assert.Empty(Proofs.Of(
         RunningOn("b"), new() { Actions = { new PlannedAction { Resource = "web", Operation = "stop" } } }, Now));
 

@@ -64,6 +64,31 @@ public sealed class StandbyTests : LabTest
     ];
 
     [Fact]
+    public async Task Apache_ProvenOnAStandbyThatThenLosesItsHttpClient_WouldFail()
+    {
+        const string Prepare = "systemctl disable --now apache2; echo 'Listen 8080' >/etc/apache2/ports.conf";
+        await using var cluster = await SystemdCluster.StartAsync(new UnitStack(Prepare) { Packages = ["apache2"] });
+        await cluster.Admin.ShellAsync("mkctl create resource web ocf:heartbeat:apache; mkctl enable web --wait");
+        await VerdictAsync();
+        await cluster.Admin.ShellAsync("mkctl move web --wait");
+        var before = await VerdictAsync();
+        Assert.Equal(DrillAssurance.Proven, before.Assurance);
+
+        var standby = cluster.Hosts.Single(host => host.Name == before.Node);
+        await standby.ShellAsync("rm -f /usr/bin/curl /usr/bin/wget", Cancellation);
+
+        Assert.Equal(DrillAssurance.WouldFail, (await VerdictAsync()).Assurance);
+        Assert.Contains("http client", await cluster.Admin.ShellAsync("! mkctl move web --wait 2>&1"));
+
+        async Task<DrillTakeover> VerdictAsync()
+        {
+            var report = await cluster.Admin.DrillAsync(cluster.Hosts[0]);
+            Show(string.Join('\n', report.Findings.Select(one => one.Message)));
+            return report.Takeovers.Single(one => one.Resource == "web");
+        }
+    }
+
+    [Fact]
     public async Task Drill_OfADriftingStandby_NamesWhatBreaksItAndProvesItInItsWindow()
     {
         await using var cluster = await SystemdCluster.StartAsync(new ShopStack());

@@ -47,6 +47,12 @@ internal sealed class Comparison(string source, string target, bool mayBeProvide
             : difference;
     }
 
+    /// <summary>The programs that an agent finds only on the source. An older sidecar reports none at all.</summary>
+    public static IEnumerable<string> MissingTools(HostFact here, HostFact there) =>
+        there.Traits.TryGetValue(Traits.Tools, out var present)
+            ? here.Trait(Traits.Tools).Split(',', StringSplitOptions.RemoveEmptyEntries).Except(present.Split(','))
+            : [];
+
     public static bool IsProvided(HostFact here, HostFact there) =>
         here.MountPoint != there.MountPoint || (here.Type is "device" or "interface" && there.Type.Length == 0);
 

@@ -19,6 +19,9 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
     /// <summary>The node that each resource would try first.</summary>
     public Dictionary<string, string> FirstTargets { get; init; } = [];
 
+    /// <summary>Where an earlier run of a resource no longer proves anything.</summary>
+    public HashSet<(string Resource, string Node)> Doubted { get; init; } = [];
+
     public HashSet<string> HeldUp { get; init; } = [];
 
     /// <summary>
@@ -32,6 +35,7 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
         var (places, failing) = (first, new List<TargetFault>());
         var beside = new List<TargetFault>();
         var notChecked = new Dictionary<string, List<string>>();
+        var doubted = new HashSet<(string, string)>();
         List<TargetFault> faults;
         for (var round = 1; ; round++)
         {
@@ -42,6 +46,10 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
                 var check = new Target(queries, snapshot, companions, resource, source, target);
                 faults.AddRange(await check.CheckAsync());
                 notChecked[resource.Name()] = check.NotChecked;
+                if (check.IsDoubted)
+                {
+                    doubted.Add((resource.Name(), target));
+                }
             }
 
             foreach (var fault in faults.Where(one => one.Finding.Weight == DrillWeight.Obstacle))
@@ -84,6 +92,7 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
             places.Moves, [.. placed.Judge(), .. failing.Concat(faults).Select(fault => fault.Finding)])
         {
             NotChecked = notChecked,
+            Doubted = doubted,
             FirstTargets = first.Moves.ToDictionary(move => move.Resource, move => move.Node),
             HeldUp = [.. places.HeldUp],
         };

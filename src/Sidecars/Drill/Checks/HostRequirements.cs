@@ -77,6 +77,11 @@ internal static partial class HostRequirements
     public static bool IsPassive(string agent) => agent.Split(':')[0] is "drbd" or "md" or "iscsi" or "multipath"
         || !MayProvide(agent) || TypeOf(agent) is "Filesystem" or "symlink" or "LVM-activate" or "exportfs";
 
+    /// <summary>Whether a start is known to fail without a program that the agent looks for.</summary>
+    public static bool NeedsTool(ResourceSpec resource, string tool) =>
+        (resource.Agent, tool) is ("ocf:heartbeat:apache", Traits.HttpClient)
+        && resource.Parameters.GetValueOrDefault("client", "") is "" or "curl" or "wget";
+
     /// <summary>The address that a resource moves; null if it is none.</summary>
     public static string? AddressOf(ResourceSpec resource) => AddressAgents.Contains(TypeOf(resource.Agent))
         ? resource.Parameters.GetValueOrDefault("ip") ?? resource.Parameters.GetValueOrDefault("ipv6addr")

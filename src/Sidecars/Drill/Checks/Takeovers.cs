@@ -24,6 +24,7 @@ internal static class Takeovers
                 .Concat(own[("Resource", move.Resource)]).Concat(own[("Node", node)])
                 .Concat(own[("Node", lost)].Where(finding => finding.Check == DrillCheck.Replica)).ToList();
             var proof = proofs[(move.Resource, node, move.Promoted)].FirstOrDefault();
+            var isProven = proof is not null && !failover.Doubted.Contains((move.Resource, node));
             var fails = move.Node.Length == 0 || failover.HeldUp.Contains(move.Resource)
                 || findings.Exists(finding => finding.Weight == DrillWeight.Obstacle);
             var open = findings.Where(finding => finding.Weight == DrillWeight.Unchecked).Select(one => one.Message)
@@ -35,7 +36,7 @@ internal static class Takeovers
                 Lost = lost,
                 Node = node,
                 Assurance = fails ? DrillAssurance.WouldFail
-                    : proof is not null && findings.Count == 0 ? DrillAssurance.Proven
+                    : isProven && findings.Count == 0 ? DrillAssurance.Proven
                     : DrillAssurance.NoObstacleFound,
                 LastRan = proof?.Time,
                 NotChecked = { fails ? [] : Shortened(open) },

@@ -27,6 +27,9 @@ internal sealed class Target(
     /// <summary>What the check had to leave open.</summary>
     public List<string> NotChecked { get; } = [];
 
+    /// <summary>Whether the agent's own check fails or lacks a program, so an earlier run proves nothing.</summary>
+    public bool IsDoubted { get; private set; }
+
     private string Name => resource.Name();
 
     public async Task<List<TargetFault>> CheckAsync()
@@ -108,7 +111,9 @@ internal sealed class Target(
         while (needs.TryDequeue(out var need))
         {
             var here = await queries.DeclaredFactAsync(source, need.OnSource);
-            if (comparison.Of(need, here, await queries.DeclaredFactAsync(target, need.OnTarget)) is { } difference)
+            var there = await queries.DeclaredFactAsync(target, need.OnTarget);
+            CompareTools(here, there, found);
+            if (comparison.Of(need, here, there) is { } difference)
             {
                 found.Add(difference with { Subject = new Dependency(need.OnTarget, Evidence.Used).Key });
                 continue;
@@ -122,6 +127,23 @@ internal sealed class Target(
         }
 
         return [.. found.OrderBy(one => one.Weight)];
+    }
+
+    private void CompareTools(HostFact here, HostFact there, List<Difference> found)
+    {
+        foreach (var tool in Comparison.MissingTools(here, there))
+        {
+            IsDoubted = true;
+            if (HostRequirements.NeedsTool(resource.Resource, tool))
+            {
+                found.Add(new(
+                    DrillWeight.Obstacle, FailsStart: true, $"its agent needs {tool}", $"Install {tool} on {target}."));
+            }
+            else
+            {
+                NotChecked.Add($"whether its agent needs {tool}, which {target} lacks");
+            }
+        }
     }
 
     /// <summary>Returns null where the running service is not compared.</summary>
@@ -156,6 +178,7 @@ internal sealed class Target(
             return null;
         }
 
+        IsDoubted = true;
         var remedy = $"See what the agent does: mkctl agent test {Name} validate-all --on {target}.";
         var refusal = new Difference(DrillWeight.Obstacle, FailsStart: true, $"its agent says: {objection}", remedy);
         if (objection.Contains(MissingProgram, StringComparison.Ordinal))

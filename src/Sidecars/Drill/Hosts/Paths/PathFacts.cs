@@ -214,6 +214,12 @@ internal sealed partial class PathFacts(
             new Mentions(fact, question.User).AddOfSettings(lines, PathNames.Parent(_path));
         }
 
+        if (PathNames.IsBelow(_path, AgentTools.Agents))
+        {
+            var tools = AgentTools.Of(text, tool => ToolEnvironment.Find(tool) is not null);
+            fact.Traits[Traits.Tools] = string.Join(',', tools);
+        }
+
         var statements = SettingsText.Statements(lines, new HashSet<string>()).ToLookup(SettingsText.IsTuning);
         fact.Traits[Traits.Tuning] = Traits.Digest(statements[true]);
         fact.Traits[Traits.Settings] = Traits.Digest(statements[false]);

@@ -195,7 +195,7 @@ internal static partial class Units
     private static List<string> Words(ILookup<string, string> settings, params string[] names) =>
         [.. names.SelectMany(name => Effective(settings[name])).SelectMany(value => value.Split(' '))];
 
-    private static ILookup<string, string> Pairs(IEnumerable<string> lines) => lines
+    public static ILookup<string, string> Pairs(IEnumerable<string> lines) => lines
         .Select(line => line.Split('=', 2, StringSplitOptions.TrimEntries)).Where(pair => pair.Length == 2)
         .ToLookup(pair => pair[0], pair => pair[1]);
 
