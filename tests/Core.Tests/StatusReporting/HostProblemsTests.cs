@@ -18,14 +18,35 @@ public class HostProblemsTests
     }
 
     [Theory]
-    [InlineData("a", 7200, "The clock of b is 2h ahead of that of a.")]
-    [InlineData("a", -60, "The clock of b is 1m behind that of a.")]
-    [InlineData("b", 7200, null)]
-    public void Add_ClockThatDiffers_IsReportedWhileThatNodeLeads(string leader, long seconds, string? message)
+    [InlineData("Node: The clock of b is 2h ahead of that of a.", 7200, 0)]
+    [InlineData("Node: The clock of a is 1m behind that of b.", 60, 70)]
+    [InlineData("Cluster: The clocks of a and b differ by 1m, and either may be wrong.", -60)]
+    [InlineData("Cluster: The clocks of a and c differ by 2h, and either may be wrong.", 60, 7200)]
+    public void Clock_ThatDiffers_IsBlamedOnlyByAMajority(string said, params int[] offsets)
     {
-        var problems = Find(new NodeReport { ClockOffsets = { ["b"] = seconds } }, leader);
+        var problem = Assert.Single(ClockProblems.Of(ComparedByA(offsets), "office"));
 
-        Assert.Equal(message, problems.SingleOrDefault()?.Message);
+        Assert.Equal(said, $"{problem.About.Kind}: {problem.Message}");
+    }
+
+    [Fact]
+    public void Clocks_ComparedByAFormerLeader_AreNotReported() =>
+        Assert.Empty(ClockProblems.Of(ComparedByA([60]) with { Leader = new LeaderRecord { Node = "b" } }, "office"));
+
+    private static ClusterSnapshot ComparedByA(int[] offsets)
+    {
+        var snapshot = ClusterSnapshot.Empty with { Leader = new LeaderRecord { Node = "a" } };
+        foreach (var (node, seconds) in "a b c".Split(' ').Zip(offsets.Prepend(0)))
+        {
+            snapshot = snapshot with
+            {
+                Members = snapshot.Members.SetItem(node, Online),
+                Reports = snapshot.Reports.SetItem(node, new NodeReport()),
+            };
+            snapshot.Reports["a"].ClockOffsets[node] = seconds;
+        }
+
+        return snapshot;
     }
 
     private static List<Problem> Find(NodeReport report, string leader)

@@ -137,11 +137,24 @@ internal static partial class Wording
             $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",
             "Free space there; 'mkctl doctor' on that node shows the directory and what is left.");
 
-    public static Problem Clock(string node, string leader, TimeSpan offset, bool isAhead) =>
-        ProblemKind.Clock.About("Node", node,
-            $"The clock of {node} is {offset} {(isAhead ? "ahead of" : "behind")} that of {leader}.",
-            "Run time synchronisation, such as chrony, on both: certificates, logs and rules with dates depend "
-            + "on it.");
+    /// <summary>The argument "leader" is a node whose clock agrees with the majority.</summary>
+    public static Problem Clock(string node, string leader, long seconds)
+    {
+        var offset = TimeSpan.FromSeconds(Math.Abs(seconds));
+        return ProblemKind.Clock.About("Node", node,
+            $"The clock of {node} is {offset} {(seconds > 0 ? "ahead of" : "behind")} that of {leader}.",
+            $"Run time synchronisation, such as chrony, on {node}: certificates, logs and rules with dates need it.");
+    }
+
+    public static Problem ClocksDiffer(string cluster, string leader, string node, long seconds)
+    {
+        var offset = TimeSpan.FromSeconds(Math.Abs(seconds));
+        var problem = ProblemKind.Clock.About("Cluster", cluster,
+            $"The clocks of {leader} and {node} differ by {offset}, and either may be wrong.",
+            "Run timedatectl on both to see which is wrong, and set up time synchronisation, such as chrony.");
+        problem.Headline = $"The clocks of {leader} and {node} differ";
+        return problem;
+    }
 
     public static Problem NodeSuspect(string node, TimeSpan gracePeriod) =>
         ProblemKind.NodeSuspect.About("Node", node,

@@ -8,7 +8,7 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.StatusReporting;
 
-/// <summary>The problems of hosts: disks, clocks, what they start at boot, and what their drivers report.</summary>
+/// <summary>The problems of hosts: disks, what they start at boot, and what their drivers report.</summary>
 internal static class HostProblems
 {
     private const int MessagesMax = 3;
@@ -41,17 +41,6 @@ internal static class HostProblems
                 {
                     reported.Add((node, problem));
                 }
-            }
-
-            // Of a node that no longer leads the comparison is old.
-            if (snapshot.Leader?.Node != node)
-            {
-                continue;
-            }
-
-            foreach (var (other, seconds) in report.ClockOffsets.OrderBy(pair => pair.Key, StringComparer.Ordinal))
-            {
-                problems.Add(Wording.Clock(other, node, TimeSpan.FromSeconds(Math.Abs(seconds)), isAhead: seconds > 0));
             }
         }
 

@@ -73,6 +73,7 @@ internal static class ProblemFinder
 
         HeartbeatProblems.Add(problems, snapshot, status);
         HostProblems.Add(problems, snapshot);
+        problems.AddRange(ClockProblems.Of(snapshot, status.Cluster));
         problems.AddRange(DriverProblems.Of(snapshot, status));
         FencingProblems.Add(problems, snapshot);
         AlertProblems.Add(problems, snapshot);
