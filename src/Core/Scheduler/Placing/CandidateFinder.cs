@@ -50,7 +50,7 @@ internal sealed class CandidateFinder(ClusterState state)
             var score = ScoreOfTopLevel(instance, node);
             if (score < 0)
             {
-                bans = bans.With(node, new Reason(ReasonKind.BelowZero) { Number = score });
+                bans = bans.With(node, new Reason(ReasonKind.BelowZero));
             }
         }
 
@@ -166,7 +166,7 @@ internal sealed class CandidateFinder(ClusterState state)
             else if (sum < 0)
             {
                 var kind = agentScore is null ? ReasonKind.NoPromotionScore : ReasonKind.PromotionBelowZero;
-                bans = bans.With(node, new Reason(kind) { Number = sum });
+                bans = bans.With(node, new Reason(kind));
             }
 
             // INFINITY for the role outweighs INFINITY for running; among nodes that have only that, the agent decides.
@@ -355,7 +355,7 @@ internal sealed class CandidateFinder(ClusterState state)
             if (scores[node] <= Scores.MinusInfinity)
             {
                 var kind = health[node] < 0 ? ReasonKind.Unhealthy : ReasonKind.BelowZero;
-                bans = bans.With(node, new Reason(kind) { Number = scores[node] });
+                bans = bans.With(node, new Reason(kind));
             }
         }
 

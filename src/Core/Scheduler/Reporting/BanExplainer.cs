@@ -94,7 +94,7 @@ internal sealed class BanExplainer(TargetPlacement target)
         var there = choice.ScoreOn(choice.Best);
         var here = choice.ScoreOn(node.Index);
         var cause = own ?? (there > here
-            ? new Reason(ReasonKind.ScoreIsHigher, Node: node.Name) { Number = there, Other = here }
+            ? new Reason(ReasonKind.ScoreIsHigher, Node: node.Name)
             : null)
             ?? OfLeaders(instance, isRole, node) ?? OfFollowers(instance, isRole, node)
             ?? OfRoom(instance, isRole, node)

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Scheduling.Reporting;
@@ -54,8 +53,8 @@ internal static class ReasonText
         ReasonKind.Unmanaged => "it is not managed",
         ReasonKind.DefinitionChanged => "its definition has changed",
         ReasonKind.Reloadable => "its parameters changed, and its agent takes them without a restart",
-        ReasonKind.Location => $"location {r.Constraint} has -INFINITY for {r.Node}",
-        ReasonKind.BelowZero => $"its score on {r.Node} is {Score(r.Number)}",
+        ReasonKind.Location => $"location {r.Constraint} rules out {r.Node}",
+        ReasonKind.BelowZero => $"its constraints keep it off {r.Node}",
         ReasonKind.Unhealthy => $"{r.Node} is not healthy",
         ReasonKind.NotOptedIn => $"no location allows {r.Node}, and the cluster is not symmetric",
         ReasonKind.NotDiscovered => $"{r.Node} is not among the nodes of its exclusive discovery",
@@ -64,8 +63,8 @@ internal static class ReasonText
         ReasonKind.MigrationFailed =>
             $"its live migration failed, so it stays on {r.Node} until the next try; a restart moves it at once",
         ReasonKind.Locked => $"it waits for {r.Node}, which left gracefully",
-        ReasonKind.NoPromotionScore => $"its agent reports no promotion score on {r.Node}",
-        ReasonKind.PromotionBelowZero => $"its promotion score on {r.Node} is {Score(r.Number)}",
+        ReasonKind.NoPromotionScore => $"its agent has not reported it ready for promotion on {r.Node}",
+        ReasonKind.PromotionBelowZero => $"its agent or a constraint rules out a promotion on {r.Node}",
         _ => null,
     };
 
@@ -146,7 +145,7 @@ internal static class ReasonText
         ReasonKind.NotPromoted => $"{r.Text}; it is promoted nowhere: {r.Cause}",
         ReasonKind.MovesTo => $"it moves to {r.Node}: {r.Cause}",
         ReasonKind.RoleMoves => $"the promoted role moves to {r.Node}: {r.Cause}",
-        ReasonKind.ScoreIsHigher => $"it has a score of {Score(r.Number)} there, and {Score(r.Other)} on {r.Node}",
+        ReasonKind.ScoreIsHigher => $"it prefers that node to {r.Node}",
         ReasonKind.BetterForOthers => "that is better for the resources that it is placed with",
         ReasonKind.MigratesElsewhere => $"it is being migrated to another node than {r.Node}",
         ReasonKind.MovedByOperator => $"an operator asked to move it away from {r.Node}",
@@ -176,9 +175,6 @@ internal static class ReasonText
         ReasonKind.ScoreOfOther => $"{r.Resource} is on {r.Node}",
         _ => throw new ArgumentOutOfRangeException(nameof(r), r.Kind, "The reason has no words."),
     };
-
-    private static string Score(long score) =>
-        Scores.Format((int)Math.Clamp(score, Scores.MinusInfinity, Scores.Infinity));
 
     private static string Time(Reason r) => r.Time.UtcDateTime.ToString("HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
 }

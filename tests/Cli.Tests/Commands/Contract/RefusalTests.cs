@@ -9,11 +9,11 @@ public class RefusalTests
 {
     [Theory]
     [InlineData("standby b", "move site b", "site cannot move to b now: b is in standby")]
-    [InlineData("ban mail b", "move mail", "location cli-ban-mail-on-b has -INFINITY for b")]
+    [InlineData("ban mail b", "move mail", "location cli-ban-mail-on-b rules out b")]
     [InlineData("create location mail a", "move mail b", "it would go back at once")]
     [InlineData(
         "create location db a --role promoted --score 900", "move db --to b --wait", "it would go back at once")]
-    [InlineData("ban db b --role promoted", "move db b", "location cli-ban-db-on-b-promoted has -INFINITY for b")]
+    [InlineData("ban db b --role promoted", "move db b", "location cli-ban-db-on-b-promoted rules out b")]
     [InlineData("maintenance on", "move site b", "the cluster is in maintenance")]
     [InlineData("disable mail", "move mail b", "its target role is Stopped")]
     [InlineData("unmanage mail", "disable mail", "mail stays on a: no action is taken on it: it is not managed")]
