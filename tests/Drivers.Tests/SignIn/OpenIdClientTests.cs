@@ -211,6 +211,54 @@ public sealed class OpenIdClientTests : IDisposable
         Assert.EndsWith("(invalid_client)", refusal.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Name_OnlyInTheUserInfo_IsUsed_AndTheRoleStaysThatOfTheToken()
+    {
+        _provider.Claims.Remove("preferred_username");
+        _provider.Claims["groups"] = "microkernel-viewer";
+        _provider.UserInfo["preferred_username"] = "berta";
+        _provider.UserInfo["groups"] = "microkernel-admin";
+
+        Assert.Equal(new Person("berta", "viewer", "17"), await SignInAsync());
+    }
+
+    [Fact]
+    public async Task Name_WhileTheUserInfoFails_IsTheSubject()
+    {
+        _provider.Claims.Remove("preferred_username");
+        _provider.Discovery["userinfo_endpoint"] = Issuer + "/gone";
+
+        Assert.Equal("17", (await SignInAsync()).Name);
+    }
+
+    [Fact]
+    public async Task Roles_AsKeysOfAnObject_CountUnlessDenied()
+    {
+        _provider.Claims["groups"] = JsonNode.Parse("""{"microkernel-operator":{"1":"a"},"microkernel-admin":false}""");
+
+        Assert.Equal("operator", (await SignInAsync()).Role);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("true")]
+    public async Task Discovery_WithAWrongTypeInAnUnusedField_IsAccepted(string? value)
+    {
+        _provider.Discovery["claims_parameter_supported"] = value;
+
+        Assert.Equal("anna", (await SignInAsync()).Name);
+    }
+
+    [Fact]
+    public async Task IdToken_Expired_IsLoggedWithBothTimes()
+    {
+        _provider.Claims["exp"] = 1_799_996_400;
+
+        Assert.EndsWith(
+            "it expired at 2027-01-15 07:00:00Z, and the clock of this host says 2027-01-15 08:00:00Z",
+            (await RefusalAsync()).Reason, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(HttpStatusCode.ServiceUnavailable, StatusCode.Unavailable)]
     [InlineData(HttpStatusCode.Unauthorized, StatusCode.ResourceExhausted)]

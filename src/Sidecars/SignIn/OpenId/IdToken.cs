@@ -61,11 +61,20 @@ internal static class IdToken
         });
         if (!result.IsValid)
         {
-            throw Invalid(result.Exception.Message);
+            throw Invalid(result.Exception is SecurityTokenInvalidLifetimeException lifetime
+                ? $"{Validity(lifetime, now)}, and the clock of this host says {now:u}"
+                : result.Exception.Message);
         }
 
         return JsonElement.Parse(Base64Url.DecodeFromChars(((JsonWebToken)result.SecurityToken).EncodedPayload));
     }
+
+    private static string Validity(SecurityTokenInvalidLifetimeException token, DateTimeOffset now) => token switch
+    {
+        { NotBefore: { } from } when from > now.UtcDateTime => $"it is valid only from {from:u}",
+        { Expires: { } until } => $"it expired at {until:u}",
+        _ => "it has no expiry (exp)",
+    };
 
     private static RefusalException Invalid(string reason) => new(
         StatusCode.Unauthenticated, "the provider's answer is not valid: the log of microkernel-signin says why",

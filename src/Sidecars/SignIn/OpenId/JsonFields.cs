@@ -8,13 +8,16 @@ internal static class JsonFields
     public static string? Text(this JsonElement json, string name) =>
         Find(json, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
 
-    /// <summary>Reads a list of texts; some providers write a list of one as a text.</summary>
+    /// <summary>Reads a list of texts; providers also write a single text, or the keys of an object.</summary>
     public static List<string> Texts(this JsonElement json, string name) => Find(json, name) switch
     {
         { ValueKind: JsonValueKind.String } one => [one.GetString()!],
         { ValueKind: JsonValueKind.Array } all =>
             [.. all.EnumerateArray().Where(item => item.ValueKind == JsonValueKind.String)
                 .Select(item => item.GetString()!)],
+        { ValueKind: JsonValueKind.Object } keyed =>
+            [.. keyed.EnumerateObject().Where(one => one.Value.ValueKind is JsonValueKind.Object or JsonValueKind.True)
+                .Select(one => one.Name)],
         _ => [],
     };
 

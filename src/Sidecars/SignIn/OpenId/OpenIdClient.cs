@@ -61,17 +61,7 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
             var claims = await IdToken.ReadAsync(
                 tokens, keys, provider.Issuer, options.ClientId, NonceOf(verifier), time.GetUtcNow());
             var subject = claims.Text("sub")!;
-            var more = default(JsonElement);
-            if (claims.Texts(options.GroupsClaim).Count == 0 && provider.UserInfoEndpoint is { } url)
-            {
-                var info = (await GetAsync(url, tokens.AccessToken)).Trim();
-                more = info.StartsWith('{') ? JsonElement.Parse(info) : await IdToken.VerifyAsync(
-                    info, keys, provider.Issuer, options.ClientId, time.GetUtcNow(), mustExpire: false);
-                if (more.Text("sub") != subject)
-                {
-                    throw new FormatException("its user info is of another user than its ID token");
-                }
-            }
+            var more = await UserInfoAsync(provider, tokens.AccessToken, keys, claims);
             var name = ((string[])[options.NameClaim, "email", "sub"])
                 .Select(claim => claims.Text(claim) ?? more.Text(claim))
                 .FirstOrDefault(Person.IsName)
@@ -88,6 +78,33 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
     /// <summary>Ties the ID token to the browser that began, also where the provider ignores PKCE.</summary>
     private static string NonceOf(string verifier) => Hash($"nonce {verifier}");
 
+    /// <summary>Asks for the user info if the ID token lacks the groups or the name.</summary>
+    private async Task<JsonElement> UserInfoAsync(
+        OpenIdConnectConfiguration provider, string accessToken, JsonWebKeySet keys, JsonElement claims)
+    {
+        var hasGroups = claims.Texts(options.GroupsClaim).Count > 0;
+        if (provider.UserInfoEndpoint is not { } url || (hasGroups && claims.Text(options.NameClaim) is not null))
+        {
+            return default;
+        }
+
+        try
+        {
+            var text = (await GetAsync(url, accessToken)).Trim();
+            var info = text.StartsWith('{') ? JsonElement.Parse(text) : await IdToken.VerifyAsync(
+                text, keys, provider.Issuer, options.ClientId, time.GetUtcNow(), mustExpire: false);
+            return info.Text("sub") == claims.Text("sub")
+                ? info
+                : throw new FormatException("its user info is of another user than its ID token");
+        }
+        catch (Exception e) when (hasGroups && e is HttpRequestException or OperationCanceledException
+            or JsonException or FormatException or RefusalException)
+        {
+            // The token has all that a sign-in needs, and another claim serves as the name.
+            return default;
+        }
+    }
+
     private string RoleOf(string name, JsonElement claims, JsonElement userInfo)
     {
         var claim = options.GroupsClaim;
@@ -99,7 +116,7 @@ internal sealed class OpenIdClient(OpenIdOptions options, HttpMessageHandler han
 
         // Keycloak writes a group as its path. Elsewhere a name with a slash is another group.
         var hasPaths = options.Issuer.Contains("/realms/", StringComparison.Ordinal);
-        List<string> groups = [.. claims.Texts(claim), .. userInfo.Texts(claim)];
+        var groups = claims.Texts(claim) is [_, ..] signed ? signed : userInfo.Texts(claim);
         if (options.Groups.RoleOf(one => groups.Contains(one) || (hasPaths && groups.Contains($"/{one}"))) is { } role)
         {
             return role;

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Microkernel.SignIn.OpenId;
@@ -13,7 +14,18 @@ internal static class OpenIdProvider
     /// <exception cref="FormatException">It is another's, or lacks something.</exception>
     public static OpenIdConnectConfiguration Read(string document, string expectedIssuer)
     {
-        var provider = new OpenIdConnectConfiguration(document);
+        // The library's reader refuses the whole document for a wrong type in a field that is not needed here.
+        var json = JsonElement.Parse(document);
+        var provider = new OpenIdConnectConfiguration
+        {
+            Issuer = json.Text("issuer"),
+            AuthorizationEndpoint = json.Text("authorization_endpoint"),
+            TokenEndpoint = json.Text("token_endpoint"),
+            JwksUri = json.Text("jwks_uri"),
+            UserInfoEndpoint = json.Text("userinfo_endpoint"),
+        };
+        json.Texts("scopes_supported").ForEach(provider.ScopesSupported.Add);
+        json.Texts("token_endpoint_auth_methods_supported").ForEach(provider.TokenEndpointAuthMethodsSupported.Add);
         if (provider.Issuer?.TrimEnd('/') != expectedIssuer.TrimEnd('/'))
         {
             throw new FormatException($"it calls itself '{provider.Issuer}', but --oidc-issuer is '{expectedIssuer}'");
