@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microkernel.V1;
 
@@ -31,6 +32,20 @@ public static partial class MessageTemplate
     /// <summary>Fills a template in one pass, so that a value is never taken for a placeholder.</summary>
     public static string Fill(string template, Notification message, Func<string, string> escape) =>
         Placeholder().Replace(template, match => escape(Fields[match.Groups[1].Value](message)));
+
+    /// <summary>Tells whether a template gives valid JSON when its placeholders are filled with text.</summary>
+    public static bool GivesJson(string template)
+    {
+        try
+        {
+            JsonDocument.Parse(Placeholder().Replace(template, "x")).Dispose();
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
 
     [GeneratedRegex(@"\{\{ *([\w.]+) *\}\}")]
     private static partial Regex Placeholder();

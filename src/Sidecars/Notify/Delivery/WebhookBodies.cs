@@ -21,15 +21,15 @@ internal static class WebhookBodies
         // An agent's words must not mention a whole channel.
         WebhookFormat.Slack => Json(new()
         {
-            ["text"] = Cut(message.Text, 4000).Replace("&", "&amp;").Replace("<", "&lt;").Replace(">", "&gt;"),
+            ["text"] = Shorten(message.Text, 4000).Replace("&", "&amp;").Replace("<", "&lt;").Replace(">", "&gt;"),
             ["mrkdwn"] = false,
         }),
         WebhookFormat.Discord => Json(new()
         {
-            ["content"] = $"```\n{Cut(message.Text, 1990).Replace('`', '\'')}\n```",
+            ["content"] = $"```\n{Shorten(message.Text, 1990).Replace('`', '\'')}\n```",
             ["allowed_mentions"] = new JsonObject { ["parse"] = new JsonArray() },
         }),
-        WebhookFormat.Ntfy => new(Cut(message.Text, 4000))
+        WebhookFormat.Ntfy => new(Shorten(message.Text, 4000))
         {
             Headers = { { "X-Priority", IsAlarm(message) ? "urgent" : "default" } },
         },
@@ -70,7 +70,7 @@ internal static class WebhookBodies
                 ["version"] = "1.2",
                 ["body"] = new JsonArray(
                 [
-                    .. Cut(message.Text, 4000).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line =>
+                    .. Shorten(message.Text, 4000).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line =>
                         new JsonObject
                         {
                             ["type"] = "RichTextBlock",
@@ -93,6 +93,19 @@ internal static class WebhookBodies
     }
 
     private static StringContent Json(JsonObject body) => new(body.ToJsonString(), Encoding.UTF8, JsonType);
+
+    /// <summary>The last section says what to do, so it may keep up to half of the room.</summary>
+    private static string Shorten(string text, int bytesMax)
+    {
+        var at = text.LastIndexOf("\n\nNext\n", StringComparison.Ordinal);
+        if (at < 0 || Encoding.UTF8.GetByteCount(text) <= bytesMax)
+        {
+            return Cut(text, bytesMax);
+        }
+
+        var next = Cut(text[at..], bytesMax / 2);
+        return Cut(text[..at], bytesMax - Encoding.UTF8.GetByteCount(next)) + next;
+    }
 
     private static string Cut(string text, int bytesMax)
     {

@@ -40,6 +40,12 @@ internal static class WebhookSender
             return DeliveryResult.Failed("its address is no URL that begins with http:// or https://");
         }
 
+        // Otherwise Discord reports success before it has saved the message.
+        if (alert.Format == WebhookFormat.Discord && !url.Query.Contains("wait=", StringComparison.Ordinal))
+        {
+            url = new UriBuilder(url) { Query = $"{url.Query}&wait=true".TrimStart('?', '&') }.Uri;
+        }
+
         // A redirection would take the message, or turn it into a GET, somewhere that nobody declared.
         using var handler = new SocketsHttpHandler { AllowAutoRedirect = false };
         handler.SslOptions.RemoteCertificateValidationCallback = ServerCertificate.Check(alert.Ca);

@@ -240,6 +240,22 @@ public sealed class SenderTests(RealReceivers receivers) : IClassFixture<RealRec
     }
 
     [Fact]
+    public async Task Discord_WithLongCauses_GetsTheNextStep_AndIsAskedToConfirm()
+    {
+        _message.Text += new string('x', 9000) + "\n\nNext\n  Start the host.\n";
+        var webhook = new WebhookAlert
+        {
+            Url = $"http://127.0.0.1:{receivers.Http}/?thread_id=7",
+            Format = WebhookFormat.Discord,
+        };
+
+        await SendAsync(new AlertSpec { Webhook = webhook });
+
+        Assert.Contains(@"x...\n\nNext\n  Start the host.", Assert.Single(Posts)["text"]);
+        Assert.Equal("/?thread_id=7&wait=true", Posts[0]["to"]);
+    }
+
+    [Fact]
     public async Task Inform_OfAnotherCommunity_HasFailed() => Assert.Contains(
         "another community",
         (await SendAsync(
