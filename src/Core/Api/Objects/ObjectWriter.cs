@@ -122,7 +122,9 @@ internal sealed class ObjectWriter(
         }
 
         response.Warnings.Add(doubts);
-        response.Warnings.Add(Warnings.Find([.. after.Values], planned.Agents));
+        response.Warnings.Add(request.DryRun
+            ? Warnings.Find([.. after.Values], planned.Agents)
+            : Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
         var made = changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one })
             .Concat(gone.Select(found => new AuditChange { Old = found }));
         return new(changes, [.. made], revision => new ApplyResponse(response) { Revision = revision });

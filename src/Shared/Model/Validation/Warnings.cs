@@ -22,4 +22,19 @@ public static class Warnings
         var set = new ObjectSet([.. all.Where(o => o.Spec() is not null)], agents ?? AgentTraitsTable.Shipped);
         return [.. Checks.SelectMany(check => check(set)).Take(WarningsMax)];
     }
+
+    /// <summary>Returns the warnings that a change causes, and the earlier ones about an object in it.</summary>
+    /// <param name="before">The configuration before it.</param>
+    /// <param name="after">The configuration after it.</param>
+    /// <param name="applied">The objects that were sent.</param>
+    /// <param name="agents">What the cluster knows of agents.</param>
+    public static IEnumerable<string> OfChange(
+        IEnumerable<V1.Object> before, IReadOnlyCollection<V1.Object> after, IEnumerable<V1.Object> applied,
+        AgentTraitsTable? agents = null)
+    {
+        var warnings = Find(after, agents);
+        var known = warnings.Count == 0 ? [] : Find([.. before], agents);
+        var titles = applied.Select(one => one.Title()).ToHashSet();
+        return warnings.Where(warning => !known.Contains(warning) || titles.Contains(warning.Split(": ")[0]));
+    }
 }
