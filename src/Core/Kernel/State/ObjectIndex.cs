@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Configuration;
 using Microkernel.V1;
@@ -94,8 +95,13 @@ internal sealed class ObjectIndex
     public EffectiveCluster Cluster { get; }
 
     /// <summary>A member of a group is cloned only with its group, as the scheduler has it.</summary>
-    public CloneSpec? CloneOf(string name, ResourceSpec? resource) =>
-        GroupsOfMembers.TryGetValue(name, out var group) ? group.Clone_ : resource?.Clone_;
+    public CloneSpec? CloneOf(string name, ResourceSpec? resource)
+    {
+        var clone = GroupsOfMembers.TryGetValue(name, out var group) ? group.Clone_ : resource?.Clone_;
+        return clone is { Notify: false, Promotable: not null } && NotifiedAgents.Include(resource?.Agent)
+            ? new CloneSpec(clone) { Notify = true }
+            : clone;
+    }
 
     /// <summary>Resources that locations keep from being probed on a node.</summary>
     public IReadOnlySet<string> NotProbedOn(string node) =>

@@ -37,6 +37,7 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         Add(environment, operation.Parameters);
         AddPresentNetmask(environment);
         AddMeta(environment, operation.Meta);
+        AddPanicOnErrors(environment);
         var milliseconds = ((long)operation.Timeout.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
         environment[MetaName("timeout")] = milliseconds;
         environment[MetaName("name")] = action;
@@ -144,6 +145,22 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         if (present is not null)
         {
             environment[Netmask] = present.PrefixLength.ToString(CultureInfo.InvariantCulture);
+        }
+    }
+
+    /// <summary>
+    /// By default, a host withdraws from GFS2 after an I/O error, and the others may wait until an operator fences it.
+    /// The kernel refuses "errors=panic" together with "debug".
+    /// </summary>
+    private void AddPanicOnErrors(Dictionary<string, string> environment)
+    {
+        const string Options = "OCF_RESKEY_options";
+        var options = environment.GetValueOrDefault(Options, "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+        var isSharedGfs2 = type == "Filesystem" && environment.GetValueOrDefault("OCF_RESKEY_fstype") == "gfs2"
+            && environment.ContainsKey(MetaName("clone"));
+        if (isSharedGfs2 && !options.Any(option => option.Split('=')[0] is "errors" or "debug"))
+        {
+            environment[Options] = string.Join(',', options.Append("errors=panic"));
         }
     }
 

@@ -53,6 +53,25 @@ public sealed class OcfEnvironmentTests : IDisposable
     }
 
     [Theory]
+    [InlineData("gfs2", "noatime", "noatime,errors=panic")]
+    [InlineData("gfs2", "errors=withdraw", "errors=withdraw")]
+    [InlineData("nfs", "noatime", "noatime")]
+    public async Task Mount_OfSharedGfs2_PanicsOnErrorsUnlessDeclaredOtherwise(string type, string given, string used)
+    {
+        _root.Script("resource.d/test/Filesystem", File.ReadAllText(_root.File("resource.d/test/env")));
+
+        var seen = await SeenAsync(ResourceAction.Start, request =>
+        {
+            request.Agent = "ocf:test:Filesystem";
+            request.Parameters.Add("fstype", type);
+            request.Parameters.Add("options", given);
+            request.Meta.Add("clone", "0");
+        });
+
+        Assert.Equal(used, seen["OCF_RESKEY_options"]);
+    }
+
+    [Theory]
     [InlineData(ResourceAction.MigrateTo, "migrate_to", "n1", "n2")]
     [InlineData(ResourceAction.MigrateFrom, "migrate_from", "n2", "n1")]
     public async Task Migrate_EachSide_IsToldSourceAndTarget(
