@@ -20,6 +20,9 @@ internal sealed class KernelArray(string name)
     private const string Metadata = "external:microkernel";
     private const int LeftSymmetric = 2, MirrorChunkSectorsMax = 1024, BitmapSeconds = 5, RangesPerWrite = 256;
 
+    /// <summary>The least speed of a resync under load, in KiB/s. At the kernel's, a terabyte takes 11 days.</summary>
+    private const long KernelSpeedMin = 1000, SpeedMin = 25_000;
+
     private readonly string _folder = $"/sys/block/{name}/md";
 
     /// <summary>The file that the kernel announces waiting writes by.</summary>
@@ -113,6 +116,7 @@ internal sealed class KernelArray(string name)
 
         // Else md calls it clean in each pause, and the next write waits for this driver.
         Write("safe_mode_delay", 0);
+        RaiseResyncSpeed();
     }
 
     /// <summary>Marks chunks of a mirror as different, until a leg has got them.</summary>
@@ -199,6 +203,16 @@ internal sealed class KernelArray(string name)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new IOException($"md refuses '{value}' in {path}: {e.Message.Split(" : ")[0]}", e);
+        }
+    }
+
+    /// <summary>Limits that an operator has set stay in force.</summary>
+    private void RaiseResyncSpeed()
+    {
+        if (TryRead("sync_speed_min") == $"{KernelSpeedMin} (system)"
+            && Number(Read("sync_speed_max").Split(' ')[0]) > SpeedMin)
+        {
+            Write("sync_speed_min", SpeedMin);
         }
     }
 
