@@ -39,11 +39,14 @@ export default defineConfig({
     assetsDir: "",
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    // The tests limit the compressed size.
+    chunkSizeWarningLimit: 1000,
     target: "es2022",
   },
   plugins: [compress, licences],
   // `npm run dev` works against the cluster of `make up`.
   server: {
+    fs: { allow: [".", "../../docs/operator-guide"] },
     proxy: { "^/(microkernel|etcdserverpb)\\.": { target: process.env.CONSOLE_CORE ?? "https://127.0.0.1:17401", secure: false } },
   },
 });

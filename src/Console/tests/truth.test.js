@@ -1,5 +1,6 @@
 // The console never looks well when it is not, and hides no loss.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Severity } from "../generated/microkernel/v1/event_pb.js";
 import { Availability } from "../generated/microkernel/v1/health_pb.js";
@@ -9,7 +10,7 @@ import { checkAccess, go, picture } from "./browser.js";
 import { failover, operation, planWithout, reported } from "./past.js";
 import { serve } from "./scripted.js";
 import { visit } from "./visit.js";
-import { busy, node, office, resource, status } from "./worlds.js";
+import { busy, crisis, node, office, resource, status } from "./worlds.js";
 
 /** 74 resources move; payroll, which the plan names last, is left without a node. */
 function withLoss() {
@@ -288,4 +289,32 @@ test("lost majority: the page says so, and offers nothing that would be refused"
     await page.getByRole("heading", { name: "vapp2" }).waitFor();
     assert.equal(await page.locator(".actions button").count(), 0);
   });
+});
+
+test("each problem leads to its run-book, and every run-book is shown without its markup", () =>
+  visit(crisis(), async (page) => {
+    const links = page.locator(".problem").getByRole("link", { name: "Run-book" });
+    await links.first().waitFor();
+    assert.equal(await links.count(), await page.locator(".problem").count());
+    await picture(page, "runbook-links");
+    await links.first().click();
+    await page.getByRole("region", { name: "Run-book" }).waitFor();
+    await checkAccess(page);
+    await picture(page, "runbook");
+    const manual = readFileSync(new URL("../../../docs/operator-guide/runbooks.md", import.meta.url), "utf8");
+    for (const [, code] of manual.matchAll(/^### (MK-\S+)/gm)) {
+      await go(page, `#/runbook/${code}`);
+      assert.doesNotMatch(await page.locator(".runbook").innerText(), /`|\*\*|\]\(|##|\| ---/, code);
+    }
+  }));
+
+test("on the overview, an incident is bold only until it is over", async () => {
+  const at = Date.now() - 60_000;
+  for (const down of ["payroll", undefined]) {
+    await visit({ ...busy(), history: failover(at), incidents: [reported(at, down)] }, async (page) => {
+      await page.locator(".events .incident").waitFor();
+      assert.equal(await page.locator(".events strong").count(), down ? 1 : 0);
+      await picture(page, "incident-over");
+    });
+  }
 });

@@ -20,6 +20,7 @@ import { NodePage } from "../node/NodePage";
 import { NodesPage } from "../node/NodesPage";
 import * as icons from "../components/icons";
 import { WhatIfPage } from "../plan/WhatIfPage";
+import { RunbookPage } from "../problems/RunbookPage";
 import { ResourcePage } from "../resource/ResourcePage";
 import { ResourcesPage } from "../resource/ResourcesPage";
 import { StoragePage } from "../storage/StoragePage";
@@ -61,6 +62,7 @@ export const pages: ReadonlyMap<string, PageEntry> = new Map(
     node: { show: (name) => <NodePage name={name} /> },
     resource: { show: (name) => <ResourcePage name={name} /> },
     group: { show: (name) => <ResourcePage name={name} /> },
+    runbook: { show: (code) => <RunbookPage code={code} /> },
     "add-node": { title: "Add nodes", needs: IdentityService.method.createToken, show: () => <AddNodePage /> },
     add: { title: "Add a resource", needs: apply, show: (name) => <WizardPage name={name} /> },
     new: { title: "New", needs: apply, show: (kind, hint) => <FormPage kind={kind || "Resource"} name="" hint={hint} /> },

@@ -1,3 +1,4 @@
+import { NotificationState } from "../../generated/microkernel/v1/notification_pb.js";
 import type { Happened } from "../api/events";
 import { beginOf, type Incident } from "../api/incidents";
 import { lengthWords, momentWords } from "../components/Ago";
@@ -14,9 +15,11 @@ const secondsWords = (ms: number) => (ms < 100_000 ? `${(ms / 1000).toFixed(ms <
 export function IncidentCard({ incident, events, opens = false }: { incident: Incident; events: readonly Happened[]; opens?: boolean }) {
   const outcome = ofIncident(incident);
   const date = new Date(beginOf(incident));
+  const isOver = incident.state === NotificationState.OVER && outcome.tone !== "bad";
+  const title = plain(incident.title);
   const summary = (
     <>
-      <Badge {...outcome} /> <strong>{plain(incident.title)}</strong>{" "}
+      <Badge {...outcome} /> {isOver ? <span>{title}</span> : <strong>{title}</strong>}{" "}
       <time dateTime={date.toISOString()} title={date.toLocaleString()}>
         {momentWords(date)}
       </time>
@@ -24,7 +27,7 @@ export function IncidentCard({ incident, events, opens = false }: { incident: In
     </>
   );
   return (
-    <Fold look={`incident ${outcome.tone}`} summary={summary} opens={opens}>
+    <Fold look={`incident ${outcome.tone}${isOver ? " over" : ""}`} summary={summary} opens={opens}>
       {() => <Steps incident={incident} steps={stepsOf(eventsOf(incident, events))} />}
     </Fold>
   );

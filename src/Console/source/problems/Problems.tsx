@@ -9,6 +9,7 @@ import { count, naturally, plain } from "../components/words";
 import { causeOf, headlineOf } from "./headlines";
 import { problems } from "./problems";
 import { adviceOf, remediesOf } from "./remedies";
+import { runbooks } from "./RunbookPage";
 
 /** More problems of one code than this are one entry. */
 const apartMax = 3;
@@ -25,6 +26,13 @@ export function Problems() {
 }
 
 const nameOf = ({ about }: Problem) => about?.name ?? "";
+
+const RunbookLink = ({ code }: { code: string }) =>
+  runbooks.has(code) && (
+    <a class="to-runbook" href={to("runbook", code)}>
+      Run-book
+    </a>
+  );
 
 function Each({ all }: { all: readonly Problem[] }) {
   const byName = Map.groupBy(
@@ -48,6 +56,7 @@ function One({ problem }: { problem: Problem }) {
       </h3>
       <Offers offers={remediesOf([problem])} />
       <p>{causeOf(problem)}</p>
+      <RunbookLink code={code} />
       <Fold summary="Details">
         {() => (
           <>
@@ -76,6 +85,7 @@ function Many({ all }: { all: readonly Problem[] }) {
       <p>
         {causeOf(first)} <span class="faint">({nameOf(first)})</span>
       </p>
+      <RunbookLink code={first.code} />
       <Fold summary={`Show all ${all.length}`}>{() => <Each all={all} />}</Fold>
     </article>
   );
