@@ -81,7 +81,7 @@ tls:
 
 # Fields of the Cluster that `helm install` sets; later ones are changed by `mkctl set cluster`.
 cluster:
-  # A core's pod must be back within this time, the pull of its image included; else its node is fenced.
+  # A core's pod must be back within this time; else its node is fenced.
   coreTimeout: 5m
 
 # Name servers of the core and of notifications. ClusterFirstWithHostNet knows Services, but runs in pods, which may

@@ -48,3 +48,15 @@ enableServiceLinks: false
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
+
+{{- /* Puts a pod on any node that has a core. */ -}}
+{{- define "microkernel.besideCore" -}}
+affinity:
+  podAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels:
+            {{- include "microkernel.selector" . | nindent 12 }}
+            microkernel/part: core
+{{- end }}

@@ -12,14 +12,7 @@ spec:
       {{- include "microkernel.pod" . | nindent 6 }}
       restartPolicy: OnFailure
       # Beside any core: it uses that one's socket.
-      affinity:
-        podAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  {{- include "microkernel.selector" . | nindent 18 }}
-                  microkernel/part: core
+      {{- include "microkernel.besideCore" . | nindent 6 }}
       tolerations: [{ operator: Exists }]
       containers:
         - name: set-up

@@ -67,6 +67,18 @@ public sealed class ChartTests
         Assert.Contains("""{"address":"fd00::1","node":"a"}""", files, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Hooks_PullEveryImageBeforeAnUpgrade_AndStopTheClusterBeforeItsPodsAreDeleted()
+    {
+        var kinds = (await Chart.RenderAsync("--values", Chart.AllValues)).ToLookup(item => item["kind"].ToString());
+        var hooks = kinds["Job"].ToDictionary(job => job["metadata"]["annotations"]["helm.sh/hook"].ToString());
+
+        Assert.Equal(
+            kinds["DaemonSet"].SelectMany(set => FieldsOf(set, "image")).Distinct().Order(),
+            FieldsOf(hooks["pre-upgrade"], "image").Order());
+        Assert.Contains("mkctl, cluster, stop, --wait", FieldsOf(hooks["pre-delete"], "command").Single());
+    }
+
     [Theory]
     [InlineData("members=[]", "members")]
     [InlineData("""members=[{"name":"a","id":0,"addresses":["10.0.0.1"]}]""", "minimum: got 0, want 1")]
@@ -85,6 +97,8 @@ public sealed class ChartTests
         Assert.Contains(told, output, StringComparison.Ordinal);
     }
 
-    private static IEnumerable<string> ContainersOf(YamlNode set) =>
-        ((YamlSequenceNode)set["spec"]["template"]["spec"]["containers"]).Select(one => one["name"].ToString());
+    private static IEnumerable<string> ContainersOf(YamlNode set) => FieldsOf(set, "name");
+
+    private static IEnumerable<string> FieldsOf(YamlNode set, string name) =>
+        ((YamlSequenceNode)set["spec"]["template"]["spec"]["containers"]).Select(one => one[name].ToString());
 }
