@@ -48,6 +48,8 @@ public sealed class UpsTests : LabTest
 
     private static string Read(string file) => File.ReadAllText(Path.Combine(LabPaths.Repository, file));
 
+    private static string Copy(string sample) => $"cat >{sample} <<'END'\n{Read($"samples/ups/{sample}")}END";
+
     private static Task<string> ProcessAsync(SystemdHost host) =>
         host.ShellAsync("systemctl show --value --property MainPID counter", Cancellation);
 
@@ -56,10 +58,10 @@ public sealed class UpsTests : LabTest
         echo 'f /run/ups.seq 0644 - - - ups.status: {Mains}' >/etc/tmpfiles.d/ups.conf
         systemd-tmpfiles --create ups.conf
         cd /etc/nut
-        echo MODE=netserver >nut.conf
-        echo 'LISTEN 0.0.0.0' >upsd.conf
+        {Copy("nut.conf")}
+        {Copy("upsd.conf")}
         printf '[ups]\ndriver = dummy-ups\nport = /run/ups.seq\n' >ups.conf
-        printf '[monitor]\npassword = PASSWORD\nupsmon primary\n' >upsd.users
+        {Copy("upsd.users")}
         cat >upsmon.conf <<'END'
         {monitor}
         END
