@@ -52,6 +52,39 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
     }
 
     [Fact]
+    public async Task Remove_OfAllSidecarsWhereTheHostCannotLeave_KeepsEveryDriver()
+    {
+        const string List = "ls /usr/lib/microkernel";
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+        var programs = await first.ShellAsync(List, Cancellation);
+        await cluster.Admin.ShellAsync($"mkctl standby {cluster.Beside(first).Name} --wait");
+
+        await first.ShellAsync("! apt-get remove --yes microkernel-sidecars", Cancellation);
+
+        Assert.Equal(programs, await first.ShellAsync(List, Cancellation));
+        await first.ShellAsync("apt-get install --yes --no-install-recommends microkernel", Cancellation);
+        await cluster.Admin.ShellAsync($"mkctl unstandby {cluster.Beside(first).Name} --wait");
+        await cluster.WaitUntilWholeAsync();
+        await cluster.AssertRunsOnlyOnAsync(first);
+    }
+
+    [Fact]
+    public async Task Core_IsDisabledAtBoot_IsFoundByTheDrill()
+    {
+        var cluster = await TakeClusterAsync();
+        var first = await cluster.ServingAsync();
+        var standby = cluster.Beside(first);
+        await standby.ShellAsync("systemctl disable microkerneld", Cancellation);
+
+        var finding = Assert.Single((await cluster.Admin.DrillAsync(first)).Findings);
+
+        Assert.Equal($"On {standby.Name}: systemctl enable microkerneld.service", finding.Remedy);
+        await standby.ShellAsync("systemctl enable microkerneld", Cancellation);
+        Assert.Empty((await cluster.Admin.DrillAsync(first)).Findings);
+    }
+
+    [Fact]
     public async Task Remove_OfADriverThatNoResourceUses_LeavesTheServiceWhereItIs()
     {
         var cluster = await TakeClusterAsync();
