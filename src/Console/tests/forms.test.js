@@ -107,22 +107,13 @@ test("a backup that arrives damaged is not saved", () =>
     await page.getByText("The backup arrived damaged or incomplete").waitFor();
   }));
 
-test("what is not an IP address is refused at its field, in the wizard and in the forms", () =>
+test("what is not an IP address is refused at its field", () =>
   visit(office(), async (page) => {
-    await go(page, "#/add/service");
-    await fill(page, { Name: "mail", Service: "systemd:postfix" });
-    for (const [address, words] of [
-      ["10.1.4.300", "'10.1.4.300' is not an IP address"],
-      ["10.1.4/24", "'10.1.4' is not an IP address"],
-      ["10.1.4.30/33", "'33' is not a prefix length"],
-      ["fd00::g", "'fd00::g' is not an IP address"],
-    ]) {
-      await fill(page, { Address: address });
-      await helpAt(page, "address").getByText(words).waitFor();
-      assert.ok(await page.getByRole("button", { name: "Create mail" }).isDisabled());
+    await go(page, "#/edit/shop-ip");
+    for (const address of ["10.1.4.300", "10.1.4", "fd00::g"]) {
+      await page.getByRole("textbox", { name: "ip (needed)" }).fill(address);
+      await helpAt(page, "spec.parameters.ip").getByText(`'${address}' is not an IP address`).waitFor();
     }
-    await fill(page, { Address: "fd00::150/64" });
-    await page.getByText("Resource/mail-ip is new").waitFor();
     await go(page, "#/edit/FenceDevice/bmc");
     await fill(page, { ip: "10.0.9.256" });
     await helpAt(page, "spec.parameters.ip").getByText("'10.0.9.256' is not an IP address").waitFor();
@@ -205,123 +196,6 @@ test("new resource: a name that exists is refused at its field, and the form fol
   });
 });
 
-test("wizard: an address and a service; what is wrong is said at its field", () => {
-  const world = office();
-  world.refuse = (objects) =>
-    objects.some(({ spec: { value } }) => value.parameters?.ip === "10.1.4.1")
-      ? { "Resource/mail-ip: spec.parameters.ip": "it is taken" }
-      : {};
-  return visit(world, async (page) => {
-    await page.getByRole("link", { name: "Add a resource" }).click();
-    await page.getByRole("link", { name: "An address and a service" }).click();
-    await fill(page, { Name: "shop", Address: "10.1.4.1/24", Service: "systemd:postfix" });
-    await helpAt(page, "name").getByText("Resource/shop-ip exists already").waitFor();
-    await fill(page, { Name: "mail" });
-    await helpAt(page, "address").getByText("it is taken").waitFor();
-    assert.ok(await page.getByRole("button", { name: "Create mail" }).isDisabled());
-    await fill(page, { Address: "10.1.4.151/24" });
-    await page.getByText("Resource/mail-ip is new").waitFor();
-    await checkAccess(page);
-    await picture(page, "wizard-service");
-    await page.getByRole("button", { name: "Create mail" }).click();
-    await page.getByRole("heading", { name: "mail is created" }).waitFor();
-    assert.deepEqual(
-      world.applied.map(({ metadata }) => metadata.name),
-      ["mail-ip", "mail-service", "mail"],
-    );
-    assert.deepEqual(world.applied[0].spec.value.parameters, { ip: "10.1.4.151", cidr_netmask: "24" });
-  });
-});
-
-test("wizard: a guest on a new disk moves live; a share on a new disk waits for its file system", () => {
-  const world = office();
-  return visit(world, async (page) => {
-    const disk = { "Disk on each node": "/dev/vg0/new" };
-    const addresses = async () => {
-      await fill(page, { "Address of the first node": "10.20.1.1", "Address of the second node": "10.20.1.2" });
-    };
-    await go(page, "#/add/guest");
-    await fill(page, { Name: "mail", Definition: "/etc/libvirt/ha/mail.xml", ...disk });
-    await addresses();
-    await page.getByText("Install microkernel-driver-drbd on vapp1 and vapp2").waitFor();
-    await page.getByLabel("Second node", { exact: true }).selectOption("vapp1");
-    await page.getByText("Choose another node than the first").waitFor();
-    await page.getByLabel("Second node", { exact: true }).selectOption("vapp2");
-    await page.getByText("Resource/mail-disk is new").waitFor();
-    await picture(page, "wizard-guest");
-    await page.getByRole("button", { name: "Create mail" }).click();
-    await page.getByRole("heading", { name: "mail is created" }).waitFor();
-    const [replicated, guest, together, order] = world.applied.splice(0).map(({ spec }) => spec.value);
-    assert.deepEqual(replicated.parameters, {
-      "dual-primary": "true",
-      "on.vapp1.address": "10.20.1.1:7789",
-      "on.vapp2.address": "10.20.1.2:7789",
-      "volume.0.device": "/dev/drbd0",
-      "volume.0.disk": "/dev/vg0/new",
-      "create-metadata": "if-missing",
-      "initial-source": "vapp1",
-    });
-    assert.equal(replicated.clone.promotable.max, 2);
-    assert.ok(guest.allowMigrate);
-    assert.deepEqual([together.resource, together.with, order.first, order.then], ["mail", "mail-disk", "mail-disk", "mail"]);
-
-    await go(page, "#/add/share");
-    await fill(page, { Name: "files", Address: "10.1.4.152/24", Directory: "/srv/files", Clients: "10.1.4.0/24", ...disk });
-    await addresses();
-    await page.getByRole("button", { name: "Create files" }).click();
-    await page.getByText("mkfs.ext4 /dev/drbd1").waitFor();
-    const group = world.applied.find(({ spec }) => spec.case === "group").spec.value;
-    assert.deepEqual(group.members, ["files-files", "files-export", "files-ip"]);
-    assert.equal(group.targetRole, TargetRole.STOPPED);
-  });
-});
-
-test("wizard: a storage appliance is a group on an array of the nodes' disks", () => {
-  const world = office();
-  return visit(world, async (page) => {
-    await go(page, "#/add/appliance");
-    await page.getByLabel("RAID", { exact: true }).selectOption("1");
-    await fill(page, {
-      Name: "files",
-      Address: "10.1.4.152/24",
-      Directory: "/srv/files",
-      Clients: "10.1.4.0/24",
-      "Disk of the first node": "/dev/vdb",
-      "Address of the first node": "10.20.1.1",
-      "Disk of the second node": "/dev/vdc",
-      "Address of the second node": "10.20.1.2",
-    });
-    await page.getByText("Install microkernel-driver-md on vapp1 and vapp2").waitFor();
-    await page.getByText("Resource/files-array is new").waitFor();
-    await picture(page, "wizard-appliance");
-    await page.getByRole("button", { name: "Create files" }).click();
-    await page.getByRole("heading", { name: "files is created" }).waitFor();
-    const made = Object.fromEntries(world.applied.map(({ metadata, spec }) => [metadata.name, spec.value]));
-    assert.deepEqual(made.files.members, ["files-array", "files-files", "files-export", "files-ip"]);
-    assert.equal(made["files-disk-vapp2"].parameters["lun.1.device"], "/dev/vdc");
-    assert.equal(made["files-array"].parameters["on.vapp2.leg"], made["files-leg-vapp2"].parameters.target);
-  });
-});
-
-test("wizard: a volume that does not fit into its pool cannot be created", () => {
-  const world = office();
-  const parameters = { "on.vapp1.address": "10.20.1.1", "on.vapp2.address": "10.20.1.2" };
-  const host = (name, free) => node(name, { attributes: { "pool:fast": `508 ${free}` } });
-  world.objects.push({ metadata: { name: "fast" }, spec: { case: "resource", value: { agent: "drbd:pool", parameters } } });
-  world.status = status([host("vapp1", 500), host("vapp2", 100)], []);
-  return visit(world, async (page) => {
-    await go(page, "#/storage");
-    await page.getByText("100 MiB of 508 MiB free").waitFor();
-    await go(page, "#/add/volume");
-    await fill(page, { Name: "data", "Disk size": "100M", Directory: "/srv/data" });
-    await page.getByText("fast has only 100 MiB free on vapp2.").waitFor();
-    await fill(page, { "Disk size": "96M" });
-    await page.getByRole("button", { name: "Create data" }).click();
-    await page.getByRole("heading", { name: "data is created" }).waitFor();
-    assert.deepEqual(world.applied[0].spec.value.parameters, { pool: "fast", size: "96M", "file-system": "ext4" });
-  });
-});
-
 test("an array shows its legs, what it lacks, and how far the resync is", () => {
   const world = office();
   const parameters = { device: "/dev/md_files", level: "1", "on.vapp1.leg": "/dev/a", "on.vapp2.leg": "/dev/b" };
@@ -340,7 +214,7 @@ test("an array shows its legs, what it lacks, and how far the resync is", () => 
   });
 });
 
-test("replicated disks: only a free one is offered, and no file system goes on one that two nodes write to; its form takes values by node", () => {
+test("replicated disks: only a free one is offered; its form takes values by node", () => {
   const world = storage();
   const disk = (name, more) => ({
     metadata: { name },
@@ -371,14 +245,9 @@ test("replicated disks: only a free one is offered, and no file system goes on o
     },
   };
   return visit(world, async (page) => {
-    for (const [recipe, title, offered] of [
-      ["share", "An NFS share", ["free", "a new one"]],
-      ["guest", "A guest on", ["free", "shared", "a new one"]],
-    ]) {
-      await go(page, `#/add/${recipe}`);
-      await page.getByRole("heading", { name: title }).waitFor();
-      assert.deepEqual(await page.getByLabel("Replicated disk").locator("option").allInnerTexts(), offered);
-    }
+    await go(page, "#/add/guest");
+    await page.getByRole("heading", { name: "A guest on" }).waitFor();
+    assert.deepEqual(await page.getByLabel("Replicated disk").locator("option").allInnerTexts(), ["free", "shared", "a new one"]);
     await go(page, "#/edit/free");
     await page.getByLabel("protocol", { exact: true }).fill("A");
     await page.getByRole("button", { name: "Apply" }).click();

@@ -104,7 +104,7 @@ test("names are sorted as people count, in the list and in the tree, which leads
     await page.getByRole("heading", { level: 1, name: "web1" }).waitFor();
   }));
 
-test("problems: a headline, one cause and a button; many of a kind are one; no exit code's name and no command", () =>
+test("problems: a headline, one cause and a button; many of a kind are one; no exit code's name, and commands only in the details", () =>
   visit(crisis(), async (page) => {
     const problems = page.getByRole("region", { name: "Problems" });
     await problems.getByRole("heading", { name: "12 resources have failed" }).waitFor();
@@ -113,11 +113,12 @@ test("problems: a headline, one cause and a button; many of a kind are one; no e
     await problems.getByText("Show all 12").click();
     const one = problems.locator(".problem .problem").first();
     await one.getByText("Start on vapp2: the agent reported an error").waitFor();
+    assert.doesNotMatch(await page.getByRole("main").innerText(), /mkctl/);
     await one.getByText("Details").click();
-    await one.getByText("Fix the cause.").waitFor();
+    await one.getByText("Fix the cause, then: mkctl cleanup").waitFor();
     await problems.getByRole("article").first().getByText("Details").click();
     await problems.getByText("MK-RESOURCE-DOWN").waitFor();
-    assert.doesNotMatch(await page.getByRole("main").innerText(), /OCF_|mkctl/);
+    assert.doesNotMatch(await page.getByRole("main").innerText(), /OCF_/);
   }));
 
 test("events: those of an incident are one entry, which unfolds", () =>
@@ -263,7 +264,7 @@ test("history: a bar of the timeline leads to its time, a kind leaves out the ot
 
 test("split brain: the front page says it and leads to whose data is kept, and orders it as mkctl drbd does", () => {
   const world = storage();
-  return visit(world, async (page) => {
+  return visit(world, async (page, server) => {
     await page.getByRole("heading", { level: 1, name: "data has a split brain" }).waitFor();
     await page.getByRole("link", { name: "Choose whose data is kept" }).click();
     const disk = page.getByRole("article", { name: "data" });
@@ -276,9 +277,9 @@ test("split brain: the front page says it and leads to whose data is kept, and o
     const confirm = dialog.getByRole("button", { name: "Keep the data of vapp1" });
     assert.ok(await confirm.isDisabled());
     await dialog.getByLabel("Type data").fill("data");
-    world.driverProblems = {};
     await confirm.click();
     await page.getByRole("status").getByText("data keeps the data of vapp1").waitFor();
+    server.publish({ status: { ...world.status.status, problems: [] } });
     await disk.getByText("Split brain.", { exact: true }).waitFor({ state: "detached" });
     assert.deepEqual(
       world.asked.InstructResource.map(({ node, command, arguments: { keep } }) => [node, command, keep]),

@@ -15,6 +15,7 @@ import { NodeDriverService } from "../generated/microkernel/v1/node_driver_servi
 import { ObjectService, WatchResponse_Change as Change, WatchResponseSchema } from "../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../generated/microkernel/v1/operation_pb.js";
 import { IncidentService } from "../generated/microkernel/v1/notification_pb.js";
+import { RecipeService } from "../generated/microkernel/v1/recipe_pb.js";
 import { ClusterService, WatchStatusResponseSchema } from "../generated/microkernel/v1/status_pb.js";
 import { readManifest } from "./manifests.js";
 import { recall } from "./past.js";
@@ -32,6 +33,7 @@ const services = [
   NodeDriverService,
   ObjectService,
   OperationService,
+  RecipeService,
 ];
 const methods = new Map(services.flatMap((service) => service.methods.map((method) => [`${service.typeName}/${method.name}`, method])));
 
@@ -98,10 +100,8 @@ const answersOf = (world, declare) => ({
   ListIncidents: () => (world.incidents ?? []).map((incident) => ({ incident })),
   ListFencings: () => ({ fencings: world.fencings }),
   GetDrill: () => ({ report: world.drill }),
-  GetDriver: ({ driver, node }) => ({
-    agents: Object.keys(world.agents ?? {}),
-    instances: [{ problems: world.driverProblems?.[`${driver} ${node}`] }],
-  }),
+  GetDriver: () => ({ agents: Object.keys(world.agents ?? {}), instances: [{}] }),
+  Expand: (request) => world.expand?.(request),
   GetAgent: ({ agent }) => ({ agent: { name: agent, ...world.agents?.[agent] } }),
   GetHostLoad: () => ({ load: 0.42, processors: 4, memoryBytes: 16n << 30n, availableMemoryBytes: 10n << 30n }),
   GetPlan: () => world.plan ?? {},
@@ -118,7 +118,7 @@ const answersOf = (world, declare) => ({
 });
 
 /**
- * Serves a world: `status` (a WatchStatusResponse), `objects`, `history`, `incidents`, `plan`, `driverProblems` by "DRIVER NODE", `agents` by name,
+ * Serves a world: `status` (a WatchStatusResponse), `objects`, `history`, `incidents`, `plan`, `expand` (answers a recipe), `agents` by name,
  * `refuse` (returns what is wrong with objects, by field), `warn` (returns texts), the caller's `role`, and `hasEnded` for a session
  * that is over. Requests are kept in `asked` by method, what was declared in `applied`.
  * What is published goes to every page that follows the status.

@@ -325,7 +325,6 @@ export function storage() {
       declare("san-login", "iscsi:session", { target: "iqn.2026-01.org.example:disk", portals: "10.0.0.1,10.0.1.1" }),
       { metadata: { name: "files-with-data" }, spec: { case: "colocation", value: { resource: "files", with: "data", score: 1_000_000 } } },
     ],
-    driverProblems: { "drbd vapp1": [split], "drbd vapp2": [split] },
   };
 }
 
@@ -369,6 +368,7 @@ export function crisis() {
     message,
     remedy,
     headline: `${name} ${says[code]}`,
+    ...(code === "MK-RESOURCE-FAILED" && { commonHeadline: "12 resources have failed", cause: `Start on vapp2: ${failure.reason}` }),
   });
   const problems = [
     problem(

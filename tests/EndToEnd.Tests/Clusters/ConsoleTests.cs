@@ -19,6 +19,7 @@ public sealed class ConsoleTests : InstancesTest
     [InlineData("pages")]
     [InlineData("truth")]
     [InlineData("forms")]
+    [InlineData("recipes")]
     public async Task Pages_OfClustersMadeUp_AreTrueQuickAndOpenToAll(string file)
     {
         await BuildAsync();

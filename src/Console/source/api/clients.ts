@@ -11,6 +11,7 @@ import { NodeDriverService } from "../../generated/microkernel/v1/node_driver_se
 import { IncidentService } from "../../generated/microkernel/v1/notification_pb.js";
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
+import { RecipeService } from "../../generated/microkernel/v1/recipe_pb.js";
 import { ClusterService } from "../../generated/microkernel/v1/status_pb.js";
 import { server } from "./connection";
 import { readToken } from "./token";
@@ -63,5 +64,6 @@ export const incidents = createClient(IncidentService, transport);
 export const nodeDrivers = createClient(NodeDriverService, transport);
 export const objects = createClient(ObjectService, transport);
 export const operations = createClient(OperationService, transport);
+export const recipeBook = createClient(RecipeService, transport);
 export const store = createClient(KV, transport);
 export const storeMaintenance = createClient(Maintenance, transport);

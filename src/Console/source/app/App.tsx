@@ -1,7 +1,6 @@
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
 import { identity, refusals } from "../api/clients";
 import { repeat } from "../api/connection";
-import { followDriverProblems } from "../api/driverProblems";
 import { followEvents } from "../api/events";
 import { followIncidents } from "../api/incidents";
 import { followObjects } from "../api/objects";
@@ -47,11 +46,6 @@ function Inside() {
     for (const follow of [followStatus, followObjects, followEvents, followIncidents]) void follow(end.signal);
     return () => end.abort();
   }, []);
-  useEffect(() => {
-    const end = new AbortController();
-    if (hasStatus) void followDriverProblems(end.signal);
-    return () => end.abort();
-  }, [hasStatus]);
   useEffect(() => {
     // Where somebody went by a link, the keyboard and a screen reader go too.
     scrollTo(0, 0);

@@ -1,14 +1,12 @@
 import type { Problem } from "../../generated/microkernel/v1/status_pb.js";
 import { to } from "../app/route";
-import { wordsOf } from "../manifest/help";
 import { StateBadge } from "../components/Badge";
 import { Offers } from "../components/Offers";
 import { Fold, Panel } from "../components/Page";
 import { ofSeverity } from "../components/displayState";
-import { count, naturally, plain } from "../components/words";
-import { causeOf, headlineOf } from "./headlines";
+import { naturally, plain } from "../components/words";
 import { problems } from "./problems";
-import { adviceOf, remediesOf } from "./remedies";
+import { remediesOf } from "./remedies";
 import { runbooks } from "./RunbookPage";
 
 /** More problems of one code than this are one entry. */
@@ -33,6 +31,10 @@ const RunbookLink = ({ code }: { code: string }) =>
       Run-book
     </a>
   );
+
+// An earlier core sends neither.
+const headlineOf = (problem: Problem) => problem.headline || `${problem.code} of ${nameOf(problem)}`;
+const causeOf = ({ cause, message }: Problem) => plain(cause || message);
 
 function Each({ all }: { all: readonly Problem[] }) {
   const byName = Map.groupBy(
@@ -61,7 +63,7 @@ function One({ problem }: { problem: Problem }) {
         {() => (
           <>
             <p>{plain(message)}</p>
-            <p>{adviceOf(problem)}</p>
+            <p>{problem.remedy}</p>
             <p>
               <code class="faint">{code}</code>
             </p>
@@ -75,11 +77,10 @@ function One({ problem }: { problem: Problem }) {
 function Many({ all }: { all: readonly Problem[] }) {
   const first = all[0]!;
   const displayState = ofSeverity(first.severity);
-  const subject = count(new Set(all.map(nameOf)).size, wordsOf(first.about?.kind ?? "object").toLowerCase());
   return (
     <article class={`problem ${displayState.tone}`}>
       <h3>
-        <StateBadge displayState={displayState} quiet /> {headlineOf(first, subject, new Set(all.map(nameOf)).size > 1)}
+        <StateBadge displayState={displayState} quiet /> {first.commonHeadline || headlineOf(first)}
       </h3>
       <Offers offers={remediesOf(all)} />
       <p>

@@ -7,6 +7,8 @@ import type { DisplayState } from "../components/displayState";
 /** The worst first. */
 export const problems = computed(() => head.value?.problems ?? []);
 
+export const problemsOf = (resource: string) => problems.value.filter(({ about }) => about?.kind === "Resource" && about.name === resource);
+
 /** The first thing that somebody wants to know: whether all is well. */
 export const health = computed<DisplayState>(() => {
   if (lostSince.value || !head.value) return { word: "Not connected", tone: "faint", shape: "question" };

@@ -80,13 +80,3 @@ export function remediesOf(problems: readonly Problem[]): Offer[] {
   const commands = [...new Set(problems.flatMap(({ advice }) => advice))].flatMap((one) => advised[one]?.(names) ?? []);
   return [...commands, ...((names.length === 1 ? forOne[code]?.(names[0]!) : undefined) ?? [])];
 }
-
-/** Returns the advice of a problem; where there is a button, without the commands that do the same. */
-export const adviceOf = (problem: Problem) =>
-  remediesOf([problem]).length === 0
-    ? problem.remedy
-    : problem.remedy
-        .replace(/, (then|or[^:.]*): mkctl .*/, ".")
-        .split(/(?<=\.) /)
-        .filter((sentence) => !sentence.includes("mkctl"))
-        .join(" ");

@@ -1,11 +1,11 @@
-import type { InstanceStatus, ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
-import { isSplitBrain, problemsOf } from "../api/driverProblems";
+import type { InstanceStatus, Problem, ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { allOf } from "../api/objects";
 import { head } from "../api/status";
 import { to } from "../app/route";
 import { StateBadge } from "../components/Badge";
 import { Offers } from "../components/Offers";
 import { ofInstance, ofResource } from "../components/displayState";
+import { problemsOf } from "../problems/problems";
 import { pageOf } from "../resource/whole";
 import { care, keep } from "./diskActions";
 
@@ -17,6 +17,8 @@ export const Disks = ({ disks }: { disks: readonly ResourceStatus[] }) => (
     ))}
   </div>
 );
+
+const isSplitBrain = ({ code }: Problem) => code === "MK-DRBD-SPLIT-BRAIN";
 
 function Disk({ disk }: { disk: ResourceStatus }) {
   const problems = problemsOf(disk.name);
@@ -33,9 +35,9 @@ function Disk({ disk }: { disk: ResourceStatus }) {
         ))}
       </ul>
       {isSplit && <SplitBrain disk={disk} />}
-      {others.map(({ node, text }) => (
-        <p key={`${node} ${text}`} class="warnings">
-          {node}: {text.slice(disk.name.length + 2)}
+      {others.map(({ message }) => (
+        <p key={message} class="warnings">
+          {message}
         </p>
       ))}
       {!isSplit && head.value?.quorate && disk.agent.startsWith("drbd:") && <Offers offers={care(disk)} />}

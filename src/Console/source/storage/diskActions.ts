@@ -2,7 +2,6 @@
 import { NodeDriverService } from "../../generated/microkernel/v1/node_driver_service_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { nodeDrivers, patient } from "../api/clients";
-import { readDriverProblems } from "../api/driverProblems";
 import type { Action } from "../components/question";
 
 const needs = NodeDriverService.method.instructResource;
@@ -29,7 +28,6 @@ export function keep({ name, nodes }: ResourceStatus, node: string): Action {
     run: async () => {
       // The side that loses its data goes first: it waits for the other one.
       for (const one of [...others, node]) await instruct(name, one, "resolve", { keep: node });
-      await readDriverProblems();
       return `${name} keeps the data of ${node}; the others take it over.`;
     },
   };

@@ -1,4 +1,4 @@
-// Pools as they are declared, and as the driver reports them in the attribute "pool:NAME". Sizes are in MiB.
+// Pools as they are declared and reported. Sizes are in MiB.
 import { allOf, specOf } from "../api/objects";
 import { nodes } from "../api/status";
 
@@ -11,20 +11,8 @@ export const poolNames = () =>
 export const halvesOf = (pool: string) =>
   nodes.value
     .filter(({ name }) => specOf("resource", pool)?.parameters[`on.${name}.address`])
-    .map(({ name, attributes }) => {
-      const [size = "0", free = "0", ...volumes] = attributes[`pool:${pool}`]?.split(" ") ?? [];
-      return { node: name, size: Number(size), free: Number(free), volumes: volumes.map((one) => one.split("=")[0]!) };
-    });
+    .map(({ name, pools }) => ({ node: name, size: inMiB(pools[pool]?.sizeBytes), free: inMiB(pools[pool]?.freeBytes) }));
 
-/** Reads a size such as "20G"; 0 when it is none. */
-export function parseSize(text: string): number {
-  const [, number = "0", unit = "M"] = /^([1-9]\d{0,8})([MGTmgt])(iB)?$/.exec(text) ?? [];
-  return Number(number) * 1024 ** "MGT".indexOf(unit.toUpperCase());
-}
+const inMiB = (bytes = 0n) => Number(bytes >> 20n);
 
 export const sizeText = (size: number) => (size < 1024 ? `${size} MiB` : `${(size / 1024).toFixed(1)} GiB`);
-
-const inExtents = (size: number) => Math.ceil(size / 4) * 4;
-
-/** The space that a volume takes with its metadata. */
-export const footprint = (size: number) => inExtents(size) + inExtents(Math.floor(inExtents(size) / 32768) + 2);

@@ -1,11 +1,12 @@
 import { useState } from "preact/hooks";
+import { recipeBook } from "../api/clients";
 import type { FieldProblem } from "../api/failures";
-import { declared, existing } from "../api/objects";
+import { declared } from "../api/objects";
 import { to } from "../app/route";
 import { useAgents } from "../change/agents";
 import { ChoiceField, Findings, TextField } from "../change/Field";
 import { Review } from "../change/Review";
-import { useCheck } from "../change/useCheck";
+import { useCheck, type Draft } from "../change/useCheck";
 import { PageHeading, Panel, Reading } from "../components/Page";
 import type { Field, Recipe, Values } from "./recipe";
 import { recipes } from "./recipes";
@@ -37,20 +38,22 @@ const Choice = ({ address, title, summary }: { address: string; title: string; s
   </li>
 );
 
+async function expand({ request }: Recipe, values: Values, signal: AbortSignal): Promise<Draft> {
+  const { objects, mistakes } = await recipeBook.expand({ recipe: request(values) }, { signal });
+  return {
+    objects,
+    problems: mistakes.map(({ field, message, details }) => ({ about: "", path: field, text: [message, ...details].join(". ") })),
+  };
+}
+
 function Steps({ recipe }: { recipe: Recipe }) {
-  const { title, summary, fields, needs, afterwards } = recipe;
-  const [values, setValues] = useState<Values>(() => Object.fromEntries(fields.map((field) => [field.name, field.initial?.() ?? ""])));
+  const { title, summary, fields, needs } = recipe;
+  const [typed, setTyped] = useState<Values>(() => Object.fromEntries(fields.map((field) => [field.name, field.initial?.() ?? ""])));
   const [isDone, setDone] = useState(false);
-  const asked = fields.filter(({ when }) => when?.(values) ?? true);
-  const isFilled = asked.every(({ name, options, wrong }) => (options || values[name]) && !wrong?.(values));
-  const check = useCheck(isFilled && !isDone ? JSON.stringify(values) : "", () => {
-    const objects = recipe.objects(values);
-    const taken = existing(objects);
-    return {
-      objects,
-      problems: taken ? [{ about: taken, path: "metadata.name", text: `${taken} exists already: choose another name.` }] : [],
-    };
-  });
+  const asked = fields.filter(({ when }) => when?.(typed) ?? true);
+  const values: Values = Object.fromEntries(asked.map(({ name }) => [name, typed[name]!.trim()]).filter(([, value]) => value));
+  const isFilled = asked.every(({ name, optional }) => optional || values[name]);
+  const check = useCheck(isFilled && !isDone ? JSON.stringify(values) : "", (signal) => expand(recipe, values, signal));
   const known = useAgents();
   if (isDone) return <Done recipe={recipe} values={values} />;
   const byField = (all: readonly FieldProblem[]) =>
@@ -60,21 +63,20 @@ function Steps({ recipe }: { recipe: Recipe }) {
         .slice(0, 1)
         .map((one) => ({ ...one, path: field.name })),
     );
-  const wrong = asked.map(({ name, wrong }) => ({ about: "", path: name, text: wrong?.(values) ?? "" })).filter(({ text }) => text);
   return (
     <div class="form">
       <PageHeading title={title}>{summary}</PageHeading>
       <div class="halves">
         <div>
-          <Findings.Provider value={{ problems: [...wrong, ...byField(check.problems)], warnings: byField(check.warnings) }}>
+          <Findings.Provider value={{ problems: byField(check.problems), warnings: byField(check.warnings) }}>
             <Panel title="What it is">
               {asked.map((field) => (
                 <WizardField
                   key={field.name}
                   field={field}
-                  value={values[field.name]!}
+                  value={typed[field.name]!}
                   known={known}
-                  onChange={(value) => setValues((last) => ({ ...last, [field.name]: value }))}
+                  onChange={(value) => setTyped((last) => ({ ...last, [field.name]: value }))}
                 />
               ))}
             </Panel>
@@ -96,7 +98,6 @@ function Steps({ recipe }: { recipe: Recipe }) {
             done={() => setDone(true)}
           >
             {!isFilled && <p class="faint">Fill in all fields to see what the cluster will do.</p>}
-            {isFilled && afterwards(values).length > 0 && <p>One manual step remains, which the next page shows.</p>}
           </Review>
         </div>
       </div>
@@ -104,22 +105,11 @@ function Steps({ recipe }: { recipe: Recipe }) {
   );
 }
 
-function Done({ recipe: { afterwards, result }, values }: { recipe: Recipe; values: Values }) {
+function Done({ recipe: { result }, values }: { recipe: Recipe; values: Values }) {
   const [kind, name] = result(values);
-  const steps = afterwards(values);
   return (
     <>
       <PageHeading title={`${name} is created`} />
-      {steps.length > 0 && (
-        <>
-          <p>What is left to do:</p>
-          <ol>
-            {steps.map((line) => (
-              <li key={line}>{line}</li>
-            ))}
-          </ol>
-        </>
-      )}
       <div class="actions">
         <a class="button main" href={to(kind, name)}>
           Show {name}
@@ -130,11 +120,14 @@ function Done({ recipe: { afterwards, result }, values }: { recipe: Recipe; valu
 }
 
 /** Whether a problem is about what a field fills; that of a name is about every part. */
-const isAt = ({ about, path }: FieldProblem, { name, fills }: Field, values: Values) =>
-  path === "metadata.name" ? name === "name" : fills !== undefined && `${about} ${path}`.startsWith(fills(values));
+function isAt({ about, path }: FieldProblem, { name, also, fills }: Field, values: Values): boolean {
+  if (!about) return path === name || path === also;
+  if (path === "metadata.name") return name === "name";
+  return fills !== undefined && `${about} ${path}`.startsWith(fills(values));
+}
 
 function WizardField({
-  field: { name, label, help, placeholder, options, agents },
+  field: { name, label, help, placeholder, options, optional, agents },
   value,
   known,
   onChange,
@@ -150,8 +143,8 @@ function WizardField({
   ) : (
     <TextField
       {...shared}
-      placeholder={placeholder}
-      onChange={(next) => onChange(next.trim())}
+      placeholder={placeholder ?? (optional ? "none" : undefined)}
+      onChange={onChange}
       suggestions={agents && known.filter((one) => agents.some((begin) => one.startsWith(begin)))}
     />
   );

@@ -1,13 +1,13 @@
-// What the wizard can build, and the objects that it makes of what somebody has filled in.
+// The forms of the wizard. The cluster checks what is filled in, and makes the objects.
 import type { MessageInitShape } from "@bufbuild/protobuf";
-import type { ResourceSpecSchema } from "../../generated/microkernel/v1/resource_pb.js";
-import { object } from "../api/change";
-import { allOf, type Declared } from "../api/objects";
+import type { ExpandRequestSchema } from "../../generated/microkernel/v1/recipe_pb.js";
 import { nodes } from "../api/status";
 
+/** By the name of each field that is asked for and filled in. */
 export type Values = Readonly<Record<string, string>>;
 
 export interface Field {
+  /** Its path in the recipe, by which the cluster names a mistake in it. */
   name: string;
   label: string;
   help: string;
@@ -20,8 +20,10 @@ export interface Field {
   agents?: readonly string[];
   /** Whether it is asked for. */
   when?: (values: Values) => boolean;
-  /** Says what is wrong with its value; empty: nothing. */
-  wrong?: (values: Values) => string;
+  /** Whether it may stay empty. */
+  optional?: boolean;
+  /** Another path whose mistakes belong here. */
+  also?: string;
   /** Where its value goes, so that what is wrong there is said at the field: "Resource/shop-ip spec.parameters.ip", or how that begins. */
   fills?: (values: Values) => string;
 }
@@ -30,12 +32,10 @@ export interface Recipe {
   title: string;
   summary: string;
   fields: readonly Field[];
-  objects: (values: Values) => Declared[];
+  request: (values: Values) => NonNullable<MessageInitShape<typeof ExpandRequestSchema>["recipe"]>;
   /** What the hosts need for it. */
   needs: (values: Values) => readonly string[];
-  /** What is left to do by hand once it is created. */
-  afterwards: (values: Values) => readonly string[];
-  /** What to look at then. */
+  /** What to look at once it is created. */
   result: (values: Values) => readonly [kind: "group" | "resource", name: string];
 }
 
@@ -47,18 +47,7 @@ export function missingDriver(driver: string, isMeant: (node: string) => boolean
   return lacking.length === 0 ? [] : [`Install microkernel-driver-${driver} on ${lacking.map(({ name }) => name).join(" and ")}.`];
 }
 
-export const resource = (
-  name: string,
-  agent: string,
-  parameters: Record<string, string>,
-  more: MessageInitShape<typeof ResourceSpecSchema> = {},
-): Declared => object(name, { case: "resource", value: { ...more, agent, parameters } as MessageInitShape<typeof ResourceSpecSchema> });
-
 export const nameField = (help: string): Field => ({ name: "name", label: "Name", help, placeholder: "shop" });
-
-/** Says of the field with a name that its value is no absolute path. */
-export const absolute = (name: string) => (values: Values) =>
-  !values[name] || values[name].startsWith("/") ? "" : `'${values[name]}' is not an absolute path: expected one that begins with /.`;
 
 export const addressField: Field = {
   name: "address",
@@ -68,13 +57,43 @@ export const addressField: Field = {
   fills: ({ name }) => `Resource/${name}-ip spec.parameters.`,
 };
 
-export function addressOf({ name, address = "" }: Values, more: MessageInitShape<typeof ResourceSpecSchema> = {}): Declared {
-  const [ip = "", length] = address.trim().split(/\/(.*)/);
-  return resource(`${name}-ip`, "ocf:heartbeat:IPaddr2", { ip, ...(length && { cidr_netmask: length }) }, more);
-}
+export const choices = (names: readonly string[]) => names.map((name) => [name, name] as const);
+export const members = () => nodes.value.filter(({ witness }) => !witness).map(({ name }) => name);
 
-/** The first number, by which NFS clients know a file system, that no export has. */
-export function freeFsid(): number {
-  const exports = allOf("resource").filter(({ spec }) => spec.agent === "ocf:heartbeat:exportfs");
-  return 1 + Math.max(0, ...exports.map(({ spec }) => Number(spec.parameters.fsid) || 0));
-}
+const places = ["First", "Second", "Third"];
+
+/** Asks for up to three hosts, each with a disk. */
+export const hostFields = (count: (values: Values) => number, diskHelp: string) =>
+  places.flatMap((place, index): Field[] => {
+    const when = (values: Values) => index < count(values);
+    return [
+      {
+        name: `hosts[${index}].node`,
+        label: `${place} node`,
+        help: "",
+        options: () => choices(members()),
+        initial: () => members()[index] ?? members()[0] ?? "",
+        when,
+      },
+      { name: `hosts[${index}].disk`, label: `${place} disk`, help: index === 0 ? diskHelp : "", placeholder: "/dev/sdb", when },
+      {
+        name: `hosts[${index}].address`,
+        label: `Address of the ${place.toLowerCase()} node`,
+        help: index === 0 ? "The other nodes reach its disk there." : "",
+        placeholder: "its address on the first ring",
+        optional: true,
+        when,
+      },
+    ];
+  });
+
+export const hostsOf = (values: Values) =>
+  places
+    .map((_, index) => ({
+      node: values[`hosts[${index}].node`],
+      disk: values[`hosts[${index}].disk`],
+      address: values[`hosts[${index}].address`],
+    }))
+    .filter(({ node }) => node);
+
+export const isHost = (values: Values) => (node: string) => hostsOf(values).some((host) => host.node === node);
