@@ -1,4 +1,5 @@
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 
 namespace Microkernel.Jobs;
 
@@ -8,6 +9,7 @@ public static class Program
     /// <summary>Runs it, and returns its exit code.</summary>
     public static Task<int> Main(string[] args) =>
         new DriverHostBuilder("jobs", "Runs the jobs of a Microkernel cluster, and expands its recipes.")
+            .AddService(Capability.Jobs, setup => new RecipeGrpcService(new CoreChannel(setup.Session)))
             .AllowIdle()
             .RunAsync(args);
 }

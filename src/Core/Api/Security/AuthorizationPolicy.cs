@@ -34,6 +34,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.ObjectService/Delete", Administer, Changes: true),
         new("/microkernel.v1.ObjectService/Rename", Administer, Changes: true),
         new("/microkernel.v1.ObjectService/ReadManifests", Administer),
+        new("/microkernel.v1.RecipeService/Expand", Administer),
         new("/microkernel.v1.OperationService/GetPlan", View | Scoped),
         new("/microkernel.v1.OperationService/Move", Operate, Changes: true),
         new("/microkernel.v1.OperationService/Restart", Operate | Scoped, Changes: true),

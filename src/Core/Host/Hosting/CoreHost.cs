@@ -4,6 +4,7 @@ using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Drills;
+using Microkernel.Api.Jobs;
 using Microkernel.Api.Members;
 using Microkernel.Api.Metrics;
 using Microkernel.Api.Operations;
@@ -200,6 +201,7 @@ internal static class CoreHost
         app.Use(next => context => MalformedMessages.PassAsync(context, next));
         var audit = app.Services.GetRequiredService<AuditInterceptor>();
         app.MapUntyped<NodeServiceImpl>();
+        app.MapUntyped<RecipeServiceImpl>(audit);
         app.MapUntyped<ObjectServiceImpl>(audit);
         app.MapUntyped<ClusterServiceImpl>();
         app.MapUntyped<OperationServiceImpl>(audit);

@@ -1,0 +1,26 @@
+using Grpc.Core;
+using Microkernel.V1;
+using Microkernel.Workflows;
+using Microkernel.Workflows.Recipes;
+
+namespace Microkernel.Jobs;
+
+/// <summary>Expands recipes by what this node's core answers.</summary>
+internal sealed class RecipeGrpcService(CoreChannel core) : RecipeService.RecipeServiceBase, IClusterReader
+{
+    public override Task<ExpandResponse> Expand(ExpandRequest request, ServerCallContext context) =>
+        RecipeBook.ExpandAsync(request, this, context.CancellationToken);
+
+    public async Task<IReadOnlyList<V1.Object>> ListAsync(CancellationToken cancellation) =>
+        (await new ObjectService.ObjectServiceClient(core.Invoker)
+            .ListAsync(new(), cancellationToken: cancellation)).Objects;
+
+    public async Task<GetStatusResponse> GetStatusAsync(CancellationToken cancellation) =>
+        await new ClusterService.ClusterServiceClient(core.Invoker)
+            .GetStatusAsync(new(), cancellationToken: cancellation);
+
+    public async Task<InstructResourceResponse> InstructAsync(
+        InstructResourceRequest request, CancellationToken cancellation) =>
+        await new NodeDriverService.NodeDriverServiceClient(core.Invoker)
+            .InstructResourceAsync(request, cancellationToken: cancellation);
+}
