@@ -59,7 +59,7 @@ internal static class QuorumLossStops
 
             ended.Add(resource);
             var order = isOnlyDemoted ? Order.Demote : Order.Stop;
-            actions.Add(new ExecuteRequest { Resource = instance, Order = order, Reason = "no quorum" });
+            actions.Add(new() { Resource = instance, Order = order, Reason = OperationEvents.NoQuorum });
         }
         actions.Reverse();
         return actions;

@@ -10,9 +10,12 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Events about operations on resources.</summary>
 internal static class OperationEvents
 {
+    /// <summary>The reason of the operations by which a node without quorum stops what it runs.</summary>
+    public const string NoQuorum = "no quorum";
+
     public static Event Started(Order kind, string resource, string reason) => EventFactory.About(
         "Resource", resource, "OperationStarted", Severity.Info, $"{Name(kind)} {resource}: {reason}",
-        ("operation", Name(kind)));
+        reason == NoQuorum ? [("operation", Name(kind)), ("cause", "quorum-lost")] : [("operation", Name(kind))]);
 
     public static Event Ended(Order kind, string resource, ExecuteResponse response, OperationFailure? failure)
     {

@@ -83,7 +83,7 @@ internal static class Outages
             // A node without quorum records its stops afterwards.
             else if (last is { Since: null } && (last.Until is null || happened.Time < last.Until))
             {
-                if (happened.Message.EndsWith("no quorum", StringComparison.Ordinal))
+                if (IsForLostQuorum(happened))
                 {
                     last.Since = happened.Time;
                 }
@@ -171,6 +171,10 @@ internal static class Outages
     /// <summary>Days may pass until a node is back: what is stopped and started meanwhile has other reasons.</summary>
     private static bool IsAcute(Incident incident) =>
         incident.DueSince is not null || incident is { Reported: Severity.Critical, Settled: false };
+
+    /// <summary>Events that a core before 0.3 recorded have only the message.</summary>
+    private static bool IsForLostQuorum(Event happened) => happened.Facts.GetValueOrDefault("cause") == "quorum-lost"
+        || happened.Message.EndsWith("no quorum", StringComparison.Ordinal);
 
     private static string? OperationOf(Event happened) => happened.Facts.GetValueOrDefault("operation");
 
