@@ -4,11 +4,13 @@ namespace Microkernel.Core.Tests.Resources;
 
 public sealed class ProbeBatchTests
 {
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(2);
+
     private readonly ManualTime _time = new();
     private readonly TaskCompletionSource<string> _slow = new();
     private readonly ProbeBatch _batch;
 
-    public ProbeBatchTests() => _batch = new ProbeBatch(_time);
+    public ProbeBatchTests() => _batch = new ProbeBatch(WaitMax, _time);
 
     [Fact]
     public void Probe_Alone_DoesNotWait() => Assert.True(Quick().IsCompletedSuccessfully);
@@ -30,7 +32,7 @@ public sealed class ProbeBatchTests
     {
         var (slow, quick) = (_batch.RunAsync(() => _slow.Task), Quick());
 
-        _time.Advance(ProbeBatch.WaitMax);
+        _time.Advance(WaitMax);
 
         Assert.Equal("quick", await quick);
         Assert.False(slow.IsCompleted);

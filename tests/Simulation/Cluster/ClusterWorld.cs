@@ -160,6 +160,16 @@ internal sealed class ClusterWorld : IDisposable
     /// <summary>Lets the cluster form, be troubled and come to rest.</summary>
     public void Run()
     {
+        Play();
+        // A check that failed after the last wait has not been reported yet.
+        if (_violation is not null)
+        {
+            throw _violation;
+        }
+    }
+
+    private void Play()
+    {
         Tell("world", $"{Hosts.Count} hosts; hazards: {_hazards}");
         foreach (var host in Hosts)
         {

@@ -17,12 +17,19 @@ internal sealed partial class EventRecorder(
 {
     private const int QueueMax = 1000;
 
+    /// <summary>After so many writes without a quiet second, events wait for one another and share a write.</summary>
+    private const int BurstWrites = 20;
+
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BurstPause = TimeSpan.FromMilliseconds(500);
+
     private readonly Queue<Event> _queue = new();
 
     /// <summary>Stays until it is committed, so that a retry writes the same keys.</summary>
     private Transaction _batch = new();
 
     private long _lastKey;
+    private (int Writes, TimeSpan Last) _burst;
 
     /// <summary>This node has recorded an event, which nobody may change. Raised on the kernel's context.</summary>
     public event Action<Event>? Recorded;
@@ -51,6 +58,13 @@ internal sealed partial class EventRecorder(
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        var pause = _burst.Last + BurstPause - time.Uptime();
+        var isUrgent = _queue.Count >= Transaction.BatchMax || _queue.Any(one => one.Severity >= Severity.Warning);
+        if (_burst.Writes >= BurstWrites && pause > TimeSpan.Zero && !isUrgent)
+        {
+            return Waits.Longest(pause, TimeSpan.FromMilliseconds(1));
+        }
+
         while (_batch.Writes.Count < Transaction.BatchMax && _queue.TryDequeue(out var happened))
         {
             _batch.Put(Tables.Events, NextKey(happened), happened);
@@ -60,6 +74,7 @@ internal sealed partial class EventRecorder(
         {
             await writer.CommitAsync(_batch, ct);
             _batch = new Transaction();
+            _burst = (time.Uptime() - _burst.Last < Quiet ? _burst.Writes + 1 : 1, time.Uptime());
         }
 
         return _queue.Count > 0 ? TimeSpan.Zero : null;

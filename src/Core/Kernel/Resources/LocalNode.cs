@@ -16,7 +16,11 @@ internal sealed class LocalNode(
     /// <summary>Actions that are accepted for each one that may compute.</summary>
     private const int ActionsAhead = 4;
 
-    private readonly ProbeBatch _probes = new(time);
+    /// <summary>From here on, a write for each probe costs more than the wait for the others.</summary>
+    private const int ManyObjects = 100;
+
+    private readonly ProbeBatch _ofManyNodes = new(TimeSpan.FromSeconds(2), time);
+    private readonly ProbeBatch _ofManyResources = new(TimeSpan.FromMilliseconds(50), time);
     private readonly List<Task> _actions = [];
     private bool _isClosed;
 
@@ -92,9 +96,10 @@ internal sealed class LocalNode(
             .Select(resource => $"{resource} has changed on {self.Node} since the plan was made").FirstOrDefault();
     }
 
-    /// <summary>Whether it is a probe in a large cluster, of a resource that was not active here.</summary>
+    /// <summary>Whether it is one probe of many, of a resource that was not active here.</summary>
     private bool IsBatched(ExecuteRequest request) =>
-        request.Order == Order.Probe && ClusterSize.IsLarge(tracker.Current)
+        request.Order == Order.Probe
+        && (ClusterSize.IsLarge(tracker.Current) || tracker.Current.Objects.Count >= ManyObjects)
         && local.Find(request.Resource) is null or { State: RecordedState.Stopped };
 
     private async Task<ExecuteResponse> RunAsync(ExecuteRequest request)
@@ -102,7 +107,8 @@ internal sealed class LocalNode(
         var instance = tracker.Current.Renamed.InstanceNameOf(request.Resource);
         try
         {
-            var response = await (IsBatched(request) ? _probes.RunAsync(SendAsync) : SendAsync());
+            var batch = ClusterSize.IsLarge(tracker.Current) ? _ofManyNodes : _ofManyResources;
+            var response = await (IsBatched(request) ? batch.RunAsync(SendAsync) : SendAsync());
             // What the agent reported of the node, such as a promotion score, is visible no later than the result.
             await attributes.FlushAsync(CancellationToken.None);
             response.Revision = await local.FlushAsync(instance, CancellationToken.None);

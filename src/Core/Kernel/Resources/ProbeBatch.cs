@@ -4,11 +4,9 @@ namespace Microkernel.Kernel.Resources;
 /// Lets the probes that run on this node together share one write. Every node applies each write, and a new resource is
 /// probed on every node.
 /// </summary>
-internal sealed class ProbeBatch(TimeProvider time)
+/// <param name="waitMax">How long a slow probe holds back the results of the others.</param>
+internal sealed class ProbeBatch(TimeSpan waitMax, TimeProvider time)
 {
-    /// <summary>How long a slow probe holds back the results of the others.</summary>
-    public static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(2);
-
     private TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _running;
 
@@ -34,7 +32,7 @@ internal sealed class ProbeBatch(TimeProvider time)
                 batch.TrySetResult();
             }
 
-            using var timer = time.CreateTimer(_ => batch.TrySetResult(), null, WaitMax, Timeout.InfiniteTimeSpan);
+            using var timer = time.CreateTimer(_ => batch.TrySetResult(), null, waitMax, Timeout.InfiniteTimeSpan);
             await batch.Task;
         }
     }

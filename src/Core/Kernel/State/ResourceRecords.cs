@@ -49,6 +49,13 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     public IEnumerable<Entry> OfResources(Func<string, bool> isWanted) =>
         Keys.Where(at => isWanted(InstanceNames.ResourceOf(at.Resource))).Select(at => new Entry(at, this[at]));
 
+    /// <summary>The records that were written or deleted since an earlier state. It parses none.</summary>
+    public IEnumerable<ResourceOnNode> ChangedSince(ResourceRecords earlier) =>
+        from node in _nodes.Keys.Union(earlier._nodes.Keys)
+        from instance in Changed(earlier.NodeOf(node).Notable, NodeOf(node).Notable)
+            .Union(Changed(earlier.PlainOn(node), PlainOn(node)))
+        select new ResourceOnNode(node, instance);
+
     public bool ContainsKey(ResourceOnNode key) =>
         NodeOf(key.Node).Notable.ContainsKey(key.Resource) || PlainOn(key.Node).ContainsKey(key.Resource);
 
@@ -83,6 +90,11 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
     private static ResourceRecord Parse(ByteString record) => ResourceRecord.Parser.ParseFrom(record);
+
+    private static IEnumerable<string> Changed<T>(
+        ImmutableDictionary<string, T> before, ImmutableDictionary<string, T> after)
+        where T : class => before == after ? [] : before.Keys.Where(key => !after.ContainsKey(key))
+            .Concat(after.Where(pair => before.GetValueOrDefault(pair.Key) != pair.Value).Select(pair => pair.Key));
 
     private OfNode NodeOf(string node) => _nodes.GetValueOrDefault(node, None);
 

@@ -32,9 +32,9 @@ internal static class ActionSelector
     {
         var taken = underWay.Where(key => key.Kind != ActionKind.Fence)
             .GroupBy(key => key.Node).ToDictionary(group => group.Key, group => group.Count());
-        // Probes are tens of thousands; those of a full node are not ranked.
+        // Probes are tens of thousands, and ranking a start reads all nodes; those of a full node are not ranked.
         var byRank = ready
-            .Where(action => action.Kind != ActionKind.Probe
+            .Where(action => action.Kind is not (ActionKind.Probe or ActionKind.Start)
                 || taken.GetValueOrDefault(action.Node) < allowance(action.Node))
             .ToLookup(action => RankOf(action, snapshot));
         foreach (var rank in Enum.GetValues<Rank>())

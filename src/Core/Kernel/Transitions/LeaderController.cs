@@ -28,6 +28,9 @@ internal sealed class LeaderController(
     /// <summary>Rests take so many times as long as planning, which leaves the processors to the agents.</summary>
     private const int RestFactor = 3;
 
+    /// <summary>The uptime at which the rest ends, unless the members change before.</summary>
+    private (TimeSpan Until, object? Members) _rest;
+
     public override void Watch(Triggers on)
     {
         members.Watch(on.Store().Quorum());
@@ -53,7 +56,19 @@ internal sealed class LeaderController(
             return PollInterval;
         }
 
-        await PlanAndDispatchAsync(tracker.Current, ct);
+        snapshot = tracker.Current;
+        if (planner.IsTimely(executor.Holds(snapshot)) && executor.Continue(snapshot, ct))
+        {
+            return PollInterval;
+        }
+
+        var rest = _rest.Until - time.Uptime();
+        if (rest > TimeSpan.Zero && ReferenceEquals(_rest.Members, snapshot.Members))
+        {
+            return Waits.Longest(rest, TimeSpan.FromMilliseconds(1));
+        }
+
+        await PlanAndDispatchAsync(snapshot, ct);
         var recheck = planner.RecheckIn;
         return recheck < PollInterval ? Waits.Longest(recheck.Value, TimeSpan.FromMilliseconds(1)) : PollInterval;
     }
@@ -85,10 +100,6 @@ internal sealed class LeaderController(
         await writer.WriteAsync(Restarts.Forget(snapshot, plan), ct);
         ct.ThrowIfCancellationRequested();
         executor.Dispatch(plan, snapshot, dispatched, ct);
-        // No rest before the plan that follows a fencing: services are down until then.
-        if (plan.Actions is not [{ Kind: ActionKind.Fence, HeldBy: null }, ..])
-        {
-            await Task.Delay(RestFactor * took < RestMax ? RestFactor * took : RestMax, time, ct);
-        }
+        _rest = (time.Uptime() + (RestFactor * took < RestMax ? RestFactor * took : RestMax), snapshot.Members);
     }
 }

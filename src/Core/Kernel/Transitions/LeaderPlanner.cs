@@ -21,6 +21,10 @@ internal sealed class LeaderPlanner(
     /// <summary>How long until time alone may change the last plan; null: never.</summary>
     public TimeSpan? RecheckIn => _last is { } last ? last.Lasts - time.GetElapsedTime(last.At) : null;
 
+    /// <summary>Whether the last plan still holds as far as it depends on the time, and not on the store.</summary>
+    public bool IsTimely(HashSet<Hold> holds) =>
+        holds.SetEquals(publisher.Holds) && !_inputs.IsAnythingHeldBack && RecheckIn is null or { Ticks: > 0 };
+
     /// <summary>
     /// Plans, unless all that the last plan was made from is as it was: an idle cluster costs nothing.
     /// </summary>
@@ -31,8 +35,7 @@ internal sealed class LeaderPlanner(
         var quorate = quorum.HasQuorum;
         var holds = executor.Holds(snapshot);
         if (quorate && _last is { } last && last.Revision == snapshot.ContentRevision
-            && last.UnderWay.SetEquals(underWay) && holds.SetEquals(publisher.Holds) && !_inputs.IsAnythingHeldBack
-            && RecheckIn is null or { Ticks: > 0 })
+            && last.UnderWay.SetEquals(underWay) && IsTimely(holds))
         {
             return (last.Plan, TimeSpan.Zero);
         }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Fencing;
@@ -19,8 +20,10 @@ internal sealed class SchedulerInputs
     private static readonly Dictionary<string, string> NoAttributes = [];
     private static readonly HashSet<ActionKey> NoActions = [];
 
+    /// <summary>By the objects that it was compiled from, so that the leader's plans and the API's share it.</summary>
+    private static readonly ConditionalWeakTable<object, Compiled> Configurations = [];
+
     private readonly AttributeDampening _dampening = new();
-    private (long Revision, ClusterConfiguration Configuration)? _cached;
 
     /// <summary>Whether a change of an attribute is to count later, which no change of the store tells of.</summary>
     public bool IsAnythingHeldBack => _dampening.IsHolding;
@@ -35,12 +38,6 @@ internal sealed class SchedulerInputs
         ClusterSnapshot snapshot, bool quorate, IReadOnlyCollection<ActionKey> underWay, DateTimeOffset now,
         TimeSpan uptime = default)
     {
-        if (_cached is not { } cached || cached.Revision != snapshot.ObjectsRevision)
-        {
-            cached = (snapshot.ObjectsRevision, ClusterConfiguration.FromObjects(snapshot.Planned));
-            _cached = cached;
-        }
-
         var reported = _dampening.Settle(snapshot, uptime);
         var byResource = underWay.GroupBy(key => key.Resource).ToDictionary(keys => keys.Key, keys => keys.ToHashSet());
         var needed = NeededNodes.Of(snapshot);
@@ -51,7 +48,7 @@ internal sealed class SchedulerInputs
             Quorate = quorate,
             Forming = ClusterFormation.Waits(snapshot) || snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
                 StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
-            Configuration = cached.Configuration,
+            Configuration = ConfigurationOf(snapshot),
             Nodes =
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(
@@ -66,6 +63,18 @@ internal sealed class SchedulerInputs
                     move.Value.To.Length > 0 ? null : move.Value.From)),
             ],
         };
+    }
+
+    private static ClusterConfiguration ConfigurationOf(ClusterSnapshot snapshot)
+    {
+        if (!Configurations.TryGetValue(snapshot.Objects, out var known)
+            || !ReferenceEquals(known.Deletions, snapshot.Deletions))
+        {
+            known = new Compiled(snapshot.Deletions, ClusterConfiguration.FromObjects(snapshot.Planned));
+            Configurations.AddOrUpdate(snapshot.Objects, known);
+        }
+
+        return known.Configuration;
     }
 
     /// <summary>
@@ -150,4 +159,6 @@ internal sealed class SchedulerInputs
             snapshot, at, snapshot.Resources[at], member, attributes,
             underWay.GetValueOrDefault(at.Resource, NoActions), now);
     }
+
+    private sealed record Compiled(object Deletions, ClusterConfiguration Configuration);
 }

@@ -16,8 +16,8 @@ using PlannedAction = Microkernel.Scheduling.Plans.PlannedAction;
 namespace Microkernel.Kernel.Transitions;
 
 /// <summary>
-/// Dispatches the actions of a plan whose predecessors are done. The leader plans again after each result, so that an
-/// action always follows from the actual state, never from an expected one.
+/// Dispatches the actions of a plan whose predecessors are done. An action that waits for another is dispatched only by
+/// a later plan, so that it follows from the actual state, never from an expected one.
 /// </summary>
 internal sealed partial class TransitionExecutor(
     ActionDispatcher dispatcher, CloneNotifier notifier, FencingCoordinator fencing, TransitionPublisher publisher,
@@ -29,6 +29,7 @@ internal sealed partial class TransitionExecutor(
 
     private readonly ActionBackOff _backOff = new(time);
     private IReadOnlyList<PlannedAction> _planned = [];
+    private ActionBacklog? _backlog;
 
     /// <summary>An action ended, or may be tried again.</summary>
     public event Action? Progressed;
@@ -65,16 +66,17 @@ internal sealed partial class TransitionExecutor(
         Plan plan, ClusterSnapshot snapshot, IReadOnlySet<ActionKey> dispatched, CancellationToken ct)
     {
         _planned = plan.Actions;
-        var underWay = publisher.UnderWayKeys;
         var ready = plan.Actions.Where(action => action.IsReady && !dispatched.Contains(ActionKey.Of(action))
             && !_backOff.Holds(ActionKey.Of(action), snapshot));
         // An action that a clone is notified of runs on all of its instances at once.
         var accompanied = ready.ToLookup(action => CloneNotifier.Concerns(snapshot, action));
-        var selected = ActionSelector.Next(accompanied[false], snapshot, underWay, dispatcher.LimitOf);
-        foreach (var action in Bounded(selected, snapshot.Cluster.BatchLimit, underWay.Count))
+        var begun = Begin(accompanied[false], snapshot, ct);
+        _backlog = begun.Count < accompanied[false].Count()
+            ? new ActionBacklog(plan, snapshot, accompanied[false], [.. dispatched, .. begun], time)
+            : null;
+        foreach (var ended in dispatched.Except(publisher.UnderWayKeys))
         {
-            publisher.Began(ActionKey.Of(action), action.Reason);
-            context.Spawn(RunAsync(action, NoLists, snapshot, ct));
+            _backlog?.Ended(ended);
         }
 
         var ofClones = accompanied[true].ToLookup(action => InstanceNames.ResourceOf(action.Resource));
@@ -90,6 +92,40 @@ internal sealed partial class TransitionExecutor(
                 Accompany(change, [.. ofClones[change.Resource]], snapshot, ct);
             }
         }
+    }
+
+    /// <summary>Dispatches more of the last plan, if it still holds. Returns whether no new one is needed.</summary>
+    public bool Continue(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        if (_backlog is not { } backlog || !backlog.Follow(snapshot))
+        {
+            _backlog = null;
+            return false;
+        }
+
+        // What has become ready may be more urgent than the backlog, and must find room.
+        if (backlog.NeedsPlan)
+        {
+            return false;
+        }
+
+        backlog.Sent(Begin(backlog.Waiting, snapshot, ct));
+        return publisher.UnderWayKeys.Count > 0;
+    }
+
+    private HashSet<ActionKey> Begin(IEnumerable<PlannedAction> ready, ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        var underWay = publisher.UnderWayKeys;
+        var selected = ActionSelector.Next(ready, snapshot, underWay, dispatcher.LimitOf);
+        var begun = new HashSet<ActionKey>();
+        foreach (var action in Bounded(selected, snapshot.Cluster.BatchLimit, underWay.Count))
+        {
+            begun.Add(ActionKey.Of(action));
+            publisher.Began(ActionKey.Of(action), action.Reason);
+            context.Spawn(RunAsync(action, NoLists, snapshot, ct));
+        }
+
+        return begun;
     }
 
     /// <summary>The first ones that the cluster's own bound leaves room for; fencing waits for nothing.</summary>
@@ -136,6 +172,7 @@ internal sealed partial class TransitionExecutor(
         if (attempt.IsCompletedSuccessfully)
         {
             _backOff.Succeeded(key);
+            _backlog?.Ended(key);
         }
         else if (failure is RpcException or KeyNotFoundException)
         {
@@ -147,6 +184,7 @@ internal sealed partial class TransitionExecutor(
         }
 
         var wait = attempt.IsCompletedSuccessfully ? fencings.Wait(key.Node) : _backOff.Failed(key, snapshot);
+        _backlog = attempt.IsCompletedSuccessfully ? _backlog : null;
         publisher.Ended(key, attempt.IsCompletedSuccessfully);
         Progressed?.Invoke();
         context.Spawn(WakeAfterAsync(Task.Delay(wait, time, ct)));

@@ -37,6 +37,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Whether a stop fails if the file that names the service is missing.</summary>
     public bool StopNeedsItsFile { get; set; }
 
+    /// <summary>Whether each action takes 10 ms, instead of up to 1.6 s.</summary>
+    public bool AreQuick { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
@@ -45,6 +48,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
     {
         var id = request.SecretParameters.GetValueOrDefault("id") ?? IdOf(host, request.Parameters);
         var half = TimeSpan.FromMilliseconds(10 + world.Random.Next(world.Random.OneIn(6) ? 800 : 100));
+        half = AreQuick ? TimeSpan.FromMilliseconds(5) : half;
         half += TimeSpan.FromSeconds(request.Resource == Slow ? 2 : 0);
         do
         {

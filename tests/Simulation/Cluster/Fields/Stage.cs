@@ -57,7 +57,15 @@ internal sealed class Stage
         Calls.Where(call => call.Request.Action is not (ResourceAction.Monitor or ResourceAction.Notify)),
         call => $"{call.Request.Action.ToString().ToLowerInvariant()} {call.Request.Resource}@{call.Node}");
 
-    /// <summary>The same of fence devices, as <c>power n1</c>.</summary>
+    /// <summary>The resources whose starts began after that of one had ended.</summary>
+    public string StartedAfter(string resource)
+    {
+        var starts = Calls.Where(call => call.Request.Action == ResourceAction.Start).ToList();
+        var endMs = starts.Single(call => call.Request.Resource == resource).EndedMs;
+        return string.Join(' ', starts.Where(call => call.BeganMs >= endMs).Select(call => call.Request.Resource));
+    }
+
+    /// <summary>As <see cref="Actions"/>, of fence devices, as <c>power n1</c>.</summary>
     public string Fencings => InOrder(Shots, call => $"{call.Request.Device} {call.Node}");
 
     /// <summary>The hosts without power.</summary>

@@ -85,8 +85,7 @@ internal static class TieEffects
     [
         new("Order.first", $"{Three}; Order o = first: $, then: c", s => s.Then(
             "Resource a = targetRole: Stopped").Actions, ("a", "stop c@n3, stop a@n1"), ("b", "stop a@n1")),
-        new("Order.then", $"{Three}; Order o = first: a, then: $", Actions,
-            ("b", "start a@n1 + start c@n3, start b@n2"), ("c", "start a@n1 + start b@n2, start c@n3")),
+        new("Order.then", $"{Three}; Order o = first: a, then: $", s => s.StartedAfter("a"), ("b", "b"), ("c", "c")),
         new("Order.kind", $"{Two}; Order o = first: a, then: b, kind: $", s =>
             $"{s.Actions}; {s.Then("Resource a = targetRole: Stopped").Places}",
             ("~", "start a@n1, start b@n2; nothing"), ("Mandatory", "start a@n1, start b@n2; nothing"),
