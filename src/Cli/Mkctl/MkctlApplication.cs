@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.History;
 using Microkernel.Cli.Terminals;
+using Microkernel.Security.Tls;
 
 namespace Microkernel.Cli;
 
@@ -17,21 +18,42 @@ internal static class MkctlApplication
     /// <param name="terminal">Everything around it.</param>
     /// <param name="cancellation">Ends it as Ctrl-C does.</param>
     /// <returns>One of <see cref="ExitCodes"/>.</returns>
-    public static async Task<int> RunAsync(
+    public static Task<int> RunAsync(
         IReadOnlyList<string> arguments, Terminal terminal, CancellationToken cancellation = default)
     {
-        var options = new GlobalOptions();
-        var root = CommandTree.Create(new CommandEnvironment(terminal, options));
-        // Texts that begin with '@' are texts here, not files of arguments.
-        var parsed = root.Parse(new MomentText(terminal.Time)
-            .JoinWords(arguments), new ParserConfiguration { ResponseFileTokenReplacer = null });
+        var root = CommandTree.Create(new CommandEnvironment(terminal, new GlobalOptions()));
+        return RunAsync(Parse(root, arguments, terminal), arguments, terminal, cancellation);
+    }
+
+    /// <summary>Returns null for what the full program answers: its own commands, help, and every mistake.</summary>
+    public static ParseResult? ParseThin(IReadOnlyList<string> arguments, Terminal terminal)
+    {
+        var root = CommandTree.CreateThin(new CommandEnvironment(terminal, new GlobalOptions()));
+        var parsed = Parse(root, arguments, terminal);
+        var runsCommand = parsed.CommandResult.Command is ClusterCommand command && parsed.Action == command.Action;
+        return runsCommand && !UsageErrors.AreIn(parsed) ? parsed : null;
+    }
+
+    /// <summary>Only a web service needs the host's authorities, as in 'drill --probe https://HOST/'.</summary>
+    public static void SkipUnneededAuthorities(IEnumerable<string> arguments)
+    {
+        if (!arguments.Any(argument => argument.Contains("https://", StringComparison.OrdinalIgnoreCase)))
+        {
+            SystemAuthorities.Ignore();
+        }
+    }
+
+    /// <summary>Runs a command line that has been parsed.</summary>
+    public static async Task<int> RunAsync(
+        ParseResult parsed, IReadOnlyList<string> arguments, Terminal terminal, CancellationToken cancellation)
+    {
         var color = !arguments.Contains("--no-color") && terminal.AllowsColor;
         try
         {
             if (UsageErrors.AreIn(parsed) && parsed.Action is not HelpWithExamples)
             {
                 return UsageErrors.IsIncomplete(parsed)
-                    ? ShowHelp(root, arguments, terminal)
+                    ? ShowHelp(parsed.RootCommandResult.Command, arguments, terminal)
                     : throw UsageErrors.Of(parsed);
             }
 
@@ -77,7 +99,12 @@ internal static class MkctlApplication
         }
     }
 
-    private static int ShowHelp(RootCommand root, IReadOnlyList<string> arguments, Terminal terminal)
+    // Texts that begin with '@' are texts here, not files of arguments.
+    private static ParseResult Parse(Command root, IReadOnlyList<string> arguments, Terminal terminal) => root.Parse(
+        new MomentText(terminal.Time).JoinWords(arguments),
+        new ParserConfiguration { ResponseFileTokenReplacer = null });
+
+    private static int ShowHelp(Command root, IReadOnlyList<string> arguments, Terminal terminal)
     {
         root.Parse([.. arguments, "--help"]).Invoke(new InvocationConfiguration { Output = terminal.Error });
         return ExitCodes.Usage;

@@ -4,14 +4,10 @@ using Microkernel.Cli.Commands.Arrays;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Guests;
-using Microkernel.Cli.Commands.History;
 using Microkernel.Cli.Commands.Members;
-using Microkernel.Cli.Commands.Migrate;
 using Microkernel.Cli.Commands.Rebalancing;
 using Microkernel.Cli.Commands.Security;
 using Microkernel.Cli.Commands.Volumes;
-using Microkernel.Cli.Completion;
-using Microkernel.Cli.Explain;
 
 namespace Microkernel.Cli.CommandLine;
 
@@ -21,6 +17,15 @@ internal static class CommandTree
     /// <summary>Creates the root with everything below.</summary>
     public static RootCommand Create(CommandEnvironment environment)
     {
+        var root = CreateThin(environment);
+        LargeCommands.AddTo(root, environment);
+        HelpWithExamples.Install(root);
+        return root;
+    }
+
+    /// <summary>Creates the root with the commands that only parse, call and print.</summary>
+    public static RootCommand CreateThin(CommandEnvironment environment)
+    {
         var root = new RootCommand("mkctl shows and changes a Microkernel cluster.");
         environment.Options.AddTo(root);
         root.Add(new StatusCommand(environment));
@@ -28,19 +33,8 @@ internal static class CommandTree
         root.Add(new ApplyCommand(environment));
         root.Add(new DeleteCommand(environment));
         AddChanges(root, environment);
-        root.Add(new ImportCommand(environment));
-        root.Add(MigrateStatusCommand.CreateAll(environment));
-        root.Add(new Command("export", "Write the configuration in the form of another cluster manager.")
-        {
-            new ExportCibCommand(environment),
-        });
-        root.Add(new ExplainCommand(environment));
         root.Add(new EventsCommand(environment));
         root.Add(new IncidentsCommand(environment));
-        root.Add(new HistoryCommand(environment));
-        root.Add(new LogsCommand(environment));
-        root.Add(new DiffCommand(environment));
-        root.Add(new ReplayCommand(environment));
         root.Add(new MoveCommand(environment));
         root.Add(new RebalanceCommand(environment));
         root.Add(new CancelCommand(environment));
@@ -52,7 +46,6 @@ internal static class CommandTree
             new NodeSwitchCommand(NodeSwitch.Up, environment),
             new NodePowerOnCommand(environment),
             new NodeIsWatchedCommand(environment),
-            new NodeUpgradeCommand(environment),
             new NodePatchCommand(environment),
             new NodeAddCommand(environment),
             new NodeRemoveCommand(environment),
@@ -70,15 +63,11 @@ internal static class CommandTree
         root.Add(new RefreshCommand(environment));
         root.Add(new DrillCommand(environment));
         root.Add(new PlanCommand(environment));
-        root.Add(new WhyCommand(environment));
-        root.Add(new SimulateCommand(environment));
-        root.Add(new GraphCommand(environment));
         root.Add(new Command("driver", "Drivers: the processes that do the work on each node.")
         {
             new DriverListCommand(environment),
             new DriverShowCommand(environment),
             new DriverSwapCommand(environment),
-            new DriverVerifyCommand(environment),
         });
         root.Add(new Command("agent", "Agents: the programs that start, stop and monitor resources, and fence nodes.")
         {
@@ -94,11 +83,6 @@ internal static class CommandTree
         root.Add(new BackupCommand(environment));
         root.Add(new RestoreCommand(environment));
         AddSecurity(root, environment);
-        root.Add(new Command("log", "The consensus log of a stopped node.")
-        {
-            new LogInspectCommand(environment),
-            new LogVerifyCommand(environment),
-        });
         root.Add(new Command("context", "Saved connections (contexts).")
         {
             new ContextListCommand(environment),
@@ -107,11 +91,6 @@ internal static class CommandTree
             new ContextDeleteCommand(environment),
         });
         root.Add(new VersionCommand(environment));
-        root.Add(new DoctorCommand(environment));
-        root.Add(new ReportCommand(environment));
-        root.Add(new CompletionCommand(environment));
-        root.Add(new CompleteCommand(environment));
-        HelpWithExamples.Install(root);
         return root;
     }
 
@@ -148,7 +127,6 @@ internal static class CommandTree
         });
         root.Add(new Command("vm", "Guests on volumes; see also 'mkctl create vm'.")
         {
-            new VmAdoptCommand(environment),
             new VmConsoleCommand(environment),
             new VmAddDiskCommand(environment),
             new VmDeleteCommand(environment),
@@ -163,8 +141,6 @@ internal static class CommandTree
 
     private static void AddSecurity(RootCommand root, CommandEnvironment environment)
     {
-        root.Add(new InitCommand(environment));
-        root.Add(new JoinCommand(environment));
         root.Add(new LeaveCommand(environment));
         root.Add(new Command("token", "Tokens that let a host join, or a program call the API.")
         {

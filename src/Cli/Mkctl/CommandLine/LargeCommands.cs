@@ -1,0 +1,51 @@
+using System.CommandLine;
+using Microkernel.Cli.Commands;
+using Microkernel.Cli.Commands.Guests;
+using Microkernel.Cli.Commands.History;
+using Microkernel.Cli.Commands.Migrate;
+using Microkernel.Cli.Commands.Security;
+using Microkernel.Cli.Completion;
+using Microkernel.Cli.Explain;
+
+namespace Microkernel.Cli.CommandLine;
+
+/// <summary>
+/// The commands that need importers, the scheduler, a web server, the files of a node or the whole tree of commands.
+/// The packaged thin program leaves them to the full one.
+/// </summary>
+internal static class LargeCommands
+{
+    public static void AddTo(RootCommand root, CommandEnvironment environment)
+    {
+        root.Add(new ImportCommand(environment));
+        root.Add(new ExplainCommand(environment));
+        root.Add(new HistoryCommand(environment));
+        root.Add(new LogsCommand(environment));
+        root.Add(new DiffCommand(environment));
+        root.Add(new ReplayCommand(environment));
+        root.Add(new WhyCommand(environment));
+        root.Add(new SimulateCommand(environment));
+        root.Add(new GraphCommand(environment));
+        root.Add(new InitCommand(environment));
+        root.Add(new JoinCommand(environment));
+        root.Add(new DoctorCommand(environment));
+        root.Add(new ReportCommand(environment));
+        root.Add(new CompletionCommand(environment));
+        root.Add(new CompleteCommand(environment));
+        root.Add(MigrateStatusCommand.CreateAll(environment));
+        root.Add(new Command("export", "Write the configuration in the form of another cluster manager.")
+        {
+            new ExportCibCommand(environment),
+        });
+        root.Add(new Command("log", "The consensus log of a stopped node.")
+        {
+            new LogInspectCommand(environment),
+            new LogVerifyCommand(environment),
+        });
+        Group("node").Add(new NodeUpgradeCommand(environment));
+        Group("driver").Add(new DriverVerifyCommand(environment));
+        Group("vm").Add(new VmAdoptCommand(environment));
+
+        Command Group(string name) => root.Subcommands.Single(command => command.Name == name);
+    }
+}
