@@ -43,7 +43,8 @@ internal sealed class CreateColocationCommand : CreateCommand
     {
         var (resource, with) = (session.Value(_resource), session.Value(_with));
         var name = $"{resource}-with-{with}";
-        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Colocation, name);
+        NewNames.Require(
+            await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Colocation, name);
         return
         [
             new V1.Object

@@ -35,7 +35,8 @@ internal sealed class CreateGroupCommand : CreateCommand
         CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Group, name);
+        NewNames.Require(
+            await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Group, name);
         return
         [
             new V1.Object { Metadata = Named(name), Group = new GroupSpec { Members = { session.Value(_members) } } },

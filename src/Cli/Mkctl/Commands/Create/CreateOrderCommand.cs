@@ -69,7 +69,8 @@ internal sealed class CreateOrderCommand : CreateCommand
         // A database has one order for its promotion and one for its demotion.
         var action = order.FirstAction is OrderAction.Unspecified or OrderAction.Start ? "" : $"-{order.FirstAction}";
         var name = $"{order.First}{action.ToLowerInvariant()}-before-{order.Then}";
-        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Order, name);
+        NewNames.Require(
+            await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Order, name);
         return [new V1.Object { Metadata = Named(name), Order = order }];
     }
 

@@ -39,7 +39,8 @@ internal sealed class CreateSecretCommand : CreateCommand
         CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        NewNames.Require(await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Secret, name);
+        NewNames.Require(
+            await DeclaredObjects.ListAsync(session, null, cancellation), V1.Object.SpecOneofCase.Secret, name);
         _values ??= SecretOption.Ask(session, name, session.Value(_keys));
         return [SecretOption.Create(name, _values)];
     }
