@@ -62,6 +62,7 @@ public static class Program
             Watch(setup)));
         builder.AddResources(Scripts);
         builder.AddResources(Units);
+        builder.AddResources(setup => CheckAgents.Create(setup.Value(stateDirectory), setup.Time));
         builder.AddResources(setup => new ServiceAgentClass(Scripts(setup), Units(setup)));
         builder.CheckHost(setup => new BootCheck(new UnitFiles(setup.Value(systemdDirectory))));
         builder.AddOption(filesDirectory).AddService(

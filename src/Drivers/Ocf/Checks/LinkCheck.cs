@@ -1,0 +1,37 @@
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using static Microkernel.Drivers.Ocf.CheckAgents;
+
+namespace Microkernel.Drivers.Ocf;
+
+/// <summary>Passes if an interface is up and has a link.</summary>
+internal sealed class LinkCheck : ICheck
+{
+    public Agent Description => new()
+    {
+        Name = "check:link",
+        Summary = "Checks that a network interface has a link",
+        Parameters = { Required("interface", "Its name, such as eth0.") },
+    };
+
+    public CheckRun Prepare(ParameterReader reader, AgentParameters given)
+    {
+        var name = reader.Required("interface");
+        return deadline => LookAsync(name, deadline);
+    }
+
+    private static async Task<string?> LookAsync(string name, CancellationToken deadline)
+    {
+        var folder = $"/sys/class/net/{name}";
+        try
+        {
+            // Interfaces that cannot detect a link, such as tunnels, are "unknown" while they are up.
+            var state = await File.ReadAllTextAsync($"{folder}/operstate", deadline);
+            return state.Trim() is "up" or "unknown" ? null : $"{name} has no link";
+        }
+        catch (IOException)
+        {
+            return $"the host has no interface {name}";
+        }
+    }
+}

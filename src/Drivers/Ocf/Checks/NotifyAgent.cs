@@ -1,0 +1,163 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using static Microkernel.Drivers.Ocf.CheckAgents;
+
+namespace Microkernel.Drivers.Ocf;
+
+/// <summary>Runs scripts after this host has gained or lost an address, with the states of keepalived.</summary>
+/// <remarks>It only watches, so that no script can hold up a failover or fail a stop.</remarks>
+internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, TimeProvider time) : IResourceAgent
+{
+    private const string Master = "master", Backup = "backup", Fault = "fault", Stop = "stop", Any = "any";
+
+    // An operation runs at most six scripts: two for each of three states.
+    private const double ShareOfOperation = 0.1;
+
+    public string Name => "check:notify";
+
+    public bool ChecksItself => true;
+
+    public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(new Agent
+    {
+        Name = Name,
+        Summary = "Runs scripts when a host gains or loses an address, as keepalived does",
+        Description = "Declare it as a clone. A script that fails is reported and moves nothing. One that takes longer"
+            + " than a tenth of the operation's timeout continues in the background.",
+        Parameters =
+        {
+            Required("address", "The IP address to watch."),
+            Optional("checks", "The checks whose failure is a fault, with commas."),
+            Script(Master, "after the host has got the address"),
+            Script(Backup, "when it lacks the address, and no check fails"),
+            Script(Fault, "when it lacks the address, and a check fails"),
+            Script(Stop, "when this resource stops"),
+            Script(Any, "after each of these, with the arguments TYPE NAME STATE PRIORITY"),
+            PerNode(Optional("type", "The argument TYPE.", ParameterType.String, "INSTANCE")),
+            PerNode(Optional("name", "The argument NAME; by default the resource's name.")),
+            PerNode(Optional("priority", "The argument PRIORITY.", ParameterType.Integer, "100")),
+        },
+        Actions = { Actions(intervalSeconds: 1) },
+    });
+
+    public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
+        AgentParameters parameters, CancellationToken cancellationToken)
+    {
+        var reader = new ParameterReader(parameters, node: "");
+        return IPAddress.TryParse(reader.Text("address"), out _)
+            ? Task.FromResult<IReadOnlyList<ParameterProblem>>([])
+            : throw reader.Wrong("address", "an IP address without a prefix length");
+    }
+
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        var resource = operation.Resource;
+        var isStarted = states.Find(resource) is not null;
+        switch (operation.Action)
+        {
+            case ResourceAction.Stop:
+                if (isStarted)
+                {
+                    await FollowAsync(operation);
+                    await EnterAsync(Stop, operation);
+                }
+
+                states.Remove(resource);
+                return new(Outcome.Ok, ResourceState.Stopped) { Attributes = [Problem(resource, null)] };
+            case ResourceAction.Monitor or ResourceAction.Reload when !isStarted:
+                return new(Outcome.NotRunning, ResourceState.Stopped);
+            case ResourceAction.Start:
+            case ResourceAction.Monitor when operation.IsRecurring():
+                return new(Outcome.Ok, ResourceState.Started) { Attributes = await FollowAsync(operation) };
+            case ResourceAction.Monitor or ResourceAction.Reload:
+                return new(Outcome.Ok, ResourceState.Started);
+            default:
+                throw Unsupported(operation);
+        }
+    }
+
+    private static Parameter PerNode(Parameter parameter) => new(parameter) { PerNode = true };
+
+    private static Parameter[] Script(string name, string when) =>
+    [
+        PerNode(Optional(name, $"A shell command that runs {when}.")),
+        PerNode(Optional($"{name}-user", "Who runs that instead of root, as USER or USER:GROUP.")),
+    ];
+
+    private static AttributeChange Problem(string resource, string? failure) => ResourceProblem.Attribute(
+        resource,
+        failure is null ? null : new(
+            "MK-SCRIPT-FAILED", failure, $"Repair the script; 'mkctl restart {resource}' runs the scripts again."));
+
+    // The bytes leave out the scope of a link-local address.
+    private static bool HostHas(IPAddress address) => NetworkInterface.GetAllNetworkInterfaces()
+        .SelectMany(link => link.GetIPProperties().UnicastAddresses)
+        .Any(own => own.Address.GetAddressBytes().SequenceEqual(address.GetAddressBytes()));
+
+    private string StateOf(ParameterReader reader)
+    {
+        if (IPAddress.TryParse(reader.Text("address"), out var address) && HostHas(address))
+        {
+            return Master;
+        }
+
+        var checks = reader.List("checks").Select(check => CheckResult.Parse(results.Find(check)));
+        return checks.Any(result => result is { Passes: false }) ? Fault : Backup;
+    }
+
+    private async Task<AttributeChange[]> FollowAsync(ResourceOperation operation)
+    {
+        var before = states.Find(operation.Resource);
+        var state = StateOf(new ParameterReader(operation.Parameters, operation.Node));
+        if (state == before)
+        {
+            return [];
+        }
+
+        // A host that recovers is a backup first, even if no monitor has seen that.
+        if (before == Fault && state == Master)
+        {
+            await EnterAsync(Backup, operation);
+        }
+
+        var failure = await EnterAsync(state, operation);
+        states.Write(operation.Resource, state);
+        return [Problem(operation.Resource, failure)];
+    }
+
+    private async Task<string?> EnterAsync(string state, ResourceOperation operation)
+    {
+        var reader = new ParameterReader(operation.Parameters, operation.Node);
+        string[] arguments =
+        [
+            reader.Text("type") ?? "INSTANCE", reader.Text("name") ?? operation.Resource, state.ToUpperInvariant(),
+            reader.Text("priority") ?? "100",
+        ];
+        var own = await RunAsync(state, [], reader, operation);
+        var general = await RunAsync(Any, arguments, reader, operation);
+        return own ?? general;
+    }
+
+    private async Task<string?> RunAsync(
+        string script, string[] arguments, ParameterReader reader, ResourceOperation operation)
+    {
+        if (reader.Text(script) is not { } text)
+        {
+            return null;
+        }
+
+        var line = string.Join(' ', arguments.Select(ShellCommand.Quoted).Prepend(text.TrimEnd()));
+        var command = new ShellCommand(line, reader.Text($"{script}-user"), operation.Parameters);
+        try
+        {
+            var running = command.RunAsync(CancellationToken.None);
+            var failure = await running.WaitAsync(operation.Timeout * ShareOfOperation, time);
+            return failure is null ? null : $"The script '{script}' of {operation.Resource} has failed: {failure}.";
+        }
+        catch (TimeoutException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using Microkernel.Driver;
+
+namespace Microkernel.Drivers.Ocf;
+
+/// <summary>An operator's command line.</summary>
+/// <param name="text">What the shell runs.</param>
+/// <param name="user">USER or USER:GROUP; null for the driver's own.</param>
+/// <param name="given">The resource's parameters. If any is a secret, the command's output is not shown.</param>
+internal sealed class ShellCommand(string text, string? user, AgentParameters given)
+{
+    private const int ShownLengthMax = 200;
+
+    public static string Quoted(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    /// <summary>Runs it, and returns why it has failed; null if it has succeeded.</summary>
+    /// <exception cref="OperationCanceledException">Its time was up, and it was killed.</exception>
+    public Task<string?> RunAsync(CancellationToken deadline)
+    {
+        // It is not recorded as a program of the action. One that hangs in the kernel would then fail the resource's
+        // stop, for which the host is fenced.
+        using (ExecutionContext.SuppressFlow())
+        {
+            return Task.Run(() => RunUnrecordedAsync(deadline), CancellationToken.None);
+        }
+    }
+
+    private async Task<string?> RunUnrecordedAsync(CancellationToken deadline)
+    {
+        var run = new ToolRun
+        {
+            Path = "/usr/bin/env",
+            Arguments = user?.Split(':', 2) switch
+            {
+                [var name] => ["runuser", "-u", name, "--", "sh"],
+                [var name, var group] => ["runuser", "-u", name, "-g", group, "--", "sh"],
+                _ => ["sh"],
+            },
+            // It is on no command line, where pgrep -f would find itself.
+            Input = $"{{ {text}\n}} </dev/null\n",
+        };
+        try
+        {
+            var result = await Tool.RunAsync(run, deadline);
+            if (result.TimedOut)
+            {
+                throw new OperationCanceledException(deadline);
+            }
+
+            return result.ExitCode == 0 ? null : $"the command {result.Ending}{LastLine(result)}";
+        }
+        catch (ToolStartException e)
+        {
+            return e.Message;
+        }
+    }
+
+    private string LastLine(ToolResult result)
+    {
+        // A bar separates a problem from its remedy, and the message of a Nagios plugin from its figures.
+        var line = PrintableText.Of(result.Output.Trim().Split('\n')[^1].Split('|')[0].Trim());
+        var isShown = line.Length > 0 && !given.SecretValues.Any();
+        return isShown ? $" ({string.Concat(line.EnumerateRunes().Take(ShownLengthMax))})" : "";
+    }
+}

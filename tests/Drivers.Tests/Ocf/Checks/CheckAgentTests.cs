@@ -1,0 +1,138 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using Microkernel.Driver.V1;
+
+namespace Microkernel.Drivers.Ocf.Tests;
+
+public sealed class CheckAgentTests : IAsyncLifetime
+{
+    private readonly TestFolder _folder = new();
+    private TestDriver _driver = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => _driver = await OcfDriver.StartAsync(stateDirectory: _folder.Path);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _driver.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    [Theory]
+    [InlineData("10100110111", "11110000001")]
+    [InlineData("0111", "0001")]
+    public async Task Result_AfterTheFirst_ChangesOnlyWithEnoughRunsInARow(string runs, string expected)
+    {
+        var results = "";
+        foreach (var run in runs)
+        {
+            var action = results.Length == 0 ? ResourceAction.Start : ResourceAction.Monitor;
+            var told = await ActAsync("command", action, ("command", $"test {run} = 1"), ("rise", "3"), ("fall", "2"));
+            results += told["command"];
+        }
+
+        Assert.Equal(expected, results);
+    }
+
+    [Fact]
+    public async Task Failure_IsAProblem_AndAStopDeletesItWithTheResult()
+    {
+        var failed = await ActAsync("command", ResourceAction.Start, ("command", "echo no backend; exit 2"));
+        var stopped = await ActAsync("command", ResourceAction.Stop);
+
+        Assert.Matches(@"^warning MK-CHECK-FAILED .*exited with 2 \(no backend\)", failed["problem:command"]);
+        Assert.Equal(("", ""), (stopped["command"], stopped["problem:command"]));
+    }
+
+    [Fact]
+    public async Task Command_ThatHangs_FailsTheCheckAndNotTheResource()
+    {
+        var told = await ActAsync("command", ResourceAction.Start, ("command", "sleep 1000"), ("timeout", "100ms"));
+
+        Assert.Contains("took longer than 100ms", told["problem:command"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Success_InvertedAndQuiet_FailsWithoutAProblem()
+    {
+        var told = await ActAsync(
+            "command", ResourceAction.Start, ("command", "true"), ("invert", "true"), ("quiet", "true"));
+
+        Assert.Equal(("0", ""), (told["command"], told["problem:command"]));
+    }
+
+    [Fact]
+    public async Task Port_PassesOnceItListens()
+    {
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var port = ("port", $"{((IPEndPoint)socket.LocalEndPoint!).Port}");
+
+        Assert.Equal("0", (await ActAsync("port", ResourceAction.Start, port))["port"]);
+        socket.Listen();
+        Assert.Equal("1", (await ActAsync("port", ResourceAction.Monitor, port))["port"]);
+    }
+
+    [Theory]
+    [InlineData("HTTP/1.1 200 OK", "1")]
+    [InlineData("HTTP/1.1 302 Found", "1")]
+    [InlineData("HTTP/1.1 503 Busy", "0")]
+    [InlineData("SSH-2.0", "0")]
+    public async Task Url_PassesWithAStatusBelow400(string answer, string result)
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+
+        var checking = ActAsync("url", ResourceAction.Start, ("url", $"http://{server.LocalEndpoint}/"));
+        using var client = await server.AcceptSocketAsync(Cancellation);
+        await client.ReceiveAsync(new byte[1024], Cancellation);
+        await client.SendAsync(Encoding.ASCII.GetBytes($"{answer}\r\nContent-Length: 0\r\n\r\n"), Cancellation);
+
+        Assert.Equal(result, (await checking)["url"]);
+    }
+
+    [Theory]
+    [InlineData("lo", "1")]
+    [InlineData("absent0", "0")]
+    public async Task Link_PassesIfItIsUp(string name, string result) =>
+        Assert.Equal(result, (await ActAsync("link", ResourceAction.Start, ("interface", name)))["link"]);
+
+    [Fact]
+    public async Task Scripts_RunOnceForEachState_AndAFailureIsOnlyReported()
+    {
+        const string Here = "127.0.0.1", Elsewhere = "192.0.2.213";
+        var log = _folder.File("log");
+
+        await NotifyAsync(ResourceAction.Start, Elsewhere);
+        var master = await NotifyAsync(ResourceAction.Monitor, Here);
+        await NotifyAsync(ResourceAction.Monitor, Here);
+        await ActAsync("command", ResourceAction.Start, ("command", "false"));
+        await NotifyAsync(ResourceAction.Monitor, Elsewhere);
+        await NotifyAsync(ResourceAction.Stop, Elsewhere);
+
+        Assert.Equal(
+            "BACKUP MASTER FAULT STOP".Split(' ').Select(state => $"INSTANCE notify {state} 100"),
+            await File.ReadAllLinesAsync(log, Cancellation));
+        Assert.StartsWith("warning MK-SCRIPT-FAILED", master["problem:notify"], StringComparison.Ordinal);
+
+        Task<Dictionary<string, string>> NotifyAsync(ResourceAction action, string address) => ActAsync(
+            "notify", action, ("address", address), ("checks", "command"), ("any", $"echo >>{log}"),
+            ("master", "false"), ("stop", "false"));
+    }
+
+    /// <summary>Acts on the resource that is named after its agent, and returns the attributes that it sets.</summary>
+    private async Task<Dictionary<string, string>> ActAsync(
+        string agent, ResourceAction action, params (string, string)[] parameters)
+    {
+        var request = OcfDriver.Request($"check:{agent}", action, parameters);
+        request.Resource = agent;
+        request.Timeout = new() { Seconds = 600 };
+        request.Parameters.TryAdd("timeout", "5m");
+        request.Meta["interval"] = "1000";
+        var response = await _driver.Resources.ExecuteAsync(request, cancellationToken: Cancellation);
+        Assert.True(response.Outcome == Outcome.Ok, response.Reason);
+        return response.Attributes.ToDictionary(one => one.Name, one => one.Value);
+    }
+}
