@@ -25,7 +25,7 @@ public class KeepalivedTests
     [InlineData("nopreempt", Scores.Infinity)]
     [InlineData("nopreempt\nstate MASTER", 1)]
     public void Addresses_MoveBack_UnlessTheBestHostDoesNotPreempt(string settings, int stickiness) => Assert.Equal(
-        stickiness, ImportedTexts.OfHosts(Conf("priority 9"), Conf(settings)).Get("front").Group.Stickiness);
+        stickiness, ImportedTexts.OfHosts(Conf("priority 9\nnopreempt"), Conf(settings)).Get("front").Group.Stickiness);
 
     [Fact]
     public void Instances_ThatShareOnlySomeAddresses_AreOneGroupWithEachOnce()
@@ -67,28 +67,50 @@ public class KeepalivedTests
         .Get("all").Group.Members.Count);
 
     [Theory]
-    [InlineData("", 3000, AttributeComparison.Equal, "1")]
-    [InlineData("weight 5 reverse", 500, AttributeComparison.Equal, "0")]
-    [InlineData("weight 0", Scores.MinusInfinity, AttributeComparison.NotEqual, "1")]
-    public void TrackedScript_CountsByItsWeight(string options, int score, AttributeComparison how, string value)
+    [InlineData("", 3000, "1")]
+    [InlineData("weight 0", Scores.MinusInfinity, "0")]
+    public void TrackedScript_CountsByItsWeight(string options, int score, string value)
     {
         var result = ImportedTexts.OfHosts(Conf($"track_script {{ proxy {options} }}"));
 
         var rule = result.Get("front-track-proxy").Location.Rules[0];
         var test = rule.When.Terms[0].Attribute;
-        Assert.Equal((score, how, value), (rule.Score, test.Comparison, test.Value));
+        Assert.Equal((score, AttributeComparison.Equal, value), (rule.Score, test.Comparison, test.Value));
     }
 
     [Theory]
-    [InlineData("test 'a #b' = 'a #b'", 1)]
-    [InlineData("exit 3", 0)]
-    public void TrackedScript_WhenRun_SetsItsAttribute(string script, int value)
+    [InlineData("", "track-proxy", "3", "2", null)]
+    [InlineData("weight 5 reverse", "track-proxy-reversed", "2", "3", "true")]
+    public void TrackedScript_KeepsRiseAndFall(string options, string name, string rise, string fall, string? invert)
+    {
+        var check = ImportedTexts.OfHosts(Conf($"track_script {{ proxy {options} }}")).Get(name).Resource.Parameters;
+
+        Assert.Equal((rise, fall, invert), (check["rise"], check["fall"], check.GetValueOrDefault("invert")));
+    }
+
+    [Theory]
+    [InlineData("test 'a #b' = 'a #b'", 0)]
+    [InlineData("exit 3", 3)]
+    [InlineData("""/bin/sh -c \"exit 4\" """, 4)]
+    [InlineData("test a&b = a&c", 1)]
+    [InlineData("echo a | grep -q b", 1)]
+    public void TrackedScript_RunByAShell_EndsAsItsAuthorMeant(string script, int exitCode)
     {
         var check = ImportedTexts.OfHosts(Conf("track_script { proxy }", script)).Get("track-proxy").Resource;
 
-        var run = Subprocess.Run("sh", "-c", "attrd_updater() { echo $2=$4; }; " + check.Parameters["monitor_hook"]);
+        Assert.Equal(exitCode, Subprocess.Run("sh", "-c", check.Parameters["command"]).ExitCode);
+    }
 
-        Assert.Equal($"track-proxy={value}", run.Output.Trim());
+    [Fact]
+    public void NotifyScripts_ThatDiffer_StayWithTheirHosts()
+    {
+        var scripts = ImportedTexts.OfHosts(
+            Conf("notify /bin/all\nnotify_master \"/bin/up n2\" proxy adm"),
+            Conf("notify /bin/all\nnotify_master \"/bin/up n1\"")).Get("front-notify").Resource.Parameters;
+
+        Assert.Equal(("192.0.2.10", "/bin/all"), (scripts["address"], scripts["any"]));
+        Assert.Equal(("/bin/up n2", "/bin/up n1"), (scripts["on.n1.master"], scripts["on.n2.master"]));
+        Assert.Equal("proxy:adm", scripts["on.n1.master-user"]);
     }
 
     [Theory]
@@ -97,7 +119,7 @@ public class KeepalivedTests
     [InlineData("priority high", "expected a whole number")]
     [InlineData("interface ens3", "differ from n1/file")]
     [InlineData("track_script { other }", "no vrrp_script of this name")]
-    [InlineData("notify_master /bin/up", "the script is not run")]
+    [InlineData("notify_fault \"systemctl stop keepalived\"", "no longer moves an address")]
     public void Statement_ThatIsNotImported_IsReported(string statement, string remark) =>
         ImportedTexts.OfHosts(Conf(), Conf(statement)).Reports(remark);
 
@@ -116,6 +138,8 @@ public class KeepalivedTests
         vrrp_script proxy {
             script "{{script}}"
             timeout 600
+            rise 3
+            fall 2
             weight -30
         }
         vrrp_instance front

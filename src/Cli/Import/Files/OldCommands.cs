@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Text;
 using System.Text.RegularExpressions;
+using Microkernel.Import.Keepalived;
 using Microkernel.Import.Sources;
 
 namespace Microkernel.Import.Files;
@@ -55,6 +56,11 @@ internal static partial class OldCommands
             if (line.TrimStart().StartsWith('#'))
             {
                 continue;
+            }
+
+            if (KeepalivedCommands.StopsKeepalived(line))
+            {
+                context.Say(ImportSeverity.NoCounterpart, file, number, 1, string.Empty, KeepalivedCommands.EndsDaemon);
             }
 
             foreach (var command in Call().Matches(line).Select(m => m.Groups[1].Value).Distinct())

@@ -9,10 +9,8 @@ namespace Microkernel.Import.Keepalived;
 /// <summary>Imports keepalived's VRRP: addresses become a Group, and priorities and checks its Locations.</summary>
 internal sealed class KeepalivedImporter(List<string> nodes, ImportContext context)
 {
-    // One step of priority outweighs the stickiness of 1 that each address has.
-    private const int ScorePerPriority = 100;
-
-    private readonly HashSet<string> _checks = [];
+    private readonly Dictionary<(string Name, ResourceSpec Spec), (NativeResource Clone, List<string?> Nodes)> _checks =
+        [];
 
     public static void Import(IReadOnlyList<SourceElement> roots, ImportContext context)
     {
@@ -30,6 +28,11 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
         {
             importer.AddGroup([.. copies.OrderByDescending(copy => copy.Priority)]);
         }
+
+        foreach (var (clone, users) in importer._checks.Values)
+        {
+            Restrict(clone, users);
+        }
     }
 
     /// <summary>Says what takes the place of a statement that is not imported; null where that is not known.</summary>
@@ -40,21 +43,23 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
         "virtual_server" or "virtual_server_group" =>
             "Microkernel balances no load; keep keepalived running for this, without its vrrp_instance blocks,"
                 + " or use ldirectord (docs/operator-guide/virtual-servers.md)",
-        "notify" or "notify_master" or "notify_backup" or "notify_fault" or "notify_stop" =>
-            "the script is not run; add what it starts to the Group, or declare an Alert",
         "notification_email" or "smtp_server" or "smtp_alert" => "an Alert sends mail",
         "virtual_routes" => "add a Resource of ocf:heartbeat:Route to the Group",
         "use_vmac" => "the address has the hardware address of its host, and announces it when it moves",
-        "rise" or "fall" => "each result of the script takes effect immediately; let the script itself retry",
+        "init_fail" => "the first result of the script counts at once",
         "preempt_delay" => "the addresses move back at once",
         "track_process" or "track_file" or "track_bfd" => "it is not tracked; write a vrrp_script and import again",
         _ => null,
     };
 
+    // Other hosts may lack the script or the interface. A file of an unknown host counts for all.
+    private static void Restrict(NativeResource clone, List<string?> users) =>
+        clone.Restrict(users.Contains(null) ? [] : [.. users.OfType<string>().Distinct()]);
+
     private void AddGroup(List<VirtualRouter> copies)
     {
         var first = copies[0];
-        var spec = new GroupSpec { Stickiness = first.Preempts ? 1 : Scores.Infinity };
+        var spec = new GroupSpec();
         var group = Add(new() { Group = spec }, first.Source.Label, first.Source);
         var addresses = copies.SelectMany(copy => copy.Addresses).DistinctBy(one => VirtualRouter.KeyOf(one.Spec));
         spec.Members.AddRange(addresses.Select(address =>
@@ -62,7 +67,7 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
         context.Say(
             ChangedMeaning, first.Source,
             "keepalived took the addresses as soon as their host was silent; here they move only when it is fenced."
-                + " Declare fencing, for which watchdogs will do (docs/migrating/keepalived.md)");
+                + " Declare fencing; on physical hosts, watchdogs will do (docs/migrating/keepalived.md)");
         foreach (var part in copies.Where(copy => copy.Keys.Count < spec.Members.Count))
         {
             context.Say(
@@ -78,11 +83,20 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
                     + " whose settings count for all nodes");
         }
 
-        AddPriorities(group, copies);
-        first.Checks.Distinct().ToList().ForEach(check => AddCheck(group, check, first.Source));
+        var preemption = Preemption.Of(copies, spec.Members.Count);
+        spec.Stickiness = preemption.Stickiness;
+        if (preemption.Difference is { } difference)
+        {
+            context.Say(ChangedMeaning, first.Source, difference);
+        }
+
+        AddPriorities(group, copies, preemption);
+        var checks = first.Checks.Distinct()
+            .Select(check => (Name: AddCheck(group, check, copies, preemption), check.Weight)).ToList();
+        AddScripts(group, copies, [.. checks.Where(check => check.Weight == 0).Select(check => check.Name)]);
     }
 
-    private void AddPriorities(string group, List<VirtualRouter> copies)
+    private void AddPriorities(string group, List<VirtualRouter> copies, Preemption preemption)
     {
         if (copies.Find(copy => copy.Source.File.Host is null) is { } nameless)
         {
@@ -94,29 +108,58 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
 
         foreach (var node in nodes)
         {
-            var own = copies.Find(copy => context.Nodes.Mention(copy.Source.File.Host!, copy.Source).Object.Name()
-                == node);
-            var score = own is null ? Scores.MinusInfinity : own.Priority * ScorePerPriority;
+            var own = copies.Find(copy => NodeOf(copy.Source) == node);
+            var score = own is null ? Scores.MinusInfinity : own.Priority * preemption.PerPriority;
             var location = new LocationSpec { Resource = group, Node = node, Score = score };
             Add(new() { Location = location }, $"{group}-{node}", (own ?? copies[0]).Source);
         }
     }
 
-    private void AddCheck(string group, TrackedCheck check, SourceElement from)
+    private string AddCheck(string group, TrackedCheck check, List<VirtualRouter> copies, Preemption preemption)
     {
-        if (_checks.Add(check.Attribute))
+        var from = copies[0].Source;
+        if (!_checks.TryGetValue((check.Name, check.Spec), out var known))
         {
-            Add(new() { Resource = check.Spec }, check.Attribute, from);
+            known = (AddClone(check.Spec, check.Name, from), []);
+            _checks[(check.Name, check.Spec)] = known;
         }
 
-        var test = new AttributeTest
+        known.Nodes.AddRange(copies.Select(copy => NodeOf(copy.Source)));
+        var name = known.Clone.Name;
+        var location = check.Weight == 0
+            ? HostCheck.Requirement(group, name)
+            : HostCheck.Preference(group, name, check.Weight * preemption.PerWeight);
+        Add(new() { Location = location }, $"{group}-{name}", from);
+        context.AddOrder(HostCheck.Before(name, group), from);
+        return name;
+    }
+
+    private void AddScripts(string group, List<VirtualRouter> copies, List<string> checks)
+    {
+        var all = copies.SelectMany(copy => copy.Scripts);
+        foreach (var same in all.GroupBy(one => (one.Source.Name, one.Source.Label)))
         {
-            Attribute = check.Attribute,
-            Comparison = check.Weight == 0 ? AttributeComparison.NotEqual : AttributeComparison.Equal,
-            Value = check.IsReversed ? "0" : "1",
-        };
-        var score = check.Weight == 0 ? Scores.MinusInfinity : check.Weight * ScorePerPriority;
-        Add(new() { Location = HostCheck.Location(group, score, test) }, $"{group}-{check.Attribute}", from);
+            var from = same.First().Source;
+            var hosts = same.Select(scripts => (Node: NodeOf(scripts.Source), scripts)).ToList();
+            var clone = AddClone(NotifyScripts.Merge(hosts, checks), $"{from.Label}-notify", from);
+            Restrict(clone, hosts.ConvertAll(host => host.Node));
+            checks.ForEach(check => context.AddOrder(HostCheck.Before(check, clone.Name), from));
+            context.AddOrder(HostCheck.Before(clone.Name, group), from);
+            context.Say(
+                ChangedMeaning, from,
+                $"{clone.Title} runs its notify scripts. The cluster does not watch what they start; a service that"
+                    + $" must run only once belongs in Group/{group}");
+        }
+    }
+
+    private string? NodeOf(SourceElement block) =>
+        block.File.Host is { } host ? context.Nodes.Mention(host, block).Object.Name() : null;
+
+    private NativeResource AddClone(ResourceSpec spec, string name, SourceElement from)
+    {
+        var clone = NativeResource.Create(spec.Agent, name, from, context);
+        clone.Draft.Object.Resource = spec;
+        return clone;
     }
 
     private string Add(V1.Object made, string name, SourceElement from)

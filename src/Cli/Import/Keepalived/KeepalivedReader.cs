@@ -73,7 +73,7 @@ internal static partial class KeepalivedReader
         }
 
         var isComputed = words[0][0] is '@' or '~' || words.Exists(word => Parameter().IsMatch(word));
-        var plain = words.ConvertAll(word => word is ['"' or '\'', .. var inner, '"' or '\''] ? inner : word);
+        var plain = words.ConvertAll(word => KeepalivedCommands.Unquoted(word).Replace('\n', ' '));
         block.Add(new SourceElement(plain[0], line, 1, SourceStyle.Commands)
         {
             Label = string.Join('\n', plain.Skip(1)),
@@ -82,7 +82,8 @@ internal static partial class KeepalivedReader
             Damage = isComputed ? "parameters, templates and conditions are not followed; write the outcome here"
                 : KeepalivedFiles.IsInclude(plain[0]) && block.Parent is not null
                     ? "it is not followed within a block; write the file's lines here"
-                : plain[0] is "priority" or "weight" or "interval" or "timeout" && plain.Skip(1).Number() is null
+                : plain[0] is "priority" or "weight" or "interval" or "timeout" or "rise" or "fall"
+                    && plain.Skip(1).Number() is null
                     ? "expected a whole number"
                 : null,
         });

@@ -5,11 +5,10 @@ using Microkernel.V1;
 namespace Microkernel.Import.Keepalived;
 
 /// <summary>A tracked script or link: a clone that keeps a node's attribute at 1 while all is well, else 0.</summary>
-/// <param name="Attribute">The name of the attribute.</param>
+/// <param name="Name">The name of the clone and of the attribute.</param>
 /// <param name="Spec">The clone.</param>
 /// <param name="Weight">What a failure costs of the priority; with 0 it rules the node out.</param>
-/// <param name="IsReversed">Whether a success counts as the failure.</param>
-internal sealed record TrackedCheck(string Attribute, ResourceSpec Spec, int Weight, bool IsReversed)
+internal sealed record TrackedCheck(string Name, ResourceSpec Spec, int Weight)
 {
     /// <summary>Reads what an instance or a sync group tracks.</summary>
     public static IEnumerable<TrackedCheck> Read(SourceElement block, List<SourceElement> files, ImportContext context)
@@ -23,38 +22,70 @@ internal sealed record TrackedCheck(string Attribute, ResourceSpec Spec, int Wei
         {
             var script = files.OrderBy(file => file.File != block.File).SelectMany(file => file.Children)
                 .FirstOrDefault(one => one.Name == "vrrp_script" && one.Label == entry.Name);
-            if (script?.Setting("script") is not [_, ..] command)
+            if (script?.Setting("script") is not [var command, .. var ignored])
             {
                 context.Say(ImportSeverity.LeftOut, entry, "no vrrp_script of this name has a script that is read");
                 continue;
             }
 
-            var user = script.Setting("user") ?? files.SelectMany(file => file.TakeChildren("global_defs"))
-                .Select(global => global.Setting("script_user")).FirstOrDefault();
+            if (ignored.Length > 0)
+            {
+                context.Say(
+                    ImportSeverity.LeftOut, script,
+                    "its arguments are ignored, as keepalived does; put the whole command into one pair of quotes");
+            }
+
+            var user = KeepalivedCommands.UserOf(script.Setting("user"), files);
             context.Say(
                 ImportSeverity.ChangedMeaning, script,
-                $"a clone runs it on each node, by a shell and as {user?.FirstOrDefault() ?? "root"}");
-            yield return OfScript(script, string.Join(' ', command), user, entry.Arguments());
+                $"a clone runs it on each node, as {user ?? "root"}. Only its exit code counts: a script that stops"
+                    + " keepalived must fail instead");
+            yield return OfScript(
+                script, KeepalivedCommands.ForShell(command, script, context), user, entry.Arguments());
         }
     }
 
-    public static TrackedCheck OfLink(string link, string[] options)
-    {
-        var attribute = ObjectNamer.Valid($"link-{link}");
-        return Weighted(attribute, HostCheck.OfLink(attribute, link), [.. options.Skip(1)]);
-    }
+    public static TrackedCheck OfLink(string link, string[] options) =>
+        Weighted($"link-{link}", HostCheck.OfLink(link), [.. options.Skip(1)]);
 
-    private static TrackedCheck OfScript(SourceElement script, string command, string[]? user, string[] options)
+    private static TrackedCheck OfScript(SourceElement script, string command, string? user, string[] options)
     {
-        var attribute = ObjectNamer.Valid($"track-{script.Label}");
         var interval = Math.Max(1, script.Setting("interval").Number() ?? 1);
         var timeout = script.Setting("timeout").Number() is > 0 and var given ? given : interval;
-        var spec = HostCheck.OfCommand(attribute, command, interval, timeout, user);
+        var spec = HostCheck.OfCommand(command, interval, timeout);
+        if (user is not null)
+        {
+            spec.Parameters["user"] = user;
+        }
+
         var own = script.Setting("weight") ?? [];
-        return Weighted(attribute, spec, options is ["weight", .. var weight] ? [.. weight, .. own.Skip(1)] : own);
+        var weight = options is ["weight", .. var tracked] ? [.. tracked, .. own.Skip(1)] : own;
+
+        // keepalived counts the script's own results, and the agent counts the inverted ones.
+        Count("rise", IsReversed(weight) ? "fall" : "rise");
+        Count("fall", IsReversed(weight) ? "rise" : "fall");
+        return Weighted($"track-{script.Label}", spec, weight);
+
+        void Count(string keyword, string parameter)
+        {
+            if (script.Setting(keyword).Number() is > 1 and var runs)
+            {
+                spec.Parameters[parameter] = $"{runs}";
+            }
+        }
     }
 
+    private static bool IsReversed(string[] weight) => weight is [_, "reverse", ..];
+
     // Only differences between nodes matter, so a gain for a success is the same as a loss for a failure.
-    private static TrackedCheck Weighted(string attribute, ResourceSpec spec, string[] weight) =>
-        new(attribute, spec, Math.Abs(weight.Number() ?? 0), weight is [_, "reverse", ..]);
+    private static TrackedCheck Weighted(string name, ResourceSpec spec, string[] weight)
+    {
+        if (IsReversed(weight))
+        {
+            spec.Parameters["invert"] = "true";
+            name += "-reversed";
+        }
+
+        return new(ObjectNamer.Valid(name), spec, Math.Abs(weight.Number() ?? 0));
+    }
 }

@@ -20,7 +20,7 @@ internal sealed class VirtualRouter
             var link = instance.Setting("interface")?.FirstOrDefault();
             instance.Entries("virtual_ipaddress").Concat(instance.Entries("virtual_ipaddress_excluded")).ToList()
                 .ForEach(entry => AddAddress(entry, link, context));
-            Priority = Math.Max(Priority, instance.Setting("priority").Number() ?? PriorityDefault);
+            Priority = Math.Max(Priority, PriorityOf(instance));
 
             // keepalived.conf(5): nopreempt has no effect where the first state is MASTER.
             var isMaster = instance.Setting("state") is ["MASTER"];
@@ -32,6 +32,13 @@ internal sealed class VirtualRouter
         }
 
         Checks.AddRange(instances.Union([source]).SelectMany(block => TrackedCheck.Read(block, files, context)));
+        if (Addresses is [var first, ..])
+        {
+            var address = first.Spec.Parameters["ip"];
+            Scripts.AddRange(instances.Union([source])
+                .Select(block => NotifyScripts.Read(block, address, PriorityOf(block), files, context))
+                .OfType<NotifyScripts>());
+        }
     }
 
     public SourceElement Source { get; }
@@ -43,6 +50,8 @@ internal sealed class VirtualRouter
     public List<(ResourceSpec Spec, SourceElement Source)> Addresses { get; } = [];
 
     public List<TrackedCheck> Checks { get; } = [];
+
+    public List<NotifyScripts> Scripts { get; } = [];
 
     public HashSet<string> Keys => [.. Addresses.Select(address => KeyOf(address.Spec))];
 
@@ -96,6 +105,9 @@ internal sealed class VirtualRouter
 
     public bool SaysTheSameAs(VirtualRouter other) => Checks.ToHashSet().SetEquals(other.Checks)
         && Addresses.Select(one => one.Spec).ToHashSet().SetEquals(other.Addresses.Select(one => one.Spec));
+
+    private static int PriorityOf(SourceElement block) =>
+        block.Name == "vrrp_sync_group" ? 0 : block.Setting("priority").Number() ?? PriorityDefault;
 
     private void AddAddress(SourceElement entry, string? link, ImportContext context)
     {

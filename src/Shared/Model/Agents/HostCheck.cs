@@ -3,64 +3,71 @@ using Microkernel.V1;
 
 namespace Microkernel.Model.Agents;
 
-/// <summary>Makes clones that keep an attribute of their node at 1 while a check passes, and else at 0.</summary>
+/// <summary>Makes clones of the agents of the class "check", and the constraints that use their results.</summary>
 public static class HostCheck
 {
-    // Added to the script's own timeout, so that a script that hangs is a failed check and no failed monitor.
-    private const int MonitorMarginSeconds = 20;
+    // A check may take half of an operation's timeout. The margin is for a busy host.
+    private const int MarginSeconds = 20;
     private const int LinkIntervalSeconds = 2;
 
+    // It outweighs every priority of keepalived.
+    private const int PassedScore = 30_000;
+
     /// <summary>Returns the clone that checks whether an interface has a link.</summary>
-    public static ResourceSpec OfLink(string attribute, string link)
+    public static ResourceSpec OfLink(string link)
     {
-        var spec = Monitored("ocf:heartbeat:ethmonitor", LinkIntervalSeconds, 0);
+        var spec = Monitored("check:link", LinkIntervalSeconds, MarginSeconds);
         spec.Parameters["interface"] = link;
-        spec.Parameters["name"] = attribute;
-        spec.Parameters["link_status_only"] = "true";
-        spec.Parameters["repeat_count"] = "1";
         return spec;
     }
 
-    /// <summary>Returns the clone that runs a shell command, as root or as a user with an optional group.</summary>
-    public static ResourceSpec OfCommand(
-        string attribute, string command, int intervalSeconds, int timeoutSeconds, string[]? user = null)
+    /// <summary>Returns the clone that runs a shell command.</summary>
+    public static ResourceSpec OfCommand(string command, int intervalSeconds, int timeoutSeconds)
     {
-        var asUser = user switch
-        {
-            [var name] => $"runuser -u {Quoted(name)} -- ",
-            [var name, var group, ..] => $"runuser -u {Quoted(name)} -g {Quoted(group)} -- ",
-            _ => string.Empty,
-        };
-
-        // The agent runs its hook only beside a process.
-        var spec = Monitored("ocf:heartbeat:anything", intervalSeconds, timeoutSeconds);
-        spec.Parameters["binfile"] = "/bin/sleep";
-        spec.Parameters["cmdline_options"] = "infinity";
-
-        // On no command line, where a script with pgrep -f would find itself.
-        spec.Parameters["monitor_hook"] = $"printf %s {Quoted(command)} | {asUser}timeout -k 1 {timeoutSeconds} sh;"
-            + $" attrd_updater -n {attribute} -v $(($? == 0))";
+        var spec = Monitored("check:command", intervalSeconds, (2 * timeoutSeconds) + MarginSeconds);
+        spec.Parameters["command"] = command;
+        spec.Parameters["timeout"] = $"{timeoutSeconds}s";
         return spec;
     }
 
-    /// <summary>Returns the Location that gives a resource a score on the nodes that meet a test.</summary>
-    public static LocationSpec Location(string resource, int score, AttributeTest test) => new()
+    /// <summary>
+    /// Returns the Location that bans a resource where a check fails. A node without a result is the last choice, but
+    /// is not banned: stopping the check would otherwise stop the resource.
+    /// </summary>
+    public static LocationSpec Requirement(string resource, string check) => new()
     {
         Resource = resource,
-        Rules = { new LocationRule { Score = score, When = new() { Terms = { new RuleTerm { Attribute = test } } } } },
+        Rules = { Rule(check, "0", Scores.MinusInfinity), Rule(check, "1", PassedScore) },
     };
 
-    private static string Quoted(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    /// <summary>Returns the Location that gives a resource a score where a check passes.</summary>
+    public static LocationSpec Preference(string resource, string check, int score) =>
+        new() { Resource = resource, Rules = { Rule(check, "1", score) } };
 
-    private static ResourceSpec Monitored(string agent, int intervalSeconds, int timeoutSeconds)
+    /// <summary>Returns the Order by which a resource waits for the first results of a check that starts.</summary>
+    public static OrderSpec Before(string check, string resource) =>
+        new() { First = check, Then = resource, Kind = OrderKind.Optional };
+
+    /// <summary>Returns a clone of an agent, without parameters.</summary>
+    public static ResourceSpec Monitored(string agent, int intervalSeconds, int timeoutSeconds) => new()
     {
-        var spec = new ResourceSpec { Agent = agent, Clone_ = new CloneSpec() };
-        spec.Operations.Add(new OperationSpec
+        Agent = agent,
+        Clone_ = new CloneSpec(),
+        Operations =
         {
-            Operation = Operation.Monitor,
-            Interval = new Duration { Seconds = intervalSeconds },
-            Timeout = new Duration { Seconds = timeoutSeconds + MonitorMarginSeconds },
-        });
-        return spec;
+            new OperationSpec
+            {
+                Operation = Operation.Monitor,
+                Interval = new Duration { Seconds = intervalSeconds },
+                Timeout = new Duration { Seconds = timeoutSeconds },
+            },
+            new OperationSpec { Operation = Operation.Start, Timeout = new Duration { Seconds = timeoutSeconds } },
+        },
+    };
+
+    private static LocationRule Rule(string check, string result, int score)
+    {
+        var test = new AttributeTest { Attribute = check, Comparison = AttributeComparison.Equal, Value = result };
+        return new() { Score = score, When = new() { Terms = { new RuleTerm { Attribute = test } } } };
     }
 }

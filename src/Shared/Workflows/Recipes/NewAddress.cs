@@ -88,7 +88,7 @@ public static class NewAddress
         }
 
         var check = $"{name}-check";
-        return Require(name, check, HostCheck.OfCommand(check, command, CheckIntervalSeconds, CheckTimeoutSeconds));
+        return Require(name, check, HostCheck.OfCommand(command, CheckIntervalSeconds, CheckTimeoutSeconds));
     }
 
     private static V1.Object[] LinkCheck(string name, string link)
@@ -99,20 +99,16 @@ public static class NewAddress
         }
 
         var check = $"{name}-link";
-        return Require(name, check, HostCheck.OfLink(check, link));
+        return Require(name, check, HostCheck.OfLink(link));
     }
 
-    /// <summary>Returns a check, and the ban from the nodes where it has not passed.</summary>
-    private static V1.Object[] Require(string name, string check, ResourceSpec clone)
-    {
-        var fails = new AttributeTest { Attribute = check, Comparison = AttributeComparison.NotEqual, Value = "1" };
-        var ban = HostCheck.Location(name, Scores.MinusInfinity, fails);
-        return
-        [
-            new() { Metadata = Named(check), Resource = clone },
-            new() { Metadata = Named($"{check}-passes"), Location = ban },
-        ];
-    }
+    /// <summary>Returns a check, and the constraints that keep the address from the nodes where it fails.</summary>
+    private static V1.Object[] Require(string name, string check, ResourceSpec clone) =>
+    [
+        new() { Metadata = Named(check), Resource = clone },
+        new() { Metadata = Named($"{check}-passes"), Location = HostCheck.Requirement(name, check) },
+        new() { Metadata = Named($"{check}-first"), Order = HostCheck.Before(check, name) },
+    ];
 
     private static V1.Object Preference(string name, string node, IEnumerable<V1.Object> all)
     {

@@ -134,7 +134,7 @@ public class CreateTests
     }
 
     [Fact]
-    public async Task Address_WithChecks_IsBannedWhereOneHasNotPassed()
+    public async Task Address_WithChecks_WaitsForThemAndIsBannedWhereOneFails()
     {
         await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);
 
@@ -145,7 +145,8 @@ public class CreateTests
         foreach (var check in (string[])["front-check", "front-link"])
         {
             Assert.NotNull(cluster[$"Resource/{check}"].Resource.Clone_);
-            var rule = Assert.Single(cluster[$"Location/{check}-passes"].Location.Rules);
+            Assert.Equal("front", cluster[$"Order/{check}-first"].Order.Then);
+            var rule = cluster[$"Location/{check}-passes"].Location.Rules[0];
             Assert.Equal((Scores.MinusInfinity, check), (rule.Score, rule.When.Terms[0].Attribute.Attribute));
         }
     }
