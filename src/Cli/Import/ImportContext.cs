@@ -52,6 +52,9 @@ internal sealed class ImportContext
     /// </summary>
     public NativeResource? LockManager { get; set; }
 
+    /// <summary>Gets the resources that only some nodes have. They get Locations once all nodes are known.</summary>
+    public List<(NativeResource Resource, string[] Nodes)> Restrictions { get; } = [];
+
     /// <summary>Gets what decided between the sides of a cut, from whichever file.</summary>
     public List<TieBreaker> TieBreakers { get; } = [];
 

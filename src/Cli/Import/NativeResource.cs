@@ -85,10 +85,11 @@ internal sealed class NativeResource
         Spec.SecretParameters[parameter] = new SecretReference { Secret = _secrets.Name(), Key = parameter };
     }
 
-    /// <summary>
-    /// Keeps it off all nodes but these: one Location whose rule looks at the node's name. Nothing when these are all.
-    /// </summary>
-    public void Restrict(IReadOnlyCollection<string> nodes)
+    /// <summary>Keeps it off all nodes but these, including those that only a later file names.</summary>
+    public void Restrict(IReadOnlyCollection<string> nodes) => _context.Restrictions.Add((this, [.. nodes]));
+
+    /// <summary>Adds a Location whose rule bans all nodes but these; nothing when these are all.</summary>
+    public void BanOthers(IReadOnlyCollection<string> nodes)
     {
         var others = _context.Nodes.Names.Except(nodes).ToList();
         if (others.Count == 0 || nodes.Count == 0)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microkernel.Import.Sources;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -5,9 +6,10 @@ using YamlDotNet.Core.Events;
 namespace Microkernel.Import.AnsibleRole;
 
 /// <summary>A value, list or mapping of a file of Ansible, which remembers whether it was read.</summary>
-internal sealed class RoleVariable(string key, int line)
+internal sealed partial class RoleVariable(string key, int line)
 {
     private const int DepthMax = 32;
+    private const int InsertedLengthMax = 256;
 
     private readonly List<RoleVariable> _items = [];
     private string? _text;
@@ -46,7 +48,9 @@ internal sealed class RoleVariable(string key, int line)
             parser.Consume<StreamStart>();
             while (parser.TryConsume<DocumentStart>(out _))
             {
-                all._items.AddRange(Read(parser, string.Empty, 1, 0).OfTheRole());
+                var document = Read(parser, string.Empty, 1, 0);
+                document.InsertPlainVariables();
+                all._items.AddRange(document.OfTheRole());
                 parser.Consume<DocumentEnd>();
             }
         }
@@ -75,8 +79,7 @@ internal sealed class RoleVariable(string key, int line)
         if (parser.TryConsume<Scalar>(out var scalar))
         {
             variable._text = scalar is { Style: ScalarStyle.Plain, Value: "" or "~" or "null" } ? null : scalar.Value;
-            variable.IsComputed = scalar.Tag == "!vault" || scalar.Value.Contains("{{", StringComparison.Ordinal)
-                || scalar.Value.Contains("{%", StringComparison.Ordinal);
+            variable.IsComputed = scalar.Tag == "!vault" || IsTemplate(scalar.Value);
         }
         else if (parser.TryConsume<SequenceStart>(out _))
         {
@@ -103,8 +106,36 @@ internal sealed class RoleVariable(string key, int line)
         return variable;
     }
 
+    private static bool IsTemplate(string text) =>
+        text.Contains("{{", StringComparison.Ordinal) || text.Contains("{%", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"\{\{\s*(\w+)\s*\}\}")]
+    private static partial Regex Reference();
+
+    private bool IsOfTheRole() => key.StartsWith("ha_cluster", StringComparison.Ordinal);
+
     private IEnumerable<RoleVariable> OfTheRole() =>
-        key.StartsWith("ha_cluster", StringComparison.Ordinal) ? [this] : _items.SelectMany(item => item.OfTheRole());
+        IsOfTheRole() ? [this] : _items.SelectMany(item => item.OfTheRole());
+
+    private IEnumerable<RoleVariable> All() => _items.SelectMany(item => item.All()).Prepend(this);
+
+    // Only those that stand beside the role's variables and are set once: Ansible alone knows which of two applies.
+    private void InsertPlainVariables()
+    {
+        var counts = All().CountBy(one => one.Key).ToDictionary();
+        foreach (var scope in All().Where(one => !one.IsOfTheRole() && one._items.Exists(item => item.IsOfTheRole())))
+        {
+            var plain = scope._items
+                .Where(one => one is { IsComputed: false, _text.Length: <= InsertedLengthMax } && counts[one.Key] == 1)
+                .ToDictionary(one => one.Key, one => one._text!);
+            foreach (var value in scope.All().Where(one => one.IsComputed && IsTemplate(one._text ?? string.Empty)))
+            {
+                value._text = Reference().Replace(
+                    value._text!, found => plain.GetValueOrDefault(found.Groups[1].Value, found.Value));
+                value.IsComputed = IsTemplate(value._text);
+            }
+        }
+    }
 
     private RoleVariable Known()
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microkernel.Import.DrbdConf;
 using Microkernel.Import.Sources;
 using Microkernel.Import.TieBreakers;
 using static Microkernel.Import.ImportSeverity;
@@ -53,6 +54,9 @@ internal static class SourceSet
             }
         }
 
+        context.Restrictions.ForEach(only => only.Resource.BanOthers(only.Nodes));
+        AutoPromotion.TieUsers(context);
+        TargetOrder.Report(context);
         SharedVolumes.ConvertActivators(context);
         SoftwareRaid.PointToDriver(context);
         ArbiterImport.Finish(context);

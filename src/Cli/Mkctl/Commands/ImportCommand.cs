@@ -7,6 +7,7 @@ using Microkernel.Cli.Output;
 using Microkernel.Import;
 using Microkernel.Manifests;
 using Microkernel.Model;
+using Microkernel.Replay.Trials;
 
 namespace Microkernel.Cli.Commands;
 
@@ -99,6 +100,12 @@ internal sealed class ImportCommand : ClusterCommand
             result = result with { Manifests = [.. result.Manifests.Where(m => m.Object.Cluster is null)] };
             session.Remark(
                 "note: the files have no settings of a cluster, so your cluster keeps its own, such as stickiness.");
+        }
+
+        if (result.Succeeded)
+        {
+            var findings = FailoverTrial.Run(result.Objects, session.Terminal.Time.GetUtcNow());
+            result = result with { Warnings = [.. findings, .. result.Warnings] };
         }
 
         var report = (result with { LostFencing = null }).ToText(session.Value(_verbose));

@@ -10,12 +10,18 @@ internal static class ConstraintWarnings
     {
         var together = set.Of(SpecOneofCase.Colocation)
             .SelectMany(o => ConstraintPairs.Of(o.Colocation)).Select(p => Pair(set, p.Resource, p.With)).ToHashSet();
+        var follows = set.Of(SpecOneofCase.Colocation).Where(o => o.Colocation.Score > 0)
+            .SelectMany(o => ConstraintPairs.Of(o.Colocation))
+            .ToLookup(p => Place(set, p.Resource), p => Place(set, p.With));
         foreach (var o in set.Of(SpecOneofCase.Order).Where(
             o => o.Order.EffectiveKind() == OrderKind.Mandatory && o.Order.Sets.Count == 0))
         {
             var (first, then) = (o.Order.First, o.Order.Then);
             var pair = Pair(set, first, then);
-            if (pair.Item1 != pair.Item2 && !together.Contains(pair))
+            var isJoined = pair.Item1 == pair.Item2 || together.Contains(pair)
+                || Reachable.From(pair.Item1, follows).Contains(pair.Item2)
+                || Reachable.From(pair.Item2, follows).Contains(pair.Item1);
+            if (!isJoined)
             {
                 yield return $"{o.Title()}: {then} starts after {first}, and no Colocation says that they run on the"
                     + " same node";

@@ -1,0 +1,94 @@
+using Microkernel.Model;
+using Microkernel.Scheduling;
+using Microkernel.Scheduling.Configuration;
+using Microkernel.Scheduling.Observation;
+using Microkernel.V1;
+using Placement = Microkernel.Scheduling.Plans.Placement;
+
+namespace Microkernel.Replay.Trials;
+
+/// <summary>Manifests on hosts that are all healthy, and where the scheduler puts things after one fault.</summary>
+internal sealed class SupposedCluster
+{
+    // What DRBD's agents report of a copy that is up to date.
+    private const int PromotionScore = 10_000;
+
+    private readonly ClusterConfiguration _configuration;
+    private readonly List<NodeObservation> _nodes;
+    private readonly DateTimeOffset _now;
+
+    public SupposedCluster(IReadOnlyList<V1.Object> objects, IReadOnlyList<AttributeCheck> checks, DateTimeOffset now)
+    {
+        _now = now;
+        _configuration = ClusterConfiguration.FromObjects(objects);
+        var resources = objects.Where(one => one.Resource is not null).Select(one => one.Name()).ToList();
+        var empty = objects.Where(one => one.Node is not null).Select(node => Empty(node, resources, checks)).ToList();
+        Healthy = Plan(empty);
+        _nodes = empty.ConvertAll(node => node with
+        {
+            Resources = [.. node.Resources.Select(seen => seen with { State = StateOf(seen.Resource, node.Name) })],
+        });
+    }
+
+    /// <summary>Gets where each resource runs without a fault.</summary>
+    public ILookup<string, Placement> Healthy { get; }
+
+    public ILookup<string, Placement> WithoutHost(string host) =>
+        With(host, node => node with { Condition = NodeCondition.Offline });
+
+    public ILookup<string, Placement> WithFailed(AttributeCheck check, string host) => With(host, node => node with
+    {
+        Attributes = new Dictionary<string, string>(node.Attributes) { [check.Attribute] = "0" },
+    });
+
+    /// <summary>Supposes that a host's copies of some disks cannot be promoted.</summary>
+    public ILookup<string, Placement> WithOutdated(IReadOnlyList<string> disks, string host)
+    {
+        return With(host, node => node with { Resources = [.. node.Resources.Select(Outdated)] });
+
+        ResourceObservation Outdated(ResourceObservation seen) => disks.Contains(seen.Resource)
+            ? seen with { State = ObservedState.Stopped, Unfit = "its copy is outdated" }
+            : seen;
+    }
+
+    private static NodeObservation Empty(V1.Object node, List<string> resources, IReadOnlyList<AttributeCheck> checks)
+    {
+        var attributes = node.Node.Attributes.ToDictionary();
+        foreach (var check in checks)
+        {
+            attributes[check.Attribute] = check.Passed;
+        }
+
+        return new()
+        {
+            Name = node.Name(),
+            Id = node.Node.Id,
+            Condition = NodeCondition.Online,
+            Witness = node.Node.EffectiveRole() == NodeRole.Witness,
+            Attributes = attributes,
+            Capacity = node.Node.Utilization.ToDictionary(),
+            Resources = resources.ConvertAll(name => new ResourceObservation
+            {
+                Resource = name,
+                State = ObservedState.Stopped,
+                PromotionScore = PromotionScore,
+            }),
+        };
+    }
+
+    private ObservedState StateOf(string resource, string node) =>
+        Healthy[resource].FirstOrDefault(place => place.Node == node) switch
+        {
+            null => ObservedState.Stopped,
+            { Promoted: true } => ObservedState.Promoted,
+            _ => ObservedState.Started,
+        };
+
+    private ILookup<string, Placement> With(string host, Func<NodeObservation, NodeObservation> fault) =>
+        Plan(_nodes.ConvertAll(node => node.Name == host ? fault(node) : node));
+
+    private ILookup<string, Placement> Plan(List<NodeObservation> nodes) =>
+        Scheduler.Plan(new() { Time = _now, Quorate = true, Configuration = _configuration, Nodes = nodes })
+            .Placements.Where(place => place.Node is not null)
+            .ToLookup(place => place.Resource.Split(':')[0]);
+}

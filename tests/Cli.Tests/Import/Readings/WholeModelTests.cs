@@ -1,0 +1,105 @@
+using Microkernel.Replay.Trials;
+using Microkernel.V1;
+
+namespace Microkernel.Import.Tests.Readings;
+
+/// <summary>What shows only once all files are read, and the scheduler has planned their faults.</summary>
+public class WholeModelTests
+{
+    private const string Pair = """
+        node 1: east
+        node 2: west
+        primitive addr IPaddr2 params ip=192.0.2.10
+
+        """;
+
+    private const string Mount = Pair + """
+        primitive files Filesystem params device=/dev/drbd0 directory=/srv fstype=xfs
+        primitive disk ocf:linbit:drbd params drbd_resource=data
+        ms mirror disk
+
+        """;
+
+    [Theory]
+    [InlineData("one-nopreempt-1")]
+    [InlineData("inner-quotes-1")]
+    [InlineData("drbd-auto-promote-1")]
+    [InlineData("drbd-later-hosts-1.res")]
+    [InlineData("set-warning-1.crm")]
+    public void Site_ThatFailedOverBefore_StillDoes(string name) => Assert.Empty(Trial(Import(name)));
+
+    [Fact]
+    public void Check_ThatStopsKeepalivedAndWeighsTooLittle_IsReportedForBoth()
+    {
+        var result = Import("check-ends-daemon-1");
+
+        result.Reports("watch.sh:3: no counterpart: stopping keepalived no longer moves an address");
+        Finds(result, "if track-proxy fails on east, front stays there");
+    }
+
+    [Theory]
+    [InlineData("", "if ping fails, nothing moves")]
+    [InlineData("location near addr rule pingd: defined pingd", "if ping fails on east, addr stays there")]
+    public void Ping_ThatMovesNothing_IsReported(string rule, string finding) => Finds(
+        ImportedTexts.Of(Pair + $"""
+            primitive ping ocf:pacemaker:ping params host_list=192.0.2.1
+            clone pings ping
+            location home addr 100: east
+            {rule}
+            """),
+        finding);
+
+    [Fact]
+    public void Resource_WithOnlyOneHost_IsReported() => Finds(
+        ImportedTexts.Of(Pair + "location never addr -inf: west"), "if east fails, no other host takes over addr");
+
+    [Theory]
+    [InlineData("west", "with all hosts healthy, files is planned on west, away from its disk")]
+    [InlineData("east", "if the disk fails on east, files is planned on east, away from its disk")]
+    public void Mount_ThatNothingTiesToItsDisk_IsReported(string host, string finding) => Finds(
+        ImportedTexts.Of(Mount + $"location a files 9: {host}\nlocation b mirror role=Master 9: east"), finding);
+
+    [Fact]
+    public void Mount_ThatPromotedItsDisk_StartsAfterThePromotion()
+    {
+        var order = Import("drbd-auto-promote-1").Get("data-then-files").Order;
+
+        Assert.Equal(OrderAction.Promote, order.FirstAction);
+    }
+
+    [Fact]
+    public void Disk_ReadBeforeAFurtherHost_IsKeptToItsOwnHosts() => Assert.Equal(
+        ["east", "west"],
+        Import("drbd-later-hosts-1.res").Get("mail-only-where-it-is").Location.Rules[0].When.Terms
+            .Select(term => term.Attribute.Value));
+
+    [Fact]
+    public void Order_WithinAColocatedSet_GetsNoWarning() =>
+        Assert.DoesNotContain("no Colocation", Import("set-warning-1.crm").ToText(), StringComparison.Ordinal);
+
+    [Fact]
+    public void Variable_ThatThePlaybookSets_IsInserted() =>
+        Assert.Equal("192.0.2.10", Import("own-variable-1.yml").Get("addr").Resource.Parameters["ip"]);
+
+    [Theory]
+    [InlineData("tgt", "group san addr target", true)]
+    [InlineData("tgt", "group san target\norder first Mandatory: addr san", true)]
+    [InlineData("tgt", "group san target addr", false)]
+    [InlineData("lio-t", "group san addr target", false)]
+    public void Address_BeforeATargetOfTgt_IsReported(string kind, string order, bool isReported)
+    {
+        var result = ImportedTexts.Of(
+            Pair + $"primitive target iSCSITarget params iqn=iqn.2026-01.org.example:a implementation={kind}\n{order}");
+
+        Assert.Equal(isReported, result.ToText().Contains("start the address last", StringComparison.Ordinal));
+    }
+
+    private static void Finds(ImportResult result, string finding) =>
+        Assert.StartsWith(finding, Assert.Single(Trial(result)), StringComparison.Ordinal);
+
+    private static IReadOnlyList<string> Trial(ImportResult result) =>
+        FailoverTrial.Run(result.Objects, DateTimeOffset.UnixEpoch);
+
+    private static ImportResult Import(string name) =>
+        Importer.ImportPaths([Path.Combine(AppContext.BaseDirectory, "Readings", name)]);
+}
