@@ -35,9 +35,12 @@ internal static class ApiTables
     public static readonly Table<string, V1.Notification> Incidents =
         new("incidents/", Name, V1.Notification.Parser) { IsInSnapshot = false, RowsMax = 200 };
 
+    /// <summary>Jobs, by id.</summary>
+    public static readonly Table<string, V1.Job> Jobs = new("jobs/", Name, V1.Job.Parser);
+
     public static readonly IReadOnlyList<Table> All =
     [
-        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents,
+        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents, Jobs,
     ];
 
     extension(ClusterSnapshot snapshot)

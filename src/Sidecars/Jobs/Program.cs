@@ -10,6 +10,7 @@ public static class Program
     public static Task<int> Main(string[] args) =>
         new DriverHostBuilder("jobs", "Runs the jobs of a Microkernel cluster, and expands its recipes.")
             .AddService(Capability.Jobs, setup => new RecipeGrpcService(new CoreChannel(setup.Session)))
+            .AddBackground(setup => new JobWorker(setup.Session, setup.Time))
             .AllowIdle()
             .RunAsync(args);
 }

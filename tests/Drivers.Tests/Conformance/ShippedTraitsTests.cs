@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd;
+using Microkernel.Drivers.Drbd.Pools;
 using Microkernel.Drivers.Fencing.Agents;
 using Microkernel.Drivers.Iscsi.Targets;
 using Microkernel.Drivers.Ocf;
@@ -16,7 +17,10 @@ public sealed class ShippedTraitsTests
     public void Copy_IsWhatTheDriversDeclare()
     {
         Agent[] own =
-            [DrbdCatalogue.Describe("drbd:resource"), TargetCatalogue.Describe("iscsi:target"), DomainCatalogue.Agent];
+        [
+            DrbdCatalogue.Describe("drbd:resource"), PoolCatalogue.Pool, PoolCatalogue.Volume,
+            TargetCatalogue.Describe("iscsi:target"), DomainCatalogue.Agent,
+        ];
         var declared = own.Select(agent => $"{agent.Name} {agent.Traits}")
             .Concat(OcfAgentTraits.All.Concat(FenceAgentTraits.All).Select(one => $"{one.Key} {one.Value}")).ToList();
 

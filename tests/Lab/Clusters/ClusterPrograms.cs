@@ -50,7 +50,7 @@ public static class ClusterPrograms
     public static IReadOnlyList<string> Drivers { get; } = [HeartbeatDriver, FencingDriver, OcfDriver];
 
     /// <summary>Gets what else the package <c>microkernel</c> runs; a test installs only those that it needs.</summary>
-    public static IReadOnlyList<string> Sidecars { get; } = [Drill, Notify, SignIn];
+    public static IReadOnlyList<string> Sidecars { get; } = [Drill, Jobs, Notify, SignIn];
 
     /// <summary>Gets a text that changes when a file in the folders of MICROKERNEL_PROGRAMS does.</summary>
     internal static string InstalledState => string.Concat(

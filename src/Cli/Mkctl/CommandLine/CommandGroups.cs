@@ -9,7 +9,8 @@ internal static partial class CommandGroups
     [
         ("see the state", "status get incidents events why plan version"),
         ("change the configuration", "create set edit apply delete rename label diff explain"),
-        ("operate resources", "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel"),
+        ("operate resources",
+            "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel job"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),
         ("manage storage and guests", "pool volume vm drbd md gateway"),
         ("manage drivers and notifications", "driver agent notify"),

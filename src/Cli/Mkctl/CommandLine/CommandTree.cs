@@ -8,6 +8,7 @@ using Microkernel.Cli.Commands.Members;
 using Microkernel.Cli.Commands.Rebalancing;
 using Microkernel.Cli.Commands.Security;
 using Microkernel.Cli.Commands.Volumes;
+using Microkernel.Cli.Jobs;
 
 namespace Microkernel.Cli.CommandLine;
 
@@ -38,6 +39,12 @@ internal static class CommandTree
         root.Add(new MoveCommand(environment));
         root.Add(new RebalanceCommand(environment));
         root.Add(new CancelCommand(environment));
+        root.Add(new Command("job", "Jobs: long work that the cluster carries out, such as a patch.")
+        {
+            new JobListCommand(environment),
+            new JobWatchCommand(environment),
+            new JobCancelCommand(environment),
+        });
         root.Add(new NodeSwitchCommand(NodeSwitch.Standby, environment));
         root.Add(new NodeSwitchCommand(NodeSwitch.Unstandby, environment));
         root.Add(new Command("node", "Nodes: the hosts and their cores.")

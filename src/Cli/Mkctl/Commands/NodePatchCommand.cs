@@ -2,7 +2,10 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Drills;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Jobs;
 using Microkernel.V1;
+using Microkernel.Workflows.Jobs;
+using Duration = Google.Protobuf.WellKnownTypes.Duration;
 
 namespace Microkernel.Cli.Commands;
 
@@ -84,48 +87,30 @@ internal sealed class NodePatchCommand : ClusterCommand
             session.ConnectTo(session.Terminal.LocalCore);
         }
 
-        var order = Order(status, session.Value(_nodes) ?? [], own);
-        var options = new PatchOptions(
-            session.Value(_command),
-            session.Value(_noReboot) ? null : ["sh", "-c", session.Value(_reboot) ?? "systemctl reboot"],
-            session.Value(_patience) ?? TimeSpan.FromHours(1), session.Value(_allowWarnings), own);
-        var question =
-            $"{string.Join(", then ", order)}: each is emptied, runs the command{(options.Reboot is null ? string.Empty : " and reboots")}. Begin? [y/N] ";
+        // This host comes last, because its reboot ends the command.
+        var order = PatchOrder.Of(status, session.Value(_nodes) ?? []).OrderBy(node => node == own).ToList();
+        var patch = new PatchJob
+        {
+            Command = { session.Value(_command) },
+            Nodes = { order },
+            NoReboot = session.Value(_noReboot),
+            RebootCommand = session.Value(_reboot) ?? "",
+            AllowWarnings = session.Value(_allowWarnings),
+        };
+        var question = $"{string.Join(", then ", order)}: each is emptied, runs the command"
+            + $"{(patch.NoReboot ? "" : " and reboots")}. Begin? [y/N] ";
         if (!session.Value(_yes) && !Confirmation.Confirms(session, question, "y", "--yes"))
         {
             session.Remark("Nothing was done.");
             return ExitCodes.Failed;
         }
 
-        await new RollingPatch(session, options).RunAsync(order, cancellation);
+        var timeout = Duration.FromTimeSpan(session.Value(_patience) ?? TimeSpan.FromHours(1));
+        await new JobClient(session) { OwnNode = own }
+            .RunAsync(new JobSpec { Patch = patch, PhaseTimeout = timeout }, cancellation);
         session.Print(
             await session.ReadStatusAsync("Asking for the status", cancellation), order.Select(node => $"Node/{node}"),
             () => session.Out.WriteLine($"{string.Join(", ", order)} patched, and back in service."));
         return ExitCodes.Ok;
-    }
-
-    /// <summary>
-    /// Who runs least comes first, so that services move as seldom as may be. The reboot of this host ends the command.
-    /// </summary>
-    private static List<string> Order(GetStatusResponse status, string[] named, string? own)
-    {
-        List<NodeStatus> nodes = named.Length == 0
-            ? [.. status.Nodes]
-            : [.. named.Distinct().Select(name => DrillCalls.NodeOf(status, name))];
-        if (nodes.Find(node => node.State == NodeState.Online && !node.Drivers.Any(
-            driver => driver.State == DriverState.Active && driver.Capabilities.Contains("drill"))) is { } without)
-        {
-            throw new CommandFailure(
-                ExitCodes.Refused,
-                $"microkernel-drill, which runs the command, does not run on {without.Name}; nothing was done.",
-                "Install it there, or name the other hosts with --node.");
-        }
-
-        return
-        [
-            .. nodes.OrderBy(node => node.Name == own)
-                .ThenBy(node => status.Resources.Count(resource => resource.Nodes.Contains(node.Name)))
-                .ThenBy(node => node.Leader).Select(node => node.Name),
-        ];
     }
 }

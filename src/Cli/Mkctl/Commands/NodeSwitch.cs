@@ -1,7 +1,6 @@
 using Google.Protobuf;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
-using Microkernel.Cli.Goals;
 using Microkernel.V1;
 using Client = Microkernel.V1.OperationService.OperationServiceClient;
 
@@ -14,17 +13,17 @@ namespace Microkernel.Cli.Commands;
 /// <param name="SetAsync">Asks the cluster for it.</param>
 /// <param name="Begun">Said, after the node's name, when the cluster has taken it.</param>
 /// <param name="Done">Said when it is done.</param>
-/// <param name="Missing">What is missing; null when it is done.</param>
+/// <param name="Target">The state that it brings about.</param>
 /// <param name="Undo">The command that takes it back, without the node.</param>
 /// <param name="SupposeAsync">Returns the question where it would lead to; null where nobody can tell.</param>
 internal sealed record NodeSwitch(
     string Name, string Description, (string Line, string Remark) Example,
     Func<CommandSession, string, CancellationToken, Task<IMessage>> SetAsync, string Begun, string Done,
-    Func<GetStatusResponse, NodeStatus, string?> Missing, string Undo,
+    NodeTarget Target, string Undo,
     Func<CommandSession, string, CancellationToken, Task<GetPlanRequest>>? SupposeAsync = null)
 {
     /// <summary>Gets whether nothing is to run on the node afterwards.</summary>
-    public bool Empties => this == Standby || this == Down;
+    public bool Empties => Target.Empties;
 
     /// <summary>Gets <c>mkctl standby</c>.</summary>
     public static NodeSwitch Standby { get; } = new(
@@ -33,8 +32,7 @@ internal sealed record NodeSwitch(
         (session, node, cancellation) => SetStandbyAsync(session, node, standby: true, cancellation),
         "goes into standby, and its resources move away: follow it with 'mkctl status'.",
         "is in standby, and nothing runs there.",
-        (status, node) => Running(status, node.Name) ?? PendingObstacle(status, node.Name)
-            ?? (node.Standby ? null : "it is not in standby"),
+        NodeTarget.Standby,
         "mkctl unstandby", (_, node, _) => Task.FromResult(new GetPlanRequest { StandbyNodes = { node } }));
 
     /// <summary>Gets <c>mkctl unstandby</c>.</summary>
@@ -43,7 +41,7 @@ internal sealed record NodeSwitch(
         ("mkctl unstandby vapp1", "When the work is done."),
         (session, node, cancellation) => SetStandbyAsync(session, node, standby: false, cancellation),
         "is out of standby and may run resources again.", "is out of standby, and no resource is moving.",
-        (_, node) => node.Standby ? "it is still in standby" : null,
+        NodeTarget.Unstandby,
         "mkctl standby", (_, node, _) => Task.FromResult(new GetPlanRequest { ActiveNodes = { node } }));
 
     /// <summary>Gets <c>mkctl node down</c>.</summary>
@@ -54,7 +52,7 @@ internal sealed record NodeSwitch(
         (session, node, cancellation) => SetLeaveAsync(session, node, leave: true, cancellation),
         "is leaving. You can switch it off once 'mkctl status' shows it as offline.",
         "is offline and may be switched off.",
-        MissingToPowerOff, "mkctl node up", SupposeLeaveAsync);
+        NodeTarget.Down, "mkctl node up", SupposeLeaveAsync);
 
     /// <summary>Gets <c>mkctl node up</c>.</summary>
     public static NodeSwitch Up { get; } = new(
@@ -62,29 +60,14 @@ internal sealed record NodeSwitch(
         ("mkctl node up vapp1", "When it is up again."),
         (session, node, cancellation) => SetLeaveAsync(session, node, leave: false, cancellation),
         "joins as soon as its heartbeats arrive.", "is online.",
-        (_, node) => node.State == NodeState.Online ? null : $"it is {Word(node)}", "mkctl node down");
+        NodeTarget.Up, "mkctl node down");
 
     /// <summary>Returns the goal of switching some nodes.</summary>
     /// <param name="doing">What the command does.</param>
     /// <param name="isMeant">Tells whether a node is one of them.</param>
     /// <param name="undo">The command that takes it back.</param>
     public Goal GoalOf(string doing, Func<string, bool> isMeant, string undo) =>
-        new EndGoal(doing, (_, instance) => Empties && isMeant(instance.Node))
-        {
-            Undo = undo,
-            AwaitsOthers = this != Down && this != Up,
-            Postponed = status => status.Nodes.Where(node => Empties && isMeant(node.Name) && node.Needed.Length > 0)
-                .Select(node => $"{node.Name} waits, because {node.Needed}").FirstOrDefault(),
-            Risk = status => status.Nodes.Where(node => this == Down && isMeant(node.Name) && node.NeededForQuorum)
-                .Select(node => $"the cluster would now lose its quorum if {node.Name} were switched off")
-                .FirstOrDefault(),
-            OtherObstacles = status => status.Nodes
-                .Where(node => Empties && isMeant(node.Name) && Running(status, node.Name) is null)
-                .Select(node => PendingObstacle(status, node.Name)).OfType<string>(),
-            Whole = status => status.Nodes.Where(node => isMeant(node.Name))
-                .Select(node => Missing(status, node) is { } why ? $"{node.Name}: {why}" : null)
-                .DefaultIfEmpty("there is no such node").FirstOrDefault(why => why is not null),
-        };
+        Target.GoalOf(doing, isMeant, undo);
 
     /// <summary>Returns the question for the plan after a node has gone down, or for null all.</summary>
     public static async Task<GetPlanRequest> SupposeLeaveAsync(
@@ -98,35 +81,6 @@ internal sealed record NodeSwitch(
             Objects = { nodes.Select(node => new V1.Object(node) { Node = new NodeSpec(node.Node) { Leave = true } }) },
         };
     }
-
-    private static string? PendingObstacle(GetStatusResponse status, string node) => status.Pending.FirstOrDefault(
-        pending => pending is { Kind: PendingKind.Standby or PendingKind.Leave, Obstacle.Length: > 0 }
-            && pending.About.Name == node)?.Obstacle;
-
-    /// <summary>Returns what runs on a node, in words; null for nothing.</summary>
-    private static string? Running(GetStatusResponse status, string node)
-    {
-        var names = status.Resources.Where(resource => resource.Nodes.Contains(node)
-            || resource.Instances.Any(one => one.Node == node))
-            .Select(resource => resource.Name);
-        return string.Join(", ", names) is { Length: > 0 } text ? $"still active there: {text}" : null;
-    }
-
-    /// <summary>
-    /// An earlier core does not say it of the last host; there an offline one that is no longer needed to decide will
-    /// do.
-    /// </summary>
-    private static string? MissingToPowerOff(GetStatusResponse status, NodeStatus node) =>
-        node.MayPowerOff || node.NeededForQuorum ? null
-        : node is { State: NodeState.Offline, Voter: true } && StatusView.StatusSummary.HasChosenVoters(status)
-            ? "its vote has yet to pass to another node"
-        : node.State == NodeState.Offline && status.Voters != 2 ? null
-        : node.State == NodeState.Offline ? "the other host cannot continue without it yet"
-        : Running(status, node.Name) ?? (node.Groups.Count > 0
-            ? $"its drivers belong to the groups {string.Join(", ", node.Groups)}: end what it shares with other nodes, as mounts"
-            : $"it is {Word(node)}");
-
-    private static string Word(NodeStatus node) => node.State.ToString().ToLowerInvariant();
 
     private static async Task<IMessage> SetStandbyAsync(
         CommandSession session, string node, bool standby, CancellationToken cancellation) =>

@@ -47,11 +47,4 @@ internal static class DrillCalls
             return status.Nodes.FirstOrDefault(node => node.Name == Environment.MachineName)?.Name;
         }
     }
-
-    /// <summary>
-    /// Returns the node on which an interrupted resource runs again, in its role; null while it does not.
-    /// </summary>
-    public static string? BackOn(GetStatusResponse status, DrillMove move) =>
-        status.Resources.FirstOrDefault(one => one.Name == move.Resource)?.Instances
-            .FirstOrDefault(one => one.State == RunState.Started && (one.Promoted || !move.Promoted))?.Node;
 }

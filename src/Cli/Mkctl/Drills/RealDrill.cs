@@ -70,7 +70,7 @@ internal static class RealDrill
     {
         foreach (var (move, outage) in loss.Moves.Zip(report.Outages))
         {
-            outage.Node = DrillCalls.BackOn(status, move) ?? string.Empty;
+            outage.Node = status.BackOn(move) ?? string.Empty;
             outage.Outage = outage.Node.Length == 0 ? null : outage.Outage ?? passed.ToDuration();
         }
     }

@@ -14,10 +14,12 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
     /// <summary>A line that is longer is shown in pieces.</summary>
     private const int LineBytesMax = 4096;
 
-    private readonly string _id = Guid.NewGuid().ToString("N");
     private readonly List<byte> _line = [];
     private long _offset;
     private string _bootId = string.Empty;
+
+    /// <summary>Gets the id under which the host knows it.</summary>
+    public string Id { get; init; } = Guid.NewGuid().ToString("N");
 
     /// <summary>Gets its exit code; null before it has ended.</summary>
     public int? ExitCode { get; private set; }
@@ -30,7 +32,7 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
     public async Task StartAsync(IReadOnlyList<string> command, CancellationToken cancellation)
     {
         _bootId = (await ReadAsync(cancellation)).BootId;
-        var request = new StartHostCommandRequest { Node = node, Id = _id, Command = { command } };
+        var request = new StartHostCommandRequest { Node = node, Id = Id, Command = { command } };
         try
         {
             await session.Cluster.CallAsync(
@@ -96,6 +98,6 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
 
     private Task<GetHostCommandResponse> ReadAsync(CancellationToken cancellation) => session.Cluster.CallAsync(
         (invoker, options) => new DrillService.DrillServiceClient(invoker).GetHostCommandAsync(
-            new GetHostCommandRequest { Node = node, Id = _id, Offset = _offset }, options),
+            new GetHostCommandRequest { Node = node, Id = Id, Offset = _offset }, options),
         cancellation, isRead: true);
 }

@@ -82,7 +82,7 @@ internal static class NodeSection
 
     private static Cell Role(NodeStatus node, GetStatusResponse status)
     {
-        var isChosen = node.Voter && StatusSummary.HasChosenVoters(status);
+        var isChosen = node.Voter && status.HasChosenVoters();
         List<string> words = [node.Witness ? "witness" : node.Leader ? "leader" : isChosen ? "voter" : "member"];
         if (node is { Witness: true, Leader: true })
         {

@@ -8,8 +8,6 @@ namespace Microkernel.Cli.StatusView;
 /// <summary>The first lines of the status: what an operator wants to know before anything else.</summary>
 internal static class StatusSummary
 {
-    private const int AllVoteMax = 5;
-
     /// <summary>Writes the lines.</summary>
     public static void Write(StatusPage page, GetStatusResponse status)
     {
@@ -37,7 +35,7 @@ internal static class StatusSummary
             : "none";
         page.WriteFact(
             "Leader", $"{leader} (term {status.Term})", status.Leader.Length > 0 ? Tone.Plain : Tone.Warning);
-        if (HasChosenVoters(status))
+        if (status.HasChosenVoters())
         {
             page.WriteFact("Voters", Names(status, node => node.Voter));
         }
@@ -61,10 +59,6 @@ internal static class StatusSummary
         WriteHealth(page, status);
         Drills.DrillView.WriteLine(page, status);
     }
-
-    /// <summary>Whether the cluster is one of those in which only some nodes vote.</summary>
-    public static bool HasChosenVoters(GetStatusResponse status) =>
-        status.Nodes.Count > Math.Max(AllVoteMax, status.Voters) && status.Nodes.Any(node => node.Voter);
 
     private static void WriteHealth(StatusPage page, GetStatusResponse status)
     {

@@ -5,27 +5,6 @@ namespace Microkernel.Cli.Upgrades;
 /// <summary>Checks the cluster's health before an upgrade and after it. Pure.</summary>
 internal static class ClusterHealthCheck
 {
-    /// <summary>Why the next node should not be touched; null when nothing stands against it.</summary>
-    public static string? Problem(GetStatusResponse status)
-    {
-        if (!status.Quorate)
-        {
-            return "there is no quorum";
-        }
-
-        if (status.Nodes.FirstOrDefault(node => node.State != NodeState.Online) is { } missing)
-        {
-            return $"{missing.Name} is {missing.State.ToString().ToLowerInvariant()}: {missing.Reason}";
-        }
-
-        if (status.Transition is { } transition)
-        {
-            return $"resources are on the move: {string.Join(", ", transition.Running)}";
-        }
-
-        return status.Nodes.Any(node => node.Leader) ? null : "there is no leader";
-    }
-
     /// <summary>Why a node does not count as back; null when its new core is there with its drivers.</summary>
     public static string? NotBack(GetStatusResponse status, string name, ulong formerEpoch)
     {

@@ -51,7 +51,7 @@ internal sealed class RollingUpgrade(
     private async Task UpgradeAsync(string name, CancellationToken cancellation)
     {
         var before = await WaitAsync(
-            name, now => ClusterHealthCheck.Problem(now),
+            name, now => now.Unrest(),
                 "was not started because the cluster is not healthy",
                 cancellation);
         var epoch = before.Nodes.Single(node => node.Name == name).CoreEpoch;
@@ -60,7 +60,7 @@ internal sealed class RollingUpgrade(
         var began = time.GetTimestamp();
         await WaitAsync(
             name,
-            now => ClusterHealthCheck.NotBack(now, name, epoch) ?? ClusterHealthCheck.Problem(now)
+            now => ClusterHealthCheck.NotBack(now, name, epoch) ?? now.Unrest()
                 ?? ClusterHealthCheck.Disturbed(before, now),
             "did not leave the node healthy", cancellation);
         tell($"{name}: back with all its resources after {time.GetElapsedTime(began).TotalSeconds:0.0} s.");

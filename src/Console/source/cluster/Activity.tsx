@@ -1,6 +1,7 @@
+import { JobService } from "../../generated/microkernel/v1/job_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { PendingKind, type PendingRequest } from "../../generated/microkernel/v1/status_pb.js";
-import { operations } from "../api/clients";
+import { jobs, operations } from "../api/clients";
 import { head, lostSince, nodes } from "../api/status";
 import { Offers } from "../components/Offers";
 import type { Action } from "../components/question";
@@ -17,6 +18,12 @@ const cancel = ({ kind, about }: PendingRequest): Action[] =>
             `Cancelled: ${(await operations.cancel({ name: about?.name ?? "" })).cancelled.join(", ") || "nothing; it was over"}.`,
         },
       ];
+
+const cancelJob = ({ about }: PendingRequest): Action => ({
+  label: "Cancel",
+  needs: JobService.method.cancelJob,
+  run: async () => `The job has ended. ${plain((await jobs.cancelJob({ id: Number(about?.name) })).job?.situation ?? "")}`,
+});
 
 /** What the cluster is doing, and what it was asked for and has not done. */
 export function Activity() {
@@ -39,7 +46,7 @@ export function Activity() {
             {request.message}
             {request.obstacle && <span class="warnings">: {plain(request.obstacle)}</span>}
           </p>
-          <Offers offers={cancel(request)} />
+          <Offers offers={request.kind === PendingKind.JOB && request.undo ? [cancelJob(request)] : cancel(request)} />
         </div>
       ))}
     </div>

@@ -113,6 +113,7 @@ internal sealed class ObjectWriter(
             throw ValidationErrors.Exception(problems);
         }
 
+        changed.ForEach(one => FixedFields.Check(snapshot.Find(one.SpecCase, one.Name()), one, planned.Agents));
         changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
         response.Warnings.Add(WarningsOf(snapshot, planned));
         var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);

@@ -35,6 +35,7 @@ internal sealed class ResourceRenamer(ObjectWriter writer)
         }
 
         var renamed = renaming.Changes.Single(change => change.Old == subject).New;
+        FixedFields.Check(subject, renamed, snapshot.Agents);
         return new(
             [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)],
             [.. renaming.Changes.Select(change => new AuditChange { Old = change.Old, New = change.New })],

@@ -16,6 +16,7 @@ using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
+using Microkernel.Model.Goals;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using static Microkernel.Api.Calls.RequestedNames;
@@ -30,7 +31,7 @@ internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
-    PowerRequests power, KernelContext kernel, TwoNodeTakeover? takeover = null)
+    PowerRequests power, KernelContext kernel, GoalQueries goals, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -57,9 +58,10 @@ internal sealed class OperationServiceImpl(
     public override async Task<SetStandbyResponse> SetStandby(SetStandbyRequest request, ServerCallContext context)
     {
         var node = NodeOf(tracker.Current, request.Node).Clone();
+        var target = request.Standby ? NodeTarget.Standby : NodeTarget.Unstandby;
         if (node.Node.Standby == request.Standby)
         {
-            return new SetStandbyResponse();
+            return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
         }
 
         node.Node.Standby = request.Standby;
@@ -68,7 +70,7 @@ internal sealed class OperationServiceImpl(
         AuditInterceptor.MarkWritten(context);
         events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
             request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
-        return new SetStandbyResponse();
+        return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
     }
 
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
@@ -80,8 +82,13 @@ internal sealed class OperationServiceImpl(
         await leaves.SetAsync(
             request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
             request.Leave, force, context);
-        return new SetLeaveResponse();
+        var obstacles = await goals.ObstaclesAsync(
+            request.Leave ? NodeTarget.Down : NodeTarget.Up, request.AllNodes ? null : request.Node);
+        return new SetLeaveResponse { Obstacles = { obstacles } };
     }
+
+    public override Task<WaitResponse> Wait(WaitRequest request, ServerCallContext context) =>
+        goals.WaitAsync(request, context.CancellationToken);
 
     public override async Task<FenceResponse> Fence(FenceRequest request, ServerCallContext context)
     {
@@ -264,7 +271,7 @@ internal sealed class OperationServiceImpl(
 
     public override async Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context)
     {
-        var plan = plans.Read(request);
+        var plan = await goals.PlanAsync(request);
         try
         {
             await DryRunAsync(tracker.Current, request, context.CancellationToken);

@@ -10,6 +10,7 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
+using Microkernel.Model.Goals;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -38,9 +39,10 @@ internal sealed class ResourceRequests(
         }
 
         var move = new MoveRecord { To = request.Node, From = from, Time = time.GetUtcNow().ToTimestamp() };
-        if (!request.Force && await OutlookAsync(
-            snapshot with { Moves = snapshot.Moves.SetItem(name, move) }) is { KnowsWhereToRun: true } outlook &&
-            outlook.AgainstMove(name) is { } obstacle)
+        var supposed = snapshot with { Moves = snapshot.Moves.SetItem(name, move) };
+        var outlook = request.Force && plans.TryPlan(supposed) is null ? null : await OutlookAsync(supposed);
+        var obstacle = outlook?.AgainstMove(name);
+        if (!request.Force && outlook is { KnowsWhereToRun: true } && obstacle is not null)
         {
             throw CallErrors.Precondition(obstacle);
         }
@@ -49,7 +51,11 @@ internal sealed class ResourceRequests(
             await admission.AdmitAsync(snapshot, [Tables.Moves.Put(name, move)], request.Force, ct));
         events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
             request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
-        return new MoveResponse { Node = request.Node };
+        return new MoveResponse
+        {
+            Node = request.Node.Length > 0 || outlook is null ? request.Node : DestinationOf(outlook, name),
+            Obstacles = { obstacle is null ? Array.Empty<string>() : [obstacle] },
+        };
     }
 
     public async Task<RestartResponse> RestartAsync(RestartRequest request, CancellationToken ct)
@@ -181,6 +187,13 @@ internal sealed class ResourceRequests(
             return response;
         }
     }
+
+    /// <summary>Of a clone it is the promoted role that moves. Empty where the plan moves nothing.</summary>
+    private static string DestinationOf(Outlook outlook, string name) => (
+        from resource in outlook.Status.Of([name])
+        from action in outlook.ActionsOf(resource.Name)
+        where resource.Cloned ? action.Operation == "promote" : action.Operation is "start" or "migrate_from"
+        select action.Node).FirstOrDefault("");
 
     private static string? AgainstRestart(Outlook outlook, RunningCopy copy)
     {

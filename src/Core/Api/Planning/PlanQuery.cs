@@ -17,9 +17,12 @@ internal sealed class PlanQuery(
 
     /// <exception cref="RpcException">The request names what is not there, or objects that would not be
     /// accepted.</exception>
-    public GetPlanResponse Read(GetPlanRequest request)
+    public GetPlanResponse Read(GetPlanRequest request) => Read(tracker.Current, request);
+
+    /// <summary>The same for a given state of the store.</summary>
+    public GetPlanResponse Read(ClusterSnapshot current, GetPlanRequest request)
     {
-        var snapshot = Suppose(tracker.Current, request);
+        var snapshot = Suppose(current, request);
         var (input, plan) = PlanOf(snapshot, request.LostNodes.Count > 0 ? OnceJoined : null);
         var response = PlanMessages.Of(plan);
         if (request.Explain.Length > 0)

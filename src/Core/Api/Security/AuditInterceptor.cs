@@ -70,6 +70,8 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
             $"{instruct.Command} on {string.Join(", ", instruct.NextNodes.Prepend(instruct.Node))}"),
         // Its arguments may hold secrets.
         StartHostCommandRequest command => ("Node/" + command.Node, command.Command.FirstOrDefault() ?? ""),
+        StartJobRequest start => ("Job", start.Spec?.Title() ?? ""),
+        CancelJobRequest cancel => ($"Job/{cancel.Id}", ""),
         JoinRequest join => ("Node/" + join.Node, $"token {join.Token}, {string.Join(", ", join.Addresses)}"),
         LeaveRequest leave => ("Node/" + leave.Node, ""),
         ReplaceNodeRequest replace =>

@@ -36,6 +36,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.ObjectService/ReadManifests", Administer),
         new("/microkernel.v1.RecipeService/Expand", Administer),
         new("/microkernel.v1.OperationService/GetPlan", View | Scoped),
+        new("/microkernel.v1.OperationService/Wait", View | Scoped),
         new("/microkernel.v1.OperationService/Move", Operate, Changes: true),
         new("/microkernel.v1.OperationService/Restart", Operate | Scoped, Changes: true),
         new("/microkernel.v1.OperationService/Cancel", Operate, Changes: true),
@@ -66,6 +67,13 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.DrillService/ExamineNode", Administer | Nodes),
         new("/microkernel.v1.DrillService/StartHostCommand", Administer | Nodes, Changes: true),
         new("/microkernel.v1.DrillService/GetHostCommand", Administer | Nodes),
+
+        // JobPolicy asks for the role that a job's steps need. The steps are in the audit trail, their progress is not.
+        new("/microkernel.v1.JobService/StartJob", Operate, Changes: true),
+        new("/microkernel.v1.JobService/CancelJob", Operate, Changes: true),
+        new("/microkernel.v1.JobService/ListJobs", View),
+        new("/microkernel.v1.JobService/WatchJob", View),
+        new("/microkernel.v1.JobService/UpdateJob", Administer),
 
         // What drivers on the caller's node have in common with their peers. There is too much of it for the audit
         // trail.

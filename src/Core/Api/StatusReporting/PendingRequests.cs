@@ -19,7 +19,8 @@ namespace Microkernel.Api.StatusReporting;
 internal sealed class PendingRequests(
     ClusterSnapshot snapshot, GetStatusResponse status, IReadOnlyDictionary<string, string> heldUp)
 {
-    public IEnumerable<PendingRequest> All() => OfNodes().Concat(OfRecords()).Concat(OfDeclarations());
+    public IEnumerable<PendingRequest> All() =>
+        StoredJobs.Pending(snapshot).Concat(OfNodes()).Concat(OfRecords()).Concat(OfDeclarations());
 
     private static PendingRequest Make(
         PendingKind kind, string of, string name, string what, string undo, string? obstacle = null,

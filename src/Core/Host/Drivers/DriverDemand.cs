@@ -1,3 +1,4 @@
+using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -25,7 +26,7 @@ internal sealed class DriverDemand(Dictionary<Capability, Kind> sidecars)
                 device => device.FenceDevice.Agent == BuiltInDevices.Arbiter),
             // A File that is deleted during a maintenance is removed when that ends.
             Capability.Files => snapshot.OfKind(Kind.File).Any() || snapshot.IsInMaintenance(node),
-            Capability.Jobs => false,
+            Capability.Jobs => StoredJobs.AnyRuns(snapshot),
             _ => !sidecars.TryGetValue(capability, out var kind) || snapshot.OfKind(kind).Any(),
         });
 

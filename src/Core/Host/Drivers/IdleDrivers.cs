@@ -1,4 +1,5 @@
 using Microkernel.Api.Configuration;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Runtime;
@@ -22,6 +23,7 @@ internal sealed class IdleDrivers(
     {
         drivers.Changed += Wake;
         on.Change(now => now.ObjectsRevision);
+        on.Change(StoredJobs.AnyRuns);
     }
 
     public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct) =>

@@ -57,7 +57,7 @@ internal static class ApiServices
             .AddSingleton<PowerRequests>()
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
-        services.AddSingleton<PlanQuery>();
+        services.AddSingleton<PlanQuery>().AddSingleton<GoalQueries>();
         services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>()
             .AddSingleton<VerdictEndpoint>().AddSingleton<IncidentServiceImpl>();
         services.AddSingleton<INodeClients, NodeClients>().AddSingleton<SecurityMetrics>()

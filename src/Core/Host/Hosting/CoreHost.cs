@@ -207,6 +207,7 @@ internal static class CoreHost
         app.MapUntyped<OperationServiceImpl>(audit);
         app.MapUntyped<EventServiceImpl>();
         app.MapUntyped<IncidentServiceImpl>();
+        app.MapUntyped<JobServiceImpl>(audit);
         app.MapUntyped<FencingServiceImpl>();
         app.MapUntyped<DrillServiceImpl>(audit);
         app.MapUntyped<HistoryServiceImpl>();

@@ -10,6 +10,7 @@ internal static class PoolCatalogue
     public static Agent Pool { get; } = new Agent
     {
         Name = "drbd:pool",
+        Traits = new AgentTraits { FixedName = true },
         Summary = "Provides space for replicated volumes, on one disk in each of two nodes.",
         Description = "A clone on the two nodes. Each creates an LVM volume group on its disk, if the disk is empty.",
         Parameters =
@@ -27,6 +28,7 @@ internal static class PoolCatalogue
     public static Agent Volume { get; } = new Agent
     {
         Name = "drbd:volume",
+        Traits = new AgentTraits { FixedName = true, FixedParameters = { "pool" } },
         Summary = "A replicated disk in a pool, which appears as /dev/microkernel/NAME.",
         Description = "A clone that runs with its pool. The first start allocates the space, a DRBD minor and a port. "
             + "Stopping or deleting the resource keeps the data.",

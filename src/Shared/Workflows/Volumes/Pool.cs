@@ -26,6 +26,9 @@ public sealed record Pool(V1.Object Declared, GetStatusResponse Status)
 
     public static long InExtents(long sizeMiB) => (sizeMiB + 3) / 4 * 4;
 
+    public bool RunsOn(string node) => Status.Resources.Where(resource => resource.Name == Name)
+        .SelectMany(resource => resource.Instances).Any(one => one.Node == node && one.State == RunState.Started);
+
     /// <summary>Returns a node's half; null while the pool does not run there, or its disk is lost.</summary>
     public PoolHalf? On(string node) =>
         Status.Nodes.FirstOrDefault(one => one.Name == node && Storage.IsPresent(one))?.EffectivePool(Name) is { } space

@@ -30,6 +30,8 @@ internal static class ApiSurface
         ["NodeDriverService.SwapDriver"] = Programs,
         ["NodeDriverService.UpgradeCore"] = Programs,
         ["DrillService.StartHostCommand"] = Programs,
+        ["JobService.StartJob"] = "a job only makes other calls; the scenarios of Jobs play each kind",
+        ["JobService.CancelJob"] = "it changes only a job; a scenario plays it",
         ["NodeDriverService.InstructResource"] = "it is work by hand, which is drawn on the hosts",
         ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
         ["ObjectMeta.generation"] = Stamped,

@@ -56,7 +56,7 @@ internal sealed class Disasters(Site site, Commands commands)
             host.IsCoreBroken = false;
             host.After(startDelayMs(host), host.StartCore);
         }
-        foreach (var copy in site.Services.Copies)
+        foreach (var copy in site.World.Agents?.Services.Copies ?? [])
         {
             copy.IsUnseen = true;
         }

@@ -109,6 +109,7 @@ internal sealed class SimulatedCalls(
             try
             {
                 var handler = server.Calls.Find<UnaryServerMethod<TRequest, TResponse>>(method)
+                    ?? server.Calls.FindRecoding(method)
                     ?? throw new RpcException(new Status(StatusCode.Unimplemented, method.FullName));
                 answer(Copy(await handler(request, new CallContext(method.FullName, given))));
             }

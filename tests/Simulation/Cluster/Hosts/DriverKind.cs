@@ -15,9 +15,14 @@ internal sealed record DriverKind(string Name, params Capability[] Capabilities)
     /// <summary>It is idle unless a File is declared.</summary>
     public static readonly DriverKind Files = new("files", Capability.Files);
 
+    /// <summary>Adds a scenario's own services and work to each instance.</summary>
+    public Action<SimulatedDriver, TimeProvider>? Extend { get; init; }
+
+    public string[]? OwnClasses { get; init; }
+
     public bool CanIdle => !Capabilities.Contains(Capability.Heartbeat);
 
-    public IEnumerable<string> AgentClasses =>
+    public IEnumerable<string> AgentClasses => OwnClasses ??
         Capabilities.Where(one => one is Capability.Resources or Capability.Fencing)
             .Select(one => one == Capability.Fencing ? "fence" : "model");
 }

@@ -42,6 +42,7 @@ internal sealed partial class SimulatedDriver : DriverService.DriverServiceBase
         FileService.BindService(calls, new SimulatedFiles(host));
         ArbiterService.BindService(calls, new SimulatedArbiter(world, host, _time));
         Endpoint = new Endpoint(Process, calls);
+        kind.Extend?.Invoke(this, _time);
         if (kind.Capabilities.Contains(Capability.Heartbeat))
         {
             Process.Do(Rings.Begin);

@@ -11,7 +11,7 @@ namespace Simulation.Cluster.Hosts;
 internal sealed class SimulatedHost
 {
     private readonly ClusterWorld _world;
-    private readonly DriverKind[] _kinds;
+    private readonly List<DriverKind> _kinds;
     private int _starts;
 
     public SimulatedHost(ClusterWorld world, uint id)
@@ -195,6 +195,12 @@ internal sealed class SimulatedHost
         _world.Tell(Name, "its driver is killed");
         End(Drivers.Find(driver => driver.Kind == kind) ?? Drivers[_world.Random.Next(Drivers.Count)]);
         After(Boots, _world.Random.Next(2000), StartDriver);
+    }
+
+    public void InstallDriver(DriverKind kind)
+    {
+        _kinds.Add(kind);
+        StartDriver();
     }
 
     /// <summary>Ends a driver for good; null has them all start again.</summary>

@@ -1,8 +1,11 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Jobs;
 using Microkernel.Md.V1;
 using Microkernel.Model;
+using Microkernel.V1;
+using Microkernel.Workflows.Jobs;
 
 namespace Microkernel.Cli.Commands.Arrays;
 
@@ -34,28 +37,16 @@ internal sealed class ArrayAcceptCommand : ArrayCommand
     {
         var array = await ReadAsync(session, cancellation);
         var (name, nodes) = (array.Resource.Name(), session.Value(_nodes).Distinct().ToList());
-        var legs = array.Resource.Resource.Parameters.Keys.Where(key =>
-            key.StartsWith("on.", StringComparison.Ordinal) && key.EndsWith(".leg", StringComparison.Ordinal))
-            .Select(key => key["on.".Length..^".leg".Length]).Order(StringComparer.Ordinal).ToList();
-        if (nodes.Count != legs.Count - 1 || !nodes.TrueForAll(legs.Contains))
-        {
-            throw CommandFailure.Usage("NODE", string.Join(' ', nodes), $"all but one of {string.Join(", ", legs)}");
-        }
-
-        await RequireDownAsync(session, name, cancellation);
+        var repair = new RepairArrayJob { Resource = name, AcceptedNodes = { nodes }, RecordRevision = array.Revision };
+        var (jobs, spec) = (new JobClient(session), new JobSpec { RepairArray = repair });
+        await jobs.CheckAsync(spec, cancellation);
+        var lost = string.Join(", ", ArrayLegs.NodesOf(array.Resource).Except(nodes));
         var chosen = array.Record.Legs.Where(leg => nodes.Contains(leg.Node)).ToList();
-        if (chosen.Find(leg => leg.State == LegState.Empty) is { } empty)
-        {
-            throw new CommandFailure(
-                ExitCodes.Refused, $"The leg of {empty.Node} has no usable data; nothing was changed.",
-                $"Bring a current leg back ('mkctl md show {name}'), or restore the data from a backup.");
-        }
-
         var damage = array.Record.Level == 5 || chosen.Exists(leg => leg.State == LegState.CatchingUp)
             ? " Old and new data are mixed then, which may damage any file."
             : "";
         var question =
-            $"Writes that only {legs.Except(nodes).Single()} has are lost, and its disk is overwritten when it is back.{damage} Type the name of the resource: ";
+            $"Writes that only {lost} has are lost, and its disk is overwritten when it is back.{damage} Type the name of the resource: ";
         if (!session.Value(_yes) && !Confirmation.Confirms(session, question, name, "--yes"))
         {
             throw new CommandFailure(ExitCodes.Refused, "Not confirmed; nothing was changed.");
@@ -64,7 +55,7 @@ internal sealed class ArrayAcceptCommand : ArrayCommand
         var next = new ArrayRecord(array.Record);
         next.Accepted.Clear();
         next.Accepted.Add(nodes);
-        await ReplaceAsync(session, array, next, cancellation);
+        await jobs.RunAsync(spec, cancellation);
         session.Print(next, [$"Resource/{name}"], () => session.Out.WriteLine(
             $"{name} starts from {string.Join(", ", nodes)}, unless it finds its current legs. Check the file system."));
         return ExitCodes.Ok;

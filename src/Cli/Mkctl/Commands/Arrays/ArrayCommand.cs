@@ -6,16 +6,14 @@ using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Md.V1;
 using Microkernel.Model;
-using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Arrays;
 
 /// <summary>The record of an array, as it was read from the store.</summary>
 /// <param name="Resource">The array's resource.</param>
-/// <param name="Key">Where it is in the store.</param>
 /// <param name="Record">Empty when there is none.</param>
 /// <param name="Revision">Of its last change; 0 when there is none.</param>
-internal sealed record StoredArray(V1.Object Resource, ByteString Key, ArrayRecord Record, long Revision);
+internal sealed record StoredArray(V1.Object Resource, ArrayRecord Record, long Revision);
 
 /// <summary>A command about the record that the md driver keeps of an array: the array need not run for it.</summary>
 internal abstract class ArrayCommand : ClusterCommand
@@ -36,51 +34,6 @@ internal abstract class ArrayCommand : ClusterCommand
             new ArrayAcceptCommand(environment),
             new ArrayForgetCommand(environment),
         };
-
-    /// <summary>
-    /// Changes the record of an array that does not run, or deletes it for null, and has the start tried again.
-    /// </summary>
-    /// <exception cref="CommandFailure">It runs, or the record has changed since it was read.</exception>
-    protected static async Task ReplaceAsync(
-        CommandSession session, StoredArray array, ArrayRecord? next, CancellationToken cancellation)
-    {
-        var (name, key) = (array.Resource.Name(), array.Key);
-        var change = next is null
-            ? new RequestOp { RequestDeleteRange = new DeleteRangeRequest { Key = key } }
-            : new RequestOp { RequestPut = new PutRequest { Key = key, Value = next.ToByteString() } };
-        var same = new Compare { Key = key, Target = Compare.Types.CompareTarget.Mod, ModRevision = array.Revision };
-        var answer = await session.CallAsync(
-            $"Changing the record of {name}",
-            (invoker, options) =>
-                new KV.KVClient(invoker).TxnAsync(new TxnRequest { Compare = { same }, Success = { change } }, options),
-            cancellation);
-        if (!answer.Succeeded)
-        {
-            throw new CommandFailure(
-                ExitCodes.Conflict, $"The record of {name} has changed meanwhile; nothing was changed.",
-                $"See 'mkctl md show {name}'.");
-        }
-
-        await session.CallAsync(
-            $"Cleaning up {name}",
-            (invoker, options) => new OperationService.OperationServiceClient(invoker)
-                .CleanupAsync(new CleanupRequest { Resource = name }, options),
-            cancellation);
-    }
-
-    /// <summary>Refuses an array that is started.</summary>
-    /// <exception cref="CommandFailure">It is.</exception>
-    protected static async Task RequireDownAsync(CommandSession session, string name, CancellationToken cancellation)
-    {
-        var status = await session.ReadStatusAsync($"Looking for {name}", cancellation);
-        if (status.Resources.Where(resource => resource.Name == name).SelectMany(resource => resource.Instances)
-            .FirstOrDefault(instance => instance.State == RunState.Started) is { } running)
-        {
-            throw new CommandFailure(
-                ExitCodes.Refused, $"{name} runs on {running.Node}; nothing was changed.",
-                $"This is for an array that does not start. See 'mkctl md show {name}'.");
-        }
-    }
 
     /// <summary>Reads the record of the array that the user names.</summary>
     /// <exception cref="CommandFailure">There is no such array.</exception>
@@ -103,7 +56,7 @@ internal abstract class ArrayCommand : ClusterCommand
             (invoker, options) => new KV.KVClient(invoker).RangeAsync(new RangeRequest { Key = key }, options),
             cancellation);
         return answer.Kvs is [var stored]
-            ? new StoredArray(resource, key, ArrayRecord.Parser.ParseFrom(stored.Value), stored.ModRevision)
-            : new StoredArray(resource, key, new ArrayRecord(), Revision: 0);
+            ? new StoredArray(resource, ArrayRecord.Parser.ParseFrom(stored.Value), stored.ModRevision)
+            : new StoredArray(resource, new ArrayRecord(), Revision: 0);
     }
 }

@@ -1,5 +1,7 @@
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Jobs;
 using Microkernel.Model;
+using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Arrays;
 
@@ -17,8 +19,8 @@ internal sealed class ArrayForgetCommand(CommandEnvironment environment)
     {
         var array = await ReadAsync(session, cancellation);
         var name = array.Resource.Name();
-        await RequireDownAsync(session, name, cancellation);
-        await ReplaceAsync(session, array, next: null, cancellation);
+        var repair = new RepairArrayJob { Resource = name, Forget = true, RecordRevision = array.Revision };
+        await new JobClient(session).RunAsync(new JobSpec { RepairArray = repair }, cancellation);
         session.Print(array.Record, [$"Resource/{name}"], () => session.Out.WriteLine(
             $"The record of {name} is deleted. Its next start needs the disks of all nodes."));
         return ExitCodes.Ok;

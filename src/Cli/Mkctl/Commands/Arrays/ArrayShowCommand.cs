@@ -16,7 +16,7 @@ internal sealed class ArrayShowCommand(CommandEnvironment environment)
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var (resource, _, record, _) = await ReadAsync(session, cancellation);
+        var (resource, record, _) = await ReadAsync(session, cancellation);
         session.Print(record, [$"Resource/{resource.Name()}"], () => Show(session, resource.Name(), record));
         return ExitCodes.Ok;
     }

@@ -40,8 +40,4 @@ internal static class ResourceFields
                 break;
         }
     }
-
-    /// <summary>Returns what the status says of a resource, or of each member of a group.</summary>
-    public static IEnumerable<ResourceStatus> Of(this GetStatusResponse status, IEnumerable<string> names) =>
-        status.Resources.Where(resource => names.Contains(resource.Name) || names.Contains(resource.Group));
 }

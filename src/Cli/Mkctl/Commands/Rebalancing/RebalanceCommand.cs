@@ -2,11 +2,12 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
-using Microkernel.Cli.Goals;
+using Microkernel.Cli.Jobs;
 using Microkernel.Cli.Output;
 using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Jobs;
 
 namespace Microkernel.Cli.Commands.Rebalancing;
 
@@ -65,18 +66,8 @@ internal sealed class RebalanceCommand : ClusterCommand
             throw new CommandFailure(ExitCodes.Refused, "Nothing was changed.");
         }
 
-        // One at a time, so that a failure ends it early.
-        foreach (var (request, _, _) in moves)
-        {
-            await session.CallAsync(
-                $"Moving {request.Resource}",
-                (invoker, options) => new OperationService.OperationServiceClient(invoker).MoveAsync(request, options),
-                cancellation);
-            var goal = new MoveGoal(request, status) { Undo = $"mkctl cancel {request.Resource}" };
-            await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation);
-            session.Remark($"{request.Resource} has moved to {request.Node}.");
-        }
-
+        var confirmed = new RebalanceJob { Moves = { moves.Select(move => move.Request) } };
+        await new JobClient(session).RunAsync(new JobSpec { Rebalance = confirmed }, cancellation);
         return ExitCodes.Ok;
     }
 

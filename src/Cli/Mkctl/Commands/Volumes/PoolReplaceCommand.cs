@@ -1,8 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
-using Microkernel.Model;
+using Microkernel.Cli.Jobs;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Volumes;
@@ -42,32 +41,9 @@ internal sealed class PoolReplaceCommand : ClusterCommand
                 _disk.Name, session.Value(_disk), $"{string.Join(" or ", pool.Nodes)}, '=' and the path of a disk");
         }
 
-        var runs = storage.Status.Of([pool.Name]).SelectMany(resource => resource.Instances)
-            .Any(instance => instance.Node == node && instance.State == RunState.Started);
-        var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-replace" };
-        request.Arguments["disk"] = disk;
-        if (!runs)
-        {
-            request.Command = "test";
-            request.Arguments["action"] = "validate-all";
-        }
-
-        if (runs || storage.Status.Nodes.Any(one => one.Name == node && one.State == NodeState.Online))
-        {
-            await StorageCalls.InstructAsync(session, request, cancellation);
-        }
-
-        // Where the pool does not run, its next start takes the disk.
-        var (_, answer) = await ChangeCommand.ApplyAsync(
-            session,
-            async () =>
-            {
-                var declared = await DeclaredObjects.ResourcesAsync(session, [pool.Name], cancellation);
-                declared[0].Resource.Parameters[$"on.{node}.disk"] = disk;
-                return declared;
-            },
-            cancellation);
-        session.Print(answer, [$"Resource/{pool.Name}"], () => session.Out.WriteLine(
+        var spec = new JobSpec { ReplaceDisk = new ReplaceDiskJob { Pool = pool.Name, Node = node, Disk = disk } };
+        var job = await new JobClient(session).RunAsync(spec, cancellation);
+        session.Print(job.Applied, [$"Resource/{pool.Name}"], () => session.Out.WriteLine(
             $"The volumes of {pool.Name} will be copied to {disk} on {node}; follow it with 'mkctl status'."));
         return ExitCodes.Ok;
     }

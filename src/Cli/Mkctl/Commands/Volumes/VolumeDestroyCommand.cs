@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
-using Microkernel.Model;
+using Microkernel.Cli.Jobs;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows.Jobs;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -35,14 +35,10 @@ internal sealed class VolumeDestroyCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var declared = storage.OfAgent(StorageObjects.VolumeAgent).FirstOrDefault(o => o.Name() == name);
-        var holder = declared is null ? storage.Pools.FirstOrDefault(one => one.Stored.Contains(name)) : null;
-        var pool = holder
-            ?? storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name)));
+        var destruction = VolumeDestruction.Of(await StorageCalls.ReadAsync(session, cancellation), name);
+        var pool = destruction.Pool;
         pool.RequireWhole();
-        var objects = declared is null ? [] : ObjectsOf(storage, name);
-        var users = objects.Where(o => o.Resource is not null && o.Name() != name).Select(o => o.Name()).ToList();
+        var users = destruction.Resources.Where(resource => resource != name).ToList();
         var question = $"All data of {name} on {string.Join(" and ", pool.Nodes)} will be lost"
             + (users.Count > 0 ? $", and {string.Join(", ", users)} will be deleted" : "")
             + ". Type its name to confirm: ";
@@ -51,34 +47,9 @@ internal sealed class VolumeDestroyCommand : ClusterCommand
             throw new CommandFailure(ExitCodes.Refused, "That is not its name; nothing was changed.");
         }
 
-        if (objects.Count > 0)
-        {
-            await StorageCalls.DeleteAsync(session, objects, cancellation);
-        }
-
-        var request = new InstructResourceRequest
-        {
-            Node = pool.Nodes[0],
-            NextNodes = { pool.Nodes.Skip(1) },
-            Resource = pool.Name,
-            Command = "admin-destroy",
-            Arguments = { ["volume"] = name },
-        };
-        var answer = await StorageCalls.InstructAsync(session, request, cancellation);
-        session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine($"{name} is destroyed."));
+        var spec = new JobSpec { DestroyVolume = new DestroyVolumeJob { Volume = name } };
+        var job = await new JobClient(session).RunAsync(spec, cancellation);
+        session.Print(job.Destroyed, [$"Resource/{name}"], () => session.Out.WriteLine($"{name} is destroyed."));
         return ExitCodes.Ok;
-    }
-
-    /// <summary>Returns what was declared with the volume.</summary>
-    /// <exception cref="CommandFailure">Something else depends on it.</exception>
-    private static List<V1.Object> ObjectsOf(Storage storage, string name)
-    {
-        string[] own = [name, .. new VolumeUsers(storage.All, name).Names];
-        var objects = StorageObjects.WithConstraints(storage.All, own);
-        return storage.All.Except(objects).FirstOrDefault(o => own.Contains(o.Colocation?.With)) is { } use
-            ? throw new CommandFailure(
-                ExitCodes.Refused, $"{use.Colocation.Resource} uses {name}; nothing was changed.",
-                "Delete that first. For a guest: mkctl vm delete NAME")
-            : objects;
     }
 }

@@ -1,15 +1,13 @@
-using Microkernel.Cli.Commands.Changes;
-using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Goals;
+namespace Microkernel.Model.Goals;
 
 /// <summary>
 /// A resource or group runs on a node, or on another one than before. Of a clone it is the promoted role that moves.
 /// </summary>
 /// <param name="move">The request.</param>
 /// <param name="before">The status before the request.</param>
-internal sealed class MoveGoal(MoveRequest move, GetStatusResponse before) : Goal($"Moving {move.Resource}")
+public sealed class MoveGoal(MoveRequest move, GetStatusResponse before) : Goal($"Moving {move.Resource}")
 {
     /// <summary>Returns where a resource runs, or a clone is promoted.</summary>
     public static IEnumerable<string> PlacesOf(ResourceStatus resource) => resource.Instances

@@ -1,12 +1,11 @@
-using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Goals;
+namespace Microkernel.Model.Goals;
 
 /// <summary>Some instances are no longer active, or no longer promoted, where they are.</summary>
 /// <param name="doing">What the command does.</param>
 /// <param name="which">Tells whether an instance is one of them.</param>
-internal sealed class EndGoal(string doing, Func<ResourceStatus, InstanceStatus, bool> which) : Goal(doing)
+public sealed class EndGoal(string doing, Func<ResourceStatus, InstanceStatus, bool> which) : Goal(doing)
 {
     /// <summary>Gets whether a demotion is enough.</summary>
     public bool IsOfRole { get; init; }

@@ -1,19 +1,19 @@
-using Microkernel.Cli.Goals;
+using Microkernel.Model.Goals;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Commands.Rebalancing;
+namespace Microkernel.Workflows.Jobs;
 
 /// <summary>A move that evens out the load.</summary>
 /// <param name="Request">What to ask for.</param>
 /// <param name="From">Where the resource is now.</param>
 /// <param name="Interrupted">Resources that stop or are demoted for it; none in a live migration.</param>
-internal sealed record BalancingMove(MoveRequest Request, string From, IReadOnlyList<string> Interrupted);
+public sealed record BalancingMove(MoveRequest Request, string From, IReadOnlyList<string> Interrupted);
 
 /// <summary>
 /// Chooses moves that even out the number of resources on the nodes; of a clone only the promoted role counts. The
 /// cluster's scheduler plans each candidate, so constraints and capacities hold, and what follows a resource counts.
 /// </summary>
-internal sealed class Rebalancer(GetStatusResponse status, Func<GetPlanRequest, Task<GetPlanResponse>> plan)
+public sealed class Rebalancer(GetStatusResponse status, Func<GetPlanRequest, Task<GetPlanResponse>> plan)
 {
     private readonly HashSet<string> _clones = [.. status.Resources.Where(one => one.Cloned).Select(one => one.Name)];
 

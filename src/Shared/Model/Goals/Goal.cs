@@ -1,14 +1,13 @@
-using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Goals;
+namespace Microkernel.Model.Goals;
 
 /// <summary>
 /// The state that a command is to bring about. The same goal is checked against the plan before the change, and against
 /// the cluster after it.
 /// </summary>
 /// <param name="doing">What the command does, as "Moving web".</param>
-internal abstract class Goal(string doing)
+public abstract class Goal(string doing)
 {
     /// <summary>Gets what the command does.</summary>
     public string Doing => doing;

@@ -1,12 +1,10 @@
-using Microkernel.Cli.Commands.Changes;
-using Microkernel.Model;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Goals;
+namespace Microkernel.Model.Goals;
 
 /// <summary>Resources and groups serve, by their verdicts; of a clone one instance is enough.</summary>
-internal class RunGoal(string doing, IReadOnlyList<string> names) : Goal(doing)
+public class RunGoal(string doing, IReadOnlyList<string> names) : Goal(doing)
 {
     /// <summary>A start can succeed although its process ends at once; the first monitor sees that by then.</summary>
     private static readonly TimeSpan Probation = TimeSpan.FromSeconds(1);

@@ -1,0 +1,45 @@
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Drills;
+using Microkernel.V1;
+
+namespace Microkernel.Cli.Jobs;
+
+/// <summary>Shows what a job has done since it was last shown, with the output of its commands.</summary>
+internal sealed class JobView(CommandSession session) : IDisposable
+{
+    private int _shownNotes;
+    private RemoteCommand? _command;
+    private Progress? _progress;
+
+    /// <summary>Shows what is new.</summary>
+    public async Task ShowAsync(Job job, CancellationToken cancellation)
+    {
+        await ShowOutputAsync(cancellation);
+        foreach (var note in job.Notes.Skip(_shownNotes))
+        {
+            EndProgress();
+            session.Remark(note.Message);
+            _shownNotes++;
+            _command = note.CommandId.Length > 0 ? new RemoteCommand(session, note.Node) { Id = note.CommandId } : null;
+            await ShowOutputAsync(cancellation);
+        }
+
+        if (_command is null && job.Waiting.Length > 0)
+        {
+            _progress ??= new Progress(session, "Waiting");
+            _progress.Show(job.Waiting, job.Done, job.Total);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => EndProgress();
+
+    private Task ShowOutputAsync(CancellationToken cancellation) =>
+        _command is { ExitCode: null } running ? running.LookAsync(cancellation) : Task.CompletedTask;
+
+    private void EndProgress()
+    {
+        _progress?.Dispose();
+        _progress = null;
+    }
+}

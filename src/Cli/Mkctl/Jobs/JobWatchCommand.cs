@@ -1,0 +1,30 @@
+using System.CommandLine;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Output;
+using Microkernel.Model;
+
+namespace Microkernel.Cli.Jobs;
+
+/// <summary><c>mkctl job watch</c>.</summary>
+internal sealed class JobWatchCommand : ClusterCommand
+{
+    private readonly Argument<uint> _id = new("ID") { Description = "The job's number, from 'mkctl job list'." };
+
+    /// <summary>Creates the command.</summary>
+    public JobWatchCommand(CommandEnvironment environment)
+        : base("watch", "Follow a job until it ends. An interrupt leaves it running.", environment) => Add(_id);
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<(string Line, string Remark)> Examples =>
+        [("mkctl job watch 3", "After a lost connection. It exits as the original command would have.")];
+
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
+    {
+        var jobs = new JobClient(session);
+        var job = await jobs.FollowAsync(await jobs.FindAsync(session.Value(_id), cancellation), cancellation);
+        session.Print(job, [$"Job/{job.Id}"], () => session.Out.WriteLine(
+            SafeText.Lines($"{job.Title()}: {job.Summary()}")));
+        return ExitCodes.Ok;
+    }
+}

@@ -1,0 +1,39 @@
+using Grpc.Core;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Failures;
+using Microkernel.Workflows.Jobs;
+
+namespace Microkernel.Cli.Jobs;
+
+/// <summary>The calls of a job that mkctl runs itself.</summary>
+internal sealed class LocalJobCalls(CommandSession session, CancellationToken cancellation) : JobCalls
+{
+    /// <inheritdoc/>
+    public override Task<T> ReadAsync<T>(Func<CallInvoker, CallOptions, AsyncUnaryCall<T>> start) =>
+        AsRpcAsync(session.Cluster.CallAsync(start, cancellation, isRead: true));
+
+    /// <inheritdoc/>
+    public override Task<T> ChangeAsync<T>(Func<CallInvoker, CallOptions, AsyncUnaryCall<T>> start) =>
+        AsRpcAsync(session.Cluster.CallAsync(start, cancellation));
+
+    private static async Task<T> AsRpcAsync<T>(Task<T> call)
+    {
+        try
+        {
+            return await call;
+        }
+        catch (CommandFailure e)
+        {
+            var code = e.ExitCode switch
+            {
+                ExitCodes.Unreachable or ExitCodes.Timeout => StatusCode.Unavailable,
+                ExitCodes.Refused when e.Next == RpcFailures.UseAnotherRole => StatusCode.PermissionDenied,
+                ExitCodes.Refused => StatusCode.FailedPrecondition,
+                ExitCodes.Conflict => StatusCode.Aborted,
+                ExitCodes.NotFound => StatusCode.NotFound,
+                _ => StatusCode.Unknown,
+            };
+            throw new RpcException(new Status(code, e.Message));
+        }
+    }
+}

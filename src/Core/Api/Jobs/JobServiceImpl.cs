@@ -1,0 +1,146 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Jobs;
+
+/// <summary>Keeps the jobs in the store. Their steps are taken by the jobs sidecar.</summary>
+internal sealed class JobServiceImpl(
+    ClusterTracker tracker, StateWriter writer, StoreHistory history, IQuorum quorum, EventRecorder events,
+    TimeProvider time) : JobService.JobServiceBase
+{
+    private const int EndedMax = 20;
+
+    public override async Task<StartJobResponse> StartJob(StartJobRequest request, ServerCallContext context)
+    {
+        var (caller, ct) = (Caller.Of(context), context.CancellationToken);
+        JobPolicy.Validate(request.Spec);
+        JobPolicy.Authorize(caller, request.Spec);
+        while (true)
+        {
+            var snapshot = await ReadAsync(ct);
+            JobPolicy.Admit(snapshot, request.Spec);
+            var earlier = StoredJobs.Of(snapshot);
+            var job = new Job
+            {
+                // Two concurrent starts choose the same id, so the later one is admitted again.
+                Id = (earlier.LastOrDefault()?.Id ?? 0) + 1,
+                Spec = request.Spec,
+                State = JobState.Running,
+                Phase = JobPhase.Checking,
+                StartedBy = caller.Name,
+                Started = time.GetUtcNow().ToTimestamp(),
+                History = snapshot.History.Id,
+                Checkpoint = new JobCheckpoint { Term = quorum.Term },
+            };
+            var expired = earlier.Where(one => one.State != JobState.Running).SkipLast(EndedMax - 1);
+            var trimming = new Transaction(expired.Take(EndedMax).Select(one => ApiTables.Jobs.Delete($"{one.Id}")));
+            if (await TryWriteAsync(snapshot, job, trimming, ct))
+            {
+                events.Record(EventFactory.About(
+                    "Job", $"{job.Id}", "JobStarted", Severity.Info, $"{caller.Name} has started {job.Title()}"));
+                return new StartJobResponse { Job = job };
+            }
+        }
+    }
+
+    public override async Task<ListJobsResponse> ListJobs(ListJobsRequest request, ServerCallContext context)
+    {
+        var snapshot = await ReadAsync(context.CancellationToken);
+        return new ListJobsResponse
+        {
+            Jobs = { StoredJobs.Of(snapshot).Select(job => JobPolicy.ShownTo(Caller.Of(context), job)) },
+            Runner = StoredJobs.Runner(snapshot) ?? "",
+        };
+    }
+
+    public override async Task WatchJob(
+        WatchJobRequest request, IServerStreamWriter<WatchJobResponse> responseStream, ServerCallContext context)
+    {
+        var ct = context.CancellationToken;
+        try
+        {
+            var snapshot = await ReadAsync(ct);
+            while (true)
+            {
+                var job = JobPolicy.ShownTo(Caller.Of(context), Find(snapshot, request.Id));
+                await responseStream.SendAsync(new WatchJobResponse { Job = job }, ct);
+                if (job.State != JobState.Running)
+                {
+                    return;
+                }
+
+                snapshot = await tracker.WaitUntilAsync(now => HasChanged(now, job), ct);
+            }
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        {
+            // The caller ended the stream.
+        }
+    }
+
+    public override async Task<CancelJobResponse> CancelJob(CancelJobRequest request, ServerCallContext context)
+    {
+        var (caller, ct) = (Caller.Of(context), context.CancellationToken);
+        while (true)
+        {
+            var snapshot = await ReadAsync(ct);
+            var job = Find(snapshot, request.Id);
+            JobPolicy.Authorize(caller, job.Spec);
+            if (job.State != JobState.Running)
+            {
+                return new CancelJobResponse { Job = JobPolicy.ShownTo(caller, job) };
+            }
+
+            job.State = JobState.Cancelled;
+            job.Failure = new JobFailure { Message = $"{caller.Name} has cancelled the job." };
+            await TryWriteAsync(snapshot, job, new Transaction(), ct);
+        }
+    }
+
+    public override async Task<UpdateJobResponse> UpdateJob(UpdateJobRequest request, ServerCallContext context)
+    {
+        var (job, ct) = (request.Job ?? new Job(), context.CancellationToken);
+        JobPolicy.Validate(job.Spec);
+        var snapshot = await ReadAsync(ct);
+        var isCurrent = Find(snapshot, job.Id).State == JobState.Running && !HasChanged(snapshot, job);
+        return isCurrent && await TryWriteAsync(snapshot, job, new Transaction(), ct)
+            ? new UpdateJobResponse()
+            : throw CallErrors.Aborted($"job {job.Id} has changed since it was read");
+    }
+
+    private static bool HasChanged(ClusterSnapshot now, Job job) =>
+        now.RowsOf(ApiTables.Jobs).RevisionOf($"{job.Id}") != job.Revision || now.History.Id != job.History;
+
+    private static Job Find(ClusterSnapshot snapshot, uint id) =>
+        StoredJobs.Of(snapshot).Find(job => job.Id == id) ?? throw CallErrors.NotFound($"there is no job {id}");
+
+    /// <summary>Until the leader has named the new history, the jobs of a backup would seem to be running.</summary>
+    private async Task<ClusterSnapshot> ReadAsync(CancellationToken ct)
+    {
+        var snapshot = await writer.ReadBarrierAsync(ct);
+        return history.IsDue(snapshot) ? throw CallErrors.Unavailable("the store has just been restored") : snapshot;
+    }
+
+    private async Task<bool> TryWriteAsync(ClusterSnapshot read, Job job, Transaction write, CancellationToken ct)
+    {
+        var hasEnded = job.State != JobState.Running;
+        write.IfUnchanged(ApiTables.Jobs, $"{job.Id}", read)
+            .Put(ApiTables.Jobs, $"{job.Id}", hasEnded ? JobPolicy.WithoutArguments(job) : job);
+        var isWritten = await writer.CommitAndWaitAsync(write, ct) is not null;
+        if (isWritten && hasEnded)
+        {
+            var severity = job.State == JobState.Failed ? Severity.Warning : Severity.Info;
+            events.Record(
+                EventFactory.About("Job", $"{job.Id}", "JobEnded", severity, $"{job.Title()}: {job.Summary()}"));
+        }
+
+        return isWritten;
+    }
+}

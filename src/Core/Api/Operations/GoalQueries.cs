@@ -1,0 +1,129 @@
+using Grpc.Core;
+using Microkernel.Api.Calls;
+using Microkernel.Api.Planning;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model;
+using Microkernel.Model.Goals;
+using Microkernel.V1;
+using GoalCase = Microkernel.V1.WaitRequest.GoalOneofCase;
+
+namespace Microkernel.Api.Operations;
+
+/// <summary>Answers "is it possible?" and "is it done?" from the plan and the status of one snapshot.</summary>
+internal sealed class GoalQueries(
+    KernelContext kernel, LocalStatus local, StatusBuilder status, PlanQuery plans, StateWriter writer,
+    TimeProvider time)
+{
+    private const int TimeoutSecondsDefault = 300, TimeoutSecondsMax = 3600;
+
+    /// <summary>Agents report scores and attributes just after their actions, so an obstacle must last.</summary>
+    private const int StuckChecks = 4;
+
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Returns the plan, with the obstacles to what the request supposes.</summary>
+    public async Task<GetPlanResponse> PlanAsync(GetPlanRequest request)
+    {
+        var leaving = request.Objects.Where(one => one.Node is { Leave: true }).ToList();
+        if (request.Moves.Count + request.StandbyNodes.Count + leaving.Count == 0)
+        {
+            return plans.Read(request);
+        }
+
+        var outlook = await ReadAsync(request);
+        Goal[] goals =
+        [
+            .. request.Moves.Select(move => new MoveGoal(move, outlook.Status) { Undo = "" }),
+            .. request.StandbyNodes.Select(node => GoalOf(NodeTarget.Standby, node)),
+            .. leaving.Select(node => GoalOf(NodeTarget.Down, node.Name())),
+        ];
+        outlook.Plan.Obstacles.Add(goals.SelectMany(goal => goal.Obstacles(outlook)).Distinct());
+        return outlook.Plan;
+    }
+
+    /// <summary>Returns the obstacles to a request that was just recorded; a null node means all.</summary>
+    public async Task<List<string>> ObstaclesAsync(NodeTarget target, string? node)
+    {
+        try
+        {
+            return target.Empties && await ReadAsync(new()) is { Status.Quorate: true } outlook
+                ? [.. GoalOf(target, node).Obstacles(outlook).Distinct()]
+                : [];
+        }
+        catch (RpcException e)
+        {
+            // The request stands although the planner fails.
+            return [e.Status.Detail];
+        }
+    }
+
+    public async Task<WaitResponse> WaitAsync(WaitRequest request, CancellationToken ct)
+    {
+        var seconds = request.Timeout?.Seconds ?? TimeoutSecondsDefault;
+        if (seconds is < 0 or > TimeoutSecondsMax)
+        {
+            throw CallErrors.Invalid("timeout", $"{seconds}s", "0s to 1h");
+        }
+
+        var began = time.GetTimestamp();
+        var goal = await GoalOfAsync(request, await writer.ReadBarrierAsync(ct));
+        var stuckChecks = 0;
+        while (true)
+        {
+            var checkBegan = time.GetTimestamp();
+            var outlook = await ReadAsync(new());
+            if ((goal.Missing(outlook.Status) ?? goal.Risk(outlook.Status)) is not { } missing)
+            {
+                return outlook.Status.Quorate || request.GoalCase == GoalCase.Offline
+                    ? new WaitResponse { Reached = true }
+                    : throw CallErrors.Unavailable("this node has lost its quorum");
+            }
+
+            var obstacles = goal.Obstacles(outlook).Distinct().ToList();
+            stuckChecks = obstacles.Count > 0 && goal.IsDecided(outlook) ? stuckChecks + 1 : 0;
+            var isStuck = stuckChecks == StuckChecks;
+            if (isStuck || time.GetElapsedTime(began).TotalSeconds >= seconds)
+            {
+                return new WaitResponse { Stuck = isStuck, Missing = missing, Obstacles = { obstacles } };
+            }
+
+            // Planning a large cluster takes time, and the leader needs the processor for its own plans.
+            await Task.Delay(CheckInterval + time.GetElapsedTime(checkBegan), time, ct);
+        }
+    }
+
+    private static Goal GoalOf(NodeTarget target, string? node) =>
+        target.GoalOf(doing: "", name => node is null || name == node, undo: "");
+
+    private async Task<Goal> GoalOfAsync(WaitRequest request, ClusterSnapshot snapshot)
+    {
+        switch (request.GoalCase)
+        {
+            case GoalCase.Started:
+                RequestedNames.MembersOf(snapshot, request.Started);
+                return new RunGoal(doing: "", [request.Started]) { Undo = "" };
+            case GoalCase.Stopped when request.Stopped is { Length: > 0 } name:
+                return new EndGoal(doing: "", (one, _) => one.Name == name || one.Group == name) { Undo = "" };
+            case GoalCase.Moved:
+                RequestedNames.MembersOf(snapshot, request.Moved.Resource);
+                RequestedNames.NodeOf(snapshot, request.Moved.Node);
+                return new MoveGoal(request.Moved, await status.BuildAsync()) { Undo = "" };
+            case GoalCase.Standby:
+                return GoalOf(NodeTarget.Standby, RequestedNames.NodeOf(snapshot, request.Standby).Name());
+            case GoalCase.Offline:
+                return GoalOf(NodeTarget.Down, RequestedNames.NodeOf(snapshot, request.Offline).Name());
+            case GoalCase.Online:
+                return GoalOf(NodeTarget.Up, RequestedNames.NodeOf(snapshot, request.Online).Name());
+            default:
+                throw CallErrors.Invalid("goal: none: expected started, stopped, moved, standby, offline or online");
+        }
+    }
+
+    private async Task<Outlook> ReadAsync(GetPlanRequest supposed)
+    {
+        var view = await kernel.InvokeAsync(local.Read);
+        return await kernel.OffloadAsync(() => new Outlook(status.Build(view), plans.Read(view.Snapshot, supposed)));
+    }
+}

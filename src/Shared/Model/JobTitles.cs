@@ -1,0 +1,35 @@
+using Microkernel.V1;
+
+namespace Microkernel.Model;
+
+/// <summary>Describes jobs for people.</summary>
+public static class JobTitles
+{
+    /// <summary>Returns what a job does, such as "destroy the volume data".</summary>
+    public static string Title(this JobSpec spec) => spec switch
+    {
+        { Patch: not null } => "patch the hosts",
+        { Rebalance: not null } => "rebalance",
+        { DestroyVolume: { } destroy } => $"destroy the volume {destroy.Volume}",
+        { ReplaceDisk: { } replace } => $"replace a disk of {replace.Pool}",
+        { RepairArray: { } repair } => $"repair the array {repair.Resource}",
+        _ => "work of a later version",
+    };
+
+    /// <summary>Returns its id and what it does.</summary>
+    public static string Title(this Job job) => $"job {job.Id} ({job.Spec.Title()})";
+
+    /// <summary>Returns how far it is, such as "rebooting vapp2, 1 of 3 done", or how it ended.</summary>
+    public static string Summary(this Job job)
+    {
+        if (job.State != JobState.Running)
+        {
+            var state = job.State.ToString().ToLowerInvariant();
+            return job.Failure is null ? state : $"{state}: {job.Failure.Message} {job.Situation}".TrimEnd();
+        }
+
+        return $"{job.Phase.ToString().ToLowerInvariant()} {job.Node}".TrimEnd()
+            + (job.Total > 0 ? $", {job.Done} of {job.Total} done" : "")
+            + (job.Waiting.Length > 0 ? $"; {job.Waiting}" : "");
+    }
+}

@@ -1,0 +1,67 @@
+using Microkernel.Model;
+using Microkernel.Model.Goals;
+using Microkernel.V1;
+
+namespace Microkernel.Workflows.Jobs;
+
+/// <summary>The phases of one kind of job.</summary>
+/// <remarks>
+/// The runner may be lost between a step and its record, so repeating a step must be harmless. Whatever a later step
+/// needs goes into the job. The phase Checking changes nothing in the cluster.
+/// </remarks>
+internal abstract class JobSteps
+{
+    protected static JobStep Unknown => new JobStep.Fail("The job was started by a later version.");
+
+    /// <summary>Makes one attempt at the job's phase, and notes in the job what it has learnt.</summary>
+    public static Task<JobStep> TakeAsync(Job job, JobCalls calls) => job.Spec.WorkCase switch
+    {
+        JobSpec.WorkOneofCase.Patch => new PatchSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.Rebalance => new RebalanceSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.DestroyVolume => new DestroyVolumeSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.ReplaceDisk => new ReplaceDiskSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.RepairArray => new RepairArraySteps(job, calls).TakeAsync(),
+        _ => Task.FromResult(Unknown),
+    };
+
+    protected abstract Task<JobStep> TakeAsync();
+
+    /// <summary>Returns null when a goal is reached.</summary>
+    protected static JobStep? Pursue(Goal goal, Outlook outlook)
+    {
+        if ((goal.Missing(outlook.Status) ?? goal.Risk(outlook.Status)) is not { } missing)
+        {
+            return null;
+        }
+
+        return goal.IsDecided(outlook) && goal.Obstacles(outlook).ToList() is [_, ..] obstacles
+            ? new JobStep.Fail($"{goal.Doing} cannot be completed.") { Details = obstacles, MustLast = true }
+            : new JobStep.Wait(missing) { IsUnlimited = goal.Postponed(outlook.Status) is not null };
+    }
+
+    /// <summary>A job is refused while the cluster is unwell, but waits if its leader has been lost since.</summary>
+    protected static bool HasLostItsLeader(Job job, GetStatusResponse status) =>
+        job.Checkpoint.Term != 0 && job.Checkpoint.Term != status.Term;
+
+    protected static void RememberFailures(Job job, GetStatusResponse status)
+    {
+        job.Checkpoint.Failures.Clear();
+        foreach (var (key, _, failures) in FailuresOf(status.Resources))
+        {
+            job.Checkpoint.Failures[key] = failures.Sum(one => (long)one.Count);
+        }
+    }
+
+    /// <summary>Describes a failure that has happened since <see cref="RememberFailures"/>.</summary>
+    protected static string? NewFailure(Job job, IEnumerable<ResourceStatus> resources) => (
+        from found in FailuresOf(resources)
+        where found.Failures.Sum(one => (long)one.Count) > job.Checkpoint.Failures.GetValueOrDefault(found.Key)
+        let last = found.Failures[^1]
+        select $"{last.Operation} of {found.Resource} failed on {last.Node}: {last.Reason}").FirstOrDefault();
+
+    private static IEnumerable<(string Key, string Resource, List<ResourceFailure> Failures)> FailuresOf(
+        IEnumerable<ResourceStatus> resources) =>
+        from resource in resources
+        from onNode in resource.Failures.GroupBy(failure => failure.Node)
+        select ($"{resource.Name} {onNode.Key}", resource.Name, onNode.ToList());
+}

@@ -1,0 +1,285 @@
+using Grpc.Core;
+using Microkernel.Model;
+using Microkernel.Model.Goals;
+using Microkernel.V1;
+
+namespace Microkernel.Workflows.Jobs;
+
+/// <summary>Patches one host after the other: drill, leave, command, reboot, join, resync.</summary>
+internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
+{
+    /// <summary>Above are programs that a signal ended, as the shutdown does to the one that asked for it.</summary>
+    private const int ExitCodeMax = 128;
+
+    private static readonly TimeSpan DrillPause = TimeSpan.FromSeconds(3);
+
+    /// <summary>A reboot deletes the command's output, which a client may still be reading.</summary>
+    private static readonly TimeSpan RebootPause = TimeSpan.FromSeconds(2);
+
+    private PatchJob Patch => job.Spec.Patch;
+
+    private string Node => job.Node;
+
+    private Goal Emptied => NodeTarget.Down.GoalOf($"Emptying {Node}", name => name == Node, undo: "");
+
+    private string OutOfService => $"{Node} is out of service; to have it back: mkctl node up {Node}. ";
+
+    protected override async Task<JobStep> TakeAsync() => job.Phase switch
+    {
+        JobPhase.Checking => Check(await calls.StatusAsync()),
+        JobPhase.Drilling => await DrillAsync(),
+        JobPhase.Leaving => await LeaveAsync(),
+        JobPhase.Draining => await OnHostAsync(DrainAsync),
+        JobPhase.Patching => await OnHostAsync(PatchAsync),
+        JobPhase.Rebooting => await OnHostAsync(RebootAsync),
+        JobPhase.Joining => await JoinAsync(),
+        _ => Unknown,
+    };
+
+    /// <summary>A host refuses calls while its drill sidecar is upgraded, or has yet to start after a boot.</summary>
+    private static async Task<JobStep> OnHostAsync(Func<Task<JobStep>> step)
+    {
+        try
+        {
+            return await step();
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
+        {
+            return new JobStep.Wait(e.Status.Detail);
+        }
+    }
+
+    private static string? Unsettled(GetStatusResponse status) => status.Unrest()
+        ?? (from resource in status.Resources
+            from instance in resource.Instances
+            where instance.Progress is not null
+            select $"{resource.Name} on {instance.Node}: {instance.Progress.Percent} %, {instance.Progress.Activity}")
+            .FirstOrDefault()
+        ?? status.Nodes.Where(node => node.Needed.Length > 0).Select(node => $"{node.Name}: {node.Needed}")
+            .FirstOrDefault();
+
+    private JobStep Check(GetStatusResponse status)
+    {
+        if (HasLostItsLeader(job, status) && status.Unrest() is { } unrest)
+        {
+            return new JobStep.Wait(unrest);
+        }
+
+        var order = PatchOrder.Of(status, Patch.Nodes);
+        var nodes = (Patch.Nodes.Count > 0 ? Patch.Nodes.Distinct() : order).ToList();
+        Patch.Nodes.Clear();
+        Patch.Nodes.Add(nodes);
+        job.Total = (uint)nodes.Count;
+        Describe("", isPatched: false);
+        return status.Unrest() is { } problem
+            ? new JobStep.Fail($"The cluster is not well: {problem}.")
+            : new JobStep.Enter(JobPhase.Drilling);
+    }
+
+    private async Task<JobStep> DrillAsync()
+    {
+        var status = await calls.StatusAsync();
+        if (Unsettled(status) is { } reason)
+        {
+            return new JobStep.Wait(reason);
+        }
+
+        var report = await calls.DrillAsync();
+        if (DoubtsOf(report) is { } doubts)
+        {
+            return doubts;
+        }
+
+        var done = Node.Length > 0 ? job.Done + 1 : 0;
+        var next = Patch.Nodes.ElementAtOrDefault((int)done);
+        var loss = report.Losses.FirstOrDefault(one => one.Node == next);
+        if (next is not null && loss is null)
+        {
+            return new JobStep.Wait($"{next} is not online") { Pause = DrillPause };
+        }
+
+        Note($"Drill: {report.Summary()}.");
+        if (done > 0)
+        {
+            Note($"{Node}: done.");
+        }
+
+        (job.Done, job.Node) = (done, next ?? "");
+        if (loss is null)
+        {
+            return new JobStep.Finish();
+        }
+
+        job.Checkpoint = new JobCheckpoint { Moves = { loss.Moves } };
+        RememberFailures(job, status);
+        Note($"{Node}: leaves the cluster …");
+        Describe($"If {Node} is out of service, 'mkctl node up {Node}' brings it back. ", isPatched: false);
+        return new JobStep.Enter(JobPhase.Leaving);
+    }
+
+    /// <summary>That programs differ is what patching does. A resync is never allowed.</summary>
+    private JobStep? DoubtsOf(DrillReport report)
+    {
+        var doubts = report.Findings.Where(finding => finding.Weight == DrillWeight.Obstacle
+            || finding.Check == DrillCheck.Replica
+            || (!Patch.AllowWarnings && finding.Check != DrillCheck.Version)).ToList();
+        if (doubts.Count == 0)
+        {
+            return null;
+        }
+
+        var mayAllow = doubts.TrueForAll(doubt => doubt.Weight != DrillWeight.Obstacle)
+            ? " With --allow-warnings these do not stop it."
+            : "";
+        var fail = new JobStep.Fail($"The drill has doubts.{mayAllow}")
+        {
+            Details = doubts.ConvertAll(doubt => doubt.Message),
+        };
+
+        // A host that has just joined is not yet heard on all rings, does not vote, and has no promotion scores.
+        var mayHaveJoined = Node.Length > 0 || job.Waiting.Length > 0;
+        var mayPass = doubts.Exists(doubt => doubt.Check is DrillCheck.Quorum or DrillCheck.Replica or DrillCheck.Host);
+        return mayHaveJoined && mayPass
+            ? new JobStep.Wait(doubts[0].Message) { Finally = fail, Pause = DrillPause + report.Took.ToTimeSpan() }
+            : fail;
+    }
+
+    private async Task<JobStep> LeaveAsync()
+    {
+        var node = await calls.GetAsync("Node", Node);
+        if (!node.Node.Leave)
+        {
+            node.Node.Leave = true;
+            var outlook = await calls.OutlookAsync(new GetPlanRequest { Objects = { node } });
+            if (Unsettled(outlook.Status) is { } reason)
+            {
+                return new JobStep.Wait(reason);
+            }
+
+            if (Pursue(Emptied, outlook) is JobStep.Fail stuck)
+            {
+                return stuck with { Message = $"Emptying {Node} is not possible now.", Kind = JobFailureKind.Refused };
+            }
+
+            await calls.SetLeaveAsync(Node, leave: true);
+        }
+
+        Describe(OutOfService, isPatched: false);
+        return new JobStep.Enter(JobPhase.Draining);
+    }
+
+    private async Task<JobStep> DrainAsync()
+    {
+        var outlook = await calls.OutlookAsync();
+        var failure = NewFailure(job, outlook.Status.Resources);
+        if (failure is not null || !(await calls.GetAsync("Node", Node)).Node.Leave)
+        {
+            // Nothing was changed on it, and the service may need it.
+            await calls.SetLeaveAsync(Node, leave: false);
+            Describe($"{Node} was taken back into service. ", isPatched: false);
+            return new JobStep.Fail($"While {Node} was emptied, {failure ?? "it was asked to join again"}.");
+        }
+
+        if (Pursue(Emptied, outlook) is { } unfinished)
+        {
+            return unfinished;
+        }
+
+        if (job.Checkpoint.Moves.FirstOrDefault(move => outlook.Status.BackOn(move) is null) is { } late)
+        {
+            return new JobStep.Wait($"{late.Resource} does not run");
+        }
+
+        job.Checkpoint.BootId = (await calls.CommandAsync(Node, IdOf(JobPhase.Patching))).BootId;
+        return EnterCommand(JobPhase.Patching, $"runs {Patch.Command[0]}");
+    }
+
+    private async Task<JobStep> PatchAsync()
+    {
+        var command = await calls.CommandAsync(Node, IdOf(job.Phase));
+        if (command.BootId != job.Checkpoint.BootId)
+        {
+            return new JobStep.Fail($"{Node} booted while the command ran.");
+        }
+
+        if (!command.HasExitCode)
+        {
+            return await StartOnceAsync(command, Patch.Command) ?? new JobStep.Wait("the command has not ended");
+        }
+
+        if (command.ExitCode != 0)
+        {
+            return new JobStep.Fail($"The command exited with {command.ExitCode} on {Node}.");
+        }
+
+        Describe(OutOfService, isPatched: true);
+        return Patch.NoReboot
+            ? new JobStep.Enter(JobPhase.Joining)
+            : EnterCommand(JobPhase.Rebooting, "reboots") with { Pause = RebootPause };
+    }
+
+    private async Task<JobStep> RebootAsync()
+    {
+        var command = await calls.CommandAsync(Node, IdOf(job.Phase));
+        if (command.BootId != job.Checkpoint.BootId)
+        {
+            return new JobStep.Enter(JobPhase.Joining);
+        }
+
+        if (command.ExitCode is > 0 and <= ExitCodeMax)
+        {
+            return new JobStep.Fail($"The command to reboot exited with {command.ExitCode} on {Node}.");
+        }
+
+        var line = Patch.RebootCommand.Length > 0 ? Patch.RebootCommand : "systemctl reboot";
+        return await StartOnceAsync(command, ["sh", "-c", line]) ?? new JobStep.Wait("it has not booted yet");
+    }
+
+    /// <summary>Returns null once the command has started.</summary>
+    private async Task<JobStep?> StartOnceAsync(GetHostCommandResponse state, IEnumerable<string> command)
+    {
+        if (state.Started)
+        {
+            return null;
+        }
+
+        // Since it was drained, the host may have joined again, or become necessary for the quorum.
+        if (!(await calls.GetAsync("Node", Node)).Node.Leave)
+        {
+            await calls.SetLeaveAsync(Node, leave: true);
+        }
+
+        if (Pursue(Emptied, await calls.OutlookAsync()) is { } unfinished)
+        {
+            return unfinished;
+        }
+
+        await calls.StartCommandAsync(new() { Node = Node, Id = IdOf(job.Phase), Command = { command } });
+        return null;
+    }
+
+    private async Task<JobStep> JoinAsync()
+    {
+        await calls.SetLeaveAsync(Node, leave: false);
+        Note($"{Node}: joins; waiting until everything is in sync …");
+        Describe($"{Node} is patched and back in service. ", isPatched: true);
+        return new JobStep.Enter(JobPhase.Drilling);
+    }
+
+    /// <summary>A host starts a command only once under one id.</summary>
+    private string IdOf(JobPhase phase) => $"job-{job.Id}-{job.Started.ToDateTime().Ticks}-{phase}";
+
+    private JobStep.Enter EnterCommand(JobPhase phase, string what)
+    {
+        job.Notes.Add(new JobNote { Message = $"{Node}: {what} …", Node = Node, CommandId = IdOf(phase) });
+        return new JobStep.Enter(phase);
+    }
+
+    private void Note(string message) => job.Notes.Add(new JobNote { Message = message });
+
+    private void Describe(string host, bool isPatched)
+    {
+        var left = string.Join(", ", Patch.Nodes.Skip((int)job.Done + (isPatched ? 1 : 0)));
+        job.Situation = (left.Length > 0 ? $"{host}Not patched: {left}." : host).TrimEnd();
+    }
+}

@@ -1,0 +1,74 @@
+using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Workflows.Jobs;
+
+/// <summary>Has a host take an empty disk for a pool, and then declares that disk.</summary>
+internal sealed class ReplaceDiskSteps(Job job, JobCalls calls) : JobSteps
+{
+    private ReplaceDiskJob Replace => job.Spec.ReplaceDisk;
+
+    protected override async Task<JobStep> TakeAsync()
+    {
+        var pool = (await calls.StorageAsync()).PoolNamed(Replace.Pool);
+        return job.Phase switch
+        {
+            JobPhase.Checking => Check(pool),
+            JobPhase.Writing => await ProvideAsync(pool),
+            JobPhase.Declaring => await DeclareAsync(pool.Declared),
+            _ => Unknown,
+        };
+    }
+
+    private JobStep.Enter Check(Pool pool)
+    {
+        if (!pool.Nodes.Contains(Replace.Node))
+        {
+            throw Mistakes.Invalid("node", Replace.Node, string.Join(" or ", pool.Nodes));
+        }
+
+        if (!Replace.Disk.StartsWith('/'))
+        {
+            throw Mistakes.Invalid("disk", Replace.Disk, "the path of a disk");
+        }
+
+        job.Checkpoint.DiskLost = pool.RunsOn(Replace.Node) && pool.On(Replace.Node) is null;
+        return new JobStep.Enter(JobPhase.Writing);
+    }
+
+    private async Task<JobStep> ProvideAsync(Pool pool)
+    {
+        var (node, runs) = (Replace.Node, pool.RunsOn(Replace.Node));
+        var isProvided = job.Checkpoint.DiskLost && pool.On(node) is not null;
+        var isOnline = pool.Status.Nodes.Any(one => one.Name == node && one.State == NodeState.Online);
+        if (!isProvided && (runs || isOnline))
+        {
+            var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-replace" };
+            request.Arguments["disk"] = Replace.Disk;
+            if (!runs)
+            {
+                // The pool's next start takes the disk, so it is only checked now.
+                request.Command = "test";
+                request.Arguments["action"] = "validate-all";
+            }
+
+            if (await calls.InstructAsync(request) is { Succeeded: false } refusal)
+            {
+                return new JobStep.Fail($"{node}: {refusal.Reason}", Remedy: "Fix that and repeat.")
+                {
+                    MustLast = job.Checkpoint.DiskLost,
+                };
+            }
+        }
+
+        job.Situation = $"Check that the parameter on.{node}.disk of {pool.Name} is {Replace.Disk}.";
+        return new JobStep.Enter(JobPhase.Declaring);
+    }
+
+    private async Task<JobStep> DeclareAsync(V1.Object pool)
+    {
+        pool.Resource.Parameters[$"on.{Replace.Node}.disk"] = Replace.Disk;
+        job.Applied = await calls.ApplyAsync(pool);
+        return new JobStep.Finish();
+    }
+}

@@ -1,0 +1,31 @@
+using Microkernel.Model;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Workflows.Jobs;
+
+/// <summary>What goes with a volume when it is destroyed. Pure.</summary>
+/// <param name="Pool">The pool that has its data.</param>
+/// <param name="Objects">The volume and what was declared with it; none if it has been deleted.</param>
+public sealed record VolumeDestruction(Pool Pool, IReadOnlyList<V1.Object> Objects)
+{
+    public IEnumerable<string> Resources => Objects.Where(one => one.Resource is not null).Select(one => one.Name());
+
+    /// <exception cref="MistakeException">There is no such volume, or something else depends on it.</exception>
+    public static VolumeDestruction Of(Storage storage, string name)
+    {
+        var isDeclared = storage.OfAgent(StorageObjects.VolumeAgent).Any(one => one.Name() == name);
+        if (!isDeclared && storage.Pools.FirstOrDefault(one => one.Stored.Contains(name)) is { } holder)
+        {
+            return new(holder, []);
+        }
+
+        var pool = storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name)));
+        string[] own = [name, .. new VolumeUsers(storage.All, name).Names];
+        var objects = StorageObjects.WithConstraints(storage.All, own);
+        return storage.All.Except(objects).FirstOrDefault(one => own.Contains(one.Colocation?.With)) is { } use
+            ? throw Mistakes.Refused(
+                "volume", $"{use.Colocation.Resource} uses {name}",
+                "Delete that first. For a guest: mkctl vm delete NAME")
+            : new(pool, objects);
+    }
+}

@@ -1,0 +1,50 @@
+using Grpc.Core;
+using Microkernel.Api.Audit;
+using Microkernel.Api.Jobs;
+using Microkernel.V1;
+using Role = Microkernel.Security.Identities.Role;
+
+namespace Microkernel.Core.Tests.Jobs;
+
+public class JobPolicyTests
+{
+    private static readonly Caller Operator = new(Role.Operator, "olga", "", "local");
+
+    [Theory]
+    [InlineData("rebalance", null)]
+    [InlineData("patch", StatusCode.PermissionDenied)]
+    [InlineData("destroyVolume", StatusCode.PermissionDenied)]
+    [InlineData("replaceDisk", StatusCode.PermissionDenied)]
+    [InlineData("repairArray", StatusCode.PermissionDenied)]
+    public void Operator_MayOnlyRebalance(string work, StatusCode? code)
+    {
+        var refusal = Record.Exception(() => JobPolicy.Authorize(Operator, Spec($"'{work}': {{}}")));
+
+        Assert.Equal(code, ((RpcException?)refusal)?.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("", "spec:")]
+    [InlineData("'patch': {}", "spec.patch.command:")]
+    [InlineData("'rebalance': {}, 'phaseTimeout': '-1s'", "spec.phase_timeout:")]
+    [InlineData("'rebalance': { 'moves': [{ 'resource': 'web' }] }", "spec.rebalance.moves.node:")]
+    [InlineData("'repairArray': { 'resource': 'files' }", "spec.repair_array:")]
+    public void Spec_Incomplete_NamesTheField(string fields, string named)
+    {
+        var refusal = Assert.Throws<RpcException>(() => JobPolicy.Validate(Spec(fields)));
+
+        Assert.StartsWith(named, refusal.Status.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void ArgumentsOfAPatch_AreHiddenFromOperators()
+    {
+        var spec = Spec("'patch': { 'command': ['login', 'secret'], 'rebootCommand': 'secret' }");
+
+        var shown = JobPolicy.ShownTo(Operator, new Job { State = JobState.Running, Spec = spec });
+
+        Assert.Equal(Spec("'patch': { 'command': ['login'] }"), shown.Spec);
+    }
+
+    private static JobSpec Spec(string fields) => JobSpec.Parser.ParseJson($"{{ {fields} }}".Replace('\'', '"'));
+}

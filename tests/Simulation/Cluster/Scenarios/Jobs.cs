@@ -1,0 +1,229 @@
+using Grpc.Core;
+using Microkernel.Api.Jobs;
+using Microkernel.Api.Objects;
+using Microkernel.V1;
+using Simulation.Cluster.Administration;
+using Simulation.Cluster.Sidecars;
+using static Simulation.Cluster.Scenarios.Script;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Simulation.Cluster.Scenarios;
+
+/// <summary>A job needs no client, survives the node that runs it, and is never repeated from a backup.</summary>
+internal static class Jobs
+{
+    private static readonly JobSpec Destroy = new() { DestroyVolume = new() { Volume = "data" } };
+
+    [Scenario(3)]
+    public static void Patch_RunnerLostAtEachStep_RunsItsCommandsOnce(Script script)
+    {
+        var site = new JobSite(script);
+        var host = script.Leader;
+        site.LoseTheRunnerAtEachStep(
+            steps: 8,
+            () =>
+            {
+                host = script.World.Hosts.First(one => one != script.Leader);
+                site.Drills[host].Started.Clear();
+                return Patch("upgrade", host.Name);
+            },
+            job =>
+            {
+                ExpectSuccess(job);
+                Expect(site.Drills[host].Started is ["upgrade", "reboot"]);
+            });
+    }
+
+    [Scenario(2)]
+    public static void Patch_OfAPair_RebootsEachHostOnce(Script script)
+    {
+        var site = new JobSite(script);
+
+        site.Start(Patch("upgrade"));
+
+        ExpectSuccess(site.AwaitEnd());
+        Expect(site.Drills.Values.All(drill => drill.Started is ["upgrade", "reboot"]));
+        script.Settle();
+    }
+
+    [Scenario(3)]
+    public static void Patch_CommandFails_StaysInTheStatusUntilTheHostIsBack(Script script)
+    {
+        var site = new JobSite(script);
+
+        site.Start(Patch("false", "n1", "n2"));
+
+        Expect(site.AwaitEnd().Failure.Message == "The command exited with 1 on n1.");
+        Expect(site.Drills.Values.Sum(drill => drill.Started.Count) == 1 && IsListed(script));
+        script.SetLeave(script.World.Hosts[0], leave: false);
+        script.Settle();
+        Expect(!IsListed(script));
+    }
+
+    [Scenario(3)]
+    public static void Patch_Cancelled_TakesNoFurtherStep(Script script)
+    {
+        var site = new JobSite(script);
+        var drill = site.Drills[script.World.Hosts[0]];
+        site.Start(Patch("upgrade", "n1"));
+        script.Within(120, () => drill.Started.Count == 1);
+        Expect(IsListed(script) && IsRefused(() => site.Start(new() { Rebalance = new() })));
+
+        script.Ask(script.Leader, core => core.Create<JobServiceImpl>().CancelJob(new() { Id = 1 }, Call));
+
+        script.Throughout(60, () => drill.Started.Count == 1);
+        Expect(site.Last is { State: JobState.Cancelled, Spec.Patch.Command: ["run"] });
+        script.SetLeave(script.World.Hosts[0], leave: false);
+    }
+
+    [Scenario(3)]
+    public static void Rebalance_RunnerLostAtEachStep_MakesItsMove(Script script)
+    {
+        var site = new JobSite(script);
+        site.LoseTheRunnerAtEachStep(
+            steps: 3,
+            () =>
+            {
+                var target = script.World.Hosts.First(host => !host.IsWitness && host != script.PlaceOf("mail"));
+                var move = new MoveRequest { Resource = "mail", Node = target.Name };
+                return new() { Rebalance = new() { Moves = { move } } };
+            },
+            job =>
+            {
+                ExpectSuccess(job);
+                var target = job.Spec.Rebalance.Moves[0].Node;
+                Expect(script.PlaceOf("mail").Name == target || site.Lost!.Name == target);
+            });
+    }
+
+    [Scenario(3)]
+    public static void DestroyVolume_RunnerLostAtEachStep_LeavesNothing(Script script)
+    {
+        var site = new JobSite(script);
+        site.LoseTheRunnerAtEachStep(
+            steps: 4,
+            () =>
+            {
+                DeclareVolume(script, site);
+                return Destroy;
+            },
+            job =>
+            {
+                ExpectSuccess(job);
+                Expect(Copies(site) == 0 && Declared(script, "data") is null);
+            });
+    }
+
+    [Scenario(3)]
+    public static void DestroyVolume_InABackup_IsCancelledByTheRestore(Script script)
+    {
+        var (site, hosts) = (new JobSite(script), new Site(script));
+        var disasters = new Disasters(hosts, new Commands(hosts));
+        DeclareVolume(script, site);
+        site.Start(Destroy);
+        disasters.BackUp();
+        ExpectSuccess(site.AwaitEnd());
+        DeclareVolume(script, site);
+
+        disasters.Restore(_ => 100);
+
+        script.Throughout(120, () => Copies(site) == 2);
+        Expect(site.Last.State == JobState.Cancelled && !IsListed(script));
+    }
+
+    [Scenario(3)]
+    public static void ReplaceDisk_RunnerLostAtEachStep_DeclaresTheNewDisk(Script script)
+    {
+        var site = new JobSite(script);
+        var disks = site.Disks[script.World.Hosts[0]];
+        site.LoseTheRunnerAtEachStep(
+            steps: 3,
+            () =>
+            {
+                DeclareVolume(script, site);
+                disks.Disk = null;
+                script.Wait(15);
+                return new() { ReplaceDisk = new() { Pool = "fast", Node = "n1", Disk = "/dev/new" } };
+            },
+            job =>
+            {
+                ExpectSuccess(job);
+                Expect(disks.Disk == "/dev/new" && Declared(script, "fast")!.Parameters["on.n1.disk"] == "/dev/new");
+            });
+    }
+
+    [Scenario(3)]
+    public static void RepairArray_RunnerLostAtEachStep_StartsTheArray(Script script)
+    {
+        var site = new JobSite(script);
+        var (rounds, name) = (0, "");
+        site.LoseTheRunnerAtEachStep(
+            steps: 3,
+            () =>
+            {
+                name = $"array{++rounds}";
+                site.Declare(Resource(name, "agent: 'md:array', parameters: { on.n1.leg: /dev/a, on.n2.leg: /dev/a }"));
+                script.Wait(20);
+                Expect(!site.Disks.Values.Any(disks => disks.Runs(name)));
+                return new() { RepairArray = new() { Resource = name, AcceptedNodes = { "n2" } } };
+            },
+            job =>
+            {
+                ExpectSuccess(job);
+                Expect(site.Disks.Values.Count(disks => disks.Runs(name)) == 1);
+            });
+    }
+
+    [Scenario(3)]
+    public static void Volume_RenamedOrGivenAnotherPool_IsRefused(Script script)
+    {
+        DeclareVolume(script, new JobSite(script));
+
+        Expect(IsRefused(() => Set("pool", "slow")) && !IsRefused(() => Set("size", "16M")));
+        Expect(IsRefused(() => script.Ask(script.Leader, core => core.Get<ResourceRenamer>()
+            .RenameAsync(new() { Name = "data", NewName = "other" }, audit: null, core.Process.Ended))));
+
+        void Set(string name, string value) =>
+            script.Change(script.Leader, Kind.Resource, "data", volume => volume.Resource.Parameters[name] = value);
+    }
+
+    private static JobSpec Patch(string argument, params string[] nodes) =>
+        new() { Patch = new() { Command = { "run", argument }, Nodes = { nodes }, RebootCommand = "reboot" } };
+
+    private static void DeclareVolume(Script script, JobSite site)
+    {
+        const string Hosts = "on.n1.address: 10.0.0.1, on.n2.address: 10.0.0.2, on.n1.disk: /dev/old";
+        site.Declare(
+            Resource("fast", $"agent: 'drbd:pool', clone: {{}}, parameters: {{ {Hosts} }}"),
+            Resource("data", "agent: 'drbd:volume', clone: {}, parameters: { pool: fast, size: 8M }"),
+            "{ kind: Location, metadata: { name: data-hosts }, spec: { resource: data, node: n3, score: -INFINITY } }");
+        script.Wait(20);
+        Expect(Copies(site) == 2);
+    }
+
+    private static string Resource(string name, string spec) =>
+        $"{{ kind: Resource, metadata: {{ name: {name} }}, spec: {{ {spec} }} }}";
+
+    private static ResourceSpec? Declared(Script script, string name) =>
+        script.Leader.Core!.Snapshot.Find(Kind.Resource, name)?.Resource;
+
+    private static int Copies(JobSite site) => site.Disks.Values.Count(disks => disks.Volumes.Contains("data"));
+
+    private static bool IsListed(Script script) =>
+        Status(script.Leader).Pending.Any(pending => pending.Kind == PendingKind.Job);
+
+    private static void ExpectSuccess(Job job) => Expect(job.State == JobState.Succeeded, $"this job succeeds: {job}");
+
+    private static bool IsRefused(Action call)
+    {
+        try
+        {
+            call();
+            return false;
+        }
+        catch (RpcException e) when (e.StatusCode is StatusCode.InvalidArgument or StatusCode.FailedPrecondition)
+        {
+            return true;
+        }
+    }
+}
