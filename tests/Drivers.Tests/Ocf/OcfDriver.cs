@@ -23,7 +23,6 @@ public static class OcfDriver
                 ocfRoot, new ClusterFolder(state, setup.State, setup.Session), Watch(setup)))
             .AddResources(setup => new LsbAgentClass(initDirectory, Watch(setup)))
             .AddResources(Units)
-            .AddResources(setup => CheckAgents.Create(state, setup.Time))
             .AddResources(setup => new ServiceAgentClass(
                 new LsbAgentClass(initDirectory, Watch(setup)), Units(setup))));
         await driver.GreetAsync();

@@ -21,8 +21,9 @@ internal sealed class SupposedCluster
     {
         _now = now;
         _configuration = ClusterConfiguration.FromObjects(objects);
-        var resources = objects.Where(one => one.Resource is not null).Select(one => one.Name()).ToList();
-        var empty = objects.Where(one => one.Node is not null).Select(node => Empty(node, resources, checks)).ToList();
+        var nodes = objects.Where(one => one.Node is not null).ToList();
+        var resources = InstancesOf(objects, nodes.Count).ToList();
+        var empty = nodes.ConvertAll(node => Empty(node, resources, checks));
         Healthy = Plan(empty);
         _nodes = empty.ConvertAll(node => node with
         {
@@ -51,6 +52,21 @@ internal sealed class SupposedCluster
             : seen;
     }
 
+    // Nodes report the instances of a globally unique clone by their numbers.
+    private static IEnumerable<string> InstancesOf(IReadOnlyList<V1.Object> objects, int nodes)
+    {
+        var groups = objects.Where(one => one.Group?.Clone_ is not null).Select(one => one.Group).ToList();
+        return objects.Where(one => one.Resource is not null).SelectMany(one =>
+        {
+            var clone = one.Resource.Clone_ ?? groups.Find(group => group.Members.Contains(one.Name()))?.Clone_;
+            return clone is { GloballyUnique: true }
+                ? Enumerable.Range(0, clone.HasMax ? (int)clone.Max : nodes).Select(number => $"{one.Name()}:{number}")
+                : [one.Name()];
+        });
+    }
+
+    private static string ResourceOf(string instance) => instance.Split(':')[0];
+
     private static NodeObservation Empty(V1.Object node, List<string> resources, IReadOnlyList<AttributeCheck> checks)
     {
         var attributes = node.Node.Attributes.ToDictionary();
@@ -76,13 +92,17 @@ internal sealed class SupposedCluster
         };
     }
 
-    private ObservedState StateOf(string resource, string node) =>
-        Healthy[resource].FirstOrDefault(place => place.Node == node) switch
+    private ObservedState StateOf(string instance, string node)
+    {
+        var resource = ResourceOf(instance);
+        var places = Healthy[resource].Where(place => resource == instance || place.Resource == instance);
+        return places.FirstOrDefault(place => place.Node == node) switch
         {
             null => ObservedState.Stopped,
             { Promoted: true } => ObservedState.Promoted,
             _ => ObservedState.Started,
         };
+    }
 
     private ILookup<string, Placement> With(string host, Func<NodeObservation, NodeObservation> fault) =>
         Plan(_nodes.ConvertAll(node => node.Name == host ? fault(node) : node));
@@ -90,5 +110,5 @@ internal sealed class SupposedCluster
     private ILookup<string, Placement> Plan(List<NodeObservation> nodes) =>
         Scheduler.Plan(new() { Time = _now, Quorate = true, Configuration = _configuration, Nodes = nodes })
             .Placements.Where(place => place.Node is not null)
-            .ToLookup(place => place.Resource.Split(':')[0]);
+            .ToLookup(place => ResourceOf(place.Resource));
 }

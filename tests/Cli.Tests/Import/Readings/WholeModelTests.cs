@@ -50,6 +50,13 @@ public class WholeModelTests
         finding);
 
     [Fact]
+    public void UniqueClone_ThatPrefersAHost_IsPromotedOnTheOther() => Assert.Empty(Trial(ImportedTexts.Of(Pair + """
+        primitive db Stateful
+        ms dbs db meta globally-unique=true
+        location home dbs role=Master 100: east
+        """)));
+
+    [Fact]
     public void Resource_WithOnlyOneHost_IsReported() => Finds(
         ImportedTexts.Of(Pair + "location never addr -inf: west"), "if east fails, no other host takes over addr");
 

@@ -12,7 +12,13 @@ public sealed class CheckAgentTests : IAsyncLifetime
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync() => _driver = await OcfDriver.StartAsync(stateDirectory: _folder.Path);
+    public async ValueTask InitializeAsync()
+    {
+        _driver = await TestDriver.StartAsync(
+            builder => builder.AddResources(setup => CheckAgents.Create(_folder.Path, setup.Time)));
+        await _driver.GreetAsync();
+        await _driver.ActivateAsync(1);
+    }
 
     public async ValueTask DisposeAsync()
     {
