@@ -27,7 +27,7 @@ public sealed class TableTests
             "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "obstacles/", "refreshes/",
             "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/",
             "security/authority", "security/issued/",
-            "security/revoked/", "security/tokens/", "security/trust/", "incidents/",
+            "security/revoked/", "security/tokens/", "security/trust/", "incidents/", "jobs/",
         ];
 
         Assert.Equal(paths.Select(path => "/microkernel/" + path).Order(), All.Select(table => table.Prefix).Order());

@@ -45,9 +45,9 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
 
     private async Task<JobStep> MoveAsync(GetStatusResponse status)
     {
-        if (status.Nodes.Any(node => node.Name == Move.Node && node.State != NodeState.Online))
+        if (AwaitDestination(status) is { } absent)
         {
-            return new JobStep.Wait($"{Move.Node} is not online");
+            return absent;
         }
 
         if (!IsPending(status))
@@ -61,7 +61,7 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
     private JobStep Settle(Outlook outlook)
     {
         var status = outlook.Status;
-        if (Pursue(new MoveGoal(Move, status) { Undo = "" }, outlook) is { } unfinished)
+        if ((AwaitDestination(status) ?? Pursue(new MoveGoal(Move, status) { Undo = "" }, outlook)) is { } unfinished)
         {
             // If the lost leader was the destination, the failover has undone the move.
             var isUndone = unfinished is JobStep.Fail && !IsPending(status) && HasLostItsLeader(job, status)
@@ -83,6 +83,11 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
         job.Done++;
         return Next(status);
     }
+
+    private JobStep.Wait? AwaitDestination(GetStatusResponse status) =>
+        status.Nodes.Any(node => node.Name == Move.Node && node.State != NodeState.Online)
+            ? new JobStep.Wait($"{Move.Node} is not online")
+            : null;
 
     private bool IsPending(GetStatusResponse status) =>
         status.Pending.Any(pending => pending.Kind == PendingKind.Move && pending.About.Name == Move.Resource);
