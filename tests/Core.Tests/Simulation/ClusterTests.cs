@@ -109,6 +109,8 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Traits")]
     [InlineData("Controllers")]
     [InlineData("IdleDrivers")]
+    [InlineData("Jobs")]
+    [InlineData("BareCalls")]
     [InlineData("Mistakes")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>
         Assert.Equal(0, await SimulateAsync("--scenario", names, "--seeds", "3"));

@@ -165,8 +165,10 @@ public sealed class DrillCommandTests : LabTest
         Assert.True(await cluster.HoldsAsync("vapp1", "test -s /run/httpd.pid"));
     }
 
-    [Fact]
-    public async Task Patch_HostByHost_RebootsEachWithoutAFencingAndStopsAtTheFirstDoubt()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Patch_HostByHost_RebootsEachWithoutAFencingAndStopsAtTheFirstDoubt(bool hasJobsSidecar)
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
         var cluster = await StartWebAsync(lab);
@@ -175,6 +177,12 @@ public sealed class DrillCommandTests : LabTest
             "agent: 'ocf:lab:replica', operations: [{ operation: monitor, interval: 2s }], clone: { promotable: {} }"));
         await cluster.WaitForAsync(
             "vapp1", status => status.Resources.SelectMany(one => one.Instances).Any(one => one.Promoted), "a primary");
+        foreach (var node in cluster.Cluster.Nodes.Values.Where(_ => hasJobsSidecar))
+        {
+            await node.InstallDriver(ClusterPrograms.Jobs).StartAsync(Cancellation);
+            cluster.DriversOfEach = 6;
+        }
+
         await cluster.WaitUntilWholeAsync();
         const string Resync = "[ $(hostname) = vapp1 ] || touch /run/host/resync";
         string[] patch = ["node", "patch", "--yes", "--reboot-command", Reboot, "--", "sh", "-c"];
@@ -186,6 +194,7 @@ public sealed class DrillCommandTests : LabTest
 
         var failed = await cluster.FromDeskAsync([.. patch, "echo no space left; exit 100"]);
         Says(failed, "vapp2 | no space left");
+        Assert.Equal(hasJobsSidecar, !failed.Error.Contains("microkernel-jobs", StringComparison.Ordinal));
         Says(failed, "The command exited with 100 on vapp2");
         (await cluster.Cluster["vapp1"].MkctlAsync("node", "up", "vapp2", "--wait")).EnsureSuccess();
         await cluster.WaitUntilWholeAsync();

@@ -14,6 +14,8 @@ public sealed class DrilledCluster(Cluster cluster)
 
     public Lab Lab => cluster.Lab;
 
+    public int DriversOfEach { get; set; } = 5;
+
     /// <summary>
     /// Gets the device and the levels of a sound cluster. Each host reaches the BMC by a link of its own.
     /// </summary>
@@ -111,7 +113,7 @@ public sealed class DrilledCluster(Cluster cluster)
                 node,
                 status => status is { Quorate: true, Transition: null } && status.Voters == cluster.Nodes.Count
                     && status.Nodes.All(one => one.State == NodeState.Online
-                        && one.Drivers.Count(driver => driver.State == DriverState.Active) == 5)
+                        && one.Drivers.Count(driver => driver.State == DriverState.Active) == DriversOfEach)
                     && status.Rings.SelectMany(ring => ring.Peers).All(peer => peer.Heard)
                     && status.Resources.All(resource => resource.State == RunState.Started),
                 "a whole cluster");

@@ -50,12 +50,12 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     }
 
     private static string? Unsettled(GetStatusResponse status) => status.Unrest()
+        ?? status.Nodes.Where(node => node.Needed.Length > 0).Select(node => $"{node.Name}: {node.Needed}")
+            .FirstOrDefault()
         ?? (from resource in status.Resources
             from instance in resource.Instances
             where instance.Progress is not null
             select $"{resource.Name} on {instance.Node}: {instance.Progress.Percent} %, {instance.Progress.Activity}")
-            .FirstOrDefault()
-        ?? status.Nodes.Where(node => node.Needed.Length > 0).Select(node => $"{node.Name}: {node.Needed}")
             .FirstOrDefault();
 
     private JobStep Check(GetStatusResponse status)
