@@ -67,8 +67,12 @@ public sealed class StandbyTests : LabTest
     public async Task Apache_ProvenOnAStandbyThatThenLosesItsHttpClient_WouldFail()
     {
         const string Prepare = "systemctl disable --now apache2; echo 'Listen 8080' >/etc/apache2/ports.conf";
-        await using var cluster = await SystemdCluster.StartAsync(new UnitStack(Prepare) { Packages = ["apache2"] });
-        await cluster.Admin.ShellAsync("mkctl create resource web ocf:heartbeat:apache; mkctl enable web --wait");
+        var stack = new UnitStack(Prepare) { Packages = ["apache2", "curl"] };
+        await using var cluster = await SystemdCluster.StartAsync(stack);
+        await cluster.Admin.ShellAsync("""
+            mkctl create resource web ocf:heartbeat:apache statusurl=http://127.0.0.1:8080/server-status
+            mkctl enable web --wait
+            """);
         await VerdictAsync();
         await cluster.Admin.ShellAsync("mkctl move web --wait");
         var before = await VerdictAsync();
