@@ -304,7 +304,7 @@ test("each problem leads to its run-book, and every run-book is shown without it
     const manual = readFileSync(new URL("../../../docs/operator-guide/runbooks.md", import.meta.url), "utf8");
     for (const [, code] of manual.matchAll(/^### (MK-\S+)/gm)) {
       await go(page, `#/runbook/${code}`);
-      assert.doesNotMatch(await page.locator(".runbook").innerText(), /`|\*\*|\]\(|##|\| ---/, code);
+      assert.doesNotMatch(await page.locator(".runbook").innerText(), /`|\*\*|\]\(|\[!|##|\| ---/, code);
     }
   }));
 

@@ -53,7 +53,7 @@ public class ExplainTests
             var run = await CommandRun.StartAsync("explain", code.ToLowerInvariant());
 
             Assert.Matches($@"^{code}\n\n\S", run.Output);
-            Assert.DoesNotMatch(@"`|\*\*|\]\(|##|\| ---|<!--", run.Output);
+            Assert.DoesNotMatch(@"`|\*\*|\]\(|\[!|##|\| ---|<!--", run.Output);
         }
     }
 

@@ -51,7 +51,7 @@ internal sealed partial record Runbook(string Code, string Markdown)
         // The rows of a table become a list.
         var items = block.StartsWith('|')
             ? block.Split('\n').Skip(2).Select(row => "- " + row.Trim('|').Replace(" | ", " "))
-            : ItemStart().Split(block.Replace("\n>", "\n").TrimStart('>'));
+            : ItemStart().Split(Callout().Replace(block, "$1:").Replace("\n>", "\n").TrimStart('>'));
         return items.SelectMany(item => Wrap(item, width));
     }
 
@@ -73,6 +73,9 @@ internal sealed partial record Runbook(string Code, string Markdown)
     /// <summary>Code, which keeps its asterisks, or the asterisks of emphasis.</summary>
     [GeneratedRegex(@"`([^`]+)`|\*+")]
     private static partial Regex Markup();
+
+    [GeneratedRegex(@"\[!([A-Z]+)\]")]
+    private static partial Regex Callout();
 
     [GeneratedRegex(@"<!--.*?-->\n", RegexOptions.Singleline)]
     private static partial Regex Comment();

@@ -20,7 +20,7 @@ function blockOf(text: string) {
       </ol>
     );
   if (text.startsWith("|")) return <ul>{text.split("\n").slice(2).map(rowOf)}</ul>;
-  return <p>{inline(text.replace(/^> ?/gm, ""))}</p>;
+  return <p>{inline(text.replace(/^> ?/gm, "").replace(/^\[!([A-Z]+)\]/, "**$1:**"))}</p>;
 }
 
 const itemOf = (text: string) => <li>{inline(text)}</li>;
