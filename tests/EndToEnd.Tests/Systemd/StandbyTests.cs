@@ -82,7 +82,11 @@ public sealed class StandbyTests : LabTest
         await standby.ShellAsync("rm -f /usr/bin/curl /usr/bin/wget", Cancellation);
 
         Assert.Equal(DrillAssurance.WouldFail, (await VerdictAsync()).Assurance);
-        Assert.Contains("http client", await cluster.Admin.ShellAsync("! mkctl move web --wait 2>&1"));
+        Assert.Contains("needs curl or wget", await cluster.Admin.ShellAsync("! mkctl move web 2>&1"));
+        var start = await standby.ShellAsync(
+            "! OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=web /usr/lib/ocf/resource.d/heartbeat/apache start 2>&1",
+            Cancellation);
+        Assert.Contains("could not find a http client", start);
 
         async Task<DrillTakeover> VerdictAsync()
         {

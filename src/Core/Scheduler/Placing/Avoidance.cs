@@ -1,5 +1,6 @@
 using Microkernel.Model;
 using Microkernel.Scheduling.Placing.Search;
+using Microkernel.Scheduling.Reporting;
 using Microkernel.Scheduling.State;
 
 namespace Microkernel.Scheduling.Placing;
@@ -38,6 +39,17 @@ internal sealed class Avoidance
             ? avoided.GetValueOrDefault(instance.Declared.Name) ?? avoided.GetValueOrDefault("")
             : null;
     }
+
+    /// <summary>Returns why a resource, or one that must be with it, avoids any of some nodes; or null.</summary>
+    public Reason? Against(Resource resource, NodeSet nodes) => (
+        from node in _state.Nodes
+        where (nodes & _doubted).Has(node.Index)
+        from other in _state.Resources
+        where _together.Find(other.Index) == _together.Find(resource.Index)
+        from instance in other.Instances
+        let why = Why(instance, node.Index)
+        where why is not null
+        select new Reason(ReasonKind.Unfit, Node: node.Name) { Text = $"{node.Name} {why}" }).FirstOrDefault();
 
     public int[] Lower(Instance instance, int[] scores) => _doubted.IsEmpty
         ? scores

@@ -103,10 +103,11 @@ internal sealed class Moves(TargetPlacement target)
                 Solve();
                 if (!IsGranted())
                 {
-                    refusal = new Reason(ReasonKind.WouldGoBack, Node: State.NamesOf(choiceSet.Placed))
-                    {
-                        Text = State.NamesOf(placed),
-                    };
+                    refusal = new Avoidance(State).Against(choiceSet.Resource, placed)
+                        ?? new Reason(ReasonKind.WouldGoBack, Node: State.NamesOf(choiceSet.Placed))
+                        {
+                            Text = State.NamesOf(placed),
+                        };
                 }
             });
         }
