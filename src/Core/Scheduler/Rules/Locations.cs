@@ -19,8 +19,11 @@ internal static class Locations
 
         foreach (var rule in location.Rules)
         {
-            if (!RuleEvaluator.Holds(
-                rule.When, new RuleContext(node, resource.Object, state.Input.Time, at => state.IsAhead(at))))
+            var context = new RuleContext(node, resource.Object, state.Input.Time, at => state.IsAhead(at))
+            {
+                RunsThere = Array.Exists(state[resource].Instances, one => one.StickyOn.Has(node.Index)),
+            };
+            if (!RuleEvaluator.Holds(rule.When, context))
             {
                 continue;
             }

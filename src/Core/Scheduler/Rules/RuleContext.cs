@@ -8,4 +8,11 @@ namespace Microkernel.Scheduling.Rules;
 /// <param name="Now">The time.</param>
 /// <param name="ChangesAt">Receives each time at which the rule's result changes.</param>
 internal sealed record RuleContext(
-    Node Node, V1.Object? Resource, DateTimeOffset Now, Action<DateTimeOffset?> ChangesAt);
+    Node Node, V1.Object? Resource, DateTimeOffset Now, Action<DateTimeOffset?> ChangesAt)
+{
+    /// <summary>Gets whether the resource runs on the node, or is being restarted there.</summary>
+    public bool RunsThere { get; init; }
+
+    public string? Attribute(string name) =>
+        Node.Attribute(name) ?? (name == "#running" && RunsThere ? "true" : null);
+}

@@ -21,7 +21,7 @@ internal static class RuleEvaluator
 
     private static bool Holds(AttributeTest test, RuleContext context)
     {
-        var value = context.Node.Attribute(test.Attribute);
+        var value = context.Attribute(test.Attribute);
         switch (test.Comparison)
         {
             case AttributeComparison.Defined:

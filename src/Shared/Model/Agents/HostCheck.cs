@@ -13,6 +13,10 @@ public static class HostCheck
     // It outweighs every priority of keepalived.
     private const int PassedScore = 30_000;
 
+    /// <summary>Returns whether a resource only watches its own host, so that no other has to take it over.</summary>
+    public static bool Is(ResourceSpec? resource) =>
+        resource is not null && resource.Agent.StartsWith("check:", StringComparison.Ordinal);
+
     /// <summary>Returns the clone that checks whether an interface has a link.</summary>
     public static ResourceSpec OfLink(string link)
     {
@@ -37,12 +41,12 @@ public static class HostCheck
     public static LocationSpec Requirement(string resource, string check) => new()
     {
         Resource = resource,
-        Rules = { Rule(check, "0", Scores.MinusInfinity), Rule(check, "1", PassedScore) },
+        Rules = { Rule(check, "0", Scores.MinusInfinity), Rule(check, "1", PassedScore), StayWithoutResult(check) },
     };
 
     /// <summary>Returns the Location that gives a resource a score where a check passes.</summary>
     public static LocationSpec Preference(string resource, string check, int score) =>
-        new() { Resource = resource, Rules = { Rule(check, "1", score) } };
+        new() { Resource = resource, Rules = { Rule(check, "1", score), StayWithoutResult(check) } };
 
     /// <summary>Returns the Order by which a resource waits for the first results of a check that starts.</summary>
     public static OrderSpec Before(string check, string resource) =>
@@ -65,9 +69,19 @@ public static class HostCheck
         },
     };
 
-    private static LocationRule Rule(string check, string result, int score)
+    // A check that stops takes its bans and scores with it, and a preference alone would then move the resource.
+    private static LocationRule StayWithoutResult(string check) => new()
     {
-        var test = new AttributeTest { Attribute = check, Comparison = AttributeComparison.Equal, Value = result };
-        return new() { Score = score, When = new() { Terms = { new RuleTerm { Attribute = test } } } };
-    }
+        Score = Scores.Infinity,
+        When = new()
+        {
+            Terms = { Term(check, AttributeComparison.NotDefined), Term("#running", AttributeComparison.Defined) },
+        },
+    };
+
+    private static LocationRule Rule(string check, string result, int score) =>
+        new() { Score = score, When = new() { Terms = { Term(check, AttributeComparison.Equal, result) } } };
+
+    private static RuleTerm Term(string attribute, AttributeComparison comparison, string value = "") =>
+        new() { Attribute = new() { Attribute = attribute, Comparison = comparison, Value = value } };
 }
