@@ -1,5 +1,6 @@
 using Microkernel.Cli.Bootstrap;
 using Microkernel.Cli.Doctor;
+using Microkernel.Model;
 using Microkernel.Security.Bootstrap;
 
 namespace Microkernel.Cli.Tests.Commands;
@@ -31,13 +32,29 @@ public sealed class JoinSettingsTests : IDisposable
     public void Join_ToAnotherCluster_KeepsNothing() =>
         Assert.DoesNotContain("store:", Join("shop", "store: etcd://10.0.0.7\n"), StringComparison.Ordinal);
 
-    [Fact]
-    public void Setting_KeptAndThenAppendedByAScript_IsStillRead()
+    [Theory]
+    [InlineData("watchdog: /dev/watchdog1\n", "/dev/watchdog1")]
+    [InlineData("watchdog: /dev/watchdog2\n", "/dev/watchdog2")]
+    [InlineData("\"watchdog\" :\n  /dev/watchdog2", "/dev/watchdog2")]
+    [InlineData("trusted-proxies:\n  - 10.0.0.7\n", "/dev/watchdog1")]
+    public void Setting_AppendedByAScript_OverridesTheKeptOneAlsoAtTheNextJoin(string appended, string watchdog)
     {
-        Join("office", "watchdog: /dev/watchdog1\n");
-        File.AppendAllText(Settings, "watchdog: /dev/watchdog1\n");
+        Join("office", "watchdog: /dev/watchdog1\ntrusted-proxies:\n- 10.0.0.8\n- 10.0.0.9\n");
+        File.AppendAllText(Settings, appended);
+        Assert.Equal(watchdog, NodeSettings.Read(Settings).Watchdog);
 
-        Assert.Equal("/dev/watchdog1", NodeSettings.Read(Settings).Watchdog);
+        Join("office", "");
+        Assert.Equal(watchdog, NodeSettings.Read(Settings).Watchdog);
+    }
+
+    [Fact]
+    public void Setting_WrittenTwiceByHand_IsLeftForTheParserToRefuse()
+    {
+        File.WriteAllText(Settings, "nice: 1\nnice: 2\n");
+
+        using var text = SettingsFile.Open(Settings);
+
+        Assert.Equal("nice: 1\nnice: 2\n", text.ReadToEnd());
     }
 
     private string Join(string cluster, string ownSettings)

@@ -1,21 +1,22 @@
 using System.Text.RegularExpressions;
+using Microkernel.Model;
 
 namespace Microkernel.Cli.Bootstrap;
 
 /// <summary>Finds the settings that a host keeps when it joins its cluster again, as under a new name.</summary>
-internal static partial class LocalSettings
+internal static class LocalSettings
 {
     /// <summary>These belong to the former membership and its keys.</summary>
     private static readonly string[] Identity =
         ["cluster-token", "boot-token-file", "pki-dir", "tls-cert", "tls-key", "tls-ca", "insecure"];
 
-    /// <summary>Returns those entries as they were written; none if the file was for another cluster.</summary>
+    /// <summary>Returns those entries, each marked as kept; none if the file was for another cluster.</summary>
     /// <param name="former">The text of the former file.</param>
     /// <param name="next">The text that the join has generated.</param>
     /// <param name="addresses">Where the others will call this host, each as <c>host:port</c>.</param>
     public static IEnumerable<string> Kept(string former, string next, IReadOnlyList<string> addresses)
     {
-        var before = Entries(former);
+        var before = Entries(former.Replace(SettingsFile.KeptMark, "", StringComparison.Ordinal));
         var after = Entries(next);
         if (!before.TryGetValue("cluster", out var cluster) || ValueOf(cluster) != ValueOf(after["cluster"]))
         {
@@ -25,7 +26,7 @@ internal static partial class LocalSettings
         return from entry in before
                where !after.ContainsKey(entry.Key) && !Identity.Contains(entry.Key)
                where entry.Key != "listen" || addresses.All(address => Accepts(ValueOf(entry.Value), address))
-               select entry.Value.Value;
+               select SettingsFile.KeptMark + entry.Value.Value;
     }
 
     private static bool Accepts(string listen, string address)
@@ -35,12 +36,8 @@ internal static partial class LocalSettings
     }
 
     private static Dictionary<string, Match> Entries(string text) =>
-        Entry().Matches(text).GroupBy(entry => entry.Groups["name"].Value)
+        SettingsFile.Entries(text).GroupBy(entry => entry.Groups["name"].Value)
             .ToDictionary(same => same.Key, same => same.Last());
 
     private static string ValueOf(Match entry) => entry.Groups["value"].Value.Split(" #")[0].Trim().Trim('\'', '"');
-
-    /// <summary>A setting, with the comments above it and the lines that continue it.</summary>
-    [GeneratedRegex(@"^(?:#.*\n)*(?<name>[a-z-]+):(?<value>.*)(?:\n(?:#.*\n|\n)*-? .*)*", RegexOptions.Multiline)]
-    private static partial Regex Entry();
 }

@@ -1,4 +1,5 @@
 using Microkernel.Cli.Failures;
+using Microkernel.Model;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Certificates;
 
@@ -73,8 +74,9 @@ internal sealed record NodeSetup(string ConfigurationFile, PkiDirectory Pki)
         {
             var addresses = members.Where(member => member.StartsWith($"{node}=", StringComparison.Ordinal))
                 .SelectMany(member => member.Split('@', '!')[1].Split(',')).ToList();
-            var former = File.ReadAllText(ConfigurationFile);
-            lines.AddRange(LocalSettings.Kept(former, string.Join('\n', lines), addresses));
+            using var former = SettingsFile.Open(ConfigurationFile);
+            var kept = LocalSettings.Kept(former.ReadToEnd(), string.Join('\n', lines), addresses);
+            lines.InsertRange(lines.IndexOf("initial-cluster:"), kept);
         }
 
         PemFiles.WritePublic(ConfigurationFile, string.Join('\n', lines) + "\n");
