@@ -58,6 +58,10 @@ public class ExplainTests
     }
 
     [Fact]
+    public async Task ProblemCode_WithoutItsPrefix_IsExplained() =>
+        Assert.Matches("^MK-NODE-OFFLINE\n", (await CommandRun.StartAsync("explain", "NODE-OFFLINE")).Output);
+
+    [Fact]
     public async Task ProblemCode_Misspelt_GetsTheNearestOne()
     {
         var run = await CommandRun.StartAsync("explain", "MK-NODE-OFLINE");

@@ -42,9 +42,9 @@ internal sealed class ExplainCommand : ClusterCommand
     /// <inheritdoc/>
     protected override Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        if (Runbook.IsCode(session.Value(_path)))
+        if (!KindArgument.TryParse(session.Value(_path), out _) && Runbook.CodeOf(session.Value(_path)) is { } code)
         {
-            var runbook = Runbook.Find(session.Value(_path));
+            var runbook = Runbook.Find(code);
             session.Print(
                 StructuredResult.Of(("code", runbook.Code), ("description", runbook.Markdown)), [runbook.Code],
                 () => Show(session, runbook));

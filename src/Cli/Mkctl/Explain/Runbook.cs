@@ -18,14 +18,15 @@ internal sealed partial record Runbook(string Code, string Markdown)
         .Where(page => page.Length > 0).Distinct()
         .Select(page => page.Contains(':') ? page : Path.GetFullPath(page, Guide));
 
-    public static bool IsCode(string text) => text.StartsWith("MK-", StringComparison.OrdinalIgnoreCase);
+    /// <summary>Returns the code that a text stands for, with or without its prefix; null if it is none.</summary>
+    public static string? CodeOf(string text) => text.StartsWith("MK-", StringComparison.OrdinalIgnoreCase)
+        ? text
+        : ReadAll().Find(one => one.Code.Equals($"MK-{text}", StringComparison.OrdinalIgnoreCase))?.Code;
 
     /// <exception cref="CommandFailure">The manual has no such code.</exception>
     public static Runbook Find(string code)
     {
-        using var page = new StreamReader(typeof(Runbook).Assembly.GetManifestResourceStream("runbooks.md")!);
-        var all = Entry().Matches(page.ReadToEnd())
-            .Select(entry => new Runbook(entry.Groups[1].Value, entry.Groups[2].Value.Trim())).ToList();
+        var all = ReadAll();
         if (all.Find(one => one.Code.Equals(code, StringComparison.OrdinalIgnoreCase)) is { } found)
         {
             return found;
@@ -40,6 +41,13 @@ internal sealed partial record Runbook(string Code, string Markdown)
     /// <summary>Returns it as plain text, with an empty line before each paragraph.</summary>
     public IEnumerable<string> Lines(int width) => Comment().Replace(Markdown, "").Split("\n\n")
         .SelectMany(block => LinesOf(block, width).Prepend(""));
+
+    private static List<Runbook> ReadAll()
+    {
+        using var page = new StreamReader(typeof(Runbook).Assembly.GetManifestResourceStream("runbooks.md")!);
+        var entries = Entry().Matches(page.ReadToEnd());
+        return [.. entries.Select(entry => new Runbook(entry.Groups[1].Value, entry.Groups[2].Value.Trim()))];
+    }
 
     private static IEnumerable<string> LinesOf(string block, int width)
     {
