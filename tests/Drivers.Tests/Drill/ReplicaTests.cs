@@ -64,6 +64,20 @@ public sealed class ReplicaTests
     }
 
     [Fact]
+    public void Judge_LossOfTheLastHost_NamesTheServiceAndNotItsChecks()
+    {
+        var snapshot = Surveys.Of("a b", Surveys.Object("Resource", "scripts", "agent: 'check:notify', clone: {}"));
+        var now = new GetPlanResponse
+        {
+            Placements = { Place("scripts:0", "a", promoted: false), Place("db", "a", promoted: false) },
+        };
+
+        var finding = Assert.Single(new PlacementCheck(snapshot, now, new(), "a").Judge());
+
+        Assert.StartsWith("db would run nowhere", finding.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Judge_TargetThatIsBeingProbed_IsUnchecked()
     {
         var snapshot = Surveys.Of("a b", "");

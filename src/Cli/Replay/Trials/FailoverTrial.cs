@@ -1,5 +1,6 @@
 using Microkernel.Import;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Placement = Microkernel.Scheduling.Plans.Placement;
 
 namespace Microkernel.Replay.Trials;
@@ -64,7 +65,8 @@ public sealed class FailoverTrial
     private void FailHost(string host)
     {
         var after = _cluster.WithoutHost(host);
-        var lost = _cluster.Healthy.Where(IsLost).Select(before => before.Key).ToList();
+        var watchers = _objects.Where(one => HostCheck.Is(one.Resource)).Select(one => one.Name());
+        var lost = _cluster.Healthy.Where(IsLost).Select(before => before.Key).Except(watchers).ToList();
         if (lost.Count > 0)
         {
             _findings.Add($"if {host} fails, no other host takes over {string.Join(", ", lost)}");

@@ -55,6 +55,7 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
     /// <summary>What runs, or is promoted, now and would be so nowhere. One instance of a clone is enough.</summary>
     private IEnumerable<(string Resource, bool Role)> Missing =>
         from placed in _now
+        where !HostCheck.Is(snapshot.Resource(placed.Key)?.Resource)
         let left = Left(placed.Key).ToList()
         where (left.Count == 0 || (placed.Any(place => place.Promoted) && !left.Exists(place => place.Promoted)))
             && !snapshot.Ignores(placed.Key, "all") && !AwaitElection.Contains(placed.Key)

@@ -57,6 +57,11 @@ public class WholeModelTests
         """)));
 
     [Fact]
+    public void NotifyScript_OfOneHostOnly_NeedsNoOtherHost() => Assert.Empty(Trial(ImportedTexts.OfHosts(
+        "vrrp_instance front {\nnotify /bin/all\nvirtual_ipaddress { 192.0.2.10 }\n}",
+        "vrrp_instance front {\nvirtual_ipaddress { 192.0.2.10 }\n}")));
+
+    [Fact]
     public void Resource_WithOnlyOneHost_IsReported() => Finds(
         ImportedTexts.Of(Pair + "location never addr -inf: west"), "if east fails, no other host takes over addr");
 
