@@ -67,7 +67,7 @@ internal sealed class AgentTestCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Refused, $"The agent of {resource} cannot run single actions.",
-                "Only OCF agents (ocf:...) and init scripts (lsb:...) can.");
+                "Only OCF agents (ocf:...), init scripts (lsb:...) and checks (check:...) can.");
         }
 
         session.Print(answer, [$"Resource/{resource}"], () => session.Out.WriteLine(SafeText.Lines(answer.Reason)));

@@ -43,6 +43,11 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
+        if (AgentTest.ActionOf(operation) is { } tested)
+        {
+            return tested == "monitor" ? await TestAsync(operation, cancellationToken) : Untestable(tested);
+        }
+
         var resource = operation.Resource;
         if (operation.Action == ResourceAction.Stop)
         {
@@ -97,6 +102,13 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         };
     }
 
+    // The run counts towards neither rise nor fall.
+    private async Task<ResourceResult> TestAsync(ResourceOperation operation, CancellationToken ct)
+    {
+        var run = await RunAsync(Read(operation.Parameters, operation.Node), operation.Timeout * ShareOfOperation, ct);
+        return Tested(run.Passes, run.Passes ? "monitor: the check passes" : $"monitor: {run.Failure}");
+    }
+
     private async Task<CheckResult> RunAsync(Settings settings, TimeSpan available, CancellationToken ct)
     {
         var limit = settings.Timeout < available ? settings.Timeout : available;
@@ -109,7 +121,12 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            failure = $"it took longer than {AgentDuration.Format(limit)}";
+            var setting = limit < settings.Timeout ? "half of the timeout in spec.operations" : "the parameter timeout";
+            failure = $"it took longer than {AgentDuration.Format(limit)} ({setting})";
+        }
+        catch (CommandNotRunException e)
+        {
+            return new(e.Message);
         }
 
         if (settings.IsInverted)

@@ -41,6 +41,13 @@ internal static class CheckAgents
     public static bool IsRecurring(this ResourceOperation operation) =>
         operation.Action == ResourceAction.Monitor && operation.Meta.GetValueOrDefault("interval", "0") != "0";
 
+    /// <summary>Answers an operator who tests an action by hand.</summary>
+    public static ResourceResult Tested(bool isGood, string text) =>
+        new(isGood ? Outcome.Ok : Outcome.Failed, ResourceState.Unspecified, text);
+
+    public static ResourceResult Untestable(string action) =>
+        Tested(isGood: false, $"{action}: only the action monitor of this agent can be run by hand");
+
     public static ResourceActionException Unsupported(ResourceOperation operation) =>
         new(Outcome.FailedHere, $"{operation.Agent} has no action {operation.Action}");
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.NetworkInformation;
 using Microkernel.Driver;
@@ -14,6 +15,9 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
 
     // An operation runs at most six scripts: two for each of three states.
     private const double ShareOfOperation = 0.1;
+
+    // By resource, until a monitor reports it: a script may fail long after the operation that started it.
+    private readonly ConcurrentDictionary<string, string> _failures = new();
 
     public string Name => "check:notify";
 
@@ -53,6 +57,12 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         var resource = operation.Resource;
+        if (AgentTest.ActionOf(operation) is { } tested)
+        {
+            var state = (states.Find(resource) ?? Stop).ToUpperInvariant();
+            return tested == "monitor" ? Tested(isGood: true, $"monitor: the state is {state}") : Untestable(tested);
+        }
+
         var isStarted = states.Find(resource) is not null;
         switch (operation.Action)
         {
@@ -64,6 +74,7 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
                 }
 
                 states.Remove(resource);
+                _failures.TryRemove(resource, out _);
                 return new(Outcome.Ok, ResourceState.Stopped) { Attributes = [Problem(resource, null)] };
             case ResourceAction.Monitor or ResourceAction.Reload when !isStarted:
                 return new(Outcome.NotRunning, ResourceState.Stopped);
@@ -95,7 +106,7 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
         .SelectMany(link => link.GetIPProperties().UnicastAddresses)
         .Any(own => own.Address.GetAddressBytes().SequenceEqual(address.GetAddressBytes()));
 
-    private string StateOf(ParameterReader reader)
+    private string StateOf(ParameterReader reader, string? before)
     {
         if (IPAddress.TryParse(reader.Text("address"), out var address) && HostHas(address))
         {
@@ -103,16 +114,18 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
         }
 
         var checks = reader.List("checks").Select(check => CheckResult.Parse(results.Find(check)));
-        return checks.Any(result => result is { Passes: false }) ? Fault : Backup;
+
+        // A check that stops has not recovered.
+        return checks.Any(result => result is null ? before == Fault : !result.Passes) ? Fault : Backup;
     }
 
     private async Task<AttributeChange[]> FollowAsync(ResourceOperation operation)
     {
         var before = states.Find(operation.Resource);
-        var state = StateOf(new ParameterReader(operation.Parameters, operation.Node));
+        var state = StateOf(new ParameterReader(operation.Parameters, operation.Node), before);
         if (state == before)
         {
-            return [];
+            return _failures.TryRemove(operation.Resource, out var late) ? [Problem(operation.Resource, late)] : [];
         }
 
         // A host that recovers is a backup first, even if no monitor has seen that.
@@ -121,12 +134,13 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
             await EnterAsync(Backup, operation);
         }
 
-        var failure = await EnterAsync(state, operation);
+        await EnterAsync(state, operation);
         states.Write(operation.Resource, state);
+        _failures.TryRemove(operation.Resource, out var failure);
         return [Problem(operation.Resource, failure)];
     }
 
-    private async Task<string?> EnterAsync(string state, ResourceOperation operation)
+    private async Task EnterAsync(string state, ResourceOperation operation)
     {
         var reader = new ParameterReader(operation.Parameters, operation.Node);
         string[] arguments =
@@ -134,30 +148,44 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
             reader.Text("type") ?? "INSTANCE", reader.Text("name") ?? operation.Resource, state.ToUpperInvariant(),
             reader.Text("priority") ?? "100",
         ];
-        var own = await RunAsync(state, [], reader, operation);
-        var general = await RunAsync(Any, arguments, reader, operation);
-        return own ?? general;
+        await RunAsync(state, [], reader, operation);
+        await RunAsync(Any, arguments, reader, operation);
     }
 
-    private async Task<string?> RunAsync(
-        string script, string[] arguments, ParameterReader reader, ResourceOperation operation)
+    private async Task RunAsync(string script, string[] arguments, ParameterReader reader, ResourceOperation operation)
     {
         if (reader.Text(script) is not { } text)
         {
-            return null;
+            return;
         }
 
         var line = string.Join(' ', arguments.Select(ShellCommand.Quoted).Prepend(text.TrimEnd()));
         var command = new ShellCommand(line, reader.Text($"{script}-user"), operation.Parameters);
         try
         {
-            var running = command.RunAsync(CancellationToken.None);
-            var failure = await running.WaitAsync(operation.Timeout * ShareOfOperation, time);
-            return failure is null ? null : $"The script '{script}' of {operation.Resource} has failed: {failure}.";
+            await WatchAsync(command, script, operation.Resource).WaitAsync(operation.Timeout * ShareOfOperation, time);
         }
         catch (TimeoutException)
         {
-            return null;
+            // It continues in the background.
+        }
+    }
+
+    private async Task WatchAsync(ShellCommand command, string script, string resource)
+    {
+        string? failure;
+        try
+        {
+            failure = await command.RunAsync(CancellationToken.None);
+        }
+        catch (CommandNotRunException e)
+        {
+            failure = e.Message;
+        }
+
+        if (failure is not null)
+        {
+            _failures.TryAdd(resource, $"The script '{script}' of {resource} has failed: {failure}.");
         }
     }
 }

@@ -9,11 +9,13 @@ namespace Microkernel.Drivers.Ocf;
 internal sealed class ShellCommand(string text, string? user, AgentParameters given)
 {
     private const int ShownLengthMax = 200;
+    private const int NotExecutable = 126, NotFound = 127;
 
     public static string Quoted(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     /// <summary>Runs it, and returns why it has failed; null if it has succeeded.</summary>
     /// <exception cref="OperationCanceledException">Its time was up, and it was killed.</exception>
+    /// <exception cref="CommandNotRunException">It could not be started.</exception>
     public Task<string?> RunAsync(CancellationToken deadline)
     {
         // It is not recorded as a program of the action. One that hangs in the kernel would then fail the resource's
@@ -46,11 +48,17 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
                 throw new OperationCanceledException(deadline);
             }
 
+            var lacksUser = result.ExitCode == 1 && result.Output.StartsWith("runuser:", StringComparison.Ordinal);
+            if (lacksUser || result.ExitCode is NotExecutable or NotFound)
+            {
+                throw new CommandNotRunException($"the command could not be run{LastLine(result)}");
+            }
+
             return result.ExitCode == 0 ? null : $"the command {result.Ending}{LastLine(result)}";
         }
         catch (ToolStartException e)
         {
-            return e.Message;
+            throw new CommandNotRunException(e.Message);
         }
     }
 

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
 using System.Text;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
@@ -18,6 +20,7 @@ internal sealed class UrlCheck : ICheck
             Required(
                 "url",
                 "Such as http://127.0.0.1/health. No redirect is followed, and the host must trust the certificate."),
+            Optional("host", "The address to connect to instead of the URL's host, such as 127.0.0.1."),
         },
     };
 
@@ -29,13 +32,23 @@ internal sealed class UrlCheck : ICheck
             throw reader.Wrong("url", "a URL that begins with http:// or https://");
         }
 
-        return deadline => GetAsync(url, deadline);
+        var host = reader.Text("host");
+        return host is not null && Uri.CheckHostName(host) == UriHostNameType.Unknown
+            ? throw reader.Wrong("host", "an address or a host name")
+            : deadline => GetAsync(url, host ?? url.IdnHost, deadline);
     }
 
-    private static async Task<string?> GetAsync(Uri url, CancellationToken deadline)
+    private static async Task<string?> GetAsync(Uri url, string host, CancellationToken deadline)
     {
         // Each run connects again, as a new client would.
         using var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false };
+        var faults = SslPolicyErrors.None;
+        handler.ConnectCallback = (_, _) => ConnectAsync(host, url.Port, deadline);
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, found) =>
+        {
+            faults = found;
+            return found == SslPolicyErrors.None;
+        };
         using var client = new HttpMessageInvoker(handler);
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         if (url.UserInfo.Length > 0)
@@ -50,9 +63,34 @@ internal sealed class UrlCheck : ICheck
             var status = response.StatusCode;
             return status < HttpStatusCode.BadRequest ? null : $"the server answered with status {(int)status}";
         }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.SecureConnectionError)
+        {
+            return faults switch
+            {
+                SslPolicyErrors.None => $"the TLS handshake failed; port {url.Port} may serve plain HTTP",
+                SslPolicyErrors.RemoteCertificateNameMismatch =>
+                    "the certificate is for another name; put that name into url, and the address into host",
+                _ => "the certificate is out of date, or this host does not trust its issuer",
+            };
+        }
         catch (HttpRequestException e)
         {
             return $"the request failed ({e.InnerException?.Message ?? "the answer is not HTTP"})";
+        }
+    }
+
+    private static async ValueTask<Stream> ConnectAsync(string host, int port, CancellationToken deadline)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            await socket.ConnectAsync(host, port, deadline);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
         }
     }
 }

@@ -12,6 +12,7 @@ public static class Warnings
     [
         FencingWarnings.Find, TwoNodeWarnings.Find, RingWarnings.Find,
         ResourceWarnings.Find, WebhookWarnings.Find, ConstraintWarnings.Find, IneffectiveFieldWarnings.Find,
+        CheckWarnings.Find,
     ];
 
     /// <summary>Returns one sentence for each, the most dangerous first; at most 100.</summary>

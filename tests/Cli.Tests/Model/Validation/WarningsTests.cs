@@ -34,6 +34,10 @@ public class WarningsTests
         "Node/b has no address on it")]
     [InlineData("{kind: Resource, metadata: {name: x}, spec: {agent: \"ocf:a:b\", parameters: {Password: p}}}",
         "spec.parameters.Password looks like a secret")]
+    [InlineData("{kind: Resource, metadata: {name: x}, spec: {agent: 'check:port'}}", "it watches only one host")]
+    [InlineData(
+        "{kind: Resource, metadata: {name: x}, spec: {agent: 'check:url', clone: {}, parameters: {timeout: 30s}}}",
+        "a run is cut off after 10s, not 30s")]
     [InlineData("{kind: Order, metadata: {name: o}, spec: {first: x, then: y}}",
         "no Colocation says that they run on the same node")]
     [InlineData(

@@ -128,6 +128,83 @@ public sealed class CheckAgentTests : IAsyncLifetime
             ("master", "false"), ("stop", "false"));
     }
 
+    [Fact]
+    public async Task Script_FailsAfterItsOperationHasEnded_IsReportedByALaterMonitor()
+    {
+        var gate = _folder.File("gate");
+        var address = ("address", "127.0.0.1");
+        var start = OcfDriver.Request(
+            "check:notify", ResourceAction.Start, address, ("master", $"until rm {gate}; do sleep 0.1; done; exit 3"));
+        (start.Resource, start.Timeout) = ("notify", new() { Seconds = 30 });
+        await _driver.Resources.ExecuteAsync(start, cancellationToken: Cancellation);
+
+        await File.WriteAllTextAsync(gate, "", Cancellation);
+
+        await Eventually.TrueAsync(
+            async () => (await ActAsync("notify", ResourceAction.Monitor, address)).Values
+                .Any(problem => problem.Contains("exited with 3", StringComparison.Ordinal)),
+            "the script's failure");
+    }
+
+    [Fact]
+    public async Task Fault_WhoseCheckStops_RunsNoScript()
+    {
+        var log = _folder.File("log");
+        (string, string)[] scripts = [("address", "192.0.2.213"), ("checks", "command"), ("any", $"echo >>{log}")];
+        await ActAsync("command", ResourceAction.Start, ("command", "false"));
+        await ActAsync("notify", ResourceAction.Start, scripts);
+
+        await ActAsync("command", ResourceAction.Stop);
+        await ActAsync("notify", ResourceAction.Monitor, scripts);
+
+        Assert.Equal(["INSTANCE notify FAULT 100"], await File.ReadAllLinesAsync(log, Cancellation));
+    }
+
+    [Theory]
+    [InlineData("false", "no-such-user")]
+    [InlineData("/no/such/program", "")]
+    public async Task Command_ThatCannotBeRun_FailsEvenIfInverted(string command, string user)
+    {
+        var told = await ActAsync(
+            "command", ResourceAction.Start, ("command", command), ("user", user), ("invert", "true"));
+
+        Assert.Contains("could not be run", told["problem:command"], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("true", Outcome.Ok, "monitor: the check passes")]
+    [InlineData("exit 2", Outcome.Failed, "monitor: the command exited with 2")]
+    public async Task Monitor_RunByHand_AnswersAndSetsNothing(string command, Outcome outcome, string reason)
+    {
+        var request = OcfDriver.Request(
+            "check:command", ResourceAction.Notify, ("command", command), ("timeout", "5m"));
+        (request.Meta["command"], request.Meta["action"]) = ("test", "monitor");
+
+        var response = await _driver.Resources.ExecuteAsync(request, cancellationToken: Cancellation);
+
+        Assert.Equal((outcome, reason), (response.Outcome, response.Reason));
+        Assert.Empty(response.Attributes);
+    }
+
+    [Theory]
+    [InlineData("http", "^$")]
+    [InlineData("https", "may serve plain HTTP")]
+    public async Task Url_WithAHost_AsksThatHostForTheSite(string scheme, string problem)
+    {
+        using var server = new TcpListener(IPAddress.Parse("127.0.0.2"), 0);
+        server.Start();
+        var url = $"{scheme}://localhost:{((IPEndPoint)server.LocalEndpoint).Port}/";
+        var request = new byte[8192];
+
+        var checking = ActAsync("url", ResourceAction.Start, ("url", url), ("host", "127.0.0.2"));
+        using var client = await server.AcceptSocketAsync(Cancellation);
+        await client.ReceiveAsync(request, Cancellation);
+        await client.SendAsync("HTTP/1.1 204 No Content\r\n\r\n"u8.ToArray(), Cancellation);
+
+        Assert.Contains("localhost", Encoding.ASCII.GetString(request), StringComparison.Ordinal);
+        Assert.Matches(problem, (await checking)["problem:url"]);
+    }
+
     /// <summary>Acts on the resource that is named after its agent, and returns the attributes that it sets.</summary>
     private async Task<Dictionary<string, string>> ActAsync(
         string agent, ResourceAction action, params (string, string)[] parameters)
