@@ -28,7 +28,10 @@ internal sealed class ActionBacklog
         Plan plan, ClusterSnapshot snapshot, IEnumerable<PlannedAction> waiting, IEnumerable<ActionKey> sent,
         TimeProvider time)
     {
-        (_verified, _waiting, _time, _planned) = (snapshot, [.. waiting], time, time.GetTimestamp());
+        _verified = snapshot;
+        _waiting = [.. waiting];
+        _time = time;
+        _planned = time.GetTimestamp();
         var predecessors = plan.Actions.SelectMany(action => action.After).ToHashSet();
         _awaited = [.. plan.Actions.Where(action => predecessors.Contains(action.Id)).Select(ActionKey.Of)];
         Sent([.. sent]);
