@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics.CodeAnalysis;
 using Microkernel.Cli.Commands;
 using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.History;
@@ -15,8 +16,19 @@ namespace Microkernel.Cli.CommandLine;
 /// </summary>
 internal static class LargeCommands
 {
+    private const string ThinSwitch = "Microkernel.Cli.IsThin";
+
+    /// <summary>The native compiler keeps the entry point of each assembly, so only a switch drops these.</summary>
+    [FeatureSwitchDefinition(ThinSwitch)]
+    private static bool IsThin => AppContext.TryGetSwitch(ThinSwitch, out var isThin) && isThin;
+
     public static void AddTo(RootCommand root, CommandEnvironment environment)
     {
+        if (IsThin)
+        {
+            return;
+        }
+
         root.Add(new ImportCommand(environment));
         root.Add(new ExplainCommand(environment));
         root.Add(new HistoryCommand(environment));
