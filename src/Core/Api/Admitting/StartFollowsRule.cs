@@ -41,6 +41,7 @@ internal static class StartFollowsRule
         var silent = NodesIn(after, MemberState.Online).Except((await change.Answers.Value).Keys).ToList();
 
         var lost = new LostNodes(WithNewNodesLost(after), plans);
+        var ifFit = new Lazy<Plan?>(() => plans.TryPlan(FitNodes.Suppose(after)));
         var anyway = new Lazy<HashSet<ActionKey>>(() => [.. earlierPlan.Value?.Actions.Select(ActionKey.Of) ?? []]);
         if (ends.Find(end => HasLostDriver(after, end.Node, end.Resource) && !anyway.Value.Contains(ActionKey.Of(end))
             && after.Members.GetValueOrDefault(end.Node)?.State == MemberState.Online) is { } failing)
@@ -51,7 +52,7 @@ internal static class StartFollowsRule
 
         return (
             from end in ends
-            let obstacle = ObstacleAfter(end, change, plan, silent, lost)
+            let obstacle = ObstacleAfter(end, change, plan, silent, lost, ifFit)
             where obstacle is not null && !anyway.Value.Contains(ActionKey.Of(end))
             select new Objection(
                 $"{end.Resource} would be {(end.Kind == ActionKind.Stop ? "stopped" : "demoted")} on {end.Node} and could not come back: {obstacle}"))
@@ -60,7 +61,7 @@ internal static class StartFollowsRule
 
     /// <summary>What the start or promotion after an action would wait for; null for nothing.</summary>
     private static string? ObstacleAfter(
-        PlannedAction end, Change change, Plan plan, List<string> silent, LostNodes lost)
+        PlannedAction end, Change change, Plan plan, List<string> silent, LostNodes lost, Lazy<Plan?> ifFit)
     {
         var snapshot = change.After;
         if (snapshot.HostCount > 1 && HasUsableNode(change.Before) && !HasUsableNode(snapshot))
@@ -76,7 +77,7 @@ internal static class StartFollowsRule
                 return $"{unfit} {Defect(unfit)}";
             }
 
-            if (NeedsMore(change, end.Resource) || HasUnfitStandby(snapshot, end))
+            if (NeedsMore(change, end.Resource) || FitNodes.WouldKeep(end.Resource, snapshot, ifFit))
             {
                 return $"{nowhere.Message}. Fix that first";
             }
@@ -125,12 +126,6 @@ internal static class StartFollowsRule
     private static bool NeedsMore(Change change, string instance) =>
         change.Before.DeclarationOf(instance) is { } old && change.After.DeclarationOf(instance) is { } next
         && next.Resource.Utilization.Any(need => need.Value > old.Resource.Utilization.GetValueOrDefault(need.Key));
-
-    /// <summary>Whether it is drained, and its start has failed on another node.</summary>
-    private static bool HasUnfitStandby(ClusterSnapshot snapshot, PlannedAction end) =>
-        EmptyNodeRule.IsDrained(snapshot, end.Node) && NodesIn(snapshot, MemberState.Online).Any(node =>
-            node != end.Node && snapshot.Resources.GetValueOrDefault(new(node, end.Resource)) is { } record
-            && FailureCounts.LastOperation(record) == V1.Operation.Start);
 
     private static bool HasLostDriver(ClusterSnapshot snapshot, string node, string instance) =>
         snapshot.Reports.GetValueOrDefault(node) is { } report && snapshot.DeclarationOf(instance) is { } declared

@@ -66,8 +66,18 @@ internal sealed class DrillRouter(
             request, ct), ct);
     }
 
-    private static ObstaclesRecord ObstaclesOf(DrillReport report) =>
-        new() { Obstacles = { report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>() } };
+    /// <summary>A drill does not examine what is not managed, so what it last found of that stands.</summary>
+    private ObstaclesRecord ObstaclesOf(DrillReport report)
+    {
+        var snapshot = tracker.Current;
+        var unexamined =
+            from obstacle in snapshot.Obstacles.GetValueOrDefault(Name)?.Obstacles ?? []
+            where obstacle.Definition == TakeoverObstacles.DefinitionOf(snapshot, obstacle.Resource)
+                && !snapshot.IsManaged(snapshot.DeclarationOf(obstacle.Resource)!)
+            select obstacle;
+        var found = report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>();
+        return new() { Obstacles = { found.Union(unexamined) } };
+    }
 
     private async Task<RunDrillResponse> RunHereAsync(RunDrillRequest request, CancellationToken ct)
     {
@@ -76,8 +86,7 @@ internal sealed class DrillRouter(
         var response = await ToOwnSidecarAsync((sidecar, options) => sidecar.RunDrillAsync(request, options), ct);
         var report = response.Report;
         report.Basis = basis;
-        var found = ObstaclesOf(report);
-        foreach (var obstacle in found.Obstacles)
+        foreach (var obstacle in report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>())
         {
             obstacle.Definition = TakeoverObstacles.DefinitionOf(examined, obstacle.Resource) ?? 0;
         }
@@ -96,6 +105,7 @@ internal sealed class DrillRouter(
         }
 
         var record = new Transaction().Put(ApiTables.Drill, kept);
+        var found = ObstaclesOf(report);
         var isKnown = found.Equals(tracker.Current.Obstacles.GetValueOrDefault(Name) ?? new());
         await writer.CommitAndWaitAsync(isKnown ? record : record.Put(Tables.Obstacles, Name, found), ct);
         return response;

@@ -180,6 +180,6 @@ internal sealed partial record ClusterSnapshot
 
     private ObjectIndex Index => _index ??= new ObjectIndex(Objects, Deletions.Values);
 
-    private Microkernel.V1.GroupSpec? GroupOf(Object resource) =>
+    public Microkernel.V1.GroupSpec? GroupOf(Object resource) =>
         Index.GroupsOfMembers.GetValueOrDefault(resource.Name());
 }

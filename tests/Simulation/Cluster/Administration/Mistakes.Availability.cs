@@ -208,4 +208,39 @@ internal sealed partial class Mistakes
 
         script.Within(30, () => Status(site.First).Resources.Single().UnknownOn.Keys.SequenceEqual(["n2", "n3"]));
     }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Drain_WithoutRoomElsewhere_IsRefusedUnlessAPriorityDecides(Script script)
+    {
+        var site = new Mistakes(script);
+        const string Large = "utilization: { memory: 6 }";
+        site.Apply("Node n1 = utilization: { memory: 10 }; Node n2 = utilization: { memory: 10 }; "
+            + $"Resource db = parameters: {{ id: x }}, {Large}; Resource web = parameters: {{ id: y }}, {Large}");
+
+        Expect(!site.Call(new SetStandbyRequest { Node = "n1", Standby = true }));
+        Expect(!site.Apply("Node n1 = utilization: { memory: 4 }") && site.Places == "x@n1 y@n2");
+        site.Apply($"Resource db = parameters: {{ id: x }}, {Large}, priority: 1");
+        Expect(site.Call(new SetStandbyRequest { Node = "n1", Standby = true }) && site.Places == "x@n2");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Ban_WhileTheOtherNodeCannotStartIt_IsRefused(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.Failures.Add((site.Second, ResourceAction.Start));
+        site.Call(new MoveRequest { Resource = "db", Node = "n2" });
+        site.Call(new CancelRequest { Name = "db" });
+        script.Within(20, () => site.Places == "x@n1");
+
+        Expect(!site.Apply("Location away = resource: db, node: n1, score: -INFINITY") && site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Drain_OfTheOnlyNodeThatAServiceMayUse_IsAccepted(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Location pinned = resource: db, node: n2, score: -INFINITY");
+
+        Expect(site.Call(new SetStandbyRequest { Node = "n1", Standby = true }) && site.Places == "");
+    }
 }
