@@ -23,6 +23,18 @@ internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
         where conflict is not null && Claims.IsHeld(snapshot, pair.Key)
         select new Refusal(pair.Key, $"{conflict}, and may be active on {pair.Key.Node}")).FirstOrDefault();
 
+    /// <summary>
+    /// Whether what a probe would find on a node is a predecessor that is about to be stopped. Taking it for a copy of
+    /// this resource would have it stopped twice at once, and one of those stops would fail.
+    /// </summary>
+    public bool Occupy(string node) => _uses.Count > 0 && (
+        from pair in snapshot.Resources.NotableOn(node)
+        let resource = InstanceNames.ResourceOf(pair.Key.Resource)
+        where resource != starting.Name() && pair.Value.Agent.Length > 0
+            && ConflictWith(resource, pair.Value) is not null
+            && Shared(snapshot.FindPlanned(Kind.Resource, resource)!, pair.Value).Any()
+        select pair.Key).Any(at => Claims.IsHeld(snapshot, at) && snapshot.IsManagedOn(at.Resource, node));
+
     private static List<(string Kind, string Name)> UsesOf(ClusterSnapshot snapshot, V1.Object resource) =>
     [
         .. ExclusiveUses.Of(resource, snapshot.Agents).Select(use => (use.Kind, use.Name)),

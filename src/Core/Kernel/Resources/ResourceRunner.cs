@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -62,6 +63,11 @@ internal sealed partial class ResourceRunner(
     /// <summary>Probes for one definition. Earlier Files are not put back on a node in maintenance.</summary>
     public async Task<ExecuteResponse> FindAsync(ActionStep probe)
     {
+        if (WouldFindPredecessor(probe))
+        {
+            return new ExecuteResponse { Outcome = Outcome.NotRunning, State = ResourceState.Stopped };
+        }
+
         var response = await CallAsync(probe);
         if (response.Outcome == Outcome.NotRunning && !tracker.Current.IsInMaintenance(self.Node))
         {
@@ -196,6 +202,16 @@ internal sealed partial class ResourceRunner(
         metadata.AdviceOf(step.Definition.Agent, step.Kind));
 
     public IEnumerable<string> ReloadableOf(ActionStep step) => metadata.ReloadableOf(step.Definition.Agent);
+
+    /// <summary>The predecessor's claim keeps this resource from starting anywhere until it has stopped.</summary>
+    private bool WouldFindPredecessor(ActionStep probe)
+    {
+        var sought = probe.Definition.Fingerprint;
+        var isOwnClaim = probe.Before.Agent.Length > 0 && Claims.FingerprintOf(probe.Before) == sought;
+        return !isOwnClaim && probe.Began.DeclarationOf(probe.Request.Resource) is { } declared
+            && probe.Began.FingerprintOf(declared) == sought
+            && new Predecessors(probe.Began, declared).Occupy(self.Node);
+    }
 
     private async Task<ExecuteResponse> OrWithStandInsAsync(
         ExecuteResponse response, ResourceDefinition definition, HiddenCopies.Call probe) =>

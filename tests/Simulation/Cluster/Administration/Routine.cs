@@ -36,7 +36,7 @@ internal sealed class Routine
         _site.Services.AreThings = true;
         foreach (var host in _site.Hosts)
         {
-            host.Traits[Stage.Read(Manifests).First().Resource.Agent] = new()
+            host.Traits[Stage.Read(Manifests)[0].Resource.Agent] = new()
             {
                 ExclusiveUses = { new Microkernel.Driver.V1.ExclusiveUse { Kind = "disk", Parameters = { "id" } } },
             };

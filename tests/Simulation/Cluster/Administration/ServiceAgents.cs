@@ -50,6 +50,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
         var half = TimeSpan.FromMilliseconds(10 + world.Random.Next(world.Random.OneIn(6) ? 800 : 100));
         half = AreQuick ? TimeSpan.FromMilliseconds(5) : half;
         half += TimeSpan.FromSeconds(request.Resource == Slow ? 2 : 0);
+        var isThere = Services.Find(host, request.Resource, id) is not null;
         do
         {
             await Task.Delay(half, time);
@@ -60,8 +61,11 @@ internal sealed class ServiceAgents(ClusterWorld world)
             return new() { Outcome = Outcome.FailedEverywhere, ExitCode = 6, Started = time.GetUtcNow().ToTimestamp() };
         }
 
+        // As 'ip address delete' and 'umount' fail if another stop has just done the same.
+        var hasLostRace = Services.AreThings && request.Action == ResourceAction.Stop && isThere
+            && Services.Find(host, request.Resource, id) is null;
         var response = Failures.Remove((host, request.Action)) || request.SecretParameters.Any(p => p.Value == Revoked)
-            || !TryAct(host, request, id)
+            || hasLostRace || !TryAct(host, request, id)
             ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }
             : Describe(Services.Find(host, request.Resource, id), request);
         HasFailed |= response.Outcome == Outcome.Failed;
