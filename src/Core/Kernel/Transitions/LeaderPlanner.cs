@@ -15,6 +15,7 @@ internal sealed class LeaderPlanner(
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     private readonly SchedulerInputs _inputs = new();
+    private readonly RestartsInPlace _restarts = new();
     private readonly RecordClock _records = new(time);
     private (long Revision, IReadOnlySet<ActionKey> UnderWay, Plan Plan, long At, TimeSpan? Lasts)? _last;
 
@@ -64,8 +65,9 @@ internal sealed class LeaderPlanner(
         try
         {
             var input = _inputs.Build(_records.Correct(snapshot, now), quorate, underWay, now, time.Uptime());
-            input = input with { Holds = [.. holds] };
+            input = _restarts.ApplyTo(input) with { Holds = [.. holds] };
             var plan = planner(input);
+            _restarts.Planned(plan, snapshot);
             history.Planned(input, plan, snapshot);
             return (plan, "", time.GetElapsedTime(began));
         }

@@ -243,4 +243,15 @@ internal sealed partial class Mistakes
 
         Expect(site.Call(new SetStandbyRequest { Node = "n1", Standby = true }) && site.Places == "");
     }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Edit_OfAServiceThatOnlyItsStickinessKeeps_RestartsItWhereItRuns(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Call(new MoveRequest { Resource = "db", Node = "n2" });
+
+        site.Apply("Resource db = parameters: { id: y }");
+
+        Expect(site.Places == "y@n2");
+    }
 }

@@ -1,0 +1,41 @@
+using Microkernel.Kernel.State;
+using Microkernel.Node.V1;
+using Microkernel.Scheduling.Observation;
+using Microkernel.Scheduling.Plans;
+
+namespace Microkernel.Kernel.Transitions;
+
+/// <summary>
+/// Keeps a healthy resource sticky between its stop and its start, if a plan has both on one node. The next plan would
+/// otherwise place it afresh, perhaps on a node that neither the preview nor admission has looked at.
+/// </summary>
+internal sealed class RestartsInPlace
+{
+    private readonly HashSet<ResourceOnNode> _open = [];
+
+    public void Planned(Plan plan, ClusterSnapshot snapshot)
+    {
+        var stopped = plan.Actions.Where(action => action.Kind == ActionKind.Stop)
+            .Select(action => new ResourceOnNode(action.Node, action.Resource))
+            .Where(at => snapshot.Resources.GetValueOrDefault(at)?.State == RecordedState.Started);
+        var placed = plan.Placements.Select(place => new ResourceOnNode(place.Node ?? "", place.Resource));
+
+        // A changed definition is probed between the stop and the start, and has no start in the plan meanwhile.
+        _open.IntersectWith(plan.Actions.Select(action => new ResourceOnNode(action.Node, action.Resource)));
+        _open.UnionWith(stopped.Intersect(placed));
+    }
+
+    public SchedulerInput ApplyTo(SchedulerInput input) => _open.Count == 0 ? input : input with
+    {
+        Nodes = [.. input.Nodes.Select(node => node with
+        {
+            Resources = [.. node.Resources.Select(seen => Marked(node.Name, seen))],
+        })],
+    };
+
+    private ResourceObservation Marked(string node, ResourceObservation seen)
+    {
+        var hasStopped = seen is { State: ObservedState.Stopped or ObservedState.Unknown, Claimed: false };
+        return hasStopped && _open.Contains(new(node, seen.Resource)) ? seen with { MustRestart = true } : seen;
+    }
+}
