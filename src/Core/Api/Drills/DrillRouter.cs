@@ -66,18 +66,24 @@ internal sealed class DrillRouter(
             request, ct), ct);
     }
 
-    /// <summary>A drill does not examine what is not managed, so what it last found of that stands.</summary>
+    /// <summary>What a drill could not examine is not repaired, so the earlier findings about it stand.</summary>
     private ObstaclesRecord ObstaclesOf(DrillReport report)
     {
         var snapshot = tracker.Current;
         var unexamined =
             from obstacle in snapshot.Obstacles.GetValueOrDefault(Name)?.Obstacles ?? []
-            where obstacle.Definition == TakeoverObstacles.DefinitionOf(snapshot, obstacle.Resource)
-                && !snapshot.IsManaged(snapshot.DeclarationOf(obstacle.Resource)!)
-            select obstacle;
+            let current = TakeoverObstacles.Current(snapshot, obstacle)
+            where current is not null && !IsExamined(snapshot, current, report)
+            select current;
         var found = report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>();
         return new() { Obstacles = { found.Union(unexamined) } };
     }
+
+    /// <summary>A drill examines a node for the resources that it would take over.</summary>
+    private static bool IsExamined(ClusterSnapshot snapshot, TakeoverObstacle obstacle, DrillReport report) =>
+        snapshot.Find(V1.Object.SpecOneofCase.Node, obstacle.Node) is null
+        || (report.Losses.Any(loss => loss.Node == obstacle.Node) && !EmptyNodeRule.IsDrained(snapshot, obstacle.Node)
+            && snapshot.IsManagedOn(obstacle.Resource, obstacle.Node));
 
     private async Task<RunDrillResponse> RunHereAsync(RunDrillRequest request, CancellationToken ct)
     {

@@ -30,7 +30,7 @@ internal sealed class AgentChecker(
     /// cannot tell, and says so in a warning. So is an agent that only others have.
     /// </summary>
     public async Task<(IReadOnlyList<FieldProblem> Problems, IReadOnlyList<string> Warnings)> CheckAsync(
-        ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, CancellationToken ct)
+        ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, bool force, CancellationToken ct)
     {
         var problems = new List<FieldProblem>();
         var warnings = new List<string>();
@@ -67,6 +67,12 @@ internal sealed class AgentChecker(
                     if (strict && objection.Everywhere)
                     {
                         problems.Add(Field(resource, objection));
+                    }
+                    else if (objection.Everywhere && !force && WouldRestart(after, resource))
+                    {
+                        var reason = $"{objection.Message.TrimEnd('.')}; it would be stopped and could not start "
+                            + "again. If its agent is mistaken, use --force";
+                        problems.Add(Field(resource, new ParameterProblem(objection) { Message = reason }));
                     }
                     else
                     {
@@ -253,6 +259,11 @@ internal sealed class AgentChecker(
             return "";
         }
     }
+
+    private static bool WouldRestart(ClusterSnapshot after, Object resource) =>
+        after.IsManaged(resource) && !after.IsDisabled(resource) && ActiveState.Anywhere(after).Any(copy =>
+            InstanceNames.ResourceOf(copy.Key.Resource) == resource.Name()
+            && copy.Value.State == Node.V1.RecordedState.Started);
 
     private static ClusterSnapshot With(ClusterSnapshot snapshot, IEnumerable<Object> changed) => snapshot with
     {

@@ -116,7 +116,7 @@ internal sealed class ObjectWriter(
         changed.ForEach(one => FixedFields.Check(snapshot.Find(one.SpecCase, one.Name()), one, planned.Agents));
         changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
         response.Warnings.Add(WarningsOf(snapshot, planned));
-        var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, ct);
+        var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, request.Force, ct);
         if (refused.Count > 0)
         {
             throw ValidationErrors.Exception(refused);

@@ -10,8 +10,15 @@ internal static class TakeoverObstacles
     /// <summary>Those that concern the present definitions, by node. A driver withdraws its own.</summary>
     public static ILookup<string, TakeoverObstacle> Of(ClusterSnapshot snapshot) =>
         snapshot.Obstacles.Values.SelectMany(found => found.Obstacles)
-            .Where(obstacle => obstacle.Definition == DefinitionOf(snapshot, obstacle.Resource))
+            .Select(obstacle => Current(snapshot, obstacle)).OfType<TakeoverObstacle>()
             .Concat(NodeAttributes.Obstacles(snapshot)).ToLookup(obstacle => obstacle.Node);
+
+    /// <summary>An obstacle by the present name of its resource; null if it concerns another definition.</summary>
+    public static TakeoverObstacle? Current(ClusterSnapshot snapshot, TakeoverObstacle obstacle)
+    {
+        var name = snapshot.Renamed.NameOf(obstacle.Resource);
+        return obstacle.Definition == DefinitionOf(snapshot, name) ? new(obstacle) { Resource = name } : null;
+    }
 
     /// <summary>Stands for a resource's definition; null if it is not declared.</summary>
     public static ulong? DefinitionOf(ClusterSnapshot snapshot, string resource) =>

@@ -74,9 +74,14 @@ internal sealed class Avoidance
 
         foreach (var move in _state.Input.Moves)
         {
+            // In a pair, "away" names the other host.
+            var others = _state.Where(node => !node.Seen.Witness && node.Name != move.AwayFrom);
+            var named = move.To is null && others.Count == 1
+                ? others
+                : NodeSet.Of(_state.NodeNamed(move.To)?.Index ?? -1);
             foreach (var member in _state.Input.Configuration.MembersOf(move.Resource))
             {
-                _settled[_together.Find(member.Index)] |= NodeSet.Of(_state.NodeNamed(move.To)?.Index ?? -1);
+                _settled[_together.Find(member.Index)] |= named;
             }
         }
     }
