@@ -123,6 +123,24 @@ public class KeepalivedTests
     public void Statement_ThatIsNotImported_IsReported(string statement, string remark) =>
         ImportedTexts.OfHosts(Conf(), Conf(statement)).Reports(remark);
 
+    [Theory]
+    [InlineData(100, 30, "differ from n1/file")]
+    [InlineData(255, -30, "ignored weights at priority 255")]
+    [InlineData(250, 30, "between 1 and 254")]
+    [InlineData(20, -30, "between 1 and 254")]
+    public void Weight_ThatCountedDifferently_IsReported(int priority, int weight, string remark) => ImportedTexts
+        .OfHosts(Conf("track_script { proxy }"), Conf($"priority {priority}\ntrack_script {{ proxy weight {weight} }}"))
+        .Reports(remark);
+
+    [Fact]
+    public void Weight_InASyncGroup_IsReported() => ImportedTexts.OfHosts(Conf("track_script { proxy }")
+        + "\nvrrp_instance back { virtual_ipaddress { fd00::1 } }\nvrrp_sync_group all { group { front\nback } }")
+        .Reports("ignored checks with a weight in a sync group");
+
+    [Fact]
+    public void TrackedScript_MayBeMissingOnAHost_WhichTheReportSays() =>
+        ImportedTexts.OfHosts(Conf("track_script { proxy }")).Reports("if it cannot be run, it fails here");
+
     [Fact]
     public void File_OfNoKnownHost_SaysThatItsPriorityIsLost() =>
         ImportedTexts.Of(Conf()).Reports("no node is preferred");

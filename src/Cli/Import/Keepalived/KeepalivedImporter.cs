@@ -126,9 +126,11 @@ internal sealed class KeepalivedImporter(List<string> nodes, ImportContext conte
 
         known.Nodes.AddRange(copies.Select(copy => NodeOf(copy.Source)));
         var name = known.Clone.Name;
+
+        // Only differences between nodes matter, so a gain for a success is the same as a loss for a failure.
         var location = check.Weight == 0
             ? HostCheck.Requirement(group, name)
-            : HostCheck.Preference(group, name, check.Weight * preemption.PerWeight);
+            : HostCheck.Preference(group, name, Math.Abs(check.Weight) * preemption.PerWeight);
         Add(new() { Location = location }, $"{group}-{name}", from);
         context.AddOrder(HostCheck.Before(name, group), from);
         return name;

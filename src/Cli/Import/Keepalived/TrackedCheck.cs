@@ -7,7 +7,7 @@ namespace Microkernel.Import.Keepalived;
 /// <summary>A tracked script or link: a clone that keeps a node's attribute at 1 while all is well, else 0.</summary>
 /// <param name="Name">The name of the clone and of the attribute.</param>
 /// <param name="Spec">The clone.</param>
-/// <param name="Weight">What a failure costs of the priority; with 0 it rules the node out.</param>
+/// <param name="Weight">A gain for a success, or a loss for a failure; with 0 a failure rules the node out.</param>
 internal sealed record TrackedCheck(string Name, ResourceSpec Spec, int Weight)
 {
     /// <summary>Reads what an instance or a sync group tracks.</summary>
@@ -39,7 +39,8 @@ internal sealed record TrackedCheck(string Name, ResourceSpec Spec, int Weight)
             context.Say(
                 ImportSeverity.ChangedMeaning, script,
                 $"a clone runs it on each node, as {user ?? "root"}. Only its exit code counts: a script that stops"
-                    + " keepalived must fail instead");
+                    + " keepalived must fail instead. Try it on each host first: if it cannot be run, it fails here,"
+                    + " while keepalived ignored it");
             yield return OfScript(
                 script, KeepalivedCommands.ForShell(command, script, context), user, entry.Arguments());
         }
@@ -77,7 +78,6 @@ internal sealed record TrackedCheck(string Name, ResourceSpec Spec, int Weight)
 
     private static bool IsReversed(string[] weight) => weight is [_, "reverse", ..];
 
-    // Only differences between nodes matter, so a gain for a success is the same as a loss for a failure.
     private static TrackedCheck Weighted(string name, ResourceSpec spec, string[] weight)
     {
         if (IsReversed(weight))
@@ -86,6 +86,6 @@ internal sealed record TrackedCheck(string Name, ResourceSpec Spec, int Weight)
             name += "-reversed";
         }
 
-        return new(ObjectNamer.Valid(name), spec, Math.Abs(weight.Number() ?? 0));
+        return new(ObjectNamer.Valid(name), spec, weight.Number() ?? 0);
     }
 }

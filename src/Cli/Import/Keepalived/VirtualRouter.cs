@@ -9,7 +9,7 @@ namespace Microkernel.Import.Keepalived;
 /// <summary>Addresses that move together, as one host has them: a sync group, or an instance that is in none.</summary>
 internal sealed class VirtualRouter
 {
-    private const int PriorityDefault = 100;
+    private const int PriorityDefault = 100, PriorityOfOwner = 255;
 
     private VirtualRouter(
         SourceElement source, List<SourceElement> instances, List<SourceElement> files, ImportContext context)
@@ -32,6 +32,11 @@ internal sealed class VirtualRouter
         }
 
         Checks.AddRange(instances.Union([source]).SelectMany(block => TrackedCheck.Read(block, files, context)));
+        if (WhyWeightsCountedLess(instances.Count) is { } why)
+        {
+            context.Say(ChangedMeaning, source, $"{why}; here the weights count in full, and may move the addresses");
+        }
+
         if (Addresses is [var first, ..])
         {
             var address = first.Spec.Parameters["ip"];
@@ -108,6 +113,29 @@ internal sealed class VirtualRouter
 
     private static int PriorityOf(SourceElement block) =>
         block.Name == "vrrp_sync_group" ? 0 : block.Setting("priority").Number() ?? PriorityDefault;
+
+    private string? WhyWeightsCountedLess(int instances)
+    {
+        var weights = Checks.Distinct().Select(check => (long)check.Weight).Where(weight => weight != 0).ToList();
+        if (weights.Count == 0)
+        {
+            return null;
+        }
+
+        if (instances > 1 && Source.Setting("sync_group_tracking_weight") is null)
+        {
+            return "keepalived ignored checks with a weight in a sync group";
+        }
+
+        if (Priority == PriorityOfOwner)
+        {
+            return "keepalived ignored weights at priority 255";
+        }
+
+        var highest = Priority + weights.Where(weight => weight > 0).Sum();
+        var lowest = Priority + weights.Where(weight => weight < 0).Sum();
+        return highest >= PriorityOfOwner || lowest < 1 ? "keepalived kept the priority between 1 and 254" : null;
+    }
 
     private void AddAddress(SourceElement entry, string? link, ImportContext context)
     {

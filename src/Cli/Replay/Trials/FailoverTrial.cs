@@ -51,9 +51,11 @@ public sealed class FailoverTrial
     private List<string> FailEach(List<string> hosts)
     {
         FindStrayMounts(_cluster.Healthy, "with all hosts healthy");
+        FindRuledOut();
         hosts.ForEach(FailHost);
         _checks.Take(FaultsMax).ToList().ForEach(FailCheck);
         _mounts.Take(FaultsMax).ToList().ForEach(mount => FailDisks(mount.User, mount.Disks));
+        FindEarlyMounts();
         if (Math.Max(_checks.Count, _mounts.Count) > FaultsMax)
         {
             _findings.Add($"failover was tested only for the first {FaultsMax} checks and disks");
@@ -61,6 +63,27 @@ public sealed class FailoverTrial
 
         return _findings;
     }
+
+    private void FindRuledOut()
+    {
+        var unplaced = _cluster.Unplaced.ToList();
+        foreach (var location in _objects.Where(one => one.Location is { Rules.Count: > 0 }))
+        {
+            var cause = $"location {location.Name()} ";
+            if (unplaced.Find(place => place.Reason.Contains(cause, StringComparison.Ordinal)) is { } banned)
+            {
+                _findings.Add(
+                    $"with all hosts healthy, {banned.Resource} runs nowhere: check the rules of {location.Title()},"
+                        + " and that something sets their attributes");
+            }
+        }
+    }
+
+    private void FindEarlyMounts() => _findings.AddRange(
+        from mount in _mounts.Take(FaultsMax)
+        where !_strayMounts.Contains(mount.User) && _cluster.StartsBeforePromotion(mount.User, mount.Disks)
+        select $"{mount.User} may start before its disk {mount.Device} is promoted: add an Order after the promotion"
+            + $" of {string.Join(" or ", mount.Disks)}");
 
     private void FailHost(string host)
     {

@@ -3,7 +3,9 @@ using Microkernel.Scheduling;
 using Microkernel.Scheduling.Configuration;
 using Microkernel.Scheduling.Observation;
 using Microkernel.V1;
+using ActionKind = Microkernel.Scheduling.Plans.ActionKind;
 using Placement = Microkernel.Scheduling.Plans.Placement;
+using Plan = Microkernel.Scheduling.Plans.Plan;
 
 namespace Microkernel.Replay.Trials;
 
@@ -16,6 +18,7 @@ internal sealed class SupposedCluster
     private readonly ClusterConfiguration _configuration;
     private readonly List<NodeObservation> _nodes;
     private readonly DateTimeOffset _now;
+    private readonly Plan _start;
 
     public SupposedCluster(IReadOnlyList<V1.Object> objects, IReadOnlyList<AttributeCheck> checks, DateTimeOffset now)
     {
@@ -24,7 +27,8 @@ internal sealed class SupposedCluster
         var nodes = objects.Where(one => one.Node is not null).ToList();
         var resources = InstancesOf(objects, nodes.Count).ToList();
         var empty = nodes.ConvertAll(node => Empty(node, resources, checks));
-        Healthy = Plan(empty);
+        _start = PlanFor(empty);
+        Healthy = PlacesOf(_start);
         _nodes = empty.ConvertAll(node => node with
         {
             Resources = [.. node.Resources.Select(seen => seen with { State = StateOf(seen.Resource, node.Name) })],
@@ -33,6 +37,27 @@ internal sealed class SupposedCluster
 
     /// <summary>Gets where each resource runs without a fault.</summary>
     public ILookup<string, Placement> Healthy { get; }
+
+    /// <summary>Gets what runs nowhere even without a fault.</summary>
+    public IEnumerable<Placement> Unplaced =>
+        _start.Placements.Where(place => !Healthy.Contains(ResourceOf(place.Resource)));
+
+    /// <summary>Returns whether a resource's first start waits for the promotion of none of some disks.</summary>
+    public bool StartsBeforePromotion(string resource, IReadOnlyList<string> disks)
+    {
+        var waiting = new HashSet<int>();
+        foreach (var action in _start.Actions.OrderBy(action => action.Id))
+        {
+            var isPromotion = action.Kind == ActionKind.Promote && disks.Contains(ResourceOf(action.Resource));
+            if (isPromotion || waiting.Overlaps(action.After))
+            {
+                waiting.Add(action.Id);
+            }
+        }
+
+        return _start.Actions.Any(action =>
+            action.Kind == ActionKind.Start && ResourceOf(action.Resource) == resource && !waiting.Contains(action.Id));
+    }
 
     public ILookup<string, Placement> WithoutHost(string host) =>
         With(host, node => node with { Condition = NodeCondition.Offline });
@@ -48,7 +73,7 @@ internal sealed class SupposedCluster
         return With(host, node => node with { Resources = [.. node.Resources.Select(Outdated)] });
 
         ResourceObservation Outdated(ResourceObservation seen) => disks.Contains(seen.Resource)
-            ? seen with { State = ObservedState.Stopped, Unfit = "its copy is outdated" }
+            ? seen with { State = ObservedState.Started, PromotionScore = Scores.MinusInfinity }
             : seen;
     }
 
@@ -105,10 +130,11 @@ internal sealed class SupposedCluster
     }
 
     private ILookup<string, Placement> With(string host, Func<NodeObservation, NodeObservation> fault) =>
-        Plan(_nodes.ConvertAll(node => node.Name == host ? fault(node) : node));
+        PlacesOf(PlanFor(_nodes.ConvertAll(node => node.Name == host ? fault(node) : node)));
 
-    private ILookup<string, Placement> Plan(List<NodeObservation> nodes) =>
-        Scheduler.Plan(new() { Time = _now, Quorate = true, Configuration = _configuration, Nodes = nodes })
-            .Placements.Where(place => place.Node is not null)
-            .ToLookup(place => ResourceOf(place.Resource));
+    private Plan PlanFor(List<NodeObservation> nodes) =>
+        Scheduler.Plan(new() { Time = _now, Quorate = true, Configuration = _configuration, Nodes = nodes });
+
+    private static ILookup<string, Placement> PlacesOf(Plan plan) =>
+        plan.Placements.Where(place => place.Node is not null).ToLookup(place => ResourceOf(place.Resource));
 }

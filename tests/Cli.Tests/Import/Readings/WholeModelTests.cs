@@ -71,6 +71,26 @@ public class WholeModelTests
     public void Mount_ThatNothingTiesToItsDisk_IsReported(string host, string finding) => Finds(
         ImportedTexts.Of(Mount + $"location a files 9: {host}\nlocation b mirror role=Master 9: east"), finding);
 
+    [Theory]
+    [InlineData("mirror", "away from its disk")]
+    [InlineData("mirror:Master", "may start before its disk")]
+    [InlineData("mirror:Master\norder o Mandatory: mirror files", "may start before its disk")]
+    public void Mount_TiedToItsDiskButNotToThePromotion_IsReported(string tie, string finding) => Assert.Contains(
+        finding, Assert.Single(Trial(ImportedTexts.Of(Mount + $"colocation c inf: files {tie}"))),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Mount_InAGroupThatFollowsThePromotion_IsSound() => Assert.Empty(Trial(ImportedTexts.Of(Mount + """
+        group site addr files
+        colocation c inf: site mirror:Master
+        order o Mandatory: mirror:promote site:start
+        """)));
+
+    [Fact]
+    public void Rule_ThatNeedsAnAttributeWhichNothingSets_IsReported() => Finds(
+        ImportedTexts.Of(Pair + "location near addr rule -inf: not_defined ping"),
+        "with all hosts healthy, addr runs nowhere");
+
     [Fact]
     public void Mount_ThatPromotedItsDisk_StartsAfterThePromotion()
     {
