@@ -58,6 +58,17 @@ public class ExplainTests
     }
 
     [Fact]
+    public void ProblemCode_ThatAnyPageOfTheGuideNames_HasARunbook()
+    {
+        var guide = Path.Combine(Repository.Root, "docs/operator-guide");
+        var named = Directory.GetFiles(guide, "*.md").SelectMany(page => File.ReadAllText(page).Split('`'))
+            .Where(text => text.StartsWith("MK-", StringComparison.Ordinal))
+            .Where(text => text.All(sign => sign is '-' or (>= 'A' and <= 'Z')));
+
+        Assert.Empty(named.Select(code => $"### {code}").Except(File.ReadLines($"{guide}/runbooks.md")));
+    }
+
+    [Fact]
     public async Task ProblemCode_WithoutItsPrefix_IsExplained() =>
         Assert.Matches("^MK-NODE-OFFLINE\n", (await CommandRun.StartAsync("explain", "NODE-OFFLINE")).Output);
 
