@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using static Microkernel.Drivers.Ocf.CheckAgents;
@@ -73,6 +75,7 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         }
 
         var run = await RunAsync(settings, operation.Timeout * ShareOfOperation, cancellationToken);
+        run = run with { Definition = DefinitionOf(operation) };
         var next = result?.After(run, settings.Rise, settings.Fall) ?? run;
         if (next != result)
         {
@@ -82,6 +85,13 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         return Started(resource, next, settings);
     }
 
+    private static string DefinitionOf(ResourceOperation operation)
+    {
+        var reader = new ParameterReader(operation.Parameters, operation.Node);
+        var text = $"{reader.Text("user")} {reader.Text("command")}";
+        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    }
+
     private static ResourceResult Stopped(string resource, Outcome outcome) => new(outcome, ResourceState.Stopped)
     {
         Attributes = [new() { Name = resource }, ResourceProblem.Attribute(resource, null)],
@@ -89,14 +99,14 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
 
     private static ResourceResult Started(string resource, CheckResult result, Settings settings)
     {
-        var problem = result.Passes || settings.IsQuiet ? null : new ResourceProblem(
+        var problem = result.Passes || (settings.IsQuiet && result.Fails) ? null : new ResourceProblem(
             "MK-CHECK-FAILED", $"{resource} fails: {result.Failure?.TrimEnd('.')}.",
             $"Repair what it checks on that host; 'mkctl get resource {resource} -o yaml' shows the check.");
         return new(Outcome.Ok, ResourceState.Started)
         {
             Attributes =
             [
-                new() { Name = resource, Value = result.Passes ? "1" : "0" },
+                new() { Name = resource, Value = result.Passes ? "1" : result.Fails ? "0" : "" },
                 ResourceProblem.Attribute(resource, problem),
             ],
         };
@@ -126,7 +136,7 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         }
         catch (CommandNotRunException e)
         {
-            return new(e.Message);
+            return new(e.Message) { WasNotRun = true };
         }
 
         if (settings.IsInverted)

@@ -7,23 +7,47 @@ namespace Microkernel.Drivers.Ocf;
 /// <param name="Contradictions">How many runs in a row have found the opposite.</param>
 internal sealed record CheckResult(string? Failure, int Contradictions = 0)
 {
+    /// <summary>Gets a digest of the command and user that the last counted run had.</summary>
+    public string Definition { get; init; } = "";
+
+    /// <summary>Gets whether the command could not be started. Only a single run has this.</summary>
+    public bool WasNotRun { get; init; }
+
+    /// <summary>Gets whether an edit has broken the check, so that it neither passes nor fails.</summary>
+    public bool IsBroken { get; init; }
+
     public bool Passes => Failure is null;
 
-    public static CheckResult? Parse(string? note) => note?.Split(' ', 2) is [var count, var failure]
-        ? new(failure.Length > 0 ? failure : null, int.Parse(count, CultureInfo.InvariantCulture))
-        : null;
+    public bool Fails => !Passes && !IsBroken;
 
-    public string ToNote() => $"{Contradictions} {Failure}";
+    public static CheckResult? Parse(string? note)
+    {
+        if (note?.Split('\n', 4) is not [var count, var definition, var isBroken, var failure])
+        {
+            return null;
+        }
+
+        return new(failure.Length > 0 ? failure : null, int.Parse(count, CultureInfo.InvariantCulture))
+        {
+            Definition = definition,
+            IsBroken = bool.Parse(isBroken),
+        };
+    }
+
+    public string ToNote() => $"{Contradictions}\n{Definition}\n{IsBroken}\n{Failure}";
 
     /// <summary>Returns the result after one more run.</summary>
     public CheckResult After(CheckResult run, long rise, long fall)
     {
-        if (run.Passes == Passes)
+        // A mistyped command would otherwise ban all hosts at once.
+        if (run.WasNotRun && run.Definition != Definition && !Fails)
         {
-            return this with { Contradictions = 0 };
+            return this with { Failure = run.Failure, IsBroken = true };
         }
 
-        var needed = run.Passes ? rise : fall;
-        return Contradictions + 1 >= needed ? run : this with { Contradictions = Contradictions + 1 };
+        var contradictions = run.Passes == Passes ? 0 : Contradictions + 1;
+        return IsBroken || contradictions >= (run.Passes ? rise : fall)
+            ? run
+            : this with { Contradictions = contradictions, Definition = run.Definition };
     }
 }

@@ -116,7 +116,7 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
         var checks = reader.List("checks").Select(check => CheckResult.Parse(results.Find(check)));
 
         // A check that stops has not recovered.
-        return checks.Any(result => result is null ? before == Fault : !result.Passes) ? Fault : Backup;
+        return checks.Any(result => result is null ? before == Fault : result.Fails) ? Fault : Backup;
     }
 
     private async Task<AttributeChange[]> FollowAsync(ResourceOperation operation)

@@ -146,6 +146,36 @@ public sealed class CheckAgentTests : IAsyncLifetime
             "the script's failure");
     }
 
+    [Theory]
+    [InlineData("true ture ture true", "1,,,1")]
+    [InlineData("true ture false", "1,,0")]
+    [InlineData("false ture", "0,0")]
+    public async Task Command_MistypedInAnEdit_IsReportedAndBansNoHealthyHost(string commands, string expected)
+    {
+        var results = new List<string>();
+        foreach (var command in commands.Split(' '))
+        {
+            var action = results.Count == 0 ? ResourceAction.Start : ResourceAction.Monitor;
+            var told = await ActAsync("command", action, ("command", command));
+            results.Add(told["command"]);
+            Assert.Equal(command == "true", told["problem:command"].Length == 0);
+        }
+
+        Assert.Equal(expected, string.Join(',', results));
+    }
+
+    [Fact]
+    public async Task Command_WhoseProgramVanishes_Fails()
+    {
+        var program = File.CreateSymbolicLink(_folder.File("true"), "/bin/true");
+        var before = await ActAsync("command", ResourceAction.Start, ("command", program.FullName));
+
+        program.Delete();
+        var after = await ActAsync("command", ResourceAction.Monitor, ("command", program.FullName));
+
+        Assert.Equal(("1", "0"), (before["command"], after["command"]));
+    }
+
     [Fact]
     public async Task Fault_WhoseCheckStops_RunsNoScript()
     {
