@@ -26,6 +26,11 @@ internal static class UsageErrors
     /// <summary>Returns the failure.</summary>
     public static CommandFailure Of(ParseResult arguments)
     {
+        if (arguments.UnmatchedTokens is ["help", ..])
+        {
+            return new CommandFailure(ExitCodes.Usage, "For help, add --help to a command.", HelpOf(arguments));
+        }
+
         if (Familiar(arguments) is { } ours)
         {
             return new CommandFailure(

@@ -29,7 +29,8 @@ internal sealed class ProblemReport(EngineState state)
         {
             if (ring.Drops.Recent(DropReason.UnknownSource, now, Shown))
             {
-                found.Add($"ring {ring.Settings.Name}: datagrams come from addresses that are none of the members'.");
+                found.Add($"ring {ring.Settings.Name}: datagrams come from addresses that are none of the members'."
+                    + " They are ignored. If you have removed a node, uninstall Microkernel on that host.");
             }
 
             foreach (var link in ring.Links.Values)

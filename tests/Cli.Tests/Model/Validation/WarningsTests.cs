@@ -67,6 +67,20 @@ public class WarningsTests
         Find(TwoFencedNodes.Replace("fence_x", "fence_manual", StringComparison.Ordinal)),
         w => w.Contains("fence_manual never proves that a node is off", StringComparison.Ordinal));
 
+    [Theory]
+    [InlineData("Started", 1)]
+    [InlineData("Stopped", 0)]
+    public void Find_MemberAfterAStoppedOne_IsNamedOnlyIfItShouldRun(string role, int count) =>
+        Assert.Equal(count, Find(TwoFencedNodes + $$$"""
+
+            ---
+            {kind: Resource, metadata: {name: x}, spec: {agent: 'lsb:x', targetRole: Stopped}}
+            ---
+            {kind: Resource, metadata: {name: y}, spec: {agent: 'lsb:y', targetRole: {{{role}}} }}
+            ---
+            {kind: Group, metadata: {name: g}, spec: {members: [x, y]}}
+            """).Count);
+
     private static IReadOnlyList<string> Find(string yaml) =>
         Warnings.Find([.. ManifestReader.Read(yaml).Select(m => m.Object)]);
 }

@@ -162,6 +162,7 @@ public sealed class SecurityTests
         cluster.RunFor(Second * 2);
 
         Assert.Contains(cluster[1].Problems, text => text.Contains("none of the members", StringComparison.Ordinal));
+        Assert.Contains(cluster[1].Problems, text => text.Contains("removed a node", StringComparison.Ordinal));
     }
 
     private static void ReplayAll(SimulatedCluster cluster, int from)

@@ -46,6 +46,7 @@ internal sealed class RestartCommand : ClusterCommand
         var request = new RestartRequest { Resources = { names }, Force = session.IsForced };
         if (session.Value(_dryRun))
         {
+            session.Remark("note: this is the plan for the stop. Afterwards, these resources start again.");
             var stopped = before.Select(o => o.Clone()).ToList();
             stopped.ForEach(o => o.SetTargetRole(TargetRole.Stopped));
             return await PlanView.DryRunAsync(

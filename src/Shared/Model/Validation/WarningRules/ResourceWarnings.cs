@@ -46,13 +46,15 @@ internal static class ResourceWarnings
         var members = group.Group.Members;
         for (var i = 0; i < members.Count - 1; i++)
         {
-            var member = set.Find(SpecOneofCase.Resource, members[i]);
-            if (member?.Resource.TargetRole == TargetRole.Stopped && group.Group.TargetRole != TargetRole.Stopped)
+            if (IsStopped(members[i]) && !IsStopped(members[i + 1]) && group.Group.TargetRole != TargetRole.Stopped)
             {
                 yield return $"{group.Title()}: {members[i]} is declared stopped, so {members[i + 1]} and what follows"
                     + " never start";
                 break;
             }
         }
+
+        bool IsStopped(string name) =>
+            set.Find(SpecOneofCase.Resource, name)?.Resource.TargetRole == TargetRole.Stopped;
     }
 }
