@@ -1,4 +1,5 @@
 using Microkernel.Api.Planning;
+using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
@@ -28,6 +29,13 @@ internal static class StartFollowsRule
     public static async Task<Objection?> CheckAsync(Change change, Plan plan, Lazy<Plan?> earlierPlan, PlanQuery plans)
     {
         var after = change.After;
+        if (Stranded(change, earlierPlan) is { } moving)
+        {
+            return new Objection(
+                $"{moving.Resource} is on its way to {moving.Node}, and no other node can run resources now. Bring one "
+                + "back first, shut all down with 'mkctl cluster stop'");
+        }
+
         var ends = plan.Actions.Where(action =>
             action is { Kind: ActionKind.Stop or ActionKind.Demote, UnderWay: false }
             && after.Resources.GetValueOrDefault(new(action.Node, action.Resource))?.State == RecordedState.Started)
@@ -82,6 +90,10 @@ internal static class StartFollowsRule
                 return $"{nowhere.Message}. Fix that first";
             }
         }
+        if (UnreadyReplica(end, snapshot, plan) is { } replica)
+        {
+            return $"its agent has not reported the replica on {replica} ready for promotion. Wait until it is in sync";
+        }
         if (StartAfter(end, plan) is not { } start)
         {
             // What waits for a node that is not being fenced is left out of the plan, and so is all that depends on it.
@@ -121,6 +133,34 @@ internal static class StartFollowsRule
             : HasLostDriver(snapshot, node, end.Resource) ? "has no working driver for it. Start that driver"
             : LateRequests.MayHit(snapshot, node) ? $"{LateRequests.Reason}. Repeat in a minute"
             : null;
+    }
+
+    /// <summary>A service that is between its stop and its start while the last node is drained.</summary>
+    private static PlannedAction? Stranded(Change change, Lazy<Plan?> earlierPlan)
+    {
+        var (before, after) = (change.Before, change.After);
+        var drainsLast = after.HostCount > 1 && HasUsableNode(before) && !HasUsableNode(after);
+        return !drainsLast ? null : earlierPlan.Value?.Actions.FirstOrDefault(action =>
+            action.Kind == ActionKind.Start && EmptyNodeRule.IsDrained(after, action.Node)
+            && before.Members.Keys.Any(node => node != action.Node
+                && before.Resources.GetValueOrDefault(new(node, action.Resource)) is { StartSequence: > 0 }));
+    }
+
+    /// <summary>The node of a replica whose lack of a score leaves a demoted primary without a successor.</summary>
+    private static string? UnreadyReplica(PlannedAction end, ClusterSnapshot snapshot, Plan plan)
+    {
+        var resource = InstanceNames.ResourceOf(end.Resource);
+        if (end.Kind != ActionKind.Demote || plan.Demands.GetValueOrDefault(resource) is not { Promoted: > 0 })
+        {
+            return null;
+        }
+
+        var places = plan.Placements.Where(place => InstanceNames.ResourceOf(place.Resource) == resource).ToList();
+        var restartsThere = places.Exists(place => place.Node == end.Node) && plan.Actions.Any(action =>
+            action.Kind == ActionKind.Stop && action.Node == end.Node && action.Resource == end.Resource);
+        return restartsThere || places.Exists(place => place.Promoted) ? null : places.Find(place =>
+            place.Node is { } node && node != end.Node
+            && NodeAttributes.PromotionScoreAt(snapshot, new(node, place.Resource)) is null or < 0)?.Node;
     }
 
     private static bool NeedsMore(Change change, string instance) =>

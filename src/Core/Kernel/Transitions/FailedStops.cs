@@ -21,7 +21,7 @@ internal static class FailedStops
             return false;
         }
 
-        if (ClaimRules.StateOf(record) == ClaimState.Refused)
+        if (ClaimRules.StateOf(record) == ClaimState.Refused || IsOfUntriedDefinition(snapshot, at, record))
         {
             return true;
         }
@@ -39,6 +39,16 @@ internal static class FailedStops
                 .ThenBy(pair => pair.Key.Node, StringComparer.Ordinal)
                 .First().Key.Node != at.Node;
     }
+
+    /// <summary>
+    /// Whether a probe and a stop have failed with a definition that has never run anywhere. That points to a slip in
+    /// it, and not to a fault of the host.
+    /// </summary>
+    public static bool IsOfUntriedDefinition(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
+        record is { State: RecordedState.StopFailed, Unconfirmed: true } && !snapshot.Members.Keys.Any(node =>
+            snapshot.Resources.GetValueOrDefault(at with { Node = node })
+                is { Unconfirmed: false } and ({ State: RecordedState.Started } or { StartSequence: > 0 }) and var ran
+            && ran.Digest == record.Digest);
 
     private static bool IsStillUp(ClusterSnapshot snapshot, string node, ResourceRecord record) =>
         snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online

@@ -158,6 +158,8 @@ internal static class ResourceObservations
                         is { State: RecordedState.Started }) => FailureScope.Node,
             Outcome.FailedEverywhere => FailureScope.Cluster,
             Outcome.FailedHere => FailureScope.Node,
+            _ when snapshot.Resources.TryGetValue(at, out var record)
+                && FailedStops.IsOfUntriedDefinition(snapshot, at, record) => FailureScope.Node,
             _ => FailureScope.Passing,
         };
 }

@@ -254,4 +254,41 @@ internal sealed partial class Mistakes
 
         Expect(site.Places == "y@n2");
     }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Slip_WithWhichProbeAndStopFail_CostsNoHost(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.Failures.AddRange(
+            [(site.Second, ResourceAction.Monitor), (site.Second, ResourceAction.Stop)]);
+        site.Apply("Resource db = parameters: { id: slip }");
+        script.Wait(20);
+
+        site.Apply("Resource db = parameters: { id: y }");
+
+        script.Within(30, () => site.Services.Copies.SingleOrDefault()?.Id == "y");
+        Expect(site.IsNobodyFenced);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Drain_OfTheLastHostWhileAServiceMovesThere_IsRefused(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.Slow = "db";
+        site._commands.Call(site._site.Leader!, new SetStandbyRequest { Node = "n1", Standby = true });
+
+        Expect(!site.Call(new SetStandbyRequest { Node = "n2", Standby = true }));
+        script.Within(30, () => site.Places == "x@n2");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Drain_OfAPrimaryWhoseReplicaHasNoScore_IsRefused(Script script)
+    {
+        script.World.Agents!.OutOfSync = script.World.Hosts[1];
+        var site = new Mistakes(script, "parameters: { id: x }, clone: { promotable: {} }");
+        script.Within(30, () => site.Services.Copies.Any(copy => copy.IsPromoted));
+
+        Expect(!site.Call(new SetStandbyRequest { Node = "n1", Standby = true }));
+        Expect(site.Call(new RestartRequest { Resources = { "db" } }));
+    }
 }

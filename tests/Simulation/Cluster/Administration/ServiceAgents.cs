@@ -40,6 +40,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Whether each action takes 10 ms, instead of up to 1.6 s.</summary>
     public bool AreQuick { get; set; }
 
+    /// <summary>The host whose replicas get no promotion score.</summary>
+    public SimulatedHost? OutOfSync { get; set; }
+
     public static string IdOf(SimulatedHost host, IDictionary<string, string> parameters) =>
         parameters.TryGetValue("config", out var path) ? host.Files.GetValueOrDefault(path, "")
         : parameters.TryGetValue("id", out var id) ? id : "";
@@ -74,7 +77,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
         return response;
     }
 
-    private static ExecuteResponse Describe(Copy? copy, ExecuteRequest request)
+    private ExecuteResponse Describe(Copy? copy, ExecuteRequest request)
     {
         if (copy is null)
         {
@@ -89,7 +92,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
             Outcome = Outcome.Ok,
             State = copy.IsPromoted ? ResourceState.Promoted : ResourceState.Started,
         };
-        if (request.Meta.GetValueOrDefault("promotable") == "true")
+        if (request.Meta.GetValueOrDefault("promotable") == "true" && copy.Host != OutOfSync)
         {
             response.Attributes.Add(new AttributeChange { Name = $"promotion:{request.Resource}", Value = "10" });
         }
