@@ -165,7 +165,9 @@ internal sealed partial class ServiceComparison(string source, string target, Ho
         }
         else if (need.Question.User.Length == 0)
         {
-            Report(need, Effect.Unspecified, $"fails there and on {source} ({there.Defect})", test);
+            // The same error on both hosts is one of the configuration, which the running service has not read yet.
+            var effect = here.Defect == there.Defect ? Effect.FailsStart : Effect.Unspecified;
+            Report(need, effect, $"fails there and on {source} ({there.Defect})", test);
         }
         else
         {
