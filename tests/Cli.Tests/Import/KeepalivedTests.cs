@@ -1,4 +1,5 @@
 using Microkernel.Model;
+using Microkernel.Model.Validation;
 using Microkernel.V1;
 
 namespace Microkernel.Import.Tests;
@@ -99,6 +100,18 @@ public class KeepalivedTests
         var check = ImportedTexts.OfHosts(Conf("track_script { proxy }", script)).Get("track-proxy").Resource;
 
         Assert.Equal(exitCode, Subprocess.Run("sh", "-c", check.Parameters["command"]).ExitCode);
+    }
+
+    [Fact]
+    public void Address_ChangedWithoutItsNotifyScripts_IsRefused()
+    {
+        var result = ImportedTexts.OfHosts(Conf("notify /bin/all"));
+
+        result.Get("ip-192.0.2.10").Resource.Parameters["ip"] = "192.0.2.20";
+        Assert.Equal("front-notify", Assert.Single(ObjectValidator.ValidateSet(result.Objects)).Name);
+
+        result.Get("front-notify").Resource.Parameters["address"] = "192.0.2.20";
+        Assert.Empty(ObjectValidator.ValidateSet(result.Objects));
     }
 
     [Fact]

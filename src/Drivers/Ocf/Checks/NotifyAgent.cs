@@ -99,7 +99,7 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
     private static AttributeChange Problem(string resource, string? failure) => ResourceProblem.Attribute(
         resource,
         failure is null ? null : new(
-            "MK-SCRIPT-FAILED", failure, $"Repair the script; 'mkctl restart {resource}' runs the scripts again."));
+            "MK-SCRIPT-FAILED", failure, "Repair the script, and run it by hand on that host."));
 
     // The bytes leave out the scope of a link-local address.
     private static bool HostHas(IPAddress address) => NetworkInterface.GetAllNetworkInterfaces()

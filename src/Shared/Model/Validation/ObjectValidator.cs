@@ -22,7 +22,7 @@ public static class ObjectValidator
     private static readonly Action<ObjectSet, ProblemCollector>[] SetRules =
     [
         UniquenessRules.Check, ReferenceRules.Check, GroupRules.Check, CycleRules.Check, ExclusiveUseRules.Check,
-        ParameterSizeRules.Check, FencingRules.Check, ArbiterRules.Check, FileRules.Check,
+        ParameterSizeRules.Check, FencingRules.Check, ArbiterRules.Check, FileRules.Check, NotifyRules.Check,
     ];
 
     /// <summary>Checks one object by itself.</summary>
