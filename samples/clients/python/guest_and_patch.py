@@ -31,12 +31,13 @@ def patch(channel, **options):
     job = jobs.StartJob(job_pb2.StartJobRequest(spec={"patch": options})).job
     while job.state == job_pb2.JOB_STATE_RUNNING:
         try:
-            for news in jobs.WatchJob(job_pb2.WatchJobRequest(id=job.id)):
+            # Without a deadline, a server that loses its power would leave the stream open for ever.
+            for news in jobs.WatchJob(job_pb2.WatchJobRequest(id=job.id), timeout=30):
                 for note in news.job.notes[len(job.notes):]:
                     print(note.message, flush=True)
                 job = news.job
         except grpc.RpcError as error:
-            if error.code() not in (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED):
+            if error.code().name not in ("UNAVAILABLE", "CANCELLED", "DEADLINE_EXCEEDED"):
                 raise
             time.sleep(2)  # This node reboots too. The job continues without it.
     if job.state != job_pb2.JOB_STATE_SUCCEEDED:

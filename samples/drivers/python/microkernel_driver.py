@@ -372,9 +372,10 @@ class Driver(driver_pb2_grpc.DriverServiceServicer, resource_pb2_grpc.ResourceSe
         changes = request.action != resource_pb2.RESOURCE_ACTION_MONITOR
         has_token = request.HasField("token")
         # A node that has lost its quorum stops what it runs by itself: there is no leader to give a token.
+        # An operator's instruction, which is a notification, has none either.
         if has_token and request.token.term == 0 or not has_token and request.action not in (
                 resource_pb2.RESOURCE_ACTION_MONITOR, resource_pb2.RESOURCE_ACTION_STOP,
-                resource_pb2.RESOURCE_ACTION_DEMOTE):
+                resource_pb2.RESOURCE_ACTION_DEMOTE, resource_pb2.RESOURCE_ACTION_NOTIFY):
             raise invalid("token.term", "the leader's term, at least 1")
         if changes and request.driver_generation == 0:
             raise invalid("driver_generation", "at least 1")

@@ -5,6 +5,9 @@ namespace Microkernel.Model;
 /// <summary>The defaults that the comments of the protos promise; the one place in code that has them.</summary>
 public static class Defaults
 {
+    /// <summary>In an apply, the revision of an object that must not replace another.</summary>
+    public const long CreateOnlyRevision = -1;
+
     /// <summary>Name of the one Cluster object.</summary>
     public const string ClusterName = "cluster";
 

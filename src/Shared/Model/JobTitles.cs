@@ -25,7 +25,9 @@ public static class JobTitles
         if (job.State != JobState.Running)
         {
             var state = job.State.ToString().ToLowerInvariant();
-            return job.Failure is null ? state : $"{state}: {job.Failure.Message} {job.Situation}".TrimEnd();
+            return job.Failure is null
+                ? state
+                : $"{state}: {job.Failure.Message.TrimEnd('.')}. {job.Situation}".TrimEnd();
         }
 
         return $"{job.Phase.ToString().ToLowerInvariant()} {job.Node}".TrimEnd()

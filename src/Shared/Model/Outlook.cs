@@ -50,7 +50,11 @@ public sealed record Outlook(GetStatusResponse Status, GetPlanResponse Plan)
 
     /// <summary>Returns why an instance is not stopped or demoted on a node.</summary>
     public string WhyStays(string instance, string node) => HeldUp(ResourceOf(instance))
-        ?? $"{instance} stays on {node}{Because(PlacementsOf(ResourceOf(instance)).FirstOrDefault(place => place.Node == node))}";
+        ?? $"{instance} stays on {node}{BecauseItStays(ResourceOf(instance), node)}";
+
+    /// <summary>Returns why no node can run a resource that is wanted; null if one can.</summary>
+    public string? WhyNowhere(string resource) =>
+        Plan.Notices.FirstOrDefault(notice => notice.Code == "no-node" && notice.Resource == resource)?.Message;
 
     /// <summary>Returns why a resource is not started.</summary>
     public string WhyIdle(string resource) => HeldUp(resource)
@@ -62,6 +66,11 @@ public sealed record Outlook(GetStatusResponse Status, GetPlanResponse Plan)
         && ResourceOf(notice.Resource) == resource)?.Message;
 
     private static string Because(PlannedPlacement? place) => place is null ? string.Empty : $": {place.Reason}";
+
+    private string BecauseItStays(string resource, string node) =>
+        PlacementsOf(resource).FirstOrDefault(place => place.Node == node) is { } placed ? Because(placed)
+        : Status.Resources.Any(one => one.Name == resource && !one.Managed) ? ": it is not managed"
+        : string.Empty;
 
     private IEnumerable<PlannedPlacement> PlacementsOf(string resource) =>
         Plan.Placements.Where(place => ResourceOf(place.Resource) == resource);

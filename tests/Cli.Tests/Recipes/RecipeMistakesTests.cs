@@ -46,4 +46,21 @@ public class RecipeMistakesTests
 
         Assert.Equal(field, Assert.Single(answer.Mistakes).Field);
     }
+
+    [Theory]
+    [InlineData("""{"address": {"name": "a b", "address": "10.1.4.150"}}""", "name")]
+    [InlineData("""{"service": {"name": "a", "address": "10.1.4.150", "agent": "nginx"}}""", "agent")]
+    [InlineData("""{"guest": {"name":"libvirt", "memory":"1G", "disks": [{"pool":"fast", "size":"8M"}]}}""", "name")]
+    [InlineData("""{"guest": {"name":"a", "memory":"1G", "disks": [{"pool":"x", "size":"8M"}]}}""", "disks[0].pool")]
+    [InlineData(
+        """{"pool": {"name":"a", "hosts": [{"node":"vapp1", "disk":"/dev/a"}, {"node":"vapp2", "disk":"/dev/sdb"}]}}""",
+        "hosts[1].disk")]
+    [InlineData("""{"guest":{"name":"a","memory":"1G","disks":[{"pool":"fast","size":"8M"}],"iso":"/odd"}}""", "iso")]
+    public async Task Request_WhoseObjectsCouldNotWork_GetsAMistakeInstead(string json, string field)
+    {
+        var answer = await Site.ExpandAsync(ExpandRequest.Parser.ParseJson(json));
+
+        Assert.Equal(field, Assert.Single(answer.Mistakes).Field);
+        Assert.Empty(answer.Objects);
+    }
 }

@@ -57,6 +57,30 @@ public sealed class HostTests : IDisposable
         StatusCode.InvalidArgument,
         Assert.Throws<RpcException>(() => new HostCommands(_folder.FullName).Start(id, ["true"])).StatusCode);
 
+    [Fact]
+    public async Task Command_WhileAnotherRuns_IsRefusedUntilThatHasEnded()
+    {
+        var (commands, hold) = (new HostCommands(_folder.FullName), Path.Combine(_folder.FullName, "hold"));
+        await File.Create(hold).DisposeAsync();
+        commands.Start("first", ["sh", "-c", "echo begun; while [ -e $0 ]; do sleep 0.1; done", hold]);
+        await Eventually.TrueAsync(() => commands.Read("first", 0).Output.Length > 0, "its output");
+
+        var refusal = Assert.Throws<RpcException>(() => new HostCommands(_folder.FullName).Start("one", ["true"]));
+        File.Delete(hold);
+        await Eventually.TrueAsync(() => commands.Read("first", 0).HasExitCode, "its end");
+
+        Assert.Equal(StatusCode.FailedPrecondition, refusal.StatusCode);
+        Assert.Equal((0, ""), await RunAsync("true"));
+    }
+
+    [Fact]
+    public async Task Command_AfterOneThatWasKilledWithoutAnExitCode_Runs()
+    {
+        await File.Create(Path.Combine(_folder.FullName, "killed.output")).DisposeAsync();
+
+        Assert.Equal((0, ""), await RunAsync("true"));
+    }
+
     /// <summary>Starts it with one instance and reads it with another, as after a restart of the sidecar.</summary>
     private async Task<(int ExitCode, string Output)> RunAsync(params string[] command)
     {

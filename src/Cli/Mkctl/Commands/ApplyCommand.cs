@@ -49,10 +49,19 @@ internal sealed class ApplyCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var (manifests, pruned) = await _manifests.ReadAsync(session, session.Value(_overwrite), cancellation);
+        var (manifests, pruned, warnings) =
+            await _manifests.ReadAsync(session, session.Value(_overwrite), cancellation);
         var (objects, dryRun) = (manifests.Select(m => m.Object).ToList(), session.Value(_dryRun));
         var waits = _wait.IsGiven(session) && !dryRun;
+        var tracker = new GoalTracker(session, new AppliedGoal(objects, pruned) { Undo = "" }) { Waits = waits };
+        await tracker.RememberAsync(cancellation);
         var answer = await ManifestApplier.ApplyAsync(session, manifests, dryRun, cancellation, pruned: pruned);
+        if (!session.IsForPeople)
+        {
+            answer.Warnings.Add(warnings);
+            answer.FieldWarnings.Add(warnings.Select(warning => new V1.FieldWarning { Message = warning }));
+        }
+
         await ManifestApplier.PrintAsync(session, objects, answer, dryRun, cancellation, warns: !waits);
         if (pruned.Count > 0 && !answer.Results.Any(result => result.Change == V1.ApplyResult.Types.Change.Deleted))
         {
@@ -63,8 +72,7 @@ internal sealed class ApplyCommand : ClusterCommand
 
         if (waits)
         {
-            var goal = new AppliedGoal(objects, pruned) { Undo = string.Empty };
-            await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation);
+            await tracker.FinishAsync(cancellation);
         }
 
         return ExitCodes.Ok;

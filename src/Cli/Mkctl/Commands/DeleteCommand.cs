@@ -64,6 +64,15 @@ internal sealed class DeleteCommand : ClusterCommand
     {
         var request = new DeleteRequest { DryRun = session.Value(_dryRun), Force = session.IsForced };
         request.Objects.Add(References(session));
+        var resources = request.Objects.Where(o => o.Kind == "Resource").Select(o => o.Name).ToHashSet();
+        var goal = new EndGoal(
+            "Stopping the deleted resources",
+            (resource, _) => resource.Deleted && resources.Contains(resource.Name))
+        {
+            Undo = string.Empty,
+        };
+        var tracker = _goal.Pursue(session, goal);
+        await tracker.RememberAsync(cancellation);
         var answer = await session.CallAsync(
             $"Deleting {request.Objects.Count} objects",
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).DeleteAsync(request, options),
@@ -80,14 +89,7 @@ internal sealed class DeleteCommand : ClusterCommand
         }
         else if (!request.DryRun)
         {
-            var resources = request.Objects.Where(o => o.Kind == "Resource").Select(o => o.Name).ToHashSet();
-            var goal = new EndGoal(
-                "Stopping the deleted resources",
-                (resource, _) => resource.Deleted && resources.Contains(resource.Name))
-            {
-                Undo = string.Empty,
-            };
-            await _goal.Pursue(session, goal).FinishAsync(cancellation);
+            await tracker.FinishAsync(cancellation);
         }
 
         return ExitCodes.Ok;

@@ -47,6 +47,7 @@ internal sealed class NodeSwitchCommand : ClusterCommand
             await tracker.CheckAsync(await _switch.SupposeAsync!(session, node, cancellation), cancellation);
         }
 
+        await tracker.RememberAsync(cancellation);
         var answer = await _switch.SetAsync(session, node, cancellation);
         var done = await tracker.FinishAsync(cancellation) is not { } status ? _switch.Begun
             : goal.Risk(status) is null ? _switch.Done

@@ -43,7 +43,7 @@ internal sealed class PlanCommand : ClusterCommand
         var request = new GetPlanRequest { LostNodes = { session.Value(_nodeFail) ?? [] } };
         if (_manifests.AreGiven(session))
         {
-            var (manifests, pruned) = await _manifests.ReadAsync(session, overwrites: null, cancellation);
+            var (manifests, pruned, _) = await _manifests.ReadAsync(session, overwrites: null, cancellation);
             request.Objects.Add(manifests.Select(manifest => manifest.Object));
             request.Deleted.Add(pruned.Select(gone => gone.Reference()));
         }

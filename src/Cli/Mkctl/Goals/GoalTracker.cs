@@ -1,4 +1,5 @@
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -23,6 +24,10 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
     /// </summary>
     private const int ObstacleLooks = 4;
 
+    /// <summary>How long a service may stay down while agents have yet to report where it can run.</summary>
+    private static readonly TimeSpan ScorePatience = TimeSpan.FromMinutes(1);
+
+    private HashSet<string> _ranBefore = [];
     private List<string> _activeBefore = [];
     private List<ResourceFailure> _failedBefore = [];
 
@@ -36,6 +41,23 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
     public bool WarnsOfOthers { get; set; } = true;
 
     private TimeProvider Time => session.Terminal.Time;
+
+    /// <summary>Notes what runs before the change, so that the wait fails if any of it stays down.</summary>
+    public void Remember(GetStatusResponse before)
+    {
+        _ranBefore = [.. Outages.Running(before)];
+        _activeBefore = [.. before.Resources.Where(one => one.Nodes.Count > 0).Select(one => one.Name)];
+        _failedBefore = [.. before.Resources.SelectMany(resource => resource.Failures)];
+    }
+
+    /// <summary>Reads the status for <see cref="Remember"/>, unless a check has done so.</summary>
+    public async Task RememberAsync(CancellationToken cancellation)
+    {
+        if (Waits && !Forces && _ranBefore.Count == 0)
+        {
+            Remember(await session.ReadStatusAsync("Asking for the status", cancellation));
+        }
+    }
 
     /// <summary>Has the change planned, and refuses it if it would not reach the goal.</summary>
     /// <param name="supposed">The change.</param>
@@ -77,7 +99,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         try
         {
             var outlook = await WaitAsync(cancellation);
-            var risk = goal.Risk(outlook.Status) ?? NotBack(outlook);
+            var risk = goal.Risk(outlook.Status) ?? NotBack(outlook) ?? await OutageAsync(outlook, cancellation);
             if (risk is not null && !Forces)
             {
                 throw new CommandFailure(
@@ -106,6 +128,37 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         select $"{resource.Name} did not come back: its start failed on {failure.Node}: {failure.Reason}")
         .FirstOrDefault();
 
+    /// <summary>Describes the services that ran before and stay down; null if there are none.</summary>
+    private async Task<string?> OutageAsync(Outlook outlook, CancellationToken cancellation)
+    {
+        var down = Outages.Lasting(_ranBefore, outlook).Select(resource => resource.Name).ToHashSet();
+        if (down.Count == 0 || !WarnsOfOthers || (goal.IsLeave && await HasShutdownLockAsync(cancellation)))
+        {
+            return null;
+        }
+
+        var (begun, stuckLooks) = (Time.GetTimestamp(), 0);
+        while (Outages.Among(down, outlook) is [_, ..] still)
+        {
+            var waited = Time.GetElapsedTime(begun);
+            var isStuck = Outages.Lasting(down, outlook).Count > 0
+                && (outlook.KnowsWhereToRun || waited > ScorePatience);
+            stuckLooks = isStuck ? stuckLooks + 1 : 0;
+            if (stuckLooks == ObstacleLooks || waited > WaitOption.TimeoutOf(session))
+            {
+                return string.Join("; ", Outlooks.Few(still.Select(resource => Outages.Describe(resource, outlook))));
+            }
+
+            await Task.Delay(LookInterval, Time, cancellation);
+            outlook = await Outlooks.TryReadAsync(session, cancellation) ?? outlook;
+        }
+
+        return null;
+    }
+
+    private async Task<bool> HasShutdownLockAsync(CancellationToken cancellation) =>
+        (await DeclaredObjects.ListAsync(session, "Cluster", cancellation)).Any(one => one.Cluster.ShutdownLock);
+
     private IEnumerable<string> Others(Outlook outlook) =>
         WarnsOfOthers && outlook.Status.Quorate ? Outlooks.Nowhere(outlook, _activeBefore) : [];
 
@@ -116,9 +169,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         while (await Progress.ShowAsync(session, "Planning", Outlooks.ReadAsync(session, supposed, cancellation))
             is { Status.Quorate: true } outlook)
         {
-            _activeBefore = [.. outlook.Status.Resources.Where(resource => resource.Nodes.Count > 0)
-                .Select(resource => resource.Name)];
-            _failedBefore = [.. outlook.Status.Resources.SelectMany(resource => resource.Failures)];
+            Remember(outlook.Status);
             var obstacles = Outlooks.Few(goal.Obstacles(outlook));
             // Also one that is certain is looked at twice: an action may have ended between the plan and the status.
             if (obstacles.Count == 0 || (outlook.KnowsWhatRuns && !goal.IsDecided(outlook))

@@ -21,7 +21,9 @@ internal sealed class JobCancelCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var job = await new JobClient(session).CancelAsync(session.Value(_id), cancellation);
+        var jobs = new JobClient(session);
+        var found = await jobs.FindAsync(session.Value(_id), cancellation);
+        var job = await jobs.CancelAsync(found.Id, cancellation);
         session.Print(job, [$"Job/{job.Id}"], () => session.Out.WriteLine(
             SafeText.Lines($"{job.Title()}: {job.Summary()}")));
         return ExitCodes.Ok;

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Cli.CommandLine;
@@ -13,6 +14,8 @@ internal sealed class JobClient(CommandSession session)
     /// <summary>Polling, unlike a stream, passes on to another server when one reboots.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
+    private volatile bool _isTerminated;
+
     /// <summary>Gets the node on whose host this runs, if any.</summary>
     public string? OwnNode { get; init; }
 
@@ -23,11 +26,12 @@ internal sealed class JobClient(CommandSession session)
     public async Task CheckAsync(JobSpec spec, CancellationToken cancellation) =>
         Judge(await new JobStepper(new LocalJobCalls(session, cancellation), Time).StepAsync(LocalJob(spec)));
 
-    /// <summary>Returns the job when it has succeeded. An interrupt cancels it.</summary>
+    /// <summary>Returns the job when it has succeeded. Ctrl-C cancels it, but SIGTERM does not.</summary>
     /// <exception cref="CommandFailure">It has failed, or somebody else has cancelled it.</exception>
     public async Task<Job> RunAsync(JobSpec spec, CancellationToken cancellation)
     {
         spec.PhaseTimeout ??= WaitOption.TimeoutOf(session).ToDuration();
+        using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => _isTerminated = true);
         cancellation.ThrowIfCancellationRequested();
         if (await TryStartAsync(spec) is not { } job)
         {
@@ -139,10 +143,10 @@ internal sealed class JobClient(CommandSession session)
     {
         try
         {
-            // The reboot of this host sends the same signal as a user does.
             var job = await FindAsync(id, CancellationToken.None);
             session.Remark(job.Phase == JobPhase.Rebooting && job.Node == OwnNode
                 ? $"This host reboots. {Continues(id)}"
+                : _isTerminated ? Continues(id)
                 : $"Interrupted. {(await CancelAsync(id, CancellationToken.None)).Situation}");
         }
         catch (CommandFailure e)

@@ -54,7 +54,7 @@ internal sealed class ManifestOptions(bool isRequired)
     /// all</c> printed it.</param>
     /// <param name="cancellation">Ends it early.</param>
     /// <exception cref="CommandFailure">An option or a manifest is wrong.</exception>
-    public async Task<(IReadOnlyList<Manifest> Manifests, List<V1.Object> Pruned)> ReadAsync(
+    public async Task<(IReadOnlyList<Manifest> Manifests, List<V1.Object> Pruned, List<string> Warnings)> ReadAsync(
         CommandSession session, bool? overwrites, CancellationToken cancellation)
     {
         var selector = SelectorOf(session);
@@ -62,19 +62,21 @@ internal sealed class ManifestOptions(bool isRequired)
             ? files : throw new CommandFailure(ExitCodes.Usage, "-f is missing.", "Name the manifests: -f FILE|DIR"));
         var fits = overwrites ?? SavedManifests.AreOfAll(manifests);
         var declared = fits || selector is not null ? await DeclaredObjects.ListAsync(session, null, cancellation) : [];
-        var pruned = selector is null ? [] : Pruned(session, manifests, declared, selector);
+        var warnings = new List<string>();
+        var pruned = selector is null ? [] : Pruned(manifests, declared, selector, warnings);
         if (fits)
         {
-            (manifests, var warnings) = SavedManifests.Fit(manifests, declared);
-            warnings.ForEach(warning => session.Remark($"warning: {warning}", Tone.Warning));
+            (manifests, var adjustments) = SavedManifests.Fit(manifests, declared);
+            warnings.AddRange(adjustments);
         }
 
-        return (manifests, pruned);
+        warnings.ForEach(warning => session.Remark($"warning: {warning}", Tone.Warning));
+        return (manifests, pruned, warnings);
     }
 
     private static List<V1.Object> Pruned(
-        CommandSession session, IReadOnlyList<Manifest> manifests, IReadOnlyList<V1.Object> declared,
-        LabelSelector selector)
+        IReadOnlyList<Manifest> manifests, IReadOnlyList<V1.Object> declared, LabelSelector selector,
+        List<string> warnings)
     {
         var unlabelled = manifests.Select(m => m.Object).Where(o => o.Node is null && !selector.Matches(o))
             .Select(o => o.Title()).ToList();
@@ -90,10 +92,9 @@ internal sealed class ManifestOptions(bool isRequired)
 
         if (unlabelled.Count > 0)
         {
-            session.Remark(
-                $"warning: without {selector}, and so never pruned: {string.Join(", ", unlabelled.Take(NamesMax))}"
-                    + (unlabelled.Count > NamesMax ? $" and {unlabelled.Count - NamesMax} more" : string.Empty),
-                Tone.Warning);
+            warnings.Add(
+                $"without {selector}, and so never pruned: {string.Join(", ", unlabelled.Take(NamesMax))}"
+                    + (unlabelled.Count > NamesMax ? $" and {unlabelled.Count - NamesMax} more" : string.Empty));
         }
 
         return [.. declared.Where(o => o.Node is null && selector.Matches(o))

@@ -1,5 +1,6 @@
 using Etcdserverpb;
 using Grpc.Core;
+using Microkernel.Api.Calls;
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
@@ -84,7 +85,7 @@ internal sealed class Admission(
         {
             if (objection is not null && !(force && objection.IsRisk))
             {
-                throw CallErrors.Precondition(objection.Reason + (objection.IsRisk ? ", or use --force" : ""));
+                throw objection.IsRisk ? RiskErrors.Of(objection.Reason) : CallErrors.Precondition(objection.Reason);
             }
         }
     }

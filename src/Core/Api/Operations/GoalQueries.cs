@@ -6,8 +6,10 @@ using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.Model.Goals;
+using Microkernel.Node.V1;
 using Microkernel.V1;
 using GoalCase = Microkernel.V1.WaitRequest.GoalOneofCase;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Api.Operations;
 
@@ -68,21 +70,32 @@ internal sealed class GoalQueries(
         }
 
         var began = time.GetTimestamp();
-        var goal = await GoalOfAsync(request, await writer.ReadBarrierAsync(ct));
+        var snapshot = await writer.ReadBarrierAsync(ct);
+        var goal = await GoalOfAsync(request, snapshot);
+        var ran = await RanBeforeAsync(request, snapshot);
+        var needed = NeededFor(request, snapshot);
         var stuckChecks = 0;
         while (true)
         {
             var checkBegan = time.GetTimestamp();
             var outlook = await ReadAsync(new());
-            if ((goal.Missing(outlook.Status) ?? goal.Risk(outlook.Status)) is not { } missing)
+            var outage = Outages.Among(ran, outlook).Select(one => Outages.Describe(one, outlook)).FirstOrDefault();
+            var unreached = goal.Missing(outlook.Status) ?? goal.Risk(outlook.Status)
+                ?? (request.Replicated ? outlook.Status.MissingCopy(needed) : null);
+            if ((unreached ?? outage) is not { } missing)
             {
                 return outlook.Status.Quorate || request.GoalCase == GoalCase.Offline
                     ? new WaitResponse { Reached = true }
                     : throw CallErrors.Unavailable("this node has lost its quorum");
             }
 
-            var obstacles = goal.Obstacles(outlook).Distinct().ToList();
-            stuckChecks = obstacles.Count > 0 && goal.IsDecided(outlook) ? stuckChecks + 1 : 0;
+            var obstacles = unreached is null
+                ? Outages.Lasting(ran, outlook).ConvertAll(one => Outages.Describe(one, outlook))
+                : [.. goal.Obstacles(outlook).Distinct()];
+            var isDecided = unreached is null
+                ? outlook.KnowsWhereToRun
+                : goal.IsDecided(outlook) && !AwaitsVolume(needed, outlook.Status);
+            stuckChecks = obstacles.Count > 0 && isDecided ? stuckChecks + 1 : 0;
             var isStuck = stuckChecks == StuckChecks;
             if (isStuck || time.GetElapsedTime(began).TotalSeconds >= seconds)
             {
@@ -97,6 +110,52 @@ internal sealed class GoalQueries(
     private static Goal GoalOf(NodeTarget target, string? node) =>
         target.GoalOf(doing: "", name => node is null || name == node, undo: "");
 
+    /// <summary>The plan has no start for what needs a volume until that volume has been filled.</summary>
+    private static bool AwaitsVolume(List<string> needed, GetStatusResponse now) =>
+        now.Of(needed).Any(now.IsFilling) && now.Of(needed).All(one => one is { Disabled: false, Failures: [] });
+
+    /// <summary>Returns the resources that are to start, and all that they depend on.</summary>
+    private static List<string> NeededFor(WaitRequest request, ClusterSnapshot snapshot)
+    {
+        List<string> needed = request.HasStarted ? [.. RequestedNames.MembersOf(snapshot, request.Started)] : [];
+        for (var index = 0; index < needed.Count; index++)
+        {
+            needed.AddRange([.. snapshot.DependenciesOf(needed[index]).Except(needed)]);
+        }
+
+        return needed;
+    }
+
+    /// <summary>The members of a deleted group are no longer known, so every deleted resource counts for it.</summary>
+    private static EndGoal DeletionOf(string name, ClusterSnapshot snapshot)
+    {
+        if ((snapshot.Find(Kind.Resource, name) ?? snapshot.Find(Kind.Group, name)) is { } declared)
+        {
+            throw CallErrors.Precondition($"{declared.Title()} is still declared: delete it first");
+        }
+
+        var isResource = snapshot.FindPlanned(Kind.Resource, name) is not null;
+        return new EndGoal(doing: "", (one, _) => one.Deleted && (!isResource || one.Name == name)) { Undo = "" };
+    }
+
+    /// <summary>Returns what runs now, and what has been stopped since a node was asked to empty.</summary>
+    private async Task<HashSet<string>> RanBeforeAsync(WaitRequest request, ClusterSnapshot snapshot)
+    {
+        var isLeave = request.GoalCase == GoalCase.Offline;
+        if (isLeave && snapshot.OfKind(Kind.Cluster).Any(one => one.Cluster.ShutdownLock))
+        {
+            return [];
+        }
+
+        var asked = snapshot.Find(Kind.Node, isLeave ? request.Offline : request.Standby)?.Metadata.Revision;
+        var view = await kernel.InvokeAsync(local.Read);
+        var stopped = view.Snapshot.Resources
+            .Where(pair => pair.Value is { State: RecordedState.Stopped, StartSequence: > 0 } record
+                && record.LookedRevision >= asked)
+            .Select(pair => Outlook.ResourceOf(pair.Key.Resource));
+        return await kernel.OffloadAsync(() => Outages.Running(status.Build(view)).Concat(stopped).ToHashSet());
+    }
+
     private async Task<Goal> GoalOfAsync(WaitRequest request, ClusterSnapshot snapshot)
     {
         switch (request.GoalCase)
@@ -104,8 +163,11 @@ internal sealed class GoalQueries(
             case GoalCase.Started:
                 RequestedNames.MembersOf(snapshot, request.Started);
                 return new RunGoal(doing: "", [request.Started]) { Undo = "" };
-            case GoalCase.Stopped when request.Stopped is { Length: > 0 } name:
-                return new EndGoal(doing: "", (one, _) => one.Name == name || one.Group == name) { Undo = "" };
+            case GoalCase.Stopped:
+                var members = RequestedNames.MembersOf(snapshot, request.Stopped);
+                return new EndGoal(doing: "", (one, _) => members.Contains(one.Name)) { Undo = "" };
+            case GoalCase.Deleted when request.Deleted.Length > 0:
+                return DeletionOf(request.Deleted, snapshot);
             case GoalCase.Moved:
                 RequestedNames.MembersOf(snapshot, request.Moved.Resource);
                 RequestedNames.NodeOf(snapshot, request.Moved.Node);
@@ -117,7 +179,8 @@ internal sealed class GoalQueries(
             case GoalCase.Online:
                 return GoalOf(NodeTarget.Up, RequestedNames.NodeOf(snapshot, request.Online).Name());
             default:
-                throw CallErrors.Invalid("goal: none: expected started, stopped, moved, standby, offline or online");
+                throw CallErrors.Invalid(
+                    "goal: none: expected started, stopped, deleted, moved, standby, offline or online");
         }
     }
 

@@ -1,7 +1,9 @@
 using Grpc.Core;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
 using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Membership;
@@ -90,6 +92,13 @@ internal sealed class LeaveRequests(
         if (changed.Count == 0)
         {
             return false;
+        }
+
+        var patch = changed.Select(node => StoredJobs.PatchOf(snapshot, node.Name())).OfType<Job>().FirstOrDefault();
+        if (!leave && !force && patch is { Phase: JobPhase.Patching })
+        {
+            throw RiskErrors.Of($"job {patch.Id} is patching {patch.Node}, and brings it back afterwards. "
+                + $"Wait for it with 'mkctl job watch {patch.Id}'");
         }
 
         changed.ForEach(node => node.Node.Leave = leave);

@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Calls;
 using Microkernel.Api.Members;
 using Microkernel.Api.Objects;
 using Microkernel.Api.Planning;
@@ -153,7 +154,7 @@ internal sealed class OperationServiceImpl(
             .FirstOrDefault(node => node != request.Node && LateRequests.MayHit(snapshot, node));
         if (atRisk is not null && !IsForced(request))
         {
-            throw CallErrors.Precondition($"{atRisk} {LateRequests.Reason}. Repeat in a minute, or use --force");
+            throw RiskErrors.Of($"{atRisk} {LateRequests.Reason}. Repeat in a minute");
         }
 
         if (!snapshot.OfKind(Object.SpecOneofCase.FencingLevel).Any(level => level.FencingLevel.Node == request.Node))
@@ -279,6 +280,7 @@ internal sealed class OperationServiceImpl(
         catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
         {
             plan.Notices.Add(new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
+            plan.Obstacles.Add(e.Status.Detail);
         }
         return plan;
     }

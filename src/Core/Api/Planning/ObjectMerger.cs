@@ -20,6 +20,8 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 
         var next = InstanceNameChanges.Keep(snapshot, wanted).Clone();
         next.Metadata ??= new ObjectMeta();
+        var isCreateOnly = next.Metadata.Revision == Defaults.CreateOnlyRevision;
+        next.Metadata.Revision = isCreateOnly ? 0 : next.Metadata.Revision;
         var before = snapshot.Find(wanted.SpecCase, wanted.Name());
         if (wanted.Metadata?.Revision is { } expected and > 0 && expected != (before?.Metadata.Revision ?? 0))
         {
@@ -64,6 +66,11 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         if (same.SaysTheSameAs(next))
         {
             return (next, ApplyResult.Types.Change.Unchanged);
+        }
+
+        if (isCreateOnly)
+        {
+            throw CallErrors.Aborted($"{wanted.Title()} has been created meanwhile");
         }
 
         if (!same.Spec()!.SaysTheSameAs(next.Spec()!))

@@ -24,6 +24,10 @@ internal static partial class Wording
             $"{node} has left gracefully. What is started there by hand is unknown until it returns.",
             $"If it is off, power it on. Otherwise: mkctl node up {node}", Advice.Rejoin, Advice.PowerOn);
 
+    public static Problem NodeLeftForPatch(string node, string job) =>
+        ProblemKind.NodeLeft.About("Node", node,
+            $"{node} has left to be patched.", $"Job {job} brings it back. To follow it: mkctl job watch {job}");
+
     public static Problem NewNodeOffline(string node, string reason, NodeSpec? declared, bool isWitness) =>
         ProblemKind.NodeOffline.About("Node", node,
             $"{node} is offline: {reason}.",

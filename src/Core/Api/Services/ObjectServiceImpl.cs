@@ -43,6 +43,7 @@ internal sealed class ObjectServiceImpl(
                 context.CancellationToken));
         }
 
+        response.FieldWarnings.Add(response.Warnings.Select(Model.Validation.Warnings.FieldsOf));
         return response;
     }
 

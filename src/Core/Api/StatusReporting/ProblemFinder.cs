@@ -155,7 +155,9 @@ internal static class ProblemFinder
         }
         else if (HeartbeatProblems.HasLeft(node, snapshot))
         {
-            problems.Add(Wording.NodeLeft(node.Name));
+            problems.Add(StoredJobs.PatchOf(snapshot, node.Name) is { } patch
+                ? Wording.NodeLeftForPatch(node.Name, $"{patch.Id}")
+                : Wording.NodeLeft(node.Name));
         }
         else if (node.State == NodeState.Offline && NewNode.Is(snapshot, node.Name))
         {

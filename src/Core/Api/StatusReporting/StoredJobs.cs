@@ -26,6 +26,10 @@ internal static class StoredJobs
     public static bool AnyRuns(ClusterSnapshot snapshot) => snapshot.RowsOf(ApiTables.Jobs).Values
         .Any(job => job.State == JobState.Running && job.History == snapshot.History.Id);
 
+    /// <summary>The running patch whose turn it is on a node.</summary>
+    public static Job? PatchOf(ClusterSnapshot snapshot, string node) =>
+        Of(snapshot).Find(job => job is { State: JobState.Running, Spec.Patch: not null } && job.Node == node);
+
     /// <summary>The leader, even if a job has taken it out of service; otherwise the first node that can.</summary>
     public static string? Runner(ClusterSnapshot snapshot)
     {

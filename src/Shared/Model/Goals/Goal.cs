@@ -18,6 +18,9 @@ public abstract class Goal(string doing)
     /// <summary>Gets whether a wait includes what the change sets in motion for other resources.</summary>
     public bool AwaitsOthers { get; init; } = true;
 
+    /// <summary>Gets whether a node leaves, so that a shutdown lock keeps its resources down on purpose.</summary>
+    public bool IsLeave { get; init; }
+
     /// <summary>
     /// Gets what tells why the cluster puts the request off until something has ended by itself; null when it does not.
     /// </summary>

@@ -29,6 +29,7 @@ public sealed record NodeTarget(Func<GetStatusResponse, NodeStatus, string?> Mis
         {
             Undo = undo,
             AwaitsOthers = this != Down && this != Up,
+            IsLeave = this == Down,
             Postponed = status => status.Nodes.Where(node => Empties && isMeant(node.Name) && node.Needed.Length > 0)
                 .Select(node => $"{node.Name} waits, because {node.Needed}").FirstOrDefault(),
             Risk = status => status.Nodes.Where(node => this == Down && isMeant(node.Name) && node.NeededForQuorum)

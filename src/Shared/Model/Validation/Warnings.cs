@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using Microkernel.Model.Agents;
 using Microkernel.Model.Validation.WarningRules;
 
 namespace Microkernel.Model.Validation;
 
 /// <summary>Collects the warnings about a configuration: what is allowed, but likely to surprise.</summary>
-public static class Warnings
+public static partial class Warnings
 {
     private const int WarningsMax = 100;
 
@@ -38,4 +39,17 @@ public static class Warnings
         var titles = applied.Select(one => one.Title()).ToHashSet();
         return warnings.Where(warning => !known.Contains(warning) || titles.Contains(warning.Split(": ")[0]));
     }
+
+    /// <summary>Returns the parts of a warning, which begins as a <see cref="FieldProblem"/> does.</summary>
+    public static V1.FieldWarning FieldsOf(string warning) => Subject().Match(warning) is { Success: true } subject
+        ? new()
+        {
+            About = new() { Kind = subject.Groups["kind"].Value, Name = subject.Groups["name"].Value },
+            Path = subject.Groups["path"].Value,
+            Message = warning[subject.Length..],
+        }
+        : new() { Message = warning };
+
+    [GeneratedRegex(@"^(?<kind>\w+)/(?<name>\S+): (?:(?<path>spec\.\S+): )?")]
+    private static partial Regex Subject();
 }

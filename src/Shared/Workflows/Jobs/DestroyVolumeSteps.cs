@@ -37,6 +37,7 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
             destruction.Pool.RequireWhole();
         }
 
+        destruction.RequireStoppable();
         job.Checkpoint = new JobCheckpoint
         {
             Pool = destruction.Pool.Name,
@@ -49,6 +50,7 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
 
     private async Task<JobStep> DeleteAsync(VolumeDestruction destruction)
     {
+        destruction.RequireStoppable();
         await calls.DeleteAsync(destruction.Objects);
         return new JobStep.Enter(JobPhase.Settling);
     }

@@ -45,6 +45,9 @@ public abstract class JobCalls
     internal Task SetLeaveAsync(string node, bool leave) => ChangeAsync((core, options) =>
         Operations(core).SetLeaveAsync(new() { Node = node, Leave = leave, Force = false }, options));
 
+    internal Task SetStandbyAsync(string node, bool standby) => ChangeAsync((core, options) =>
+        Operations(core).SetStandbyAsync(new() { Node = node, Standby = standby }, options));
+
     internal Task MoveAsync(MoveRequest move) =>
         ChangeAsync((core, options) => Operations(core).MoveAsync(move, options));
 

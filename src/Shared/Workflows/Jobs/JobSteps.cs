@@ -43,6 +43,20 @@ internal abstract class JobSteps
     protected static bool HasLostItsLeader(Job job, GetStatusResponse status) =>
         job.Checkpoint.Term != 0 && job.Checkpoint.Term != status.Term;
 
+    protected static void RememberNodes(Job job, GetStatusResponse status)
+    {
+        foreach (var node in status.Nodes.Where(one => one.Name != job.Node && one.Since is not null))
+        {
+            job.Checkpoint.OnlineSince[node.Name] = node.Since;
+        }
+    }
+
+    /// <summary>Returns the other nodes that have been away since <see cref="RememberNodes"/>.</summary>
+    protected static IEnumerable<string> Absentees(Job job, GetStatusResponse status) =>
+        from node in status.Nodes
+        where job.Checkpoint.OnlineSince.GetValueOrDefault(node.Name)?.Equals(node.Since) == false
+        select node.Name;
+
     protected static void RememberFailures(Job job, GetStatusResponse status)
     {
         job.Checkpoint.Failures.Clear();

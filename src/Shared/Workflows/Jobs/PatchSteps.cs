@@ -29,6 +29,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         JobPhase.Checking => Check(await calls.StatusAsync()),
         JobPhase.Drilling => await DrillAsync(),
         JobPhase.Leaving => await LeaveAsync(),
+        JobPhase.Migrating => await MigrateAsync(),
         JobPhase.Draining => await OnHostAsync(DrainAsync),
         JobPhase.Patching => await OnHostAsync(PatchAsync),
         JobPhase.Rebooting => await OnHostAsync(RebootAsync),
@@ -101,6 +102,8 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         Note($"Drill: {report.Summary()}.");
         if (done > 0)
         {
+            job.Notes.Add(Absentees(job, status).Select(other =>
+                new JobNote { Message = $"{other}: was away while {Node} was patched; see 'mkctl events'." }));
             Note($"{Node}: done.");
         }
 
@@ -111,6 +114,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         }
 
         job.Checkpoint = new JobCheckpoint { Moves = { loss.Moves } };
+        RememberNodes(job, status);
         RememberFailures(job, status);
         Note($"{Node}: leaves the cluster …");
         Describe($"If {Node} is out of service, 'mkctl node up {Node}' brings it back. ", isPatched: false);
@@ -161,12 +165,53 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
                 return stuck with { Message = $"Emptying {Node} is not possible now.", Kind = JobFailureKind.Refused };
             }
 
+            if (HasGuests(outlook))
+            {
+                job.Checkpoint.Standby |= !node.Node.Standby;
+                Describe($"If {Node} is in standby, 'mkctl unstandby {Node}' ends that. ", isPatched: false);
+                return new JobStep.Enter(JobPhase.Migrating);
+            }
+
             await calls.SetLeaveAsync(Node, leave: true);
         }
 
+        await EndOwnStandbyAsync();
         Describe(OutOfService, isPatched: false);
         return new JobStep.Enter(JobPhase.Draining);
     }
+
+    /// <summary>After a failed migration, the plan of a leave has a restart in its place.</summary>
+    private bool HasGuests(Outlook leave) => leave.Status.Resources.Any(resource => resource.Nodes.Contains(Node)
+        && leave.ActionsOf(resource.Name).Select(action => action.Operation)
+            .Concat(resource.Failures.Select(failure => failure.Operation)).Contains("migrate_to"));
+
+    /// <summary>A leave restarts a guest whose migration fails, but a standby lets it run.</summary>
+    private async Task<JobStep> MigrateAsync()
+    {
+        var outlook = await calls.OutlookAsync(new GetPlanRequest { StandbyNodes = { Node } });
+        if (NewFailure(job, outlook.Status.Resources) is { } failure)
+        {
+            await EndOwnStandbyAsync();
+            Describe($"{Node} has not left the cluster. ", isPatched: false);
+            return new JobStep.Fail($"While {Node} was emptied, {failure}.");
+        }
+
+        var unfinished = Pursue(NodeTarget.Standby.GoalOf(Emptied.Doing, name => name == Node, undo: ""), outlook);
+        if (unfinished is JobStep.Wait && outlook.Status.Nodes.Any(node => node.Name == Node && !node.Standby))
+        {
+            if (Unsettled(outlook.Status) is { } reason)
+            {
+                return new JobStep.Wait(reason);
+            }
+
+            await calls.SetStandbyAsync(Node, standby: true);
+        }
+
+        return unfinished ?? new JobStep.Enter(JobPhase.Leaving);
+    }
+
+    private Task EndOwnStandbyAsync() =>
+        job.Checkpoint.Standby ? calls.SetStandbyAsync(Node, standby: false) : Task.CompletedTask;
 
     private async Task<JobStep> DrainAsync()
     {
@@ -191,6 +236,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         }
 
         job.Checkpoint.BootId = (await calls.CommandAsync(Node, IdOf(JobPhase.Patching))).BootId;
+        Describe($"The command may still be running on {Node}: let it end first. {OutOfService}", isPatched: false);
         return EnterCommand(JobPhase.Patching, $"runs {Patch.Command[0]}");
     }
 
@@ -199,6 +245,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         var command = await calls.CommandAsync(Node, IdOf(job.Phase));
         if (command.BootId != job.Checkpoint.BootId)
         {
+            Describe(OutOfService, isPatched: false);
             return new JobStep.Fail($"{Node} booted while the command ran.");
         }
 
@@ -209,6 +256,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
 
         if (command.ExitCode != 0)
         {
+            Describe(OutOfService, isPatched: false);
             return new JobStep.Fail($"The command exited with {command.ExitCode} on {Node}.");
         }
 
@@ -241,6 +289,12 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         if (state.Started)
         {
             return null;
+        }
+
+        var status = await calls.StatusAsync();
+        if (status.Maintenance || status.Nodes.Any(node => node.Name == Node && node.Maintenance))
+        {
+            return new JobStep.Wait($"{(status.Maintenance ? "the cluster" : Node)} is in maintenance");
         }
 
         // Since it was drained, the host may have joined again, or become necessary for the quorum.

@@ -52,10 +52,34 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
 
         if (!IsPending(status))
         {
+            if (await HarmAsync() is { } harm)
+            {
+                return new JobStep.Fail($"{Move.Resource} was not moved, because {harm}.", JobFailureKind.Refused)
+                {
+                    MustLast = true,
+                };
+            }
+
             await calls.MoveAsync(Move);
         }
 
         return new JobStep.Enter(JobPhase.Settling);
+    }
+
+    /// <summary>The caller may have chosen the move, or the cluster may have changed since it was chosen.</summary>
+    private async Task<string?> HarmAsync()
+    {
+        var anyway = await calls.PlanAsync(new());
+        var after = await calls.OutlookAsync(new GetPlanRequest { Moves = { Move } });
+        var interrupted = Rebalancer.InterruptedBy(after.Plan).Except(Rebalancer.InterruptedBy(anyway)).ToList();
+        if (interrupted.Select(after.WhyNowhere).OfType<string>().FirstOrDefault() is { } stranded)
+        {
+            return $"afterwards {stranded}";
+        }
+
+        return Rebalance.Live && interrupted.Count > 0
+            ? $"that would interrupt {string.Join(", ", interrupted)}, and only live migrations were asked for"
+            : null;
     }
 
     private JobStep Settle(Outlook outlook)
@@ -63,10 +87,14 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
         var status = outlook.Status;
         if ((AwaitDestination(status) ?? Pursue(new MoveGoal(Move, status) { Undo = "" }, outlook)) is { } unfinished)
         {
-            // If the lost leader was the destination, the failover has undone the move.
-            var isUndone = unfinished is JobStep.Fail && !IsPending(status) && HasLostItsLeader(job, status)
-                && NewFailure(job, status.Resources) is null;
-            return isUndone ? Next(status) : unfinished;
+            if (unfinished is not JobStep.Fail fail || !WasDisturbed(status)
+                || NewFailure(job, status.Resources) is not null)
+            {
+                return unfinished;
+            }
+
+            // A destination that has just returned is not ready at once, or the failover has undone the move.
+            return IsPending(status) ? new JobStep.Wait(fail.Details[0]) { Finally = fail } : Next(status);
         }
 
         if (outlook.Plan.Actions is [var action, ..])
@@ -89,6 +117,9 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
             ? new JobStep.Wait($"{Move.Node} is not online")
             : null;
 
+    private bool WasDisturbed(GetStatusResponse status) =>
+        HasLostItsLeader(job, status) || Absentees(job, status).Contains(Move.Node);
+
     private bool IsPending(GetStatusResponse status) =>
         status.Pending.Any(pending => pending.Kind == PendingKind.Move && pending.About.Name == Move.Resource);
 
@@ -100,6 +131,7 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
         }
 
         job.Checkpoint.Term = status.Term;
+        RememberNodes(job, status);
         RememberFailures(job, status);
         job.Situation = $"If the move of {Move.Resource} is pending, 'mkctl cancel {Move.Resource}' takes it back.";
         return new JobStep.Enter(JobPhase.Moving);

@@ -69,7 +69,7 @@ public sealed class Rebalancer(GetStatusResponse status, Func<GetPlanRequest, Ta
     private static bool IsMoreEven(Dictionary<string, int> next, Dictionary<string, int> load) =>
         next.Values.Sum() == load.Values.Sum() && next.Values.Sum(n => n * n) < load.Values.Sum(n => n * n);
 
-    private static IEnumerable<string> InterruptedBy(GetPlanResponse planned) =>
+    internal static IEnumerable<string> InterruptedBy(GetPlanResponse planned) =>
         planned.Actions.Where(action => action.Operation is "stop" or "demote").Select(action => action.Resource)
             .Except(planned.Actions.Where(action => action.Operation == "migrate_to")
                 .Select(action => action.Resource));

@@ -28,4 +28,17 @@ public sealed record VolumeDestruction(Pool Pool, IReadOnlyList<V1.Object> Objec
                 "Delete that first. For a guest: mkctl vm delete NAME")
             : new(pool, objects);
     }
+
+    /// <exception cref="MistakeException">Something of it runs that the cluster must leave alone.</exception>
+    internal void RequireStoppable()
+    {
+        var inMaintenance = Pool.Status.Nodes.Where(node => node.Maintenance).Select(node => node.Name).ToHashSet();
+        if (Pool.Status.Resources.IntersectBy(Resources, one => one.Name)
+            .FirstOrDefault(one => one.Nodes.Any(node => !one.Managed || inMaintenance.Contains(node))) is { } held)
+        {
+            throw Mistakes.Refused(
+                "volume", $"{held.Name} cannot be stopped while it is unmanaged or in maintenance",
+                $"End the maintenance, or run 'mkctl manage {held.Name}'.");
+        }
+    }
 }

@@ -22,7 +22,8 @@ internal static class NewGuest
             objects[0].Resource.SecretParameters["user-data"] = new() { Secret = secret, Key = "user-data" };
         }
 
-        var nodes = GuestObjects.NodesOf(storage, recipe.Disks.Select(disk => disk.Pool), "disks");
+        var pools = recipe.Disks.Select((disk, index) => storage.PoolNamed(disk.Pool, $"disks[{index}].pool").Name);
+        var nodes = GuestObjects.NodesOf(storage, pools, "disks");
         storage.RequireDriver("libvirt", nodes);
         objects.AddRange(GuestObjects.Hosts(storage.All, nodes));
         foreach (var (volume, disk) in volumes.Zip(recipe.Disks))

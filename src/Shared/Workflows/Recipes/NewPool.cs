@@ -13,6 +13,16 @@ internal static class NewPool
         var objects = StorageObjects.Pool(name, hosts);
         storage.RequireNew(objects, mayReuse: false);
         storage.RequireDriver("drbd", hosts.Select(host => host.Node));
+        foreach (var (index, (node, disk, _)) in hosts.Index())
+        {
+            if (storage.Pools.FirstOrDefault(
+                pool => pool.Declared.Resource.Parameters.GetValueOrDefault($"on.{node}.disk") == disk) is { } owner)
+            {
+                throw Mistakes.Refused(
+                    $"hosts[{index}].disk", $"{disk} on {node} belongs to the pool {owner.Name}", "Take another disk.");
+            }
+        }
+
         return objects;
     }
 }

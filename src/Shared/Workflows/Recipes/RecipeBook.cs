@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using Microkernel.Model;
+using Microkernel.Model.Validation;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 
@@ -9,12 +11,21 @@ public static class RecipeBook
 {
     private const int PasswordLength = 32;
 
+    /// <summary>With <paramref name="createOnly"/>, which earlier cores do not know, no object replaces one.</summary>
     public static async Task<ExpandResponse> ExpandAsync(
-        ExpandRequest request, IClusterReader cluster, CancellationToken cancellation)
+        ExpandRequest request, IClusterReader cluster, CancellationToken cancellation, bool createOnly = false)
     {
         try
         {
-            return new() { Objects = { await ObjectsOfAsync(request, cluster, cancellation) } };
+            var all = await cluster.ListAsync(cancellation);
+            var objects = await ObjectsOfAsync(request, all, cluster, cancellation);
+            RequireValid(all, objects);
+            foreach (var made in createOnly ? objects.ExceptBy(all.Select(o => o.Title()), o => o.Title()) : [])
+            {
+                made.Metadata.Revision = Defaults.CreateOnlyRevision;
+            }
+
+            return new() { Objects = { objects } };
         }
         catch (MistakeException e)
         {
@@ -23,9 +34,8 @@ public static class RecipeBook
     }
 
     private static async Task<IReadOnlyList<V1.Object>> ObjectsOfAsync(
-        ExpandRequest request, IClusterReader cluster, CancellationToken cancellation)
+        ExpandRequest request, IReadOnlyList<V1.Object> all, IClusterReader cluster, CancellationToken cancellation)
     {
-        var all = await cluster.ListAsync(cancellation);
         return request switch
         {
             { Pool: { } pool } => NewPool.Expand(pool, await ReadStorageAsync()),
@@ -41,6 +51,27 @@ public static class RecipeBook
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));
     }
+
+    /// <summary>Finds what Apply would refuse, as far as a field of the recipe is to blame.</summary>
+    private static void RequireValid(IReadOnlyList<V1.Object> all, IReadOnlyList<V1.Object> objects)
+    {
+        var kept = all.ExceptBy(objects.Select(o => o.Title()), o => o.Title());
+        foreach (var problem in ObjectValidator.ValidateChange(all, [.. kept, .. objects], objects))
+        {
+            if (FieldOf(problem) is { } field)
+            {
+                throw Mistakes.Refused(field, $"{problem}", $"Choose another {field}.");
+            }
+        }
+    }
+
+    private static string? FieldOf(FieldProblem problem) => problem.Path switch
+    {
+        "metadata.name" => "name",
+        "spec.agent" => "agent",
+        "spec.parameters.ip" => "address",
+        _ => null,
+    };
 
     private static string NewPassword() => RandomNumberGenerator.GetHexString(PasswordLength, lowercase: true);
 }

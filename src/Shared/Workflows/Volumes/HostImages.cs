@@ -16,7 +16,7 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
             var answer = await cluster.InstructAsync(Request(node, path), cancellation);
             if (answer.Succeeded)
             {
-                return long.Parse(answer.Reason, CultureInfo.InvariantCulture) <= diskMiB
+                return SizeIn(answer, "image", node) <= diskMiB
                     ? node
                     : throw Mistakes.Invalid("disks[0].size", $"{diskMiB}M", $"at least {answer.Reason}M for {path}");
             }
@@ -34,7 +34,7 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
     {
         var answer = await cluster.InstructAsync(Request(node, path), cancellation);
         return answer.Succeeded
-            ? long.Parse(answer.Reason, CultureInfo.InvariantCulture)
+            ? SizeIn(answer, field, node)
             : throw Mistakes.Failed(field, $"{node}: {answer.Reason}");
     }
 
@@ -45,6 +45,11 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
             await MeasureAsync(field, node, path, cancellation);
         }
     }
+
+    private static long SizeIn(InstructResourceResponse answer, string field, string node) =>
+        long.TryParse(answer.Reason, CultureInfo.InvariantCulture, out var size)
+            ? size
+            : throw Mistakes.Failed(field, $"{node}: the driver answered '{answer.Reason}': expected a size in MiB");
 
     private InstructResourceRequest Request(string node, string path) =>
         new() { Node = node, Resource = pool.Name, Command = "admin-measure", Arguments = { ["image"] = path } };

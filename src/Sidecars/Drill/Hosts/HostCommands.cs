@@ -41,6 +41,7 @@ internal sealed class HostCommands(string folder)
             {
                 Directory.CreateDirectory(
                     folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+                RequireIdle();
                 File.WriteAllBytes(at + ".output", []);
                 DetachedProcess.Start(
                     new ToolRun { Path = "/bin/sh", Arguments = ["-c", Wrapper, "sh", at, .. command] });
@@ -83,6 +84,35 @@ internal sealed class HostCommands(string folder)
         }
 
         return response;
+    }
+
+    /// <summary>A command outlives a cancelled patch, and the next patch must not reboot the host under it.</summary>
+    private void RequireIdle()
+    {
+        var running =
+            from output in Directory.EnumerateFiles(folder, "*.output")
+            let at = Path.ChangeExtension(output, null)
+            where !File.Exists(at + ".exit")
+            from process in Directory.EnumerateDirectories("/proc")
+            where IsWrapper(process, at)
+            select Path.GetFileName(process);
+        if (running.FirstOrDefault() is { } id)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition, $"the command of an earlier patch still runs, under process {id}"));
+        }
+    }
+
+    private static bool IsWrapper(string process, string at)
+    {
+        try
+        {
+            return File.ReadAllText(Path.Combine(process, "cmdline")).Split('\0').Contains(at);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
     }
 
     private string PathOf(string id) =>

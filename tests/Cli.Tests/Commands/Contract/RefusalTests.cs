@@ -82,10 +82,37 @@ public class RefusalTests
     {
         await using var cluster = await Office.AfterAsync("ban mail b");
 
-        var run = await cluster.RunAsync("standby a --wait");
+        var run = await cluster.RunAsync("standby a");
 
-        Assert.Equal((ExitCodes.Ok, "a is in standby, and nothing runs there.\n"), (run.ExitCode, run.Output));
+        Assert.Equal(ExitCodes.Ok, run.ExitCode);
         Assert.StartsWith("warning: mail runs nowhere: ", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("standby a")]
+    [InlineData("node down a")]
+    [InlineData("ban mail a")]
+    public async Task Wait_AServiceThatRanRunsNowhere_Fails(string command)
+    {
+        await using var cluster = await Office.AfterAsync("ban mail b");
+
+        var run = await cluster.RunAsync($"{command} --wait");
+
+        Assert.Equal(ExitCodes.Failed, run.ExitCode);
+        Assert.Contains("has ended, but mail runs nowhere: ", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ban mail b", "disable mail")]
+    [InlineData("ban mail b", "standby a --force")]
+    [InlineData("ban mail b; ban mail a", "standby a")]
+    [InlineData("standby b", "standby a")]
+    [InlineData("ban mail b; set cluster shutdownLock=true", "node down a")]
+    public async Task Wait_AServiceIsDownAsAskedOrAsBefore_Succeeds(string before, string command)
+    {
+        await using var cluster = await Office.AfterAsync(before);
+
+        Assert.Equal(ExitCodes.Ok, (await cluster.RunAsync($"{command} --wait")).ExitCode);
     }
 
     [Theory]

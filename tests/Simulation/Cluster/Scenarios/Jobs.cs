@@ -1,11 +1,17 @@
+using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Api.Jobs;
 using Microkernel.Api.Objects;
+using Microkernel.Manifests;
+using Microkernel.Store;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 using Simulation.Cluster.Administration;
+using Simulation.Cluster.Faults;
 using Simulation.Cluster.Sidecars;
 using static Simulation.Cluster.Scenarios.Script;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
+using ResourceAction = Microkernel.Driver.V1.ResourceAction;
 
 namespace Simulation.Cluster.Scenarios;
 
@@ -13,6 +19,8 @@ namespace Simulation.Cluster.Scenarios;
 internal static class Jobs
 {
     private static readonly JobSpec Destroy = new() { DestroyVolume = new() { Volume = "data" } };
+    private static readonly JobSpec Forget = new() { RepairArray = new() { Resource = "array", Forget = true } };
+    private static readonly ByteString RecordKey = ByteString.CopyFromUtf8("/drivers/md/array");
 
     [Scenario(3)]
     public static void Patch_RunnerLostAtEachStep_RunsItsCommandsOnce(Script script)
@@ -43,6 +51,7 @@ internal static class Jobs
 
         ExpectSuccess(site.AwaitEnd());
         Expect(site.Drills.Values.All(drill => drill.Started is ["upgrade", "reboot"]));
+        Expect(!site.Last.Notes.Any(note => note.Message.Contains("was away", StringComparison.Ordinal)));
         script.Settle();
     }
 
@@ -73,7 +82,82 @@ internal static class Jobs
 
         script.Throughout(60, () => drill.Started.Count == 1);
         Expect(site.Last is { State: JobState.Cancelled, Spec.Patch.Command: ["run"] });
+        Expect(site.Last.Situation.StartsWith("The command may still be running on n1", StringComparison.Ordinal));
         script.SetLeave(script.World.Hosts[0], leave: false);
+    }
+
+    [Scenario(3)]
+    public static void Patch_MaintenanceBegins_RebootsOnlyAfterIt(Script script)
+    {
+        var site = BeginPatchOfTheFirstHost(script);
+
+        script.ChangeCluster(script.Leader, cluster => cluster.Maintenance = true);
+
+        script.Throughout(60, () => site.Drills[script.World.Hosts[0]].Started is ["upgrade"]);
+        script.ChangeCluster(script.Leader, cluster => cluster.Maintenance = false);
+        ExpectSuccess(site.AwaitEnd());
+    }
+
+    [Scenario(3)]
+    public static void Patch_WhileItsCommandRuns_KeepsTheHostOut(Script script)
+    {
+        var site = BeginPatchOfTheFirstHost(script);
+        var join = new SetLeaveRequest { Node = "n1", Force = false };
+
+        Expect(IsRefused(() => script.Ask(script.Leader, core => core.Operations.SetLeave(join, Call))));
+
+        Expect(Status(script.Leader).Problems.Any(one => one.Remedy.EndsWith("job watch 1", StringComparison.Ordinal)));
+        ExpectSuccess(site.AwaitEnd());
+    }
+
+    [Scenario(3)]
+    public static void Patch_AnotherHostFailsMeanwhile_SaysSo(Script script)
+    {
+        var site = BeginPatchOfTheFirstHost(script);
+
+        Break(script.World.Hosts[1]);
+        script.Wait(30);
+        script.Repair(script.World.Hosts[1]);
+
+        Expect(site.AwaitEnd().Notes.Any(note => note.Message.StartsWith("n2: was away", StringComparison.Ordinal)));
+    }
+
+    [Scenario(3, Hazards.Migration)]
+    public static void Patch_AMigrationFails_LeavesTheGuestRunningAlsoWhenRepeated(Script script)
+    {
+        var site = new JobSite(script);
+        var host = script.PlaceOf("mail");
+        script.World.Moods.Always[(host.Name, "mail", ResourceAction.MigrateTo)] = AgentMood.Fails;
+
+        for (var attempt = 0; attempt < 2; attempt++)
+        {
+            site.Start(Patch("upgrade", host.Name));
+
+            script.Throughout(90, () => host.Active.Contains("mail"));
+            Expect(site.Last.State == JobState.Failed && site.Drills[host].Started.Count == 0, $"failed: {site.Last}");
+            Expect(Status(host).Nodes.All(node => node is { State: NodeState.Online, Standby: false }));
+        }
+    }
+
+    [Scenario(3, Hazards.Migration)]
+    public static void Patch_OfAHostWithAGuest_EndsItsStandbyThoughTheRunnerIsLost(Script script)
+    {
+        var site = new JobSite(script);
+        site.LoseTheRunnerAtEachStep(
+            steps: 5,
+            () =>
+            {
+                var host = script.World.Hosts.First(one => !one.IsWitness && one != script.Leader);
+                script.Ask(host, core => core.Operations.Move(new() { Resource = "mail", Node = host.Name }, Call));
+                script.Wait(30);
+                return Patch("upgrade", host.Name);
+            },
+            job =>
+            {
+                // The lost runner may have been the destination.
+                Expect(job.Failure?.Message.Contains("migrate_", StringComparison.Ordinal) != false, $"{job}");
+                Expect(!Status(script.Leader).Nodes.Any(node => node.Standby));
+            });
     }
 
     [Scenario(3)]
@@ -97,6 +181,42 @@ internal static class Jobs
     }
 
     [Scenario(3)]
+    public static void Rebalance_LiveWithAMoveThatRestarts_MovesNothing(Script script)
+    {
+        var site = new JobSite(script);
+        var from = script.PlaceOf("web");
+        var to = script.World.Hosts.First(host => !host.IsWitness && host != from);
+        var move = new MoveRequest { Resource = "shop", Node = to.Name };
+
+        site.Start(new() { Rebalance = new() { Live = true, Moves = { move } } });
+
+        Expect(site.AwaitEnd().Failure?.Kind == JobFailureKind.Refused && script.PlaceOf("web") == from);
+    }
+
+    [Scenario(2)]
+    public static void Patch_InTheLogOfARecoveredHost_IsCancelled(Script script)
+    {
+        var site = new JobSite(script);
+        var (ahead, behind) = (script.Leader, script.World.Hosts.First(host => host != script.Leader));
+        site.Start(Patch("upgrade", behind.Name));
+        script.Within(120, () => site.Drills[behind].Started.Count == 1);
+        Break(behind);
+        Break(ahead);
+        script.Repair(behind);
+        script.Wait(20);
+        Expect(!Status(behind).Quorate);
+
+        script.Recover(behind);
+
+        script.Within(60, () => site.Last.State == JobState.Cancelled);
+        script.Throughout(60, () => site.Drills[behind].Started is ["upgrade"]);
+        script.SetLeave(behind, leave: false);
+        script.Repair(ahead);
+        script.Settle();
+        Expect(site.Last.State == JobState.Cancelled && !IsListed(script));
+    }
+
+    [Scenario(3)]
     public static void DestroyVolume_RunnerLostAtEachStep_LeavesNothing(Script script)
     {
         var site = new JobSite(script);
@@ -112,6 +232,20 @@ internal static class Jobs
                 ExpectSuccess(job);
                 Expect(Copies(site) == 0 && Declared(script, "data") is null);
             });
+    }
+
+    [Scenario(3)]
+    public static void DestroyVolume_InMaintenance_ChangesNothing(Script script)
+    {
+        var site = new JobSite(script);
+        DeclareVolume(script, site);
+        script.ChangeCluster(script.Leader, cluster => cluster.Maintenance = true);
+
+        site.Start(Destroy);
+
+        Expect(site.AwaitEnd() is { Phase: JobPhase.Checking, Failure.Kind: JobFailureKind.Refused });
+        Expect(Declared(script, "data") is not null);
+        script.ChangeCluster(script.Leader, cluster => cluster.Maintenance = false);
     }
 
     [Scenario(3)]
@@ -175,6 +309,58 @@ internal static class Jobs
     }
 
     [Scenario(3)]
+    public static void ForgetArray_RunnerLostAtEachStep_DeletesItsRecord(Script script)
+    {
+        var site = new JobSite(script);
+        site.Declare(Resource("array", "agent: 'md:array', targetRole: Stopped"));
+        site.LoseTheRunnerAtEachStep(
+            steps: 3,
+            () =>
+            {
+                WriteRecord(script);
+                return Forget;
+            },
+            job =>
+            {
+                ExpectSuccess(job);
+                Expect(!HasRecord(script));
+            });
+    }
+
+    [Scenario(3)]
+    public static void ForgetArray_ThatRuns_KeepsItsRecord(Script script)
+    {
+        var site = new JobSite(script);
+        WriteRecord(script);
+        site.Declare(Resource("array", "agent: 'md:array'"));
+        script.Wait(20);
+
+        site.Start(Forget);
+
+        Expect(site.AwaitEnd().Failure?.Kind == JobFailureKind.Refused && HasRecord(script));
+    }
+
+    [Scenario(3)]
+    public static void Wait_ForAGuestWhoseVolumeIsIncomplete_IsNotStuck(Script script)
+    {
+        var site = new JobSite(script);
+        DeclareVolume(script, site);
+        var guest = ManifestReader.Read(Resource("vm", "agent: 'drbd:guest'"))[0].Object;
+        script.Ask(script.Leader, core => core.Get<ObjectWriter>().ApplyAsync(
+            new() { Objects = { guest, GuestObjects.Uses("vm", "data") } }, audit: null, core.Process.Ended));
+        script.Wait(10);
+
+        var answer = script.Ask(script.Leader, core =>
+            core.Operations.Wait(new() { Started = "vm", Timeout = new() { Seconds = 5 } }, Call));
+
+        Expect(answer is { Reached: false, Stuck: false, Obstacles.Count: > 0 });
+        Expect(IsVolumeReady(replicated: false) && !IsVolumeReady(replicated: true));
+
+        bool IsVolumeReady(bool replicated) => script.Ask(script.Leader, core =>
+            core.Operations.Wait(new() { Started = "data", Replicated = replicated, Timeout = new() }, Call)).Reached;
+    }
+
+    [Scenario(3)]
     public static void Volume_RenamedOrGivenAnotherPool_IsRefused(Script script)
     {
         DeclareVolume(script, new JobSite(script));
@@ -185,6 +371,14 @@ internal static class Jobs
 
         void Set(string name, string value) =>
             script.Change(script.Leader, Kind.Resource, "data", volume => volume.Resource.Parameters[name] = value);
+    }
+
+    private static JobSite BeginPatchOfTheFirstHost(Script script)
+    {
+        var site = new JobSite(script);
+        site.Start(Patch("upgrade", "n1"));
+        script.Within(120, () => site.Drills[script.World.Hosts[0]].Started.Count == 1);
+        return site;
     }
 
     private static JobSpec Patch(string argument, params string[] nodes) =>
@@ -206,6 +400,12 @@ internal static class Jobs
 
     private static ResourceSpec? Declared(Script script, string name) =>
         script.Leader.Core!.Snapshot.Find(Kind.Resource, name)?.Resource;
+
+    private static void WriteRecord(Script script) => script.Ask(script.Leader, async core =>
+        await core.Get<IKeyValueStore>().PutAsync(new() { Key = RecordKey }, core.Process.Ended));
+
+    private static bool HasRecord(Script script) => script.Ask(script.Leader, async core =>
+        await core.Get<IKeyValueStore>().RangeAsync(new() { Key = RecordKey }, core.Process.Ended)).Count > 0;
 
     private static int Copies(JobSite site) => site.Disks.Values.Count(disks => disks.Volumes.Contains("data"));
 

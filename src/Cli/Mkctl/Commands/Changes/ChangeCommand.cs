@@ -74,6 +74,7 @@ internal abstract class ChangeCommand : ClusterCommand
             {
                 var objects = await ChangeAsync(session, cancellation);
                 tracker = dryRun ? null : await PursueAsync(session, objects, cancellation);
+                await (tracker?.RememberAsync(cancellation) ?? Task.CompletedTask);
                 return objects;
             },
             cancellation, dryRun, ChecksParameters(session));

@@ -74,7 +74,9 @@ internal sealed class RestartCommand : ClusterCommand
             goal = new RunGoal(doing, names) { Undo = string.Empty };
         }
 
-        var done = (await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation))!;
+        var tracker = new GoalTracker(session, goal) { Waits = true };
+        tracker.Remember(status);
+        var done = (await tracker.FinishAsync(cancellation))!;
         var places = string.Join(", ", done.Of(names).SelectMany(resource => resource.Nodes).Distinct());
         session.Print(
             done, names, () => session.Out.WriteLine($"{string.Join(", ", names)} restarted on {places}."));

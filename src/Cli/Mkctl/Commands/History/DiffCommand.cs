@@ -58,7 +58,7 @@ internal sealed class DiffCommand : ClusterCommand
                 "-f compares with the cluster as it is now: leave out --since, --until and --directory.");
         }
 
-        var (manifests, pruned) = await _manifests.ReadAsync(session, overwrites: null, cancellation);
+        var (manifests, pruned, _) = await _manifests.ReadAsync(session, overwrites: null, cancellation);
         return await ManifestDiff.PrintAsync(session, manifests, pruned, cancellation);
     }
 

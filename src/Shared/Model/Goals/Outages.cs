@@ -1,0 +1,36 @@
+using Microkernel.Model.Verdicts;
+using Microkernel.V1;
+
+namespace Microkernel.Model.Goals;
+
+/// <summary>Finds the services that a change has taken down although nobody asked for that.</summary>
+public static class Outages
+{
+    /// <summary>Returns the resources that serve, or are only now being stopped.</summary>
+    public static IEnumerable<string> Running(GetStatusResponse status) => status.Resources
+        .Where(one => one.EffectiveAvailability().Serves() || one.State is RunState.Stopping or RunState.Demoting)
+        .Select(one => one.Name);
+
+    /// <summary>Returns those of some resources that should serve and do not.</summary>
+    public static List<ResourceStatus> Among(IReadOnlySet<string> names, Outlook outlook) =>
+        !outlook.Status.Quorate || IsShutDown(outlook.Status)
+            ? []
+            : [.. outlook.Status.Resources.Where(one => names.Contains(one.Name) && IsDown(one, outlook))];
+
+    /// <summary>Returns those that are down, and for which nothing is planned.</summary>
+    public static List<ResourceStatus> Lasting(IReadOnlySet<string> names, Outlook outlook) =>
+        Among(names, outlook).FindAll(one => !outlook.ActionsOf(one.Name).Any());
+
+    /// <summary>Returns why a resource is down.</summary>
+    public static string Describe(ResourceStatus resource, Outlook outlook) =>
+        outlook.WhyNowhere(resource.Name) ?? $"{resource.Name} is down: {resource.Verdict?.Reason}";
+
+    /// <summary>An earlier core gives no verdicts, so only its plan tells an outage from a wanted stop.</summary>
+    private static bool IsDown(ResourceStatus resource, Outlook outlook) =>
+        resource.Managed && resource.EffectiveAvailability() == Availability.Down
+        && (resource.Verdict is not null || outlook.WhyNowhere(resource.Name) is not null);
+
+    /// <summary>Taking every host out of service is a request to stop everything.</summary>
+    private static bool IsShutDown(GetStatusResponse status) =>
+        status.Nodes.All(node => node.Witness || node.Standby || node.MayPowerOff || node.NeededForQuorum);
+}
