@@ -259,8 +259,8 @@ test("replicated disks: only a free one is offered; its form takes values by nod
 test("first run: hosts join by commands that the page makes, and are fenced by a device that answers", () => {
   const world = founded();
   world.warn = (objects) => [
-    "Node/vapp2: nobody fences it",
-    ...(objects.length > 1 ? ["FenceDevice/fence-vapp1: it has no password"] : []),
+    { about: { kind: "Node", name: "vapp2" }, message: "nobody fences it" },
+    ...(objects.length > 1 ? [{ about: { kind: "FenceDevice", name: "fence-vapp1" }, message: "it has no password" }] : []),
   ];
   return visit(world, async (page, server) => {
     const steps = page.getByRole("region", { name: "First steps" });
@@ -300,5 +300,26 @@ test("first run: hosts join by commands that the page makes, and are fenced by a
     assert.deepEqual(device.parameters, { ip: "10.0.9.1", username: "ha" });
     assert.equal(device.secretParameters.password.secret, "fence-vapp1");
     assert.deepEqual([level.node, level.devices[0].device], ["vapp1", "fence-vapp1"]);
+  });
+});
+
+test("an edit with a risk is forced only after consent to that very draft", () => {
+  const world = { ...office(), risk: "this change would restart db" };
+  return visit(world, async (page) => {
+    const [apply, consent] = [page.getByRole("button", { name: "Apply" }), page.getByLabel("Force this change")];
+    await go(page, "#/edit/Resource/db");
+    await fill(page, { Description: "first draft" });
+    await page.getByRole("region", { name: "Review" }).getByText("first draft").waitFor({ state: "attached" });
+    await page.getByText(world.risk).waitFor();
+    assert.ok(await apply.isDisabled());
+    await consent.check();
+    await fill(page, { Description: "second draft" });
+    await page.getByRole("region", { name: "Review" }).getByText("second draft").waitFor({ state: "attached" });
+    assert.ok(await apply.isDisabled());
+    await consent.check();
+    await checkAccess(page);
+    await apply.click();
+    await page.getByText("Applied: Resource/db.").waitFor();
+    assert.equal(world.applied[0].metadata.annotations.description, "second draft");
   });
 });

@@ -104,7 +104,7 @@ test("names are sorted as people count, in the list and in the tree, which leads
     await page.getByRole("heading", { level: 1, name: "web1" }).waitFor();
   }));
 
-test("problems: a headline, one cause and a button; many of a kind are one; no exit code's name, and commands only in the details", () =>
+test("problems: a headline, one cause and a button; many of a kind are one; the driver's own words, and commands only in the details", () =>
   visit(crisis(), async (page) => {
     const problems = page.getByRole("region", { name: "Problems" });
     await problems.getByRole("heading", { name: "12 resources have failed" }).waitFor();
@@ -112,13 +112,12 @@ test("problems: a headline, one cause and a button; many of a kind are one; no e
     await problems.getByRole("button", { name: "Clear failures" }).waitFor();
     await problems.getByText("Show all 12").click();
     const one = problems.locator(".problem .problem").first();
-    await one.getByText("Start on vapp2: the agent reported an error").waitFor();
+    await one.getByText("Start on vapp2: failed (OCF_ERR_GENERIC)").waitFor();
     assert.doesNotMatch(await page.getByRole("main").innerText(), /mkctl/);
     await one.getByText("Details").click();
     await one.getByText("Fix the cause, then: mkctl cleanup").waitFor();
     await problems.getByRole("article").first().getByText("Details").click();
     await problems.getByText("MK-RESOURCE-DOWN").waitFor();
-    assert.doesNotMatch(await page.getByRole("main").innerText(), /OCF_/);
   }));
 
 test("events: those of an incident are one entry, which unfolds", () =>

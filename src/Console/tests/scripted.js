@@ -52,13 +52,6 @@ const [ok, unavailable, unauthenticated] = [0, 14, 16].map(ending);
 
 /** Refuses a call for fields, as { "Resource/web: spec.parameters.ip": "why" }: a google.rpc.BadRequest among the details. */
 function refusal(problems) {
-  const write = (fields, writer = new BinaryWriter()) =>
-    fields
-      .reduce(
-        (all, [number, value]) => all.tag(number, WireType.LengthDelimited)[typeof value === "string" ? "string" : "bytes"](value),
-        writer,
-      )
-      .finish();
   const violations = Object.entries(problems).map(([field, text]) => [
     1,
     write([
@@ -66,20 +59,33 @@ function refusal(problems) {
       [2, text],
     ]),
   ]);
+  return failure(3, "google.rpc.BadRequest", write(violations));
+}
+
+const write = (fields, writer = new BinaryWriter()) =>
+  fields
+    .reduce(
+      (all, [number, value]) => all.tag(number, WireType.LengthDelimited)[typeof value === "string" ? "string" : "bytes"](value),
+      writer,
+    )
+    .finish();
+
+/** Ends a call with a code and one detail. */
+function failure(code, type, detail) {
   const any = write([
-    [1, "type.googleapis.com/google.rpc.BadRequest"],
-    [2, write(violations)],
+    [1, `type.googleapis.com/${type}`],
+    [2, detail],
   ]);
   const details = write(
     [
       [2, "refused"],
       [3, any],
     ],
-    new BinaryWriter().tag(1, WireType.Varint).int32(3),
+    new BinaryWriter().tag(1, WireType.Varint).int32(code),
   );
   return frame(
     0x80,
-    Buffer.from(`grpc-status: 3\r\ngrpc-message: refused\r\ngrpc-status-details-bin: ${Buffer.from(details).toString("base64")}\r\n`),
+    Buffer.from(`grpc-status: ${code}\r\ngrpc-message: refused\r\ngrpc-status-details-bin: ${Buffer.from(details).toString("base64")}\r\n`),
   );
 }
 
@@ -109,17 +115,18 @@ const answersOf = (world, declare) => ({
   TestAlert: ({ node }) => ({ tests: [{ failure: node === "witness" ? "no route to host" : "" }] }),
   Snapshot: () => ({ blob: Buffer.alloc(100) }),
   ReadManifests: ({ text }) => readManifest(text),
-  Apply: ({ objects, dryRun }) => {
+  Apply: ({ objects, dryRun, force }) => {
     const problems = world.refuse?.(objects) ?? {};
     if (Object.keys(problems).length > 0) return refusal(problems);
+    if (world.risk && !force) return failure(9, "microkernel.v1.ForcibleRisk", write([[1, world.risk]]));
     if (!dryRun) declare(objects);
-    return { warnings: world.warn?.(objects) };
+    return { fieldWarnings: world.warn?.(objects) };
   },
 });
 
 /**
  * Serves a world: `status` (a WatchStatusResponse), `objects`, `history`, `incidents`, `plan`, `expand` (answers a recipe), `agents` by name,
- * `refuse` (returns what is wrong with objects, by field), `warn` (returns texts), the caller's `role`, and `hasEnded` for a session
+ * `refuse` (returns what is wrong with objects, by field), `warn` (returns warnings), `risk`, the caller's `role`, and `hasEnded` for a session
  * that is over. Requests are kept in `asked` by method, what was declared in `applied`.
  * What is published goes to every page that follows the status.
  */

@@ -94,9 +94,7 @@ def write_manifests(module, folder):
 
 def preview(module, options):
     """Returns the result of the task, as far as the cluster can tell without a change, and its warnings."""
-    output, remarks = mkctl.run(module, ["apply", "--dry-run", "--output", "json", *options])
-    answer = json.loads(output)
-    warnings = re.findall(r"(?m)^warning: (.*)", remarks) + answer["warnings"]
+    answer = mkctl.ask(module, ["apply", "--dry-run", *options])
     changes = changes_of(answer)
     result = {"changed": bool(changes), "changes": changes, "restarts": [], "plan": []}
     if changes:
@@ -105,7 +103,7 @@ def preview(module, options):
         if module._diff:
             steps = "".join(f"  {line}\n" for line in result["plan"] or ["no resource is stopped or started"])
             result["diff"] = {"prepared": f"{mkctl.run(module, ['diff', *options])[0]}Then:\n{steps}"}
-    return result, warnings
+    return result, answer["warnings"]
 
 
 def apply(module, folder):

@@ -1,6 +1,7 @@
 // Why calls failed, in words.
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { Code, ConnectError } from "@connectrpc/connect";
+import { ForcibleRiskSchema } from "../../generated/microkernel/v1/obstacle_pb.js";
 
 /** Something wrong with a field of an object. */
 export interface FieldProblem {
@@ -33,6 +34,9 @@ export function wordsFor(error: unknown): string {
       return failure.rawMessage;
   }
 }
+
+/** Returns the risk for which a call was refused, if `force` would accept it. */
+export const riskOf = (error: unknown) => ConnectError.from(error).findDetails(ForcibleRiskSchema)[0]?.reason;
 
 /** Returns the fields that a refusal names: a google.rpc.BadRequest among its details. */
 export function fieldProblems(error: unknown): FieldProblem[] {

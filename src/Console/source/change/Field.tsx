@@ -1,7 +1,6 @@
 import { createContext, type ComponentChildren } from "preact";
 import { useContext } from "preact/hooks";
 import type { FieldProblem } from "../api/failures";
-import { plain } from "../components/words";
 
 /** What is wrong with the fields of a form, and what may not be meant, by their paths. */
 export const Findings = createContext<{ problems: readonly FieldProblem[]; warnings: readonly FieldProblem[] }>({
@@ -9,7 +8,7 @@ export const Findings = createContext<{ problems: readonly FieldProblem[]; warni
   warnings: [],
 });
 
-const at = (all: readonly FieldProblem[], path: string) => all.filter((one) => one.path === path).map(({ text }) => plain(text));
+const at = (all: readonly FieldProblem[], path: string) => all.filter((one) => one.path === path).map(({ text }) => text);
 
 /** Whether something was found at or below one of some paths. */
 export function useHasFindings(paths: readonly string[]): boolean {

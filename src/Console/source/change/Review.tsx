@@ -3,9 +3,9 @@ import { useState } from "preact/hooks";
 import { objects as service } from "../api/clients";
 import { sentenceOf, wordsFor, type FieldProblem } from "../api/failures";
 import { told } from "../components/question";
-import { plain } from "../components/words";
 import { Consequences } from "../plan/Consequences";
 import { Changes, changesOf } from "./Changes";
+import { CheckField } from "./Field";
 import type { Check } from "./useCheck";
 
 /** What is about to be declared: what is wrong with it, what the cluster would do, what differs, and the button that does it. */
@@ -27,18 +27,17 @@ export function Review({
   children?: ComponentChildren;
 }) {
   const [busy, setBusy] = useState(false);
-  const { objects, problems, warnings, plan } = check;
+  // Consent holds for one draft only.
+  const [accepted, setAccepted] = useState<Check>();
+  const force = accepted === check;
+  const { objects, problems, warnings, risk, plan } = check;
   const changes = changesOf(objects);
-  const rest = (all: readonly FieldProblem[]) =>
-    all
-      .filter((one) => !isShown(one))
-      .map(sentenceOf)
-      .map(plain);
+  const rest = (all: readonly FieldProblem[]) => all.filter((one) => !isShown(one)).map(sentenceOf);
 
   async function apply() {
     setBusy(true);
     try {
-      await service.apply({ objects: [...objects] });
+      await service.apply({ objects: [...objects], force });
       told.value = { text: `Applied: ${changes.map(({ title }) => title).join(", ")}.`, failed: false };
       done();
     } catch (error) {
@@ -65,8 +64,27 @@ export function Review({
         ))}
         <Changes changes={changes} />
         {children}
+        {risk && (
+          <>
+            <p class="banner bad" role="alert">
+              The cluster advises against it: {risk}.
+            </p>
+            <CheckField
+              path="force"
+              label="Force this change"
+              help="This also overrides the cluster's checks for other risks."
+              value={force}
+              onChange={(isOn) => setAccepted(isOn ? check : undefined)}
+            />
+          </>
+        )}
         <div class="actions">
-          <button type="button" class="main" disabled={busy || changes.length === 0} onClick={apply}>
+          <button
+            type="button"
+            class={risk ? "danger" : "main"}
+            disabled={busy || changes.length === 0 || (Boolean(risk) && !force)}
+            onClick={apply}
+          >
             {label}
           </button>
           <a class="button" href={back}>

@@ -1,8 +1,9 @@
 import { useRef, useState } from "preact/hooks";
+import type { FieldWarning } from "../../generated/microkernel/v1/object_service_pb.js";
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
 import { objects as service, operations } from "../api/clients";
 import { pause } from "../api/connection";
-import { fieldProblems, plainPath, wordsFor, type FieldProblem } from "../api/failures";
+import { fieldProblems, plainPath, riskOf, sentenceOf, wordsFor, type FieldProblem } from "../api/failures";
 import { declared, titleOf, type Declared } from "../api/objects";
 import { useAnswer, type Answer } from "../api/useAnswer";
 import { addressProblems } from "./addresses";
@@ -25,6 +26,8 @@ export interface Check {
   problems: readonly FieldProblem[];
   /** What is taken, and may not be meant. */
   warnings: readonly FieldProblem[];
+  /** Why the cluster takes it only by force. */
+  risk?: string;
   /** What would follow. */
   plan: Answer<GetPlanResponse>;
 }
@@ -46,17 +49,30 @@ export async function readManifests(text: string, signal?: AbortSignal): Promise
   };
 }
 
-/** Warnings are texts, which begin as "Resource/web: spec.parameters.ip: " or "Node/vapp1: ". */
-function warningOf(text: string): FieldProblem {
-  const [, about = "", path = "", rest = text] = /^(?:(\w+\/\S+): )?(?:(spec\.\S+): )?(.*)$/s.exec(text) ?? [];
-  return { about, path: plainPath(path), text: rest };
+const problemOf = ({ about, path, message }: FieldWarning): FieldProblem => ({
+  about: about ? `${about.kind}/${about.name}` : "",
+  path: plainPath(path),
+  text: message,
+});
+
+/** A dry run that is refused for a risk is repeated with force, to learn whether anything else is in the way. */
+async function dryRun(objects: readonly Declared[], call?: { signal: AbortSignal }): Promise<Pick<Check, "warnings" | "risk">> {
+  const ask = async (force: boolean) =>
+    (await service.apply({ objects: [...objects], dryRun: true, force }, call)).fieldWarnings.map(problemOf);
+  try {
+    return { warnings: await ask(false) };
+  } catch (error) {
+    const risk = riskOf(error);
+    if (!risk) throw error;
+    return { warnings: await ask(true), risk };
+  }
 }
 
 /** Returns the warnings about the configuration as it is, which come with every answer: here with that for an object which stays. */
 async function readOldWarnings(): Promise<ReadonlySet<string>> {
   const some = [...(declared.value?.values() ?? [])].slice(0, 1);
   try {
-    return new Set(some.length === 0 ? [] : (await service.apply({ objects: some, dryRun: true })).warnings);
+    return new Set(some.length === 0 ? [] : (await dryRun(some)).warnings.map(sentenceOf));
   } catch {
     return new Set();
   }
@@ -74,16 +90,17 @@ async function check(
   const early = [...problems, ...addressProblems(objects)];
   if (early.length > 0 || objects.length === 0) return refused(early);
   try {
-    const [{ warnings }, known] = await Promise.all([service.apply({ objects: [...objects], dryRun: true }, call), old]);
+    const [answer, known] = await Promise.all([dryRun(objects, call), old]);
     const own = new Set(objects.map(titleOf));
     const plan = await operations.getPlan({ objects: [...objects] }, call).then(
       (value) => ({ value }),
       (error) => ({ failure: wordsFor(error) }),
     );
     return {
+      ...answer,
       objects,
       problems: [],
-      warnings: warnings.filter((text) => !known.has(text) || own.has(warningOf(text).about)).map(warningOf),
+      warnings: answer.warnings.filter((one) => !known.has(sentenceOf(one)) || own.has(one.about)),
       plan,
     };
   } catch (error) {

@@ -5,7 +5,7 @@ import { jobs, operations } from "../api/clients";
 import { head, lostSince, nodes } from "../api/status";
 import { Offers } from "../components/Offers";
 import type { Action } from "../components/question";
-import { count, plain, some } from "../components/words";
+import { count, some } from "../components/words";
 
 const cancel = ({ kind, about }: PendingRequest): Action[] =>
   ![PendingKind.MOVE, PendingKind.RESTART, PendingKind.REMOVAL].includes(kind)
@@ -22,7 +22,7 @@ const cancel = ({ kind, about }: PendingRequest): Action[] =>
 const cancelJob = ({ about }: PendingRequest): Action => ({
   label: "Cancel",
   needs: JobService.method.cancelJob,
-  run: async () => `The job has ended. ${plain((await jobs.cancelJob({ id: Number(about?.name) })).job?.situation ?? "")}`,
+  run: async () => `The job has ended. ${(await jobs.cancelJob({ id: Number(about?.name) })).job?.situation ?? ""}`,
 });
 
 /** What the cluster is doing, and what it was asked for and has not done. */
@@ -44,7 +44,7 @@ export function Activity() {
         <div key={request.message} class="notice">
           <p>
             {request.message}
-            {request.obstacle && <span class="warnings">: {plain(request.obstacle)}</span>}
+            {request.obstacle && <span class="warnings">: {request.obstacle}</span>}
           </p>
           <Offers offers={request.kind === PendingKind.JOB && request.undo ? [cancelJob(request)] : cancel(request)} />
         </div>

@@ -9,7 +9,7 @@ import { Answered, Facts, PageHeading, Panel } from "../components/Page";
 import type { Action } from "../components/question";
 import { aged, type DisplayState } from "../components/displayState";
 import { Table } from "../components/Table";
-import { count, naturally, plain } from "../components/words";
+import { count, naturally } from "../components/words";
 
 /** A sidecar of an earlier version gives only the verdict. */
 export const ofVerdict = ({ verdict, assurance }: { verdict?: DrillVerdict; assurance?: DrillAssurance } = {}): DisplayState =>
@@ -99,7 +99,7 @@ export function DrillPage() {
                       title: "Finding",
                       cell: ({ message, remedy }) => (
                         <>
-                          {plain(message)}
+                          {message}
                           <p class="faint">{remedy}</p>
                         </>
                       ),

@@ -4,7 +4,7 @@ import { beginOf, recentIncidents, type Incident } from "../api/incidents";
 import { historyOf } from "../history/filter";
 import { momentWords, now } from "../components/Ago";
 import { ofIncident } from "../components/displayState";
-import { count, plain } from "../components/words";
+import { count } from "../components/words";
 
 /** Long enough for a weekend and a holiday. */
 const shownMs = 7 * 86_400_000;
@@ -31,7 +31,7 @@ function Notice({ incident, others, dismiss }: { incident: Incident; others: num
   return (
     <section class={`banner notice ${outcome.tone === "bad" ? "bad" : "uneasy"}`} aria-label="Last incident">
       <p>
-        <strong>{plain(incident.title)}</strong> at {momentWords(new Date(beginOf(incident)))}: {outcome.word}.
+        <strong>{incident.title}</strong> at {momentWords(new Date(beginOf(incident)))}: {outcome.word}.
         {others > 0 && ` ${count(others, "other incident")} in the last 7 days.`}
       </p>
       <div class="actions">

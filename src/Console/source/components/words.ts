@@ -9,7 +9,3 @@ export const count = (number: number, noun: string) => `${number} ${noun}${numbe
 export const some = (names: readonly string[], noun: string) => (names.length > 3 ? count(names.length, noun) : names.join(", "));
 
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-
-/** Leaves the names of OCF's exit codes out of what a driver says. */
-export const plain = (text: string) =>
-  text.replaceAll("failed (OCF_ERR_GENERIC)", "the agent reported an error").replaceAll(/ \(OCF_[A-Z_]+\)/g, "");

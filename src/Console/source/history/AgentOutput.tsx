@@ -2,7 +2,6 @@ import { timestampFromMs } from "@bufbuild/protobuf/wkt";
 import { useState } from "preact/hooks";
 import { HistoryKind, type AgentRun } from "../../generated/microkernel/v1/history_service_pb.js";
 import { wordsFor } from "../api/failures";
-import { plain } from "../components/words";
 import { readRecords } from "./records";
 import { endOf } from "./words";
 
@@ -57,7 +56,7 @@ export function AgentOutput({
       {answer?.runs?.length === 0 && <p>The journal has no record of it.</p>}
       {answer?.runs?.map((run) => (
         <div key={`${run.started?.seconds} ${run.started?.nanos}`}>
-          <p>{plain(endOf(run))}</p>
+          <p>{endOf(run)}</p>
           {run.output.trim() ? <pre tabIndex={0}>{run.output.trim()}</pre> : <p class="faint">The agent printed nothing.</p>}
         </div>
       ))}

@@ -5,7 +5,7 @@ import { momentWords } from "../components/Ago";
 import { Badge } from "../components/Badge";
 import { Fold, Reading } from "../components/Page";
 import { ofSeverity } from "../components/displayState";
-import { count, plain, some } from "../components/words";
+import { count, some } from "../components/words";
 import { IncidentCard } from "./IncidentCard";
 import { eventsOf, subjectOf } from "./steps";
 
@@ -93,7 +93,7 @@ const Line = ({ happened }: { happened: Happened }) => (
     <Time happened={happened} />
     <span>
       <span class="hidden">{ofSeverity(happened.severity).word}: </span>
-      {plain(happened.message)}
+      {happened.message}
     </span>
   </p>
 );

@@ -5,7 +5,6 @@ import { lengthWords, momentWords } from "../components/Ago";
 import { Badge } from "../components/Badge";
 import { Fold } from "../components/Page";
 import { ofIncident, ofSeverity } from "../components/displayState";
-import { plain } from "../components/words";
 import { AgentOutput } from "./AgentOutput";
 import { eventsOf, stepsOf, type Step } from "./steps";
 
@@ -16,7 +15,7 @@ export function IncidentCard({ incident, events, opens = false }: { incident: In
   const outcome = ofIncident(incident);
   const date = new Date(beginOf(incident));
   const isOver = incident.state === NotificationState.OVER && outcome.tone !== "bad";
-  const title = plain(incident.title);
+  const title = incident.title;
   const summary = (
     <>
       <Badge {...outcome} /> {isOver ? <span>{title}</span> : <strong>{title}</strong>}{" "}
@@ -47,7 +46,7 @@ function Steps({ incident, steps }: { incident: Incident; steps: readonly Step[]
       </ol>
       {incident.problems.map(({ message }) => (
         <p key={message} class="faint">
-          {plain(message)}
+          {message}
         </p>
       ))}
     </>
@@ -63,10 +62,10 @@ function Line({ step, begin, whole }: { step: Step; begin: number; whole: number
       <Badge {...ofSeverity(severity)} />
       <div>
         <span class="hidden">{ofSeverity(severity).word}: </span>
-        {plain(text)}
+        {text}
         {run && ` on ${node}`}
         {took !== undefined && <span class="faint"> took {secondsWords(took)}</span>}
-        {detail && <p class="faint">{plain(detail)}</p>}
+        {detail && <p class="faint">{detail}</p>}
         {run && <AgentOutput {...run} node={node} from={at} to={at + (took ?? 0)} />}
       </div>
       <span class="span" aria-hidden="true">

@@ -3,7 +3,6 @@ import type { HistoryRecord } from "../../generated/microkernel/v1/history_servi
 import { clockWords } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
 import { Fold } from "../components/Page";
-import { plain } from "../components/words";
 import { PlanPicture } from "../plan/PlanPicture";
 import { AgentOutput } from "./AgentOutput";
 import { displayStateOf, wordsOf } from "./words";
@@ -41,7 +40,7 @@ function Line({ record }: { record: HistoryRecord }) {
       <StateBadge displayState={displayStateOf(record)} />
       <span class="faint">{node}</span>
       <div>
-        {plain(wordsOf(record))}
+        {wordsOf(record)}
         {content.case === "operation" && (
           <AgentOutput
             resource={content.value.resource}

@@ -52,7 +52,7 @@ function stepOf(happened: Happened): Step {
   const name = happened.about?.name ?? "";
   const step: Step = { at: timeOf(happened), node, text: message, detail: "", severity };
   const operation = facts.operation ?? "monitor";
-  const detail = message.split(": ").slice(1).join(": ");
+  const detail = code === "OperationSucceeded" ? "" : message;
   switch (code) {
     case "NodeSilent":
       return {
@@ -62,10 +62,9 @@ function stepOf(happened: Happened): Step {
         severity: Severity.INFO,
       };
     case "FencingStarted":
-      return { ...step, text: `fence ${name}`, detail };
     case "FencingSucceeded":
     case "FencingFailed":
-      return { ...step, text: `fence ${name}`, detail: message };
+      return { ...step, text: `fence ${name}`, detail };
     case "OperationStarted":
     case "OperationSucceeded":
     case "OperationFailed":

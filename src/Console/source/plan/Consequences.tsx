@@ -2,7 +2,7 @@ import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_p
 import { resources } from "../api/status";
 import type { Answer } from "../api/useAnswer";
 import { Fold } from "../components/Page";
-import { count, plain } from "../components/words";
+import { count } from "../components/words";
 import { summaryOf } from "./summary";
 
 const unfoldedMax = 8;
@@ -48,7 +48,7 @@ export const Remarks = ({ remarks }: { remarks: readonly string[] }) =>
 const Lines = ({ lines }: { lines: readonly string[] }) => (
   <ul>
     {lines.map((line) => (
-      <li key={line}>{plain(line)}</li>
+      <li key={line}>{line}</li>
     ))}
   </ul>
 );

@@ -4,7 +4,7 @@ import { StateBadge } from "../components/Badge";
 import { Offers } from "../components/Offers";
 import { Fold, Panel } from "../components/Page";
 import { ofSeverity } from "../components/displayState";
-import { naturally, plain } from "../components/words";
+import { naturally } from "../components/words";
 import { problems } from "./problems";
 import { remediesOf } from "./remedies";
 import { runbooks } from "./RunbookPage";
@@ -34,7 +34,7 @@ const RunbookLink = ({ code }: { code: string }) =>
 
 // An earlier core sends neither.
 const headlineOf = (problem: Problem) => problem.headline || `${problem.code} of ${nameOf(problem)}`;
-const causeOf = ({ cause, message }: Problem) => plain(cause || message);
+const causeOf = ({ cause, message }: Problem) => cause || message;
 
 function Each({ all }: { all: readonly Problem[] }) {
   const byName = Map.groupBy(
@@ -62,7 +62,7 @@ function One({ problem }: { problem: Problem }) {
       <Fold summary="Details">
         {() => (
           <>
-            <p>{plain(message)}</p>
+            <p>{message}</p>
             <p>{problem.remedy}</p>
             <p>
               <code class="faint">{code}</code>

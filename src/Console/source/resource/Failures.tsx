@@ -1,7 +1,6 @@
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { Ago } from "../components/Ago";
 import { Panel } from "../components/Page";
-import { plain } from "../components/words";
 
 /** Failures that count, with what the agent printed. */
 export function Failures({ resources }: { resources: readonly ResourceStatus[] }) {
@@ -16,7 +15,7 @@ export function Failures({ resources }: { resources: readonly ResourceStatus[] }
             {failure.node}, last <Ago time={failure.time} suffix=" ago" />
             {failure.exitCode !== 0 && ` with exit code ${failure.exitCode}`}
           </p>
-          <p>{plain(failure.reason)}</p>
+          <p>{failure.reason}</p>
           {failure.output.trim() && <pre tabIndex={0}>{failure.output.trim()}</pre>}
         </div>
       ))}

@@ -12,7 +12,6 @@ import { Ago } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
 import { Notes, PageHeading, Panel, Reading } from "../components/Page";
 import { ofInstance, ofResource } from "../components/displayState";
-import { plain } from "../components/words";
 import { resourceOffers } from "./actions";
 import { constraintsOf } from "./constraints";
 import { Dependencies } from "./Dependencies";
@@ -96,15 +95,15 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
           </span>
         )}
       </p>
-      {resource.reason && <p>{plain(resource.reason)}</p>}
+      {resource.reason && <p>{resource.reason}</p>}
       {resource.obstacles.map(({ node, code, reason }) => (
         <p key={`${node} ${reason}`} class="banner uneasy">
-          <strong>{node} cannot take it over</strong> ({code}): {plain(reason)}
+          <strong>{node} cannot take it over</strong> ({code}): {reason}
         </p>
       ))}
       {Object.entries(resource.unknownOn).map(([node, reason]) => (
         <p key={node} class="faint">
-          Its state on {node} is unknown: {plain(reason)}
+          Its state on {node} is unknown: {reason}
         </p>
       ))}
       {resource.instances
