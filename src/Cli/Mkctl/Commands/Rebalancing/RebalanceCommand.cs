@@ -66,7 +66,7 @@ internal sealed class RebalanceCommand : ClusterCommand
             throw new CommandFailure(ExitCodes.Refused, "Nothing was changed.");
         }
 
-        var confirmed = new RebalanceJob { Live = session.Value(_live), Moves = { moves.Select(move => move.Request) } };
+        var confirmed = new RebalanceJob { Live = session.Value(_live), Moves = { moves.Select(one => one.Request) } };
         await new JobClient(session).RunAsync(new JobSpec { Rebalance = confirmed }, cancellation);
         return ExitCodes.Ok;
     }
