@@ -13,6 +13,7 @@ public sealed class JobSignalTests
         await cluster.FoundAsync();
         await using var sidecar = new DriverHostBuilder("jobs", "Takes no step, so that a job never ends.")
             .AddService(Capability.Jobs, _ => new NoRecipes())
+            .AddService(Capability.Drill, _ => new NoDrills())
             .Build("--driver-dir", Path.Combine(cluster.First.Directory, "drivers"));
         await sidecar.StartAsync(TestContext.Current.CancellationToken);
         await Eventually.TrueAsync(async () => (await ListAsync()).Runner == "n1", "a runner");
@@ -32,4 +33,6 @@ public sealed class JobSignalTests
     }
 
     private sealed class NoRecipes : V1.RecipeService.RecipeServiceBase;
+
+    private sealed class NoDrills : V1.DrillService.DrillServiceBase;
 }

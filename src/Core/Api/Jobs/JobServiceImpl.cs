@@ -17,6 +17,8 @@ internal sealed class JobServiceImpl(
 {
     private const int EndedMax = 20;
 
+    private static readonly TimeSpan QuorumCheckInterval = TimeSpan.FromSeconds(5);
+
     public override async Task<StartJobResponse> StartJob(StartJobRequest request, ServerCallContext context)
     {
         var (caller, ct) = (Caller.Of(context), context.CancellationToken);
@@ -76,7 +78,7 @@ internal sealed class JobServiceImpl(
                     return;
                 }
 
-                snapshot = await tracker.WaitUntilAsync(now => HasChanged(now, job), ct);
+                snapshot = await NextChangeAsync(job, ct);
             }
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
@@ -126,6 +128,26 @@ internal sealed class JobServiceImpl(
     {
         var snapshot = await writer.ReadBarrierAsync(ct);
         return history.IsDue(snapshot) ? throw CallErrors.Unavailable("the store has just been restored") : snapshot;
+    }
+
+    /// <summary>A node without a quorum hears of no change, so its caller must ask another one.</summary>
+    private async Task<ClusterSnapshot> NextChangeAsync(Job job, CancellationToken ct)
+    {
+        while (quorum.HasQuorum)
+        {
+            using var timer = new CancellationTokenSource(QuorumCheckInterval, time);
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timer.Token);
+            try
+            {
+                return await tracker.WaitUntilAsync(now => HasChanged(now, job), limit.Token);
+            }
+            catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+            {
+                // It is time to check the quorum.
+            }
+        }
+
+        throw CallErrors.Unavailable("this node has lost its quorum");
     }
 
     private async Task<bool> TryWriteAsync(ClusterSnapshot read, Job job, Transaction write, CancellationToken ct)

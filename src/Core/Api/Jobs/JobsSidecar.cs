@@ -11,5 +11,5 @@ internal sealed class JobsSidecar(DriverRegistry drivers, NodeIdentity self)
     /// <exception cref="RpcException">UNIMPLEMENTED: it does not run here.</exception>
     public CallInvoker Invoker => drivers.Active(Capability.Jobs)?.Invoker ?? throw new RpcException(new Status(
         StatusCode.Unimplemented,
-        $"the jobs sidecar does not run on {self.Node}: install the package microkernel-jobs on each node"));
+        $"the jobs sidecar does not run on {self.Node}: start it, or install microkernel-jobs"));
 }

@@ -77,6 +77,22 @@ internal static class BareCalls
             && obstacle.StartsWith("mail ", StringComparison.Ordinal);
     }
 
+    [Scenario(3)]
+    public static void Leave_AServiceStartsSlowly_IsReachedWhenItRuns(Script script)
+    {
+        script.Settle();
+        var host = script.PlaceOf("web");
+        foreach (var other in script.World.Hosts)
+        {
+            script.World.Moods.Set(other, "web", ResourceAction.Start, AgentMood.Slow);
+        }
+
+        script.SetLeave(host, leave: true);
+
+        Expect(Wait(script, new() { Offline = host.Name }).Reached && script.PlaceOf("web") != host);
+        script.SetLeave(host, leave: false);
+    }
+
     [Scenario(2)]
     public static void Standby_OfTheLastHost_IsAnObstacleInThePlanAndAForcibleRisk(Script script)
     {

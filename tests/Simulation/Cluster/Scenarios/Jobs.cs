@@ -7,6 +7,7 @@ using Microkernel.Store;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 using Simulation.Cluster.Administration;
+using Simulation.Cluster.Calls;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Sidecars;
 using static Simulation.Cluster.Scenarios.Script;
@@ -158,6 +159,22 @@ internal static class Jobs
                 Expect(job.Failure?.Message.Contains("migrate_", StringComparison.Ordinal) != false, $"{job}");
                 Expect(!Status(script.Leader).Nodes.Any(node => node.Standby));
             });
+    }
+
+    [Scenario(3)]
+    public static void Watch_OnANodeThatLosesItsQuorum_EndsAsUnavailable(Script script)
+    {
+        var site = BeginPatchOfTheFirstHost(script);
+        var host = script.World.Hosts[0];
+        var watch = script.Ask(host, core => Task.FromResult(core.Create<JobServiceImpl>()
+            .WatchJob(new() { Id = 1 }, new SimulatedStream<WatchJobResponse>(deliver => deliver()), Call)));
+        script.Wait(1);
+
+        script.Isolate(host);
+
+        script.Within(15, () => watch.Exception?.InnerException is RpcException { StatusCode: StatusCode.Unavailable });
+        script.Heal();
+        ExpectSuccess(site.AwaitEnd());
     }
 
     [Scenario(3)]
