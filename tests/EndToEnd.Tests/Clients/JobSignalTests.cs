@@ -9,6 +9,7 @@ public sealed class JobSignalTests
     [Fact]
     public async Task Mkctl_Terminated_LeavesItsJobRunning()
     {
+        Assert.SkipWhen(File.Exists("/run/microkernel/core.sock"), "node patch would call this machine's own core");
         await using var cluster = new SecureCluster();
         await cluster.FoundAsync();
         await using var sidecar = new DriverHostBuilder("jobs", "Takes no step, so that a job never ends.")
