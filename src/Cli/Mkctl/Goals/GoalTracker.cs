@@ -141,8 +141,8 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         while (Outages.Among(down, outlook) is [_, ..] still)
         {
             var waited = Time.GetElapsedTime(begun);
-            var isStuck = Outages.Lasting(down, outlook).Count > 0
-                && (outlook.KnowsWhereToRun || waited > ScorePatience);
+            var isStuck = Outages.IsDecided(down, outlook)
+                || (waited > ScorePatience && Outages.Lasting(down, outlook).Count > 0);
             stuckLooks = isStuck ? stuckLooks + 1 : 0;
             if (stuckLooks == ObstacleLooks || waited > WaitOption.TimeoutOf(session))
             {

@@ -93,7 +93,7 @@ internal sealed class GoalQueries(
                 ? Outages.Lasting(ran, outlook).ConvertAll(one => Outages.Describe(one, outlook))
                 : [.. goal.Obstacles(outlook).Distinct()];
             var isDecided = unreached is null
-                ? outlook.KnowsWhereToRun
+                ? Outages.IsDecided(ran, outlook)
                 : goal.IsDecided(outlook) && !AwaitsVolume(needed, outlook.Status);
             stuckChecks = obstacles.Count > 0 && isDecided ? stuckChecks + 1 : 0;
             var isStuck = stuckChecks == StuckChecks;

@@ -29,7 +29,7 @@ public sealed class MoveGoal(MoveRequest move, GetStatusResponse before) : Goal(
             obstacle = members.Select(member => outlook.HeldUp(member.Name)).OfType<string>().FirstOrDefault()
                 ?? (late.Nodes.Count == 0
                     ? outlook.WhyIdle(late.Name)
-                    : $"{Where(late)}, and nothing moves it: the request was cancelled or replaced");
+                    : $"{Where(late)}, and nothing moves it: {WhyDropped(outlook.Status)}");
         }
 
         return obstacle is null ? [] : members.SelectMany(FailuresOf).Prepend(obstacle);
@@ -38,6 +38,14 @@ public sealed class MoveGoal(MoveRequest move, GetStatusResponse before) : Goal(
     private static string Where(ResourceStatus resource) => resource.Cloned
         ? $"{resource.Name} is promoted on {string.Join(", ", PlacesOf(resource).DefaultIfEmpty("no node"))}"
         : StateOf(resource);
+
+    /// <summary>A resource goes back if something that must run with it fails on the destination.</summary>
+    private string WhyDropped(GetStatusResponse status) => (
+        from resource in status.Resources
+        from failure in resource.Failures.Except(before.Of([resource.Name]).SelectMany(old => old.Failures))
+        where move.Node.Length == 0 || failure.Node == move.Node
+        select $"meanwhile, {failure.Operation} of {resource.Name} failed on {failure.Node}: {failure.Reason}")
+        .FirstOrDefault("the request was cancelled or replaced");
 
     /// <summary>Of a group the first member counts, and those that ran: one that is disabled never arrives.</summary>
     private IEnumerable<ResourceStatus> Late(GetStatusResponse status) =>

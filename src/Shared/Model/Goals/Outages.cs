@@ -21,6 +21,10 @@ public static class Outages
     public static List<ResourceStatus> Lasting(IReadOnlySet<string> names, Outlook outlook) =>
         Among(names, outlook).FindAll(one => !outlook.ActionsOf(one.Name).Any());
 
+    /// <summary>Tells whether one of some resources stays down whatever agents have yet to report.</summary>
+    public static bool IsDecided(IReadOnlySet<string> names, Outlook outlook) => Lasting(names, outlook).Exists(one =>
+        outlook.KnowsWhereToRun || (outlook.KnowsWhatRuns && one.Failures.Any(last => last.Operation == "promote")));
+
     /// <summary>Returns why a resource is down.</summary>
     public static string Describe(ResourceStatus resource, Outlook outlook) =>
         outlook.WhyNowhere(resource.Name) ?? $"{resource.Name} is down: {resource.Verdict?.Reason}";

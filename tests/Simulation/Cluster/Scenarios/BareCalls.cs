@@ -94,6 +94,24 @@ internal static class BareCalls
     }
 
     [Scenario(2)]
+    public static void Standby_ThePromotionFails_IsNotReached(Script script)
+    {
+        script.Settle();
+        var host = script.PlaceOf(ClusterManifest.Promoted);
+        var other = script.World.Hosts.First(one => one != host);
+        script.World.Moods.Always[(other.Name, ClusterManifest.Replica, ResourceAction.Promote)] = AgentMood.Fails;
+
+        script.Change(host, Kind.Node, host.Name, node => node.Node.Standby = true);
+        script.Wait(20);
+
+        var answer = Wait(script, new() { Standby = host.Name, Timeout = new() { Seconds = 5 } });
+        Expect(answer.Obstacles.Any(one => one.StartsWith("replica ", StringComparison.Ordinal)), $"{answer}");
+        Expect(answer.Stuck);
+        script.World.Moods.Always.Clear();
+        script.Change(host, Kind.Node, host.Name, node => node.Node.Standby = false);
+    }
+
+    [Scenario(2)]
     public static void Standby_OfTheLastHost_IsAnObstacleInThePlanAndAForcibleRisk(Script script)
     {
         script.Settle();
