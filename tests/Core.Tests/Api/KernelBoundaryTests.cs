@@ -11,7 +11,8 @@ public sealed class KernelBoundaryTests
     [
         "ClusterSnapshot", "ClusterTracker", "DriverRegistry", "EventRecorder", "FencingHistory",
         "GroupMembers", "GroupStore", "IMemberLog", "INodeClients", "IQuorum", "LeaderWriter", "LocalResources",
-        "MemberDirectory", "NodeIdentity", "ResourceWorkers", "SecretVault", "StateWriter", "TransitionPublisher",
+        "MemberDirectory", "NodeIdentity", "ResourceWorkers", "SecretVault", "StateWriter", "StoreHistory",
+        "TransitionPublisher",
     ];
 
     [Fact]

@@ -42,6 +42,11 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration,Routine", "--seeds", "60"));
 
     [Fact]
+    public async Task Start_ThatWaitsForAPredecessorDuringARefresh_IsNoFaultOfThePlan() => Assert.Equal(0,
+        await SimulateAsync(
+            "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));
+
+    [Fact]
     public async Task Leader_LeavesBesideAWitnessThatWasDeclaredAMember_LeadershipComesToRest() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "12310632", "--seeds", "1"));
 

@@ -284,9 +284,18 @@ internal sealed partial class TransitionExecutor(
             operation.OnFail == V1.OnFail.Ignore && operation.Operation == ActionKindMap.Of(action.Kind).Declared);
 
     /// <summary>Whether the plan itself deals with a claim, so that an action is only early and not wrong.</summary>
-    private bool IsBeingResolved(ResourceOnNode claim, PlannedAction refused) => _planned.Any(action =>
-        action.Node == claim.Node && ActionKey.Of(action) != ActionKey.Of(refused)
-        && (action.Kind == ActionKind.Fence || action.Resource == claim.Resource));
+    private bool IsBeingResolved(ResourceOnNode claim, PlannedAction refused)
+    {
+        // The stop of a predecessor is planned only once it and its node have been probed.
+        var isPredecessor = InstanceNames.ResourceOf(claim.Resource) != InstanceNames.ResourceOf(refused.Resource);
+        return _planned.Any(action => action.Kind switch
+        {
+            ActionKind.Probe when isPredecessor => action.Node == claim.Node || action.Resource == claim.Resource,
+            ActionKind.Fence => action.Node == claim.Node,
+            _ => action.Node == claim.Node && action.Resource == claim.Resource
+                && ActionKey.Of(action) != ActionKey.Of(refused),
+        });
+    }
 
     /// <summary>Nothing else may happen meanwhile, so the controller is woken when the task has ended.</summary>
     private async Task WakeAfterAsync(Task task)

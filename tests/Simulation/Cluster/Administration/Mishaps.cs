@@ -64,11 +64,15 @@ internal sealed class Mishaps(Site site)
             site.Disturbed();
             host.BreakDriver(null);
         }
+        // A core that was told to stop a moment ago still works.
+        foreach (var host in site.Hosts)
+        {
+            host.IsCoreBroken = false;
+        }
         foreach (var host in site.Hosts.Where(host => !Site.Works(host)))
         {
             site.Disturbed();
             host.IsBroken = false;
-            host.IsCoreBroken = false;
             if (host.HasPower)
             {
                 host.After(0, host.StartCore);
