@@ -31,8 +31,17 @@ public static class Outages
 
     /// <summary>An earlier core gives no verdicts, so only its plan tells an outage from a wanted stop.</summary>
     private static bool IsDown(ResourceStatus resource, Outlook outlook) =>
-        resource.Managed && resource.EffectiveAvailability() == Availability.Down
+        resource.Managed && resource.EffectiveAvailability() == Availability.Down && !WaitsForItsNode(resource, outlook)
         && (resource.Verdict is not null || outlook.WhyNowhere(resource.Name) is not null);
+
+    /// <summary>
+    /// A drain that would leave a service without room is refused. So if nothing has failed, it is the configuration
+    /// that ties the service to the drained node, as with a host's own iSCSI target.
+    /// </summary>
+    private static bool WaitsForItsNode(ResourceStatus resource, Outlook outlook) =>
+        outlook.WhyNowhere(resource.Name) is not null
+        && outlook.Status.Nodes.Any(node => node.Standby || node.MayPowerOff || node.NeededForQuorum)
+        && !outlook.Status.Resources.Any(one => one.Failures.Any(last => last.Operation is "start" or "promote"));
 
     /// <summary>Taking every host out of service is a request to stop everything.</summary>
     private static bool IsShutDown(GetStatusResponse status) =>
