@@ -165,7 +165,7 @@ internal sealed partial record ClusterSnapshot
         return this;
     }
 
-    /// <summary>Whether all of the kernel's tables are as in an earlier snapshot, except the resource records.</summary>
+    /// <summary>Whether the kernel's tables are as in an earlier snapshot, except the resource records.</summary>
     public bool DiffersOnlyInRecordsFrom(ClusterSnapshot earlier) =>
         Objects == earlier.Objects && Deletions == earlier.Deletions
         && Tables.All.All(table => ReferenceEquals(Get(table), earlier.Get(table)));

@@ -46,9 +46,8 @@ internal static class FailedStops
     /// </summary>
     public static bool IsOfUntriedDefinition(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
         record is { State: RecordedState.StopFailed, Unconfirmed: true } && !snapshot.Members.Keys.Any(node =>
-            snapshot.Resources.GetValueOrDefault(at with { Node = node })
-                is { Unconfirmed: false } and ({ State: RecordedState.Started } or { StartSequence: > 0 }) and var ran
-            && ran.Digest == record.Digest);
+            snapshot.Resources.GetValueOrDefault(at with { Node = node }) is { Unconfirmed: false } other
+            && other is { State: RecordedState.Started } or { StartSequence: > 0 } && other.Digest == record.Digest);
 
     private static bool IsStillUp(ClusterSnapshot snapshot, string node, ResourceRecord record) =>
         snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online

@@ -48,7 +48,7 @@ internal static class Interruptions
         }
     }
 
-    /// <summary>Forgets what was stopped for good, and what serves without a start, as after a live migration.</summary>
+    /// <summary>Forgets what was stopped for good, and what serves without a start, as after a migration.</summary>
     public static void Forget(NotifyState state, GetStatusResponse status)
     {
         foreach (var (name, stopped) in state.Interrupted.ToList())
