@@ -45,7 +45,7 @@ internal sealed class ImportedCluster
             Object.SpecOneofCase.Node => FitNode(one, declared),
             Object.SpecOneofCase.Ring => FitRing(one, declared),
             _ => Marked(one),
-        }).OfType<Object>(),
+        }).OfType<Object>().Select(WithPacemakersHolds),
     ];
 
     /// <summary>Returns what an earlier import has declared and Pacemaker no longer has. Rings stay.</summary>
@@ -62,6 +62,14 @@ internal sealed class ImportedCluster
         var next = declared.Clone();
         next.Node?.Attributes.MergeFrom(
             Objects.FirstOrDefault(one => one.Title() == declared.Title())?.Node.Attributes ?? []);
+        return next;
+    }
+
+    /// <summary>A shadow mirrors Pacemaker, so it ends the holds that Pacemaker does not have.</summary>
+    private static Object WithPacemakersHolds(Object one)
+    {
+        var next = one.Clone();
+        next.Metadata.EndedHolds.Add(Holds.Unset(one).Except(["maintenance", "leave"]));
         return next;
     }
 
