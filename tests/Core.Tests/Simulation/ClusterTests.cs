@@ -47,6 +47,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
             "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));
 
     [Fact]
+    public async Task Machine_ThatReportsWhileItIsReplaced_DoesNotJoin() => Assert.Equal(
+        0, await SimulateAsync("--hazards", "Administration", "--hosts", "2", "--first", "953227", "--seeds", "1"));
+
+    [Fact]
     public async Task Leader_LeavesBesideAWitnessThatWasDeclaredAMember_LeadershipComesToRest() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration", "--first", "12310632", "--seeds", "1"));
 

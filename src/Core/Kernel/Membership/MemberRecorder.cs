@@ -11,7 +11,7 @@ namespace Microkernel.Kernel.Membership;
 /// <summary>For one term, records the verdicts of <see cref="MembershipPolicy"/>.</summary>
 internal sealed class MemberRecorder(
     LeaderToken leader, LeaderWriter writer, IQuorum quorum, ClusterTracker tracker, PeerTable peers,
-    NodeObserver observer, NodeIdentity self, EventRecorder events, TimeProvider time)
+    NodeObserver observer, MemberDirectory directory, NodeIdentity self, EventRecorder events, TimeProvider time)
 {
     private readonly long _leadingSince = time.GetTimestamp();
     private readonly Dictionary<string, TimeSpan> _lastSilentAt = [];
@@ -111,7 +111,13 @@ internal sealed class MemberRecorder(
         snapshot.FenceRequests.GetValueOrDefault(node) is { BootId: [_, ..] requested }
         && snapshot.Reports.GetValueOrDefault(node) is { BootId: [_, ..] present } && present != requested;
 
-    private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot) => MembershipPolicy.Evaluate(InputOf(snapshot));
+    private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot) =>
+        [.. MembershipPolicy.Evaluate(InputOf(snapshot)).Where(change => !AdmitsReplacedMachine(change))];
+
+    /// <summary>The last report of a machine can be committed after the machine was taken out of the cluster.</summary>
+    private bool AdmitsReplacedMachine(MemberChange change) =>
+        change is { Before: { State: MemberState.Offline, Incarnation: "" }, After.State: MemberState.Online }
+        && directory.Find(change.Node) is null;
 
     private MembershipInput InputOf(ClusterSnapshot snapshot) =>
         new(snapshot, self.Node, time.GetUtcNow(), time.GetElapsedTime(_leadingSince), observer.All(snapshot));
