@@ -318,3 +318,16 @@ test("on the overview, an incident is bold only until it is over", async () => {
     });
   }
 });
+
+test("a node that cannot take over is named on the resource's page, and is a loss in What if", () => {
+  const world = busy();
+  const web = world.status.resources.find(({ name }) => name === "web2");
+  web.obstacles = [{ resource: "web2", node: "vapp2", code: "MK-DRILL", reason: "web.conf is missing" }];
+  const notices = [{ code: "cannot-take-over", resource: "web2", node: "vapp2", message: "vapp2 cannot take web2 over" }];
+  return visit({ ...world, plan: { actions: [], notices } }, async (page) => {
+    await go(page, "#/resource/web2");
+    await page.getByText("vapp2 cannot take it over (MK-DRILL): web.conf is missing").waitFor();
+    await go(page, "#/what-if/lost/vapp1");
+    await page.locator(".losses").getByText("vapp2 cannot take web2 over").waitFor();
+  });
+});
