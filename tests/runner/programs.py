@@ -78,6 +78,8 @@ def run(table, part, project, chosen, methods, deadline, variables):
 def judge(table, report, chosen):
     """Nothing is run again: a test that fails now and then has usually found a race."""
     outcome, ran = Outcome(), set()
+    # xunit copies the escape sequences of a host's console into the report, although XML forbids them.
+    report = re.sub(r"[\x00-\x08\x0b\x0c\x0e-\x1f]", "", report)
     for test in ElementTree.fromstring(report).iter("test"):
         name, result = test.get("name"), test.get("result")
         ran.add(f"{test.get('type')}.{test.get('method')}")

@@ -55,6 +55,9 @@ class ReportTests(unittest.TestCase):
         report = f'<a><test name="A.B" type="A" method="B" result="{result}"><reason>{reason}</reason></test></a>'
         return programs.judge(parts.parse(TABLE), report, ["A.B"])
 
+    def test_a_report_with_escape_sequences_is_read(self):
+        self.assertEqual("1 passed, 0 failed", self.judge("Pass", "\x1b[K").counts())
+
     def test_a_failure_and_an_unexpected_skip_fail(self):
         self.assertEqual("1 passed, 0 failed", self.judge("Pass").counts())
         self.assertEqual("0 passed, 1 failed", self.judge("Fail").counts())
