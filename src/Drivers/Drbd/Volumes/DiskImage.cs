@@ -15,18 +15,23 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
         ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
         : throw new ResourceActionException($"there is no file {path}");
 
+    private static bool HasOnlyExtentsIn(string path, JsonElement info) =>
+        info.TryGetProperty("format-specific", out var more) && more.GetProperty("data").GetProperty("extents")
+            .EnumerateArray().All(extent => extent.GetProperty("filename").GetString() == path);
+
     /// <summary>Reads a description. An image that names other files could copy any file of the host.</summary>
     public static DiskImage Read(string path, string json)
     {
         using var document = JsonDocument.Parse(json);
         var info = document.RootElement;
         var format = info.GetProperty("format").GetString()!;
-        if (format is not ("raw" or "qcow2") || info.TryGetProperty("backing-filename", out _)
+        var isKnown = format is "raw" or "qcow2" or "vhdx" || (format == "vmdk" && HasOnlyExtentsIn(path, info));
+        if (!isKnown || info.TryGetProperty("backing-filename", out _)
             || (info.TryGetProperty("format-specific", out var more)
                 && more.GetProperty("data").TryGetProperty("data-file", out _)))
         {
             throw new ResourceActionException(
-                $"{path} ({format}) is not a raw or qcow2 image in a single file: convert it with qemu-img first");
+                $"{path} ({format}) is not a raw, qcow2, VMDK or VHDX image in a single file: convert it with qemu-img first");
         }
 
         return new DiskImage(path, format, (info.GetProperty("virtual-size").GetInt64() + (1 << 20) - 1) >> 20);
