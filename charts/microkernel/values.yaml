@@ -72,6 +72,10 @@ journal:
 notify:
   enabled: true
 
+# Recipes and jobs, such as a rebalance that continues without its client.
+jobs:
+  enabled: true
+
 tls:
   # Secret with what `mkctl init --member ... --output-dir` wrote, named NODE_FILE: node1_node.pem, node1_data.keys, ...
   # It is copied to each node when the node has none; from then on the cluster renews certificates itself.

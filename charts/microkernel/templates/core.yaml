@@ -125,6 +125,18 @@ spec:
             - { name: notify, mountPath: /var/lib/microkernel-notify }
             - { name: run, mountPath: /run/microkernel }
         {{- end }}
+        {{- if ($.Values.jobs).enabled }}
+        - name: jobs
+          image: {{ include "microkernel.image" (dict "root" $ "name" "microkernel-jobs") }}
+          imagePullPolicy: {{ $.Values.image.pullPolicy }}
+          securityContext: { capabilities: { drop: [ALL] } }
+          lifecycle:
+            preStop: { exec: { command: [/bin/bash, /chart/pre-stop, sidecar] } }
+          resources: {{- toYaml $.Values.resources.driver | nindent 12 }}
+          volumeMounts:
+            - { name: chart, mountPath: /chart }
+            - { name: run, mountPath: /run/microkernel }
+        {{- end }}
       volumes:
         - { name: chart, configMap: { name: {{ .Release.Name }}-node } }
         - { name: config, configMap: { name: {{ .Release.Name }}-core } }

@@ -2,6 +2,7 @@
 {{- $images := list "core" }}
 {{- if .Values.journal.enabled }}{{ $images = append $images "journal" }}{{ end }}
 {{- if .Values.notify.enabled }}{{ $images = append $images "notify" }}{{ end }}
+{{- if (.Values.jobs).enabled }}{{ $images = append $images "jobs" }}{{ end }}
 {{- range .Values.nodeGroups | default (dict "nodes" (dict "drivers" (list "heartbeat" "fencing" "ocf"))) }}
 {{- range .drivers }}{{ $images = append $images (printf "driver-%s" .) }}{{ end }}
 {{- end }}

@@ -32,7 +32,7 @@ public sealed class ChartTests
             "--set-json", """members=[{"name":"a","id":1,"addresses":["10.0.0.1"]}]""");
 
         Assert.Equal(
-            [["core", "journal", "notify"], ["heartbeat", "fencing", "ocf"]],
+            [["core", "journal", "notify", "jobs"], ["heartbeat", "fencing", "ocf"]],
             objects.Where(item => item["kind"].ToString() == "DaemonSet").Select(ContainersOf));
     }
 
