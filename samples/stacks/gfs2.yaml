@@ -13,7 +13,7 @@ metadata: { name: files }
 spec:
   agent: ocf:heartbeat:Filesystem
   clone: { interleave: true }
-  parameters: { device: /dev/drbd0, directory: /srv, fstype: gfs2, options: "noatime,errors=panic" }
+  parameters: { device: /dev/drbd0, directory: /srv, fstype: gfs2, options: noatime }
 ---
 kind: Colocation
 metadata: { name: files-with-dlm }

@@ -30,7 +30,7 @@ kind: Resource
 metadata: { name: files }
 spec:
   agent: ocf:heartbeat:Filesystem
-  parameters: { device: /dev/guests/files, directory: /srv, fstype: gfs2, options: "noatime,errors=panic" }
+  parameters: { device: /dev/guests/files, directory: /srv, fstype: gfs2, options: noatime }
 ---
 kind: Group
 metadata: { name: locks }

@@ -14,8 +14,9 @@ from microkernel.v1 import job_pb2, job_pb2_grpc, object_service_pb2, object_ser
 from microkernel.v1 import operation_pb2, operation_pb2_grpc, recipe_pb2, recipe_pb2_grpc
 
 
-def create_guest(channel, name, pool, image):
-    guest = recipe_pb2.GuestRecipe(name=name, memory="2G", image=image, disks=[{"pool": pool, "size": "20G"}])
+def create_guest(channel, name, pool, image, size="20G", memory="2G", **options):
+    disks = [{"pool": pool, "size": size}]
+    guest = recipe_pb2.GuestRecipe(name=name, memory=memory, image=image, disks=disks, **options)
     made = recipe_pb2_grpc.RecipeServiceStub(channel).Expand(recipe_pb2.ExpandRequest(guest=guest))
     if made.mistakes:
         sys.exit("\n".join(f"{mistake.field}: {mistake.message}" for mistake in made.mistakes))

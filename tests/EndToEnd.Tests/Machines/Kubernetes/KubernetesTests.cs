@@ -4,7 +4,7 @@ using Microkernel.EndToEnd.Systemd;
 
 namespace Microkernel.EndToEnd.MachineTests.Kubernetes;
 
-/// <summary>The chart under real kubelets. It is one story, as bringing Kubernetes up takes minutes.</summary>
+/// <summary>The chart under real kubelets. The stories are long, as bringing Kubernetes up takes minutes.</summary>
 public sealed class KubernetesTests : MachineTest
 {
     private const string Address = "10.1.4.150";
@@ -72,6 +72,41 @@ public sealed class KubernetesTests : MachineTest
         }
 
         SystemdHost NodeOf(ProbeAnswer answer) => cluster.Nodes.Single(node => node.Name == answer.Body!.Split(' ')[0]);
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Hooks_KeepThePodsWhenAnImageIsMissing_AndStopTheServiceBeforeAnUninstall()
+    {
+        const string Pods = "kubectl get pods --selector microkernel/part --output name";
+        await using var lab = await BuildLabAsync(KubernetesCluster.Topology);
+        using var cluster = new KubernetesCluster(lab);
+        await cluster.BootAsync();
+        await cluster.InstallAsync();
+        await cluster.ShellAsync("mkctl enable share --wait");
+        await cluster.Admin.WaitForAsync(
+            cluster.Nodes[0],
+            status => status.Nodes.SelectMany(node => node.Drivers)
+                .Count(driver => driver is { Name: "jobs", State: V1.DriverState.Active }) == 2,
+            "the jobs sidecar on both nodes");
+        var pods = await cluster.ShellAsync(Pods);
+
+        var refusal = await cluster.ShellAsync("""
+            helm upgrade microkernel charts/microkernel -f values.yaml --set image.tag=typo --timeout 30s 2>&1 || :
+            until kubectl get pods | grep -e ErrImagePull -e ImagePullBackOff; do sleep 3; done
+            """);
+
+        cluster.Note(refusal);
+        Assert.Contains("pre-upgrade hooks failed", refusal, StringComparison.Ordinal);
+        Assert.NotEmpty(pods);
+        Assert.Equal(pods, await cluster.ShellAsync(Pods));
+        await cluster.UpgradeAsync();
+        Assert.Contains("files\naddress\ncounter", await Task.WhenAll(cluster.Nodes.Select(PartsOnAsync)));
+
+        await cluster.ShellAsync($"helm uninstall microkernel; while {Pods} | grep -q .; do sleep 3; done");
+
+        cluster.Note("the chart is uninstalled");
+        Assert.Equal(["", ""], await Task.WhenAll(cluster.Nodes.Select(PartsOnAsync)));
+        Assert.All(cluster.Nodes, node => Assert.Empty(node.BootEnds));
     }
 
     private static Task<string> PartsOnAsync(SystemdHost node) => node.ShellAsync(

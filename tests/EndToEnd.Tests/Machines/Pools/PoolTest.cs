@@ -43,7 +43,7 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
             "set cluster/cluster spec.monitorInterval=1m spec.heartbeatInterval=1s spec.heartbeatTimeout=12s");
         await Cluster.WaitForAsync(
             s => s.Nodes.Count(n => !n.Witness
-                && n.Drivers.Count > ClusterPrograms.Drivers.Count + drivers.Length) == 2,
+                && n.Drivers.Count(d => d.Name != "jobs") > ClusterPrograms.Drivers.Count + drivers.Length) == 2,
             "all drivers attached");
     }
 

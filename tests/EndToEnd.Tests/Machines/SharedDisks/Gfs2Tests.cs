@@ -86,6 +86,8 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
         await using var cluster = await WriteOnBothAsync($"{MakeGfs2} -j 2 /dev/drbd0");
         var fenced = await FencingFeed.StartAsync(cluster);
 
+        await cluster.RunOnBothAsync("grep 'gfs2.*errors=panic' /proc/mounts");
+
         // Both still reach the witness, and the other's management board.
         await fenced.AfterAsync(() => cluster.Lab.Links.CutAsync("n1", "n2"));
 

@@ -80,6 +80,7 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
             "--address", "10.1.4.150/24", "--clients", .. byIscsi ? new[] { Initiator, "--iscsi" } : ["10.1.4.0/24"],
         ]);
         var active = await appliance.WholeAsync();
+        Assert.Equal("25000 (local)\n", await cluster.RunAsync(active, $"cat {Sysfs}/sync_speed_min"));
         if (!byIscsi)
         {
             await cluster.RunAsync(active, "install -m 666 /dev/null /srv/files/numbers && sync");

@@ -56,6 +56,7 @@ public sealed class ApplianceTests : StackTest
         await appliance.Cluster.MkctlAsync("enable", "files");
         Assert.Contains($"mkctl md accept {Appliance.Array} {active}", await appliance.RefusedAsync(Two));
         await appliance.MkctlAsync("md", "accept", Appliance.Array, active, "--yes");
+        Assert.Contains("JOB_STATE_SUCCEEDED", await appliance.MkctlAsync("job", "list", "-o", "json"));
         await appliance.WithoutAsync(other);
         await appliance.WritesOnAsync();
     }

@@ -44,8 +44,11 @@ public sealed class MachineCluster : IAsyncDisposable
     public static async Task<MachineCluster> FormAsync(Lab lab, params IReadOnlyList<string> kernelDrivers)
     {
         var cluster = new MachineCluster(Cluster.Install(lab, "lab", kernelDrivers: kernelDrivers));
-        // Commands and the console reach the cluster through the witness.
-        cluster.Cluster[CoreConfiguration.Witness].InstallDriver(ClusterPrograms.Jobs);
+        foreach (var node in cluster.Cluster.Nodes.Values)
+        {
+            node.InstallDriver(ClusterPrograms.Jobs);
+        }
+
         await lab.TurnOnAsync(Cancellation);
         await cluster.Cluster.WaitUntilFormedAsync(CoreConfiguration.Witness, Patience);
         await cluster.ApplyTextAsync(Slow);
