@@ -13,7 +13,7 @@ module: apply
 short_description: Declare objects of a Microkernel cluster
 description:
   - Runs C(mkctl apply), which takes all objects or none. One host is enough, so give the task C(run_once).
-  - Each manifest replaces its object. What was changed by hand since, as by C(mkctl disable), is undone.
+  - Each manifest replaces its object. Changes made by hand are undone, except maintenance, standby and C(mkctl disable).
   - With C(--diff) it shows the fields that change, and which resources restart, start and stop because of that.
   - Values of Secrets appear in no output, log or command line; the task needs no C(no_log).
 author: The Microkernel authors
@@ -31,6 +31,10 @@ options:
   prune:
     description: Labels, as C(source=ansible). Objects that have them and are not among the manifests are deleted; Nodes never.
     type: str
+  force:
+    description: Make the change even if the cluster refuses it as a risk, such as an edit that restarts a guest.
+    type: bool
+    default: false
   wait:
     description: End only when the declared resources run and the disabled or pruned ones have stopped; fail as soon as one cannot.
     type: bool
@@ -92,9 +96,13 @@ def write_manifests(module, folder):
     return options
 
 
+def apply_command(module):
+    return ["apply", "--force"] if module.params["force"] else ["apply"]
+
+
 def preview(module, options):
     """Returns the result of the task, as far as the cluster can tell without a change, and its warnings."""
-    answer = mkctl.ask(module, ["apply", "--dry-run", *options])
+    answer = mkctl.ask(module, [*apply_command(module), "--dry-run", *options])
     changes = changes_of(answer)
     result = {"changed": bool(changes), "changes": changes, "restarts": [], "plan": []}
     if changes:
@@ -114,7 +122,7 @@ def apply(module, folder):
     # It waits without a change too: a service that the last run could not start must fail this one as well.
     if not module.check_mode and (result["changed"] or module.params["wait"]):
         waiting = ["--wait", "--timeout", f"{module.params['timeout']}s"] if module.params["wait"] else []
-        changes = changes_of(mkctl.ask(module, ["apply", *waiting, *options]))
+        changes = changes_of(mkctl.ask(module, [*apply_command(module), *waiting, *options]))
         result.update(changed=bool(changes), changes=changes)
     return result
 
@@ -125,6 +133,7 @@ def main():
             "src": {"type": "list", "elements": "str"},
             "objects": {"type": "list", "elements": "dict", "no_log": True},
             "prune": {"type": "str"},
+            "force": {"type": "bool", "default": False},
             "wait": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 600},
             "context": {"type": "str"},

@@ -62,6 +62,7 @@ public sealed class AnsibleTests : LabTest
         Assert.NotEqual(process, (await ServingAsync(cluster, "10.1.4.151")).Process);
         Assert.DoesNotContain(
             "Resource/old", await cluster.Admin.ShellAsync("mkctl get resources -o name"), StringComparison.Ordinal);
+        await AssertRiskNeedsForceAsync(cluster);
         await AssertSecretsAreKeptAsync(cluster, ansible);
     }
 
@@ -129,6 +130,19 @@ public sealed class AnsibleTests : LabTest
             """;
 
         (await Subprocess.RunAsync("sh", "-ec", script)).Succeeded();
+    }
+
+    private static async Task AssertRiskNeedsForceAsync(SystemdCluster cluster)
+    {
+        const string Prune =
+            "ansible n2 --diff -m microkernel.cluster.apply -a 'src=site/site.yaml prune=risky=yes timeout=60";
+        await cluster.Admin.ShellAsync("mkctl set spare metadata.labels.risky=yes spec.managed=false");
+
+        var refused = await cluster.Admin.ShellAsync($"{Prune}' 2>&1 || :");
+        var forced = await cluster.Admin.ShellAsync($"{Prune} force=true' 2>&1");
+
+        Assert.Contains("deleting it would stop it", refused, StringComparison.Ordinal);
+        Assert.Contains("\"Resource/spare\": \"deleted\"", forced, StringComparison.Ordinal);
     }
 
     private static string Succeeded(CommandResult play)
