@@ -11,6 +11,9 @@ public static class RivalPacemaker
     /// <summary>Annotation of the Cluster: how far <c>mkctl migrate</c> is.</summary>
     public const string MigrationStep = "migrate/step";
 
+    /// <summary>The step at which this cluster manages alone.</summary>
+    public const string TakenOver = "taken-over";
+
     /// <summary>Returns whether a cut-over is under way, in which both are meant to run.</summary>
     public static bool IsExpected(IEnumerable<V1.Object> objects) => objects.Any(one => one.Cluster is not null
         && one.Metadata.Annotations.GetValueOrDefault(MigrationStep) is "shadow" or "paused" or "adopted");

@@ -82,6 +82,27 @@ public sealed class FloatingAddressTests : LabTest
         await Eventually.TrueAsync(async () => !await HasAddressAsync(lab, Second), "the address to be gone");
     }
 
+    [Fact]
+    public async Task Check_EditedSoThatItFailsEverywhere_IsReportedAndTheAddressStays()
+    {
+        await using var lab = await StartLabAsync(LabTopology.TwoNodes);
+        var cluster = await FormAsync(lab, "rings-of-two.yaml", Create);
+
+        await TypeAsync(lab, "mkctl set front-check command=false");
+
+        await cluster.WaitForAsync(
+            Second, status => status.Problems.Count(one => one.Code == "MK-CHECK-FAILED") == 2, "reports", Patience);
+        await TypeAsync(lab, """
+            mkctl status
+            mkctl plan | grep 'Nothing to do'
+            mkctl set front-check spec.agent=check:port command- port=81 2>&1 | grep 'has not passed'
+            """);
+        Assert.True(await HasAddressAsync(lab, First));
+        await TypeAsync(lab, "mkctl set front-check command='/etc/init.d/httpd status'");
+        await lab[First].RunAsync("/etc/init.d/httpd stop");
+        await IsOnAsync(lab, Second);
+    }
+
     private static async Task<Cluster> FormAsync(Lab lab, string rings, string declare)
     {
         var cluster = await Scenario.FormAsync(lab, new Narrator(new TestOutput()), Cancellation, Second);

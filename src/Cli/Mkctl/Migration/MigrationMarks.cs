@@ -26,7 +26,7 @@ internal static class MigrationMarks
 
     /// <summary>Returns the name of a step.</summary>
     public static string Name(this MigrationStep step) =>
-        step == MigrationStep.TakenOver ? "taken-over" : step.ToString().ToLowerInvariant();
+        step == MigrationStep.TakenOver ? RivalPacemaker.TakenOver : step.ToString().ToLowerInvariant();
 
     /// <summary>Returns the step that the Cluster records.</summary>
     public static MigrationStep StepOf(Object cluster) =>

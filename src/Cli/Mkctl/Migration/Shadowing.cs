@@ -134,9 +134,12 @@ internal sealed class Shadowing(
         var request = new ApplyRequest
         {
             DryRun = true,
-            Objects = { objects },
+            Objects = { objects.Select(one => one.Clone()) },
             Prune = { imported.GoneOf(own.Declared).Select(one => one.Reference()) },
         };
+        // These are the objects as the take-over would leave them.
+        var cluster = request.Objects.FirstOrDefault(one => one.Cluster is not null);
+        cluster?.Metadata.Annotations[MigrationMarks.Step] = RivalPacemaker.TakenOver;
         // Without its revision the cluster warns of each field that an object loses, as the shadow's own maintenance.
         var revisions = own.Declared.ToDictionary(one => one.Title(), one => one.Metadata.Revision);
         foreach (var one in request.Objects)

@@ -50,6 +50,8 @@ internal sealed class Admission(
     public async Task CheckAsync(ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
     {
         Enforce(EmptyNodeRule.Check(before, after));
+        Enforce(CutOverRule.Check(before, after));
+        Enforce(NewCheckRule.Check(before, after));
 
         // Where the planner fails already, a change may be a step of the repair.
         var earlierPlan = new Lazy<Plan?>(() => plans.TryPlan(before));

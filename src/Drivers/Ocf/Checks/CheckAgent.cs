@@ -87,8 +87,9 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
 
     private static string DefinitionOf(ResourceOperation operation)
     {
-        var reader = new ParameterReader(operation.Parameters, operation.Node);
-        var text = $"{reader.Text("user")} {reader.Text("command")}";
+        var text = string.Join('\0', operation.Parameters.Values
+            .Where(one => one.Key is not ("rise" or "fall" or "quiet"))
+            .Select(one => $"{one.Key}={one.Value}").Order(StringComparer.Ordinal));
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 
@@ -99,9 +100,7 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
 
     private static ResourceResult Started(string resource, CheckResult result, Settings settings)
     {
-        var problem = result.Passes || (settings.IsQuiet && result.Fails) ? null : new ResourceProblem(
-            "MK-CHECK-FAILED", $"{resource} fails: {result.Failure?.TrimEnd('.')}.",
-            $"Repair what it checks on that host; 'mkctl get resource {resource} -o yaml' shows the check.");
+        var problem = result.Passes || (settings.IsQuiet && result.Fails) ? null : ProblemOf(resource, result);
         return new(Outcome.Ok, ResourceState.Started)
         {
             Attributes =
@@ -111,6 +110,14 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
             ],
         };
     }
+
+    private static ResourceProblem ProblemOf(string resource, CheckResult result) => result.IsBroken
+        ? new(
+            "MK-CHECK-FAILED", $"{resource} has failed since it was edited: {result.Failure?.TrimEnd('.')}.",
+            $"Correct the check or the host. The failure does not count before 'mkctl restart {resource}'.")
+        : new(
+            "MK-CHECK-FAILED", $"{resource} fails: {result.Failure?.TrimEnd('.')}.",
+            $"Repair what it checks on that host; 'mkctl get resource {resource} -o yaml' shows the check.");
 
     // The run counts towards neither rise nor fall.
     private async Task<ResourceResult> TestAsync(ResourceOperation operation, CancellationToken ct)
@@ -136,7 +143,7 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         }
         catch (CommandNotRunException e)
         {
-            return new(e.Message) { WasNotRun = true };
+            return new(e.Message);
         }
 
         if (settings.IsInverted)

@@ -7,11 +7,8 @@ namespace Microkernel.Drivers.Ocf;
 /// <param name="Contradictions">How many runs in a row have found the opposite.</param>
 internal sealed record CheckResult(string? Failure, int Contradictions = 0)
 {
-    /// <summary>Gets a digest of the command and user that the last counted run had.</summary>
+    /// <summary>Gets a digest of the parameters that the last counted run had.</summary>
     public string Definition { get; init; } = "";
-
-    /// <summary>Gets whether the command could not be started. Only a single run has this.</summary>
-    public bool WasNotRun { get; init; }
 
     /// <summary>Gets whether an edit has broken the check, so that it neither passes nor fails.</summary>
     public bool IsBroken { get; init; }
@@ -39,8 +36,8 @@ internal sealed record CheckResult(string? Failure, int Contradictions = 0)
     /// <summary>Returns the result after one more run.</summary>
     public CheckResult After(CheckResult run, long rise, long fall)
     {
-        // A mistyped command would otherwise ban all hosts at once.
-        if (run.WasNotRun && run.Definition != Definition && !Fails)
+        // A wrong command, port or URL would otherwise ban all hosts at once.
+        if (!run.Passes && run.Definition != Definition && !Fails)
         {
             return this with { Failure = run.Failure, IsBroken = true };
         }

@@ -32,10 +32,12 @@ public sealed class CheckAgentTests : IAsyncLifetime
     public async Task Result_AfterTheFirst_ChangesOnlyWithEnoughRunsInARow(string runs, string expected)
     {
         var results = "";
+        var file = _folder.File("state");
         foreach (var run in runs)
         {
             var action = results.Length == 0 ? ResourceAction.Start : ResourceAction.Monitor;
-            var told = await ActAsync("command", action, ("command", $"test {run} = 1"), ("rise", "3"), ("fall", "2"));
+            await File.WriteAllTextAsync(file, $"{run}", Cancellation);
+            var told = await ActAsync("command", action, ("command", $"grep 1 {file}"), ("rise", "3"), ("fall", "2"));
             results += told["command"];
         }
 
@@ -148,9 +150,9 @@ public sealed class CheckAgentTests : IAsyncLifetime
 
     [Theory]
     [InlineData("true ture ture true", "1,,,1")]
-    [InlineData("true ture false", "1,,0")]
+    [InlineData("true false false true", "1,,,1")]
     [InlineData("false ture", "0,0")]
-    public async Task Command_MistypedInAnEdit_IsReportedAndBansNoHealthyHost(string commands, string expected)
+    public async Task Command_ThatFailsAfterAnEdit_IsReportedAndBansNoHealthyHost(string commands, string expected)
     {
         var results = new List<string>();
         foreach (var command in commands.Split(' '))
@@ -162,6 +164,20 @@ public sealed class CheckAgentTests : IAsyncLifetime
         }
 
         Assert.Equal(expected, string.Join(',', results));
+    }
+
+    [Fact]
+    public async Task Edit_CountsOnceTheCheckHasPassedWithIt()
+    {
+        var file = _folder.File("ready");
+        var edited = ("command", $"rm {file}");
+        await ActAsync("command", ResourceAction.Start, ("command", "true"));
+        Assert.Equal("", (await ActAsync("command", ResourceAction.Monitor, edited))["command"]);
+
+        await File.WriteAllTextAsync(file, "", Cancellation);
+
+        Assert.Equal("1", (await ActAsync("command", ResourceAction.Monitor, edited))["command"]);
+        Assert.Equal("0", (await ActAsync("command", ResourceAction.Monitor, edited, ("rise", "2")))["command"]);
     }
 
     [Fact]

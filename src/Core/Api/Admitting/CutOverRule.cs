@@ -1,0 +1,48 @@
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Api.Admitting;
+
+/// <summary>While Pacemaker may manage the same services, only the take-over lets this cluster act. Pure.</summary>
+internal static class CutOverRule
+{
+    public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        var takesOver = after.OfKind(Kind.Cluster).Any(cluster =>
+            cluster.Metadata.Annotations.GetValueOrDefault(RivalPacemaker.MigrationStep) == RivalPacemaker.TakenOver);
+        if (!RivalPacemaker.IsExpected(before.OfKind(Kind.Cluster)) || takesOver)
+        {
+            return null;
+        }
+
+        return Harms(before, after).Select(harm => new Objection(
+            $"Pacemaker may still manage the same services, and this would {harm}. "
+            + "Finish with 'mkctl migrate take-over'")).FirstOrDefault();
+    }
+
+    private static IEnumerable<string> Harms(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        if (!RivalPacemaker.IsExpected(after.OfKind(Kind.Cluster)))
+        {
+            yield return "erase the record of the cut-over";
+        }
+
+        if (before.Cluster.Maintenance && !after.Cluster.Maintenance)
+        {
+            yield return "end the maintenance of the cluster";
+        }
+
+        if (!before.Cluster.FencingEnabled && after.Cluster.FencingEnabled)
+        {
+            yield return "enable fencing";
+        }
+
+        // It would be monitored again, and a monitor may act too.
+        foreach (var released in before.OfKind(Kind.Resource).Where(one =>
+            one.Resource.Maintenance && after.Find(Kind.Resource, one.Name()) is { Resource.Maintenance: false }))
+        {
+            yield return $"end the maintenance of {released.Name()}";
+        }
+    }
+}
