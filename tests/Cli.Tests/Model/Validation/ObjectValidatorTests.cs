@@ -47,6 +47,7 @@ public class ObjectValidatorTests
     }
 
     [Theory]
+    [InlineData("heartbeatTimeout: 11m", "spec.heartbeatTimeout", "10m")]
     [InlineData("heartbeatTimeout: 299ms", "spec.heartbeatTimeout", "300ms")]
     [InlineData("heartbeatInterval: 5ms", "spec.heartbeatInterval", "10ms to 10s")]
     [InlineData("operationTimeout: 0s", "spec.operationTimeout", "1ms to 24h")]
