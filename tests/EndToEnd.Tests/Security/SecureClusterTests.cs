@@ -53,17 +53,19 @@ public sealed class SecureClusterTests(SecureCluster cluster) : IClassFixture<Se
     [Fact]
     public async Task HealthAndReflection_AskedFromAnotherLanguage_Answer()
     {
-        // Without generated code: the messages are an empty one, and a list_services of an empty string.
+        // Without generated code: the messages are an empty one, a list_services, and a file_containing_symbol.
         const string Ask = """
             import grpc, sys
             channel = grpc.insecure_channel("unix:" + sys.argv[1])
             print(channel.unary_unary("/grpc.health.v1.Health/Check")(b"").hex())
             ask = channel.stream_stream("/grpc.reflection.v1.ServerReflection/ServerReflectionInfo")
             print(next(ask(iter([bytes.fromhex("3a00")]))))
+            print(next(ask(iter([bytes.fromhex("2215") + b"google.rpc.BadRequest"]))))
             """;
         var run = await cluster.RunPythonAsync(Ask, cluster.First.Socket);
         const string Serving = "0801";
         Assert.StartsWith(Serving, run.Succeeded().Output, StringComparison.Ordinal);
+        Assert.Contains("FieldViolation", run.Output, StringComparison.Ordinal);
         Assert.Contains("microkernel.v1.ClusterService", run.Output, StringComparison.Ordinal);
     }
 

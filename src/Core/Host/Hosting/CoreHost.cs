@@ -255,7 +255,7 @@ internal static class CoreHost
             grpc.MaxReceiveMessageSize = Limits.MessageBytes;
             grpc.Interceptors.Add<ErrorTruncation>();
         });
-        services.AddGrpcReflection();
+        services.AddApiReflection();
         services.AddSingleton<AuditTrail>().AddSingleton<AuditInterceptor>();
         services.AddGrpc().AddServiceOptions<SignInServiceImpl>(
             service => service.MaxReceiveMessageSize = SignInServiceImpl.RequestBytesMax);
