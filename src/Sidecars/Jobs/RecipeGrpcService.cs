@@ -9,7 +9,7 @@ namespace Microkernel.Jobs;
 internal sealed class RecipeGrpcService(CoreChannel core) : RecipeService.RecipeServiceBase, IClusterReader
 {
     public override Task<ExpandResponse> Expand(ExpandRequest request, ServerCallContext context) =>
-        RecipeBook.ExpandAsync(request, this, context.CancellationToken, createOnly: true);
+        RecipeBook.ExpandAsync(request, this, context.CancellationToken);
 
     public async Task<IReadOnlyList<V1.Object>> ListAsync(CancellationToken cancellation) =>
         (await new ObjectService.ObjectServiceClient(core.Invoker)

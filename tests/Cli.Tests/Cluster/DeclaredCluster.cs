@@ -73,7 +73,7 @@ public sealed class DeclaredCluster : IAsyncDisposable
 
     private ApplyResponse Apply(ApplyRequest request)
     {
-        var stale = request.Objects.FirstOrDefault(o => o.Metadata.Revision != 0
+        var stale = request.Objects.FirstOrDefault(o => o.Metadata.Revision > 0
             && o.Metadata.Revision != _objects.GetValueOrDefault(o.Title())?.Metadata.Revision);
         if (stale is not null)
         {

@@ -48,6 +48,7 @@ public class RecipeMistakesTests
     }
 
     [Theory]
+    [InlineData("""{"address": {"name": "a", "address": "10.20.1.2/24"}}""", "address")]
     [InlineData("""{"address": {"name": "a b", "address": "10.1.4.150"}}""", "name")]
     [InlineData("""{"service": {"name": "a", "address": "10.1.4.150", "agent": "nginx"}}""", "agent")]
     [InlineData("""{"guest": {"name":"libvirt", "memory":"1G", "disks": [{"pool":"fast", "size":"8M"}]}}""", "name")]

@@ -28,6 +28,17 @@ public class RecipeObjectsTests
     }
 
     [Fact]
+    public async Task Create_WithoutTheSidecar_ReplacesNothingThatWasCreatedMeanwhile()
+    {
+        await using var cluster = await Site.StartAsync();
+
+        await cluster.RunAsync("create", "address", "front", "10.1.4.150/24", "--dry-run");
+
+        var address = Assert.Single(cluster.Requests.OfType<ApplyRequest>().First().Objects);
+        Assert.Equal(Defaults.CreateOnlyRevision, address.Metadata.Revision);
+    }
+
+    [Fact]
     public async Task Create_TheClusterExpandsRecipes_DeclaresWhatItAnswers()
     {
         var objects = StorageObjects.Mount("answered", "/srv");
@@ -94,6 +105,12 @@ public class RecipeObjectsTests
         foreach (var secret in objects.Where(o => o.Secret?.Values.ContainsKey("password") == true))
         {
             secret.Secret.Values["password"] = $"{secret.Secret.Values["password"].Length} random characters";
+        }
+
+        // The mark is a condition of the write, and is not stored.
+        foreach (var created in objects.Where(o => o.Metadata.Revision == Defaults.CreateOnlyRevision))
+        {
+            created.Metadata.Revision = 0;
         }
 
         return ManifestWriter.ToYaml(objects);

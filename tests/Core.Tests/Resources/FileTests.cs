@@ -71,7 +71,7 @@ public class FileTests
         var warnings = FileChanges.Check(
             before, before.Declare("{ kind: Secret, metadata: { name: s }, spec: { values: { k: two } } }"));
 
-        Assert.EndsWith("mkctl restart listed", Assert.Single(warnings), StringComparison.Ordinal);
+        Assert.EndsWith("mkctl restart listed", Assert.Single(warnings).Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Output;
-using Microkernel.Model;
 
 namespace Microkernel.Cli.Jobs;
 
@@ -24,8 +22,7 @@ internal sealed class JobCancelCommand : ClusterCommand
         var jobs = new JobClient(session);
         var found = await jobs.FindAsync(session.Value(_id), cancellation);
         var job = await jobs.CancelAsync(found.Id, cancellation);
-        session.Print(job, [$"Job/{job.Id}"], () => session.Out.WriteLine(
-            SafeText.Lines($"{job.Title()}: {job.Summary()}")));
+        JobView.Print(session, job);
         return ExitCodes.Ok;
     }
 }

@@ -1,5 +1,7 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Drills;
+using Microkernel.Cli.Output;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Jobs;
@@ -10,6 +12,10 @@ internal sealed class JobView(CommandSession session) : IDisposable
     private int _shownNotes;
     private RemoteCommand? _command;
     private Progress? _progress;
+
+    /// <summary>Prints how a job has ended.</summary>
+    public static void Print(CommandSession session, Job job) => session.Print(
+        job, [$"Job/{job.Id}"], () => session.Out.WriteLine(SafeText.Lines($"{job.Title()}: {job.Summary()}")));
 
     /// <summary>Shows what is new.</summary>
     public async Task ShowAsync(Job job, CancellationToken cancellation)

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Output;
-using Microkernel.Model;
 
 namespace Microkernel.Cli.Jobs;
 
@@ -23,8 +21,7 @@ internal sealed class JobWatchCommand : ClusterCommand
     {
         var jobs = new JobClient(session);
         var job = await jobs.FollowAsync(await jobs.FindAsync(session.Value(_id), cancellation), cancellation);
-        session.Print(job, [$"Job/{job.Id}"], () => session.Out.WriteLine(
-            SafeText.Lines($"{job.Title()}: {job.Summary()}")));
+        JobView.Print(session, job);
         return ExitCodes.Ok;
     }
 }

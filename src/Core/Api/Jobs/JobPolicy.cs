@@ -69,7 +69,7 @@ internal static class JobPolicy
         {
             throw new RpcException(new Status(
                 StatusCode.Unimplemented,
-                $"the jobs sidecar does not run on {without ?? "any node"}: install the package microkernel-jobs"));
+                $"the jobs sidecar does not run on {without ?? "any node"}: start it, or install microkernel-jobs"));
         }
     }
 

@@ -29,11 +29,11 @@ internal sealed class AgentChecker(
     /// Finds what the agents refuse. Where no driver of this node runs such agents, as on a bare witness, this node
     /// cannot tell, and says so in a warning. So is an agent that only others have.
     /// </summary>
-    public async Task<(IReadOnlyList<FieldProblem> Problems, IReadOnlyList<string> Warnings)> CheckAsync(
+    public async Task<(IReadOnlyList<FieldProblem> Problems, IReadOnlyList<V1.FieldWarning> Warnings)> CheckAsync(
         ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, bool force, CancellationToken ct)
     {
         var problems = new List<FieldProblem>();
-        var warnings = new List<string>();
+        var warnings = new List<V1.FieldWarning>();
         var accepted = new List<(DriverConnection Driver, Object Resource)>();
         // The resource, or the group that clones it, may be declared by this very change.
         var withClones = With(snapshot, changed.Where(one => one.Resource is not null || one.Group is not null));
@@ -42,8 +42,8 @@ internal sealed class AgentChecker(
         {
             if (drivers.ActiveFor(resource.Resource.Agent) is not { } driver)
             {
-                warnings.Add(
-                    $"{resource.Title()}: no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked");
+                warnings.Add(resource.Warning(
+                    $"no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked"));
                 continue;
             }
             var found = await AskAsync(driver, resource, withClones, ct);
@@ -76,8 +76,8 @@ internal sealed class AgentChecker(
                     }
                     else
                     {
-                        warnings.Add(
-                            $"{resource.Title()}: {resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}");
+                        warnings.Add(resource.Warning(
+                            $"{resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}"));
                     }
                 }
             }
@@ -93,7 +93,7 @@ internal sealed class AgentChecker(
 
         void Take(IReadOnlyList<(FieldProblem Problem, bool Warning)> found)
         {
-            warnings.AddRange(found.Where(one => one.Warning).Select(one => one.Problem.ToString()));
+            warnings.AddRange(found.Where(one => one.Warning).Select(one => one.Problem.AsWarning()));
             problems.AddRange(found.Where(one => !one.Warning).Select(one => one.Problem));
         }
     }

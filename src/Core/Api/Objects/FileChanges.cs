@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Validation;
 using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.Objects;
@@ -18,7 +19,7 @@ internal static class FileChanges
     /// <summary>Checks a change, and says what people may not expect of it.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: a core would start resources without their
     /// files.</exception>
-    public static IReadOnlyList<string> Check(ClusterSnapshot before, ClusterSnapshot after)
+    public static IReadOnlyList<V1.FieldWarning> Check(ClusterSnapshot before, ClusterSnapshot after)
     {
         var rewritten = Rewritten(before, after).ToList();
         if (rewritten.Count > 0 &&
@@ -36,16 +37,18 @@ internal static class FileChanges
                from resource in resources
                where after.FilesOf(resource.Name()).Contains(file)
                    && InstanceNameChanges.MayBeActive(before, resource.Name())
-               select $"{file.Title()}: {resource.Name()} is not restarted for it, and keeps what it has read. "
-                   + $"To have it read the file: mkctl restart {resource.Name()}",
+               select file.Warning(
+                   $"{resource.Name()} is not restarted for it, and keeps what it has read. "
+                   + $"To have it read the file: mkctl restart {resource.Name()}"),
             .. from node in after.OfKind(Object.SpecOneofCase.Node)
                where rewritten.Count > 0 && after.IsInMaintenance(node.Name())
-               select $"{node.Title()}: no File is written there until the maintenance ends",
+               select node.Warning("no File is written there until the maintenance ends"),
             .. from file in before.OfKind(Object.SpecOneofCase.File)
                where after.Find(Object.SpecOneofCase.File, file.Name()) is null
                from resource in resources
                where resource.Resource.Parameters.Values.Contains(file.File.Path)
-               select $"{file.Title()}: {file.File.Path} stays on the hosts as long as a parameter of {resource.Name()} names it",
+               select file.Warning(
+                   $"{file.File.Path} stays on the hosts as long as a parameter of {resource.Name()} names it"),
         ];
     }
 

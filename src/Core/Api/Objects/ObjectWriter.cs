@@ -24,7 +24,7 @@ internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange>
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
     ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentLookup lookup,
-    Admission admission, AuditTrail trail, TimeProvider time)
+    Admission admission, PlanQuery plans, AuditTrail trail, TimeProvider time)
 {
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
@@ -77,7 +77,7 @@ internal sealed class ObjectWriter(
         var changed = new List<Object>();
         foreach (var wanted in request.Objects)
         {
-            var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted, response.Warnings);
+            var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted, response.FieldWarnings);
             response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
             if (change == ApplyResult.Types.Change.Unchanged)
             {
@@ -88,7 +88,7 @@ internal sealed class ObjectWriter(
             if (wanted.Metadata?.Revision is null or 0 && snapshot.Find(next.SpecCase, next.Name()) is { } old &&
                 RemovedFields.Find(old, next) is { } removed)
             {
-                response.Warnings.Add(removed);
+                response.FieldWarnings.Add(removed);
             }
 
             after[ObjectCodec.Key(next)] = next;
@@ -115,20 +115,25 @@ internal sealed class ObjectWriter(
 
         changed.ForEach(one => FixedFields.Check(snapshot.Find(one.SpecCase, one.Name()), one, planned.Agents));
         changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
-        response.Warnings.Add(WarningsOf(snapshot, planned));
+        response.FieldWarnings.Add(WarningsOf(snapshot, planned));
         var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, request.Force, ct);
         if (refused.Count > 0)
         {
             throw ValidationErrors.Exception(refused);
         }
 
-        response.Warnings.Add(doubts);
-        response.Warnings.Add(request.DryRun
-            ? Warnings.Find([.. after.Values], planned.Agents)
+        response.FieldWarnings.Add(doubts);
+        response.FieldWarnings.Add(request.DryRun
+            ? Warnings.ByField([.. after.Values], planned.Agents)
             : Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
+        response.Warnings.Add(response.FieldWarnings.Select(FieldWarnings.Sentence));
         var made = changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one })
             .Concat(gone.Select(found => new AuditChange { Old = found }));
-        return new(changes, [.. made], revision => new ApplyResponse(response) { Revision = revision });
+        return new(changes, [.. made], revision => new ApplyResponse(response)
+        {
+            Revision = revision,
+            Obstacles = { AppliedObstacles.Find(request.Objects, planned, plans) },
+        });
     }
 
     private static ObjectChange<DeleteResponse> PrepareDeletion(
@@ -151,6 +156,7 @@ internal sealed class ObjectWriter(
         }
 
         var warnings = WarningsOf(snapshot, snapshot with { Objects = after.ToImmutable() })
+            .Select(FieldWarnings.Sentence)
             .Concat(Warnings.Find([.. after.Values], snapshot.Agents))
             .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)).ToList();
         var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
@@ -201,10 +207,10 @@ internal sealed class ObjectWriter(
         return revision;
     }
 
-    private static IEnumerable<string> WarningsOf(ClusterSnapshot before, ClusterSnapshot after) =>
+    private static IEnumerable<FieldWarning> WarningsOf(ClusterSnapshot before, ClusterSnapshot after) =>
         FileChanges.Check(before, after).Concat(
             before.OfKind(Object.SpecOneofCase.Ring).Any() && !after.OfKind(Object.SpecOneofCase.Ring).Any()
-                ? ["no Ring is left: without heartbeats the loss of a node is noticed late"]
+                ? [FieldWarnings.General("no Ring is left: without heartbeats the loss of a node is noticed late")]
                 : []);
 
     private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone, List<Object> applied)

@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Validation;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -11,7 +12,7 @@ namespace Microkernel.Api.Planning;
 internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 {
     public (Object Next, ApplyResult.Types.Change Change) Merge(
-        ClusterSnapshot snapshot, Object wanted, ICollection<string>? warnings = null)
+        ClusterSnapshot snapshot, Object wanted, ICollection<FieldWarning>? warnings = null)
     {
         if (wanted.SpecCase == Object.SpecOneofCase.None)
         {
@@ -42,8 +43,8 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         RequireNoCutOver(snapshot, next, before);
         foreach (var hold in Holds.CarryOver(next, before))
         {
-            warnings?.Add($"{next.Title()}: spec.{hold} stays as a command has set it; "
-                + "to end that, use a command or give the field a value");
+            warnings?.Add(next.Warning(
+                $"spec.{hold} stays as a command has set it; to end that, use a command or give the field a value"));
         }
 
         next.Metadata.Revision = 0;

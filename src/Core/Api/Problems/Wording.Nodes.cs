@@ -115,8 +115,11 @@ internal static partial class Wording
             + $"Their state there is unknown.",
             $"Start that driver on {node}, or install it there.{(blocks ? " " + IfRemoved("NAME") : "")}");
 
-    public static Problem DriverUnreachable(string node, string driver, string reason) =>
-        ProblemKind.DriverUnreachable.About("Node", node,
+    public static Problem DriverUnreachable(string node, string driver, string reason) => driver == "jobs"
+        ? (ProblemKind.DriverUnreachable with { Severity = Severity.Warning }).About("Node", node,
+            $"The jobs sidecar on {node} does not answer: {reason}",
+            $"Start it again there; the cluster starts no job until then. {IfRemoved(driver)}")
+        : ProblemKind.DriverUnreachable.About("Node", node,
             $"Driver {driver} on {node} does not answer: {reason}",
             "Start it again there; what it manages keeps running, but is not monitored. "
             + IfRemoved(driver));

@@ -7,6 +7,7 @@ using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Validation;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -38,12 +39,13 @@ internal sealed class ObjectServiceImpl(
         AuditInterceptor.MarkWritten(context);
         if (response.Results.Any(result => result.Change != ApplyResult.Types.Change.Unchanged))
         {
-            response.Warnings.Add(await drill.FindAsync(
+            var warnings = await drill.FindAsync(
                 response.Revision, request.DryRun ? request.Objects : [], request.DryRun ? request.Prune : [],
-                context.CancellationToken));
+                context.CancellationToken);
+            response.Warnings.Add(warnings);
+            response.FieldWarnings.Add(warnings.Select(FieldWarnings.General));
         }
 
-        response.FieldWarnings.Add(response.Warnings.Select(Model.Validation.Warnings.FieldsOf));
         return response;
     }
 

@@ -16,9 +16,15 @@ public sealed record FieldProblem(
     public string Field => $"{Kind}/{Name}: {Path}";
 
     /// <summary>Writes it in one line, as <c>Resource/web: spec.agent: ...</c>.</summary>
-    public override string ToString()
+    public override string ToString() => $"{Field}: {Describe()}";
+
+    /// <summary>Returns it as a warning, for a field that is accepted nevertheless.</summary>
+    public V1.FieldWarning AsWarning() =>
+        new() { About = new() { Kind = Kind, Name = Name }, Path = Path, Message = Describe() };
+
+    private string Describe()
     {
-        var text = new StringBuilder($"{Field}: {Message}");
+        var text = new StringBuilder(Message);
         if (Value is not null)
         {
             text.Append(", found \"").Append(Value).Append('"');

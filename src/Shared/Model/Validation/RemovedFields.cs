@@ -9,10 +9,10 @@ namespace Microkernel.Model.Validation;
 /// </summary>
 public static class RemovedFields
 {
-    /// <summary>Returns a sentence for people; null where nothing is removed.</summary>
+    /// <summary>Returns a warning; null where nothing is removed.</summary>
     /// <param name="before">What is declared.</param>
     /// <param name="after">What replaces it.</param>
-    public static string? Find(V1.Object before, V1.Object after)
+    public static FieldWarning? Find(V1.Object before, V1.Object after)
     {
         if (before.Spec() is not { } old || after.Spec() is not { } wanted || old.Descriptor != wanted.Descriptor)
         {
@@ -26,8 +26,9 @@ public static class RemovedFields
             .Select(field => $"spec.{field.JsonName}").ToList();
         return removed.Count == 0
             ? null
-            : $"{after.Title()}: {string.Join(", ", removed)} removed, as the manifest does not have it; "
-                + "to change single fields use 'mkctl set'";
+            : after.Warning(
+                $"{string.Join(", ", removed)} removed, as the manifest does not have it; "
+                + "to change single fields use 'mkctl set'");
     }
 
     // A node without a role is a member, an order without a kind is mandatory: to leave out the default removes

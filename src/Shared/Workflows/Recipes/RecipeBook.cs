@@ -11,16 +11,17 @@ public static class RecipeBook
 {
     private const int PasswordLength = 32;
 
-    /// <summary>With <paramref name="createOnly"/>, which earlier cores do not know, no object replaces one.</summary>
+    /// <summary>New objects are marked so that they replace none. Earlier cores ignore the mark.</summary>
     public static async Task<ExpandResponse> ExpandAsync(
-        ExpandRequest request, IClusterReader cluster, CancellationToken cancellation, bool createOnly = false)
+        ExpandRequest request, IClusterReader cluster, CancellationToken cancellation)
     {
         try
         {
             var all = await cluster.ListAsync(cancellation);
             var objects = await ObjectsOfAsync(request, all, cluster, cancellation);
             RequireValid(all, objects);
-            foreach (var made in createOnly ? objects.ExceptBy(all.Select(o => o.Title()), o => o.Title()) : [])
+            RequireNoHostAddress(all, objects);
+            foreach (var made in objects.ExceptBy(all.Select(o => o.Title()), o => o.Title()))
             {
                 made.Metadata.Revision = Defaults.CreateOnlyRevision;
             }
@@ -62,6 +63,17 @@ public static class RecipeBook
             {
                 throw Mistakes.Refused(field, $"{problem}", $"Choose another {field}.");
             }
+        }
+    }
+
+    private static void RequireNoHostAddress(IReadOnlyList<V1.Object> all, IReadOnlyList<V1.Object> objects)
+    {
+        var wanted = objects.Select(one => one.Resource?.Parameters.GetValueOrDefault("ip")).ToHashSet();
+        var onRings = all.SelectMany(one => one.Ring?.Addresses ?? []).Select(one => (one.Node, one.Address));
+        var ofNodes = all.SelectMany(one => one.Node?.Addresses ?? [], (one, address) => (one.Name(), address));
+        if (onRings.Concat(ofNodes).FirstOrDefault(own => wanted.Contains(own.Item2)) is ({ } node, var taken))
+        {
+            throw Mistakes.Refused("address", $"{taken} is the address of the host {node}", "Choose a free address.");
         }
     }
 

@@ -10,7 +10,7 @@ public sealed class ChangeWarningsTests
     [Fact]
     public void TwoNodes_AreWarnedOfByTheChangeThatCausesItOnly()
     {
-        static bool IsOfPower(string warning) => warning.Contains("loss of power", StringComparison.Ordinal);
+        static bool IsOfPower(V1.FieldWarning one) => one.Message.Contains("loss of power", StringComparison.Ordinal);
 
         Assert.Contains(Warnings.OfChange(Pair[..^1], Pair, Pair[^1..]), IsOfPower);
         Assert.DoesNotContain(Warnings.OfChange(Pair, Pair, Pair[..1]), IsOfPower);

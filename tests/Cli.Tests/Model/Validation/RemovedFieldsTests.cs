@@ -12,7 +12,7 @@ public class RemovedFieldsTests
     public void Find_ManifestThatSaysLess_NamesWhatGoes()
     {
         var sentence = RemovedFields.Find(Read(Node),
-            Read("kind: Node\nmetadata: {name: a}\nspec: {id: 1, maintenance: true}"));
+            Read("kind: Node\nmetadata: {name: a}\nspec: {id: 1, maintenance: true}"))?.Sentence();
 
         Assert.StartsWith("Node/a: spec.attributes, spec.utilization removed", sentence, StringComparison.Ordinal);
     }
@@ -31,7 +31,7 @@ public class RemovedFieldsTests
     {
         var sentence = RemovedFields.Find(
             Read($"kind: Node\nmetadata: {{name: a}}\nspec: {{id: 1, {before}}}"),
-            Read("kind: Node\nmetadata: {name: a}\nspec: {id: 1}"));
+            Read("kind: Node\nmetadata: {name: a}\nspec: {id: 1}"))?.Sentence();
 
         Assert.Equal(told, sentence?.Split(',')[0]);
     }

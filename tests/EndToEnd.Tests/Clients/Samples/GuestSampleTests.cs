@@ -32,6 +32,14 @@ public sealed class GuestSampleTests
             var broken = await CreateAsync("broken");
             Assert.Equal(1, broken.ExitCode);
             Assert.Contains("no bootable disk", broken.Error, StringComparison.Ordinal);
+
+            jobs.Kill();
+            await Eventually.TrueAsync(
+                async () => (await cluster.AsAdminAsync("status")).Output
+                    .Contains("The jobs sidecar on n1", StringComparison.Ordinal),
+                "the report of the lost sidecar");
+            Assert.Contains("UNAVAILABLE", (await CreateAsync("late")).Error, StringComparison.Ordinal);
+            (await cluster.AsAdminAsync("create", "address", "front", "192.0.2.9/24", "--dry-run")).Succeeded();
         }
         finally
         {

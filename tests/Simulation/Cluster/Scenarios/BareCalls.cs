@@ -190,10 +190,36 @@ internal static class BareCalls
 
         ExpandResponse Expand(string name, string address) => script.Ask(script.Leader, core => RecipeBook.ExpandAsync(
             new() { Address = new() { Name = name, Address = address } },
-            new DeclaredOnly([.. core.Snapshot.Objects.Values]), core.Process.Ended, createOnly: true));
+            new DeclaredOnly([.. core.Snapshot.Objects.Values]), core.Process.Ended));
 
         RpcException? Apply(ExpandResponse made) => RefusalOf(() => script.Ask(script.Leader, core =>
             core.Create<ObjectServiceImpl>().Apply(new() { Objects = { made.Objects }, Force = true }, Call)));
+    }
+
+    [Scenario(3)]
+    public static void Apply_OfAResourceThatMayRunNowhere_ReturnsTheObstacle(Script script)
+    {
+        script.Settle();
+        var extra = script.Leader.Core!.Snapshot.Find(Kind.Resource, "mail")!.Clone();
+        extra.Metadata = new() { Name = "extra" };
+        var bans = script.World.Hosts.Select(host => new Microkernel.V1.Object
+        {
+            Metadata = new() { Name = $"not-on-{host.Name}" },
+            Location = new() { Resource = "extra", Node = host.Name, Score = Scores.MinusInfinity },
+        }).ToList();
+
+        var possible = Apply(new() { Objects = { extra }, DryRun = true });
+        var preview = Apply(new() { Objects = { extra, bans }, DryRun = true });
+        var answer = Apply(new() { Objects = { extra, bans } });
+
+        Expect(possible.Obstacles.Count == 0, $"{possible}");
+        Expect(answer.Obstacles is [var why] && why.Contains("not-on-", StringComparison.Ordinal), $"{answer}");
+        Expect(preview.Obstacles.Equals(answer.Obstacles) && Wait(script, new() { Started = "extra" }).Stuck);
+        extra.Resource.TargetRole = TargetRole.Stopped;
+        Expect(Apply(new() { Objects = { extra } }).Obstacles.Count == 0);
+
+        ApplyResponse Apply(ApplyRequest request) =>
+            script.Ask(script.Leader, core => core.Create<ObjectServiceImpl>().Apply(request, Call));
     }
 
     private static RpcException? RefusalOf(Action call)

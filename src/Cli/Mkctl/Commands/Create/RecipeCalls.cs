@@ -29,7 +29,7 @@ internal static class RecipeCalls
                 (invoker, options) => new RecipeService.RecipeServiceClient(invoker).ExpandAsync(request, options),
                 cancellation);
         }
-        catch (CommandFailure e) when (e.IsUnknownCall || e.ExitCode == ExitCodes.Refused)
+        catch (CommandFailure e) when (e.IsUnknownCall || e.ExitCode is ExitCodes.Refused or ExitCodes.Unreachable)
         {
             // Without the sidecar or the role for it, the caller's own rights decide.
             return await RecipeBook.ExpandAsync(request, new SessionReader(session), cancellation);

@@ -7,7 +7,7 @@ namespace Microkernel.Model.Validation.WarningRules;
 /// <summary>Warns of checks that cover fewer hosts, or get less time, than they appear to.</summary>
 internal static class CheckWarnings
 {
-    public static IEnumerable<string> Find(ObjectSet set)
+    public static IEnumerable<FieldWarning> Find(ObjectSet set)
     {
         var cluster = EffectiveCluster.Of(set.Of(SpecOneofCase.Cluster).FirstOrDefault()?.Cluster);
         foreach (var check in set.All.Where(one => HostCheck.Is(one.Resource)))
@@ -15,15 +15,16 @@ internal static class CheckWarnings
             var spec = check.Resource;
             if (spec.Clone_ is null && set.GroupOf.GetValueOrDefault(check.Name())?.Group.Clone_ is null)
             {
-                yield return $"{check.Title()}: it watches only one host; add 'clone: {{}}' to run it on each";
+                yield return check.Warning($"it watches only one host; add 'clone: {{}}' to run it on each");
             }
 
             var available = RecurringMonitor.Of(spec, promoted: false, cluster).Select(monitor => monitor.Timeout)
                 .Append(spec.TimeoutOf(Operation.Start, cluster)).Min() / 2;
             if (TimeoutOf(spec) is { } wanted && wanted > available)
             {
-                yield return $"{check.Title()}: a run is cut off after {DurationText.Format(available)}, not"
-                    + $" {DurationText.Format(wanted)}; give Start and Monitor in spec.operations twice that timeout";
+                yield return check.Warning(
+                    $"a run is cut off after {DurationText.Format(available)}, not"
+                    + $" {DurationText.Format(wanted)}; give Start and Monitor in spec.operations twice that timeout");
             }
         }
     }

@@ -6,7 +6,7 @@ namespace Microkernel.Model.Validation.WarningRules;
 /// <summary>Warns of constraints that do less than they seem to.</summary>
 internal static class ConstraintWarnings
 {
-    public static IEnumerable<string> Find(ObjectSet set)
+    public static IEnumerable<FieldWarning> Find(ObjectSet set)
     {
         var together = set.Of(SpecOneofCase.Colocation)
             .SelectMany(o => ConstraintPairs.Of(o.Colocation)).Select(p => Pair(set, p.Resource, p.With)).ToHashSet();
@@ -23,8 +23,9 @@ internal static class ConstraintWarnings
                 || Reachable.From(pair.Item2, follows).Contains(pair.Item1);
             if (!isJoined)
             {
-                yield return $"{o.Title()}: {then} starts after {first}, and no Colocation says that they run on the"
-                    + " same node";
+                yield return o.Warning(
+                    $"{then} starts after {first}, and no Colocation says that they run on the"
+                    + " same node");
             }
         }
 
@@ -44,7 +45,7 @@ internal static class ConstraintWarnings
     private static string Place(ObjectSet set, string name) =>
         set.GroupOf.TryGetValue(name, out var group) ? group.Name() : name;
 
-    private static IEnumerable<string> NowhereToRun(ObjectSet set)
+    private static IEnumerable<FieldWarning> NowhereToRun(ObjectSet set)
     {
         var members = set.Of(SpecOneofCase.Node)
             .Where(n => n.Node.EffectiveRole() == NodeRole.Member).Select(n => n.Name()).ToHashSet();
@@ -53,7 +54,7 @@ internal static class ConstraintWarnings
             .GroupBy(o => o.Location.Resource, o => o.Location.Node);
         foreach (var ban in bans.Where(b => members.Count > 0 && b.Distinct().Count() == members.Count))
         {
-            yield return $"{ban.Key}: -INFINITY on every node: it can run nowhere";
+            yield return FieldWarnings.General($"{ban.Key}: -INFINITY on every node: it can run nowhere");
         }
     }
 }

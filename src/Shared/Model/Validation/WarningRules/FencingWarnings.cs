@@ -8,12 +8,12 @@ internal static class FencingWarnings
 {
     private const string ExternalPrefix = "external/";
 
-    public static IEnumerable<string> Find(ObjectSet set)
+    public static IEnumerable<FieldWarning> Find(ObjectSet set)
     {
         var cluster = set.Of(SpecOneofCase.Cluster).FirstOrDefault();
-        if (!EffectiveCluster.Of(cluster?.Cluster).FencingEnabled)
+        if (cluster is not null && !EffectiveCluster.Of(cluster.Cluster).FencingEnabled)
         {
-            yield return "Cluster/cluster: fencing is off: a lost node's resources are not recovered automatically";
+            yield return cluster.Warning("fencing is off: a lost node's resources are not recovered automatically");
             yield break;
         }
 
@@ -22,9 +22,9 @@ internal static class FencingWarnings
         {
             if (!fenced.Contains(node.Name()))
             {
-                yield return
-                    $"{node.Title()}: no FencingLevel names it: if it is lost, its resources are not recovered "
-                    + "until an operator confirms that it is off";
+                yield return node.Warning(
+                    "no FencingLevel names it: if it is lost, its resources are not recovered "
+                    + "until an operator confirms that it is off");
             }
         }
 
@@ -32,23 +32,24 @@ internal static class FencingWarnings
         {
             if (set.Agents.OfFenceAgent(device.FenceDevice.Agent).ProvesNothing && !device.FenceDevice.TrustAgent)
             {
-                yield return
-                    $"{device.Title()}: {device.FenceDevice.Agent} never proves that a node is off, so it never "
-                    + "lets a lost node's resources be recovered";
+                yield return device.Warning(
+                    $"{device.FenceDevice.Agent} never proves that a node is off, so it never "
+                    + "lets a lost node's resources be recovered");
             }
             else if (device.FenceDevice.Agent.StartsWith(ExternalPrefix, StringComparison.Ordinal)
                 && !device.FenceDevice.TrustAgent)
             {
-                yield return
-                    $"{device.Title()}: {device.FenceDevice.Agent} cannot be asked whether a node is off, so it "
+                yield return device.Warning(
+                    $"{device.FenceDevice.Agent} cannot be asked whether a node is off, so it "
                     + "never lets a lost node's resources be recovered; trustAgent: true accepts its success as "
-                    + "proof, but a false success then corrupts data";
+                    + "proof, but a false success then corrupts data");
             }
             else if (FenceTarget.MissingAsOff.Any(device.FenceDevice.Parameters.ContainsKey)
                 && !device.FenceDevice.TrustAgent)
             {
-                yield return $"{device.Title()}: missing_as_off is ignored without trustAgent: true, because a wrong"
-                    + " name, or a guest that has moved to another host, would count as off and corrupt data";
+                yield return device.Warning(
+                    "missing_as_off is ignored without trustAgent: true, because a wrong"
+                    + " name, or a guest that has moved to another host, would count as off and corrupt data");
             }
         }
 
@@ -56,7 +57,7 @@ internal static class FencingWarnings
             .SelectMany(l => l.FencingLevel.Devices).Select(d => d.Device).ToHashSet();
         foreach (var device in set.Of(SpecOneofCase.FenceDevice).Where(d => !used.Contains(d.Name())))
         {
-            yield return $"{device.Title()}: no FencingLevel uses it";
+            yield return device.Warning("no FencingLevel uses it");
         }
     }
 }

@@ -9,11 +9,11 @@ namespace Microkernel.Model.Validation.WarningRules;
 /// </summary>
 internal static class IneffectiveFieldWarnings
 {
-    public static IEnumerable<string> Find(ObjectSet set) =>
+    public static IEnumerable<FieldWarning> Find(ObjectSet set) =>
         from o in set.All
         from idle in Of(set, o)
         where idle.Is
-        select $"{o.Title()}: spec.{idle.Field} has no effect: {idle.Why}";
+        select o.Warning($"spec.{idle.Field} has no effect: {idle.Why}");
 
     private static (bool Is, string Field, string Why)[] Of(ObjectSet set, V1.Object o) => o switch
     {

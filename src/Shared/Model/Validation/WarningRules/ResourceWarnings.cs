@@ -6,19 +6,20 @@ namespace Microkernel.Model.Validation.WarningRules;
 /// <summary>Warns of resources and groups that behave differently than they appear to.</summary>
 internal static class ResourceWarnings
 {
-    public static IEnumerable<string> Find(ObjectSet set)
+    public static IEnumerable<FieldWarning> Find(ObjectSet set)
     {
         foreach (var o in set.Of(SpecOneofCase.Cluster).Where(o => o.Cluster.Maintenance))
         {
-            yield return $"{o.Title()}: maintenance is on: nothing is started, stopped or recovered";
+            yield return o.Warning("maintenance is on: nothing is started, stopped or recovered");
         }
 
         foreach (var o in set.All)
         {
             foreach (var (path, name) in PlainParameters(o).Where(p => SecretWords.IsSecret(p.Name)))
             {
-                yield return $"{o.Title()}: {path}.{name} looks like a secret in plain sight; use a Secret and"
-                    + " secretParameters";
+                yield return o.Warning(
+                    $"{path}.{name} looks like a secret in plain sight; use a Secret and"
+                    + " secretParameters");
             }
         }
 
@@ -41,15 +42,16 @@ internal static class ResourceWarnings
         _ => [],
     };
 
-    private static IEnumerable<string> OfGroup(ObjectSet set, V1.Object group)
+    private static IEnumerable<FieldWarning> OfGroup(ObjectSet set, V1.Object group)
     {
         var members = group.Group.Members;
         for (var i = 0; i < members.Count - 1; i++)
         {
             if (IsStopped(members[i]) && !IsStopped(members[i + 1]) && group.Group.TargetRole != TargetRole.Stopped)
             {
-                yield return $"{group.Title()}: {members[i]} is declared stopped, so {members[i + 1]} and what follows"
-                    + " never start";
+                yield return group.Warning(
+                    $"{members[i]} is declared stopped, so {members[i + 1]} and what follows"
+                    + " never start");
                 break;
             }
         }

@@ -1,3 +1,4 @@
+using Microkernel.V1;
 using static Microkernel.V1.Object;
 
 namespace Microkernel.Model.Validation.WarningRules;
@@ -5,10 +6,10 @@ namespace Microkernel.Model.Validation.WarningRules;
 /// <summary>Warns of two nodes of which one cannot continue when the other loses its power.</summary>
 internal static class TwoNodeWarnings
 {
-    public static IEnumerable<string> Find(ObjectSet set)
+    public static IEnumerable<FieldWarning> Find(ObjectSet set)
     {
         var nodes = set.Of(SpecOneofCase.Node).ToList();
-        if (nodes.Count != 2 || nodes.Exists(node => node.Node.EffectiveRole() == V1.NodeRole.Witness)
+        if (nodes.Count != 2 || nodes.Exists(node => node.Node.EffectiveRole() == NodeRole.Witness)
             || !EffectiveCluster.Of(set.Of(SpecOneofCase.Cluster).FirstOrDefault()?.Cluster).FencingEnabled)
         {
             yield break;
@@ -18,15 +19,19 @@ internal static class TwoNodeWarnings
             && levels.TrueForAll(agents => FailsWithItsHost(set, agents))).ToList();
         if (stranded.Count > 0)
         {
-            yield return $"{string.Join(" and ", stranded.Select(node => node.Title()))}: "
-                + "two nodes do not survive a loss of power: a BMC loses power with its host, and a watchdog alone "
-                + "needs a quorum. Add an arbiter, a witness with watchdogs, or a PDU as a further level";
+            const string Message = "two nodes do not survive a loss of power: a BMC loses power with its host, and a "
+                + "watchdog alone needs a quorum. Add an arbiter, a witness with watchdogs, or a PDU as a further "
+                + "level";
+            yield return stranded is [var only]
+                ? only.Warning(Message)
+                : FieldWarnings.General($"{stranded[0].Title()} and {stranded[1].Title()}: {Message}");
         }
 
         if (HasArbiter(set, nodes[0]) != HasArbiter(set, nodes[1]))
         {
-            yield return $"{nodes.Single(node => !HasArbiter(set, node)).Title()}: no FencingLevel gives it the arbiter, which is"
-                + " used only when both nodes have it";
+            yield return nodes.Single(node => !HasArbiter(set, node)).Warning(
+                "no FencingLevel gives it the arbiter, which is"
+                + " used only when both nodes have it");
         }
     }
 

@@ -6,11 +6,11 @@ namespace Microkernel.Model.Validation.WarningRules;
 /// <summary>Warns of a webhook's credentials that every viewer could read, and of a malformed body.</summary>
 internal static class WebhookWarnings
 {
-    public static IEnumerable<string> Find(ObjectSet set) =>
+    public static IEnumerable<FieldWarning> Find(ObjectSet set) =>
         from o in set.Of(SpecOneofCase.Alert)
         where o.Alert.Webhook is not null
         from warning in Of(o.Alert.Webhook)
-        select $"{o.Title()}: spec.webhook.{warning}";
+        select o.Warning($"spec.webhook.{warning}");
 
     private static IEnumerable<string> Of(WebhookAlert webhook)
     {

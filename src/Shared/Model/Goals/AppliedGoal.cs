@@ -1,14 +1,12 @@
-using Microkernel.Cli.Commands.Changes;
-using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Cli.Goals;
+namespace Microkernel.Model.Goals;
 
 /// <summary>
 /// The resources that manifests declare or place run, unless they are disabled; those and the pruned ones have stopped.
 /// What the cluster leaves alone is not waited for.
 /// </summary>
-internal sealed class AppliedGoal(IEnumerable<V1.Object> applied, IEnumerable<V1.Object> pruned)
+public sealed class AppliedGoal(IEnumerable<V1.Object> applied, IEnumerable<V1.Object> pruned)
     : Goal("Applying the manifests")
 {
     private readonly HashSet<string> _names = [.. applied.Concat(pruned).SelectMany(ResourcesOf)];
@@ -27,7 +25,8 @@ internal sealed class AppliedGoal(IEnumerable<V1.Object> applied, IEnumerable<V1
         ? outlook.Following(outlook.Status.Of([.. _names]))
         : base.Affected(outlook);
 
-    private static IEnumerable<string> ResourcesOf(V1.Object item) =>
+    /// <summary>Returns the resources and groups that an object declares or places.</summary>
+    public static IEnumerable<string> ResourcesOf(V1.Object item) =>
         item.Resource is not null || item.Group is not null ? [item.Name()]
         : new[] { item.Location?.Resource, item.Colocation?.Resource, item.Order?.Then }.OfType<string>()
             .Where(name => name.Length > 0);
