@@ -52,12 +52,19 @@ internal sealed class ReplaceDiskSteps(Job job, JobCalls calls) : JobSteps
                 request.Arguments["action"] = "validate-all";
             }
 
-            if (await calls.InstructAsync(request) is { Succeeded: false } refusal)
+            var answer = await calls.InstructAsync(request);
+            if (!answer.Succeeded)
             {
-                return new JobStep.Fail($"{node}: {refusal.Reason}", Remedy: "Fix that and repeat.")
+                return new JobStep.Fail($"{node}: {answer.Reason}", Remedy: "Fix that and repeat.")
                 {
                     MustLast = job.Checkpoint.DiskLost,
                 };
+            }
+
+            // The host may boot before that start, and give a name such as /dev/sdb to another disk.
+            if (!runs && answer.Reason.StartsWith("/dev/disk/", StringComparison.Ordinal))
+            {
+                Replace.Disk = answer.Reason;
             }
         }
 
