@@ -15,7 +15,19 @@ internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
 {
     private readonly List<(string Kind, string Name)> _uses = UsesOf(snapshot, starting);
 
-    public Refusal? Find() => _uses.Count == 0 && snapshot.Deletions.IsEmpty ? null : (
+    public Refusal? Find() => FindChanged() ?? FindForgotten();
+
+    /// <summary>After a restore, the service may run under a name that the backup does not know.</summary>
+    private Refusal? FindForgotten() => snapshot.History.Id.Length == 0 ? null : (
+        from pair in snapshot.Resources.Notable
+        where pair.Value is { Forgotten: true, Agent.Length: > 0 } && Claims.IsForgotten(snapshot, pair.Key)
+        let isSame = starting.Resource.Parameters.Count > 0 && pair.Value.Digest == snapshot.DigestOf(starting)
+        where isSame || Shared(starting, pair.Value).Any()
+        select new Refusal(
+            pair.Key, $"the undeclared {pair.Key.Resource} on {pair.Key.Node} may be the same service"))
+        .FirstOrDefault();
+
+    private Refusal? FindChanged() => _uses.Count == 0 && snapshot.Deletions.IsEmpty ? null : (
         from pair in snapshot.Resources.Notable
         let resource = InstanceNames.ResourceOf(pair.Key.Resource)
         where resource != starting.Name()

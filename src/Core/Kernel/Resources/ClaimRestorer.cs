@@ -1,5 +1,7 @@
+using Google.Protobuf.WellKnownTypes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Resources;
@@ -16,6 +18,13 @@ internal sealed class ClaimRestorer(HostClaims claims, ResourceWorkers workers, 
             return;
         }
 
+        while (InstanceNameChanges(snapshot) is { Writes.Count: > 0 } changes)
+        {
+            changes.IfUnchanged(Tables.ObjectsGuard, snapshot).Put(Tables.ObjectsGuard, new Empty());
+            await writer.CommitAsync(changes.Add(Refreshes.Writes([Refreshes.All])), ct);
+            snapshot = await writer.ReadBarrierAsync(ct);
+        }
+
         // Nobody probes a witness, but a person may have started anything here. An empty claim has it probed.
         var unknown =
             from resource in snapshot.OfKind(V1.Object.SpecOneofCase.Resource)
@@ -26,5 +35,29 @@ internal sealed class ClaimRestorer(HostClaims claims, ResourceWorkers workers, 
             from claim in claims.Records.UnionBy(unknown, pair => pair.Key)
             where !snapshot.Renamed.IsLeftOver(claim.Key)
             select workers.Of(claim.Key).ReclaimAsync(claim.Value));
+    }
+
+    /// <summary>
+    /// A resource may run here under its own name, while the backup has an earlier instance name for it. No record
+    /// could hold that claim, so the operator's change is made again.
+    /// </summary>
+    private Transaction InstanceNameChanges(ClusterSnapshot snapshot)
+    {
+        var changes = new Transaction();
+        foreach (var claim in claims.Records.Where(pair => snapshot.Renamed.IsLeftOver(pair.Key))
+            .DistinctBy(pair => InstanceNames.ResourceOf(pair.Key)))
+        {
+            var name = InstanceNames.ResourceOf(claim.Key);
+            var resource = snapshot.Find(V1.Object.SpecOneofCase.Resource, name)?.Clone();
+            if (resource?.Resource.Agent == claim.Value.Agent)
+            {
+                resource.Resource.InstanceName = "";
+                resource.Metadata.Revision = 0;
+                changes.Put(Tables.Objects, ObjectCodec.Key(resource), resource)
+                    .Put(Tables.Renames, name, new Empty());
+            }
+        }
+
+        return changes;
     }
 }

@@ -22,7 +22,14 @@ internal sealed class StoreFollower(
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        tracker.Publish(await context.OffloadAsync(() => LoadAsync(ct)));
+        var loaded = await context.OffloadAsync(() => LoadAsync(ct));
+        // A member of an external etcd may lag, or may have been restored.
+        if (loaded.Revision < tracker.Current.Revision)
+        {
+            return RetryInterval;
+        }
+
+        tracker.Publish(loaded);
         var watch = new WatchCreateRequest
         {
             Key = RootKey,

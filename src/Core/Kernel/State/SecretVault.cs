@@ -108,6 +108,19 @@ internal sealed class SecretVault(DataKeyRing keys)
         ? key.Secret.ToByteArray()
         : keys.Open(key.SealedSecret.Span, HeartbeatPurpose);
 
+    /// <summary>The encrypted values of the Secrets and of the heartbeat key, each with its purpose.</summary>
+    public static IEnumerable<(byte[] Value, string Purpose)> SealedIn(ClusterSnapshot snapshot) =>
+    [
+        .. from secret in snapshot.OfKind(Object.SpecOneofCase.Secret)
+           from pair in secret.Secret.Values
+           let bytes = Decode(pair.Value)
+           where bytes is not null
+           select (bytes, Purpose(secret.Metadata.Name, pair.Key)),
+        .. from key in new[] { snapshot.HeartbeatKey?.Current, snapshot.HeartbeatKey?.Next }
+           where key is { SealedSecret.IsEmpty: false }
+           select (key.SealedSecret.ToByteArray(), HeartbeatPurpose),
+    ];
+
     private static string Purpose(string name, string key) => $"Secret/{name}/{key}";
 
     private HeartbeatKeyMaterial Of(uint id, byte[] secret) => keys.CanSeal

@@ -38,7 +38,7 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     public ByteString? ValueOf(KeyValue pair) =>
         pair.ModRevision > log.RestoredRevision ? pair.Value
         : IsUnder(pair, Observations) ? null
-        : IsUnder(pair, Tables.Attributes) && !AttributeRecord.Parser.ParseFrom(pair.Value).Lasting ? null
+        : IsUnder(pair, Tables.Attributes) && !Outlasts(AttributeRecord.Parser.ParseFrom(pair.Value)) ? null
         : IsUnder(pair, Tables.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
         : WithoutRequest(pair);
 
@@ -89,6 +89,9 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         beginning.Add(Tables.History.Put(id));
         return beginning;
     }
+
+    /// <summary>Drivers compare their lasting records with the history's name. OCF agents know no histories.</summary>
+    private static bool Outlasts(AttributeRecord attribute) => attribute is { Lasting: true, Driver: not "ocf" };
 
     private bool IsRecovered(ClusterSnapshot snapshot) => snapshot.Leader?.Term < log.RecoveredTerm;
 
