@@ -38,9 +38,12 @@ internal static class ApiTables
     /// <summary>Jobs, by id.</summary>
     public static readonly Table<string, V1.Job> Jobs = new("jobs/", Name, V1.Job.Parser);
 
+    /// <summary>Scheduled backups, by node.</summary>
+    public static readonly Table<string, BackupSchedule> Backups = new("backups/", Name, BackupSchedule.Parser);
+
     public static readonly IReadOnlyList<Table> All =
     [
-        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents, Jobs,
+        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents, Jobs, Backups,
     ];
 
     extension(ClusterSnapshot snapshot)

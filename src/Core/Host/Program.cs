@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
+using Microkernel.Core.Restoring;
 using Microkernel.Security.Tls;
 
 var file = new Option<string?>("--config")
@@ -35,7 +36,9 @@ foreach (var setting in CoreSettings.All)
     root.Add(flags[setting]);
 }
 
-root.Add(RestoreCommand.Create(Load));
+root.Add(new RestoreCommand(Sources));
+root.Add(new AddKeysCommand(Sources) { Hidden = true });
+root.Add(new VerifyCommand(Sources) { Hidden = true });
 root.SetAction(async (parsed, ct) =>
 {
     try
@@ -76,9 +79,11 @@ root.SetAction(async (parsed, ct) =>
 });
 return await root.Parse(args).InvokeAsync();
 
-CoreOptions Load(ParseResult parsed)
+CoreOptions Load(ParseResult parsed) => Sources(parsed).Load();
+
+SettingSources Sources(ParseResult parsed)
 {
     var given = flags.Where(pair => parsed.GetValue(pair.Value) is not null)
         .ToDictionary(pair => pair.Key.Name, pair => parsed.GetValue(pair.Value)!);
-    return CoreOptionsLoader.Load(parsed.GetValue(file), given, Environment.GetEnvironmentVariable);
+    return new SettingSources(parsed.GetValue(file), given);
 }

@@ -1,6 +1,6 @@
 using Google.Protobuf;
 using Microkernel.Api.Configuration;
-using Microkernel.Core.Hosting;
+using Microkernel.Core.Restoring;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.V1;

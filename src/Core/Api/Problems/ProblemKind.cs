@@ -60,6 +60,8 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         DrillWarning = new("MK-DRILL-WARNING", Severity.Warning),
         DrillUnknown = new("MK-DRILL-UNKNOWN", Severity.Warning),
         NodeQuarantined = new("MK-NODE-QUARANTINED", Severity.Warning),
+        Backup = new("MK-BACKUP", Severity.Warning),
+        Superseded = new("MK-SUPERSEDED", Severity.Warning),
         Clock = new("MK-CLOCK", Severity.Warning),
         Alert = new("MK-ALERT", Severity.Warning),
         File = new("MK-FILE", Severity.Warning),
@@ -81,6 +83,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Planner, ActionRefused, ClaimKept, Internal,
         CannotJoin, FenceWithdrawn, NodeSuspect, LargeFrames, NearMiss,
         InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
+        Backup, Superseded,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

@@ -53,7 +53,7 @@ internal static partial class Wording
     public static Problem NodeLeftBehind(string node, string reason, bool isWitness) =>
         (isWitness ? ProblemKind.WitnessLost : ProblemKind.NodeOffline).About("Node", node,
             $"{node} has been offline since the backup was restored: {reason}.",
-            "Do not let its core start with the old cluster's log, or that cluster may run the resources too. "
+            "It may still have the old cluster's log, so boot it only while it can reach a restored node. "
             + $"Restore the same backup there if it is a member, or reinstall it: mkctl node replace {node}");
 
     public static Problem NodeAwaited(string node, string reason) =>

@@ -113,6 +113,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.node.v1.NodeService/Shoot", Nodes),
         new("/microkernel.node.v1.NodeService/Check", Nodes),
         new("/microkernel.node.v1.TrustService/PutDataKeys", Nodes),
+        new("/microkernel.node.v1.TrustService/CompareHistory", Named, Anyone: true),
         new("/microkernel.node.v1.TrustService/GetDataKeys", Nodes),
         new("/microkernel.node.v1.TrustService/PutSessions", Nodes),
         new("/microkernel.raft.v1.RaftService/Deliver", Nodes),

@@ -6,8 +6,9 @@ using Microkernel.Security.Sealing;
 
 namespace Microkernel.Api.Security;
 
-/// <summary>Exchanges data keys and sessions; only other nodes may call it.</summary>
-internal sealed class TrustServiceImpl(DataKeyHolder holder, DataKeyRing ring, Sessions sessions)
+/// <summary>Exchanges data keys and sessions with other nodes, and compares their histories.</summary>
+internal sealed class TrustServiceImpl(
+    DataKeyHolder holder, DataKeyRing ring, Sessions sessions, SupersededHosts superseded)
     : TrustService.TrustServiceBase
 {
     public override Task<PutDataKeysResponse> PutDataKeys(PutDataKeysRequest request, ServerCallContext context)
@@ -36,6 +37,10 @@ internal sealed class TrustServiceImpl(DataKeyHolder holder, DataKeyRing ring, S
         sessions.TakeCopies(Caller.Of(context).Name, request.Sessions);
         return Task.FromResult(new PutSessionsResponse());
     }
+
+    public override Task<CompareHistoryResponse> CompareHistory(
+        CompareHistoryRequest request, ServerCallContext context) =>
+        Task.FromResult(superseded.Compare(request, Caller.Of(context)));
 
     /// <summary>Keys as messages.</summary>
     public static IEnumerable<V1.DataKey> Messages(IEnumerable<DataKey> keys) =>

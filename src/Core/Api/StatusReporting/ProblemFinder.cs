@@ -40,7 +40,9 @@ internal static class ProblemFinder
 
         if (status.Maintenance)
         {
-            problems.Add(Wording.Maintenance(status.Cluster));
+            problems.Add(BackupProblems.IsAsRestored(snapshot)
+                ? Wording.HeldSinceRestore(status.Cluster)
+                : Wording.Maintenance(status.Cluster));
         }
 
         if (!snapshot.Cluster.FencingEnabled)
@@ -77,6 +79,7 @@ internal static class ProblemFinder
         problems.AddRange(DriverProblems.Of(snapshot, status));
         FencingProblems.Add(problems, snapshot);
         AlertProblems.Add(problems, snapshot);
+        problems.AddRange(BackupProblems.Of(snapshot, status));
         FileProblems.Add(problems, snapshot);
         problems.AddRange(PlanProblems.Of(snapshot, status.Cluster));
         HeartbeatProblems.AddMissingCores(problems, snapshot, missingCore);

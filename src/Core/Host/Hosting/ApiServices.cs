@@ -67,6 +67,7 @@ internal static class ApiServices
         services.AddSingleton<LocalStatus>().AddSingleton<StatusBuilder>().AddSingleton<StartFailures>()
             .AddAlias<IReportSource, StartFailures>().AddAlias<IReportSource, BlackHoleMonitor>()
             .AddAlias<IReportSource, HostHealthMonitor>();
+        services.AddSingleton<SupersededHosts>().AddAlias<IReportSource, SupersededHosts>();
         services.AddSingleton<ConsoleFiles>();
     }
 }

@@ -15,6 +15,7 @@ using Microkernel.Api.StatusReporting;
 using Microkernel.Api.WebConsole;
 using Microkernel.Consensus;
 using Microkernel.Core.Drivers;
+using Microkernel.Core.Histories;
 using Microkernel.Core.Rejoining;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Runtime;
@@ -35,7 +36,7 @@ internal static class CoreHost
     /// <summary>More connections would exhaust the core's memory.</summary>
     private const int ConnectionsMax = 10_000;
 
-    private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(2), RepeatInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// Runs the core; answers the exit code: 0 after an orderly stop, 1 when a service failed;
@@ -64,6 +65,12 @@ internal static class CoreHost
                 // All that this core knows is of a log that no longer counts.
                 ended = e;
             }
+            catch (HistoryEndedException e)
+            {
+                await PauseAsync(e, isRepeated: ended?.Message == e.Message, ct);
+                options = load();
+                ended = e;
+            }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
                 return (0, null);
@@ -74,6 +81,19 @@ internal static class CoreHost
                 throw;
             }
         }
+    }
+
+    private static async Task PauseAsync(Exception cause, bool isRepeated, CancellationToken ct)
+    {
+        if (!isRepeated)
+        {
+            await Console.Error.WriteLineAsync($"microkerneld: {cause.Message}");
+        }
+
+        // This may repeat without a bound, and must not hold up the host's boot.
+        using var notice = new SystemdNotice();
+        notice.Ready();
+        await Task.Delay(isRepeated ? RepeatInterval : TimeSpan.Zero, ct).Ended();
     }
 
     private static async Task<CoreOptions> RejoinAsync(
@@ -104,9 +124,16 @@ internal static class CoreHost
         using var priority = new ProcessPriority(options.Priority, loggers.CreateLogger<ProcessPriority>());
         priority.RaiseProcess();
         using var security = CoreSecurity.Load(options, loggers);
+        var supersession = new Supersession(options, security.Dialer, time);
+        if (await supersession.WaitAsync(ct))
+        {
+            throw new HistoryEndedException("this host is no longer superseded");
+        }
+
         await using var store = await CoreStore.StartAsync(options, security, priority, time, loggers, ct);
         var members = new MemberDirectory(store.Members, options);
         security.Know(members);
+        var historyCheck = supersession.CheckAsync(members.All, store.LogTerm, isActing: false, ct);
 
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         ConfigureLogging(builder.Logging, options);
@@ -118,7 +145,7 @@ internal static class CoreHost
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = EndTimeout);
         builder.Services.AddRoutingCore();
         AddGrpc(builder.Services);
-        builder.Services.AddSingleton(members).AddSingleton(metrics);
+        builder.Services.AddSingleton(members).AddSingleton(metrics).AddSingleton(supersession);
         builder.Services.AddSingleton(security.Keys).AddSingleton(security.Incoming).AddSingleton(security.Dialer);
         builder.Services.AddSingleton(store.Members);
         store.AddTo(builder.Services);
@@ -127,6 +154,7 @@ internal static class CoreHost
         await using var app = builder.Build();
         Map(app, options);
         store.Map(app);
+        await historyCheck;
         await app.StartAsync(ct);
         SocketAccess.Restrict(options.Socket, options.SocketGroup);
         using var notice = new SystemdNotice();
@@ -152,12 +180,13 @@ internal static class CoreHost
             return (1, null);
         }
 
-        if (store.Completion.Exception.GetBaseException() is (SupersededException or StateLostException) and var cause)
+        var cause = store.Completion.Exception.GetBaseException();
+        if (cause is SupersededException or StateLostException or HistoryEndedException)
         {
             await EndAsync(app, shutdown);
             throw cause;
         }
-        throw new IOException(store.Completion.Exception.GetBaseException().Message, store.Completion.Exception);
+        throw new IOException(cause.Message, store.Completion.Exception);
     }
 
     /// <summary>Waits for the shutdown, which stops each service once.</summary>

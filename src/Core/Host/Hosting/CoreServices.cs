@@ -35,6 +35,7 @@ internal static class CoreServices
         if (tls is not null)
         {
             services.AddSingleton(tls).AddSingleton<NodeCertificateRenewer>().AddController<TrustReloader>();
+            services.AddController<RevocationKeeper>();
         }
 
         services.AddController<DriverSwapper>();

@@ -13,6 +13,9 @@ internal abstract class CoreStore : IAsyncDisposable
     /// <summary>Where it is recorded who belongs to the cluster.</summary>
     public abstract IMemberLog Members { get; }
 
+    /// <summary>The term of this node's own log; 0 where it has none.</summary>
+    public virtual ulong LogTerm => 0;
+
     /// <summary>Ends when the store can continue no longer; faulted by what stopped it.</summary>
     public abstract Task Completion { get; }
 
@@ -21,7 +24,7 @@ internal abstract class CoreStore : IAsyncDisposable
         CoreOptions options, CoreSecurity security, ProcessPriority priority, TimeProvider time, ILoggerFactory loggers,
         CancellationToken ct) =>
         options.ExternalStore is { } external
-            ? new ExternalCoreStore(external, options, time, loggers)
+            ? await new ExternalCoreStore(external, options, time, loggers).StartAsync(ct)
             : await EmbeddedCoreStore.StartAsync(options, security, priority, time, loggers, ct);
 
     /// <summary>Registers the store and the quorum.</summary>

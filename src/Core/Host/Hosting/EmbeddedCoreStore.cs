@@ -3,7 +3,9 @@ using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
+using Microkernel.Core.Histories;
 using Microkernel.Core.Rejoining;
+using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.Store.Backups;
@@ -24,6 +26,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
     private readonly RefusedMembers _refused = new();
     private readonly ContactTrackingTransport _contacts;
     private readonly CancellationTokenSource _checking = new();
+    private readonly LogStamp _stamp;
     private RaftMember _raft = null!;
     private Task _completion = null!;
 
@@ -31,6 +34,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         CoreOptions options, CoreSecurity security, ProcessPriority priority, TimeProvider time, ILoggerFactory loggers)
     {
         (_options, _security) = (options, security);
+        _stamp = new LogStamp(options);
         _stateMachine = new StoreStateMachine(time);
         _transport = new GrpcRaftTransport(
             security.RaftTransport(options.RaftElection, priority.RaiseThread), time, loggers);
@@ -40,6 +44,8 @@ internal sealed class EmbeddedCoreStore : CoreStore
 
     public override IMemberLog Members =>
         new RaftMemberLog(_raft, StoreRestore.RevisionIn(RaftOptionsFactory.Options(_options).DataDirectory));
+
+    public override ulong LogTerm => _raft.Status.Term;
 
     public override Task Completion => _completion;
 
@@ -51,6 +57,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         var mark = new QuorumMark(
             options.DataDirectory, Path.GetDirectoryName(Path.GetFullPath(options.Socket))!,
             NodeIdentityFactory.ReadBootId());
+        store._stamp.Check();
         var wasEmpty = !Rejoiner.HasLog(options);
         RaftOptionsFactory.TakeToken(options);
         var raft = RaftOptionsFactory.Options(options, priority.RaiseThread);
@@ -74,6 +81,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         store._raft.StatusChanged += Mark;
         Mark(store._raft.Status);
         store._completion = store.RunAsync(wasEmpty, time);
+        _ = store._stamp.FollowAsync(() => store._raft.Status.LastIndex, time, store._checking.Token);
         return store;
     }
 
@@ -98,6 +106,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
         CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));
+        services.AddController<SupersessionMonitor>();
     }
 
     public override void Map(WebApplication app)
@@ -106,12 +115,15 @@ internal sealed class EmbeddedCoreStore : CoreStore
         app.MapEtcdApi();
         var tracker = app.Services.GetRequiredService<ClusterTracker>();
         tracker.Changed += () => _contacts.Follow(tracker.Current);
+        _completion = Task.WhenAny(_completion, app.Services.GetRequiredService<SupersessionMonitor>().Completion)
+            .Unwrap();
     }
 
     public override async ValueTask DisposeAsync()
     {
         await _checking.CancelAsync();
         await _raft.DisposeAsync();
+        _stamp.Raise();
         _checking.Dispose();
     }
 

@@ -1,4 +1,5 @@
 using Microkernel.Api.Configuration;
+using Microkernel.Core.Histories;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.Store.Elections;
@@ -27,12 +28,16 @@ internal sealed class ExternalCoreStore : CoreStore
     private readonly EtcdHousekeeping _housekeeping;
     private readonly string _cluster;
     private readonly int _endpoints;
+    private readonly EtcdHistory _history;
+    private readonly CancellationTokenSource _watching = new();
+    private Task _completion = Task.CompletedTask;
 
     public ExternalCoreStore(EtcdStoreOptions external, CoreOptions options, TimeProvider time, ILoggerFactory loggers)
     {
         (external.RequestTimeout, external.NestsTransactions, external.Advice) = (RequestTimeout, true, EtcdAdvice.For);
         (_cluster, _endpoints) = (options.Cluster, external.Endpoints.Count);
         _store = new EtcdKeyValueStore(external, time);
+        _history = new EtcdHistory(_store, options.DataDirectory, time);
         var standing = new LeaderElectionOptions
         {
             Key = ElectionKey,
@@ -47,15 +52,22 @@ internal sealed class ExternalCoreStore : CoreStore
     public override IMemberLog Members { get; } = new ConfiguredMembers();
 
     /// <summary>
-    /// Never ends by itself: as long as etcd does not answer there is no quorum, which is not this node's end.
+    /// Fails if etcd was restored. As long as etcd does not answer there is no quorum, which is not this node's end.
     /// </summary>
-    public override Task Completion { get; } = Task.Delay(Timeout.InfiniteTimeSpan);
+    public override Task Completion => _completion;
+
+    public async Task<CoreStore> StartAsync(CancellationToken ct)
+    {
+        await _history.StartAsync(ct);
+        _completion = _history.WatchAsync(_watching.Token);
+        return this;
+    }
 
     public override void AddTo(IServiceCollection services)
     {
         services.AddSingleton<IKeyValueStore>(_store);
         services.AddSingleton<IQuorum>(new EtcdQuorum(_election, _housekeeping, _cluster, _endpoints));
-        services.AddHostedService(_ => new Candidacy(_election));
+        services.AddHostedService(_ => new Candidacy(_election, _history));
         services.AddHostedService(_ => _housekeeping);
     }
 
@@ -65,14 +77,20 @@ internal sealed class ExternalCoreStore : CoreStore
 
     public override async ValueTask DisposeAsync()
     {
+        await _watching.CancelAsync();
+        _watching.Dispose();
         _election.Dispose();
         _housekeeping.Dispose();
         await _store.DisposeAsync();
     }
 
     /// <summary>Stands for election for as long as the core runs.</summary>
-    private sealed class Candidacy(LeaderElection election) : BackgroundService
+    private sealed class Candidacy(LeaderElection election, EtcdHistory history) : BackgroundService
     {
-        protected override Task ExecuteAsync(CancellationToken stoppingToken) => election.RunAsync(stoppingToken);
+        protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            await history.Checked.WaitAsync(stoppingToken);
+            await election.RunAsync(stoppingToken);
+        }
     }
 }

@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
+using Etcdserverpb;
 using Google.Protobuf;
 using Microkernel.Store.Mvcc;
+using Microkernel.Store.Replication;
 using Microkernel.Store.Snapshots;
 using Mvccpb;
 
@@ -53,9 +55,52 @@ public sealed record BackupFile(string Path, long Revision, int Keys, int Leases
         return found;
     }
 
+    /// <summary>
+    /// Returns this backup without its leases and their keys, whose holders may have lost them since, and with some
+    /// changes. The result is the same on each member, and the file stays as it is.
+    /// </summary>
+    /// <param name="changes">What to write.</param>
+    public BackupFile ForNewHistory(IReadOnlyList<RequestOp> changes)
+    {
+        var replica = new StoreReplica();
+        using var file = File.OpenRead(Path);
+        var contents = SnapshotReader.Read(file, replica.Gate, now: 0);
+        replica.Replace(contents);
+        lock (replica.Gate)
+        {
+            foreach (var lease in contents.Leases.All.OrderBy(lease => lease.Id).ToList())
+            {
+                contents.Writer.DeleteKeysOf(lease);
+                contents.Leases.Remove(lease.Id);
+            }
+
+            if (contents.Writer.Write(new TxnRequest { Success = { changes } }) is StoreError error)
+            {
+                throw new InvalidDataException($"{Path} cannot be prepared for a restore: {error}.");
+            }
+        }
+
+        return this with
+        {
+            Revision = contents.Keys.Revision,
+            Keys = contents.Keys.LiveKeys,
+            Leases = 0,
+            Changed = replica,
+        };
+    }
+
+    private StoreReplica? Changed { get; init; }
+
     /// <summary>Writes what a member's state machine reads.</summary>
     internal void WriteTo(Stream destination)
     {
+        if (Changed is not null)
+        {
+            using var snapshot = StoreSnapshot.Capture(Changed);
+            snapshot.WriteTo(destination);
+            return;
+        }
+
         // What follows the last record, a filling and the checksum, is not looked at.
         using var file = File.OpenRead(Path);
         file.CopyTo(destination);

@@ -11,6 +11,12 @@ public static class StoreRestore
 
     private const string RevisionFile = "restored-revision";
 
+    /// <summary>Returns the token that a backup gets where the operator gives none.</summary>
+    public static string TokenOf(BackupFile backup) => backup.Sha256[..TokenDigits];
+
+    /// <summary>Returns the first term of a cluster that is restored now.</summary>
+    public static ulong TermAt(TimeProvider time) => (ulong)time.GetUtcNow().ToUnixTimeMilliseconds() * 1000;
+
     /// <summary>Returns the revision of the backup that a member's data directory was made of; 0 for none.</summary>
     public static long RevisionIn(string dataDirectory)
     {
@@ -40,7 +46,7 @@ public static class StoreRestore
         ArgumentNullException.ThrowIfNull(backup);
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
-        token ??= backup.Sha256[..TokenDigits];
+        token ??= TokenOf(backup);
         if (!ClusterToken.IsToken(token))
         {
             throw new ArgumentException(
@@ -59,7 +65,7 @@ public static class StoreRestore
 
         // Running drivers refuse a term below the old cluster's. That may have been restored too, and each recovery has
         // added a million since: only microseconds stay ahead of it.
-        ulong term = (ulong)time.GetUtcNow().ToUnixTimeMilliseconds() * 1000;
+        ulong term = TermAt(time);
         RaftSeed.Write(options, term, WriteState, time);
         return token;
 

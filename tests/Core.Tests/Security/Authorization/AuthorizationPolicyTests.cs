@@ -73,6 +73,7 @@ public sealed class AuthorizationPolicyTests
     [Fact]
     public void Anyone_OnlyJoiningAndSigningIn_AreOpen() => Assert.Equal(
         [
+            "/microkernel.node.v1.TrustService/CompareHistory",
             "/microkernel.v1.IdentityService/GetAuthorities", "/microkernel.v1.IdentityService/Join",
             "/microkernel.v1.IdentityService/Rejoin",
             "/microkernel.v1.SignInService/BeginOpenIdSignIn", "/microkernel.v1.SignInService/GetSignInMethods",

@@ -7,7 +7,7 @@ using Microkernel.Model;
 using Mvccpb;
 using Object = Microkernel.V1.Object;
 
-namespace Microkernel.Core.Hosting;
+namespace Microkernel.Core.Restoring;
 
 /// <summary>
 /// Decides who the members of a restored cluster are. A node's settings name those that there were when it joined: by

@@ -1,0 +1,42 @@
+using Microkernel.Api.Problems;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+
+namespace Microkernel.Api.StatusReporting;
+
+/// <summary>Finds scheduled backups that failed or were missed, and hosts that a restore has left behind.</summary>
+internal static class BackupProblems
+{
+    /// <summary>Two periods of the packaged timer.</summary>
+    private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(10);
+
+    public static IEnumerable<Problem> Of(ClusterSnapshot snapshot, GetStatusResponse status)
+    {
+        foreach (var node in status.Nodes.Select(node => node.Name))
+        {
+            var schedule = snapshot.RowsOf(ApiTables.Backups).GetValueOrDefault(node);
+            if (schedule is { Failure.Length: > 0 })
+            {
+                yield return Wording.BackupFailed(node, schedule.Failure);
+            }
+            else if (schedule is { Last: { } last, Interval: { } interval }
+                && (status.Time - last - interval).ToTimeSpan() > Tolerance)
+            {
+                yield return Wording.BackupOverdue(node, $"{last.ToDateTime():u}");
+            }
+        }
+
+        // A host reaches each node by one address, which need not be the same for all.
+        var hosts = OnlineNodes.Reports(snapshot).Select(report => report.Value.SupersededHosts)
+            .MaxBy(addresses => addresses.Count);
+        if (hosts is { Count: > 0 })
+        {
+            yield return Wording.Superseded(status.Cluster, string.Join(", ", hosts));
+        }
+    }
+
+    /// <summary>Whether the Cluster object is still the backup's, or a node has yet to report.</summary>
+    public static bool IsAsRestored(ClusterSnapshot snapshot) => snapshot.OfKind(V1.Object.SpecOneofCase.Cluster)
+        .Any(cluster => cluster.Metadata.Revision < snapshot.History.Revision)
+        || snapshot.Members.Values.Any(StoreHistory.IsUnmet);
+}
