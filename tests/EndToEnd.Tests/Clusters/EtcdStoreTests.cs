@@ -84,8 +84,10 @@ public sealed class EtcdStoreTests : ClusterTest
         Assert.True((await running.Cluster.StatusAsync(running.Active)).Quorate);
     }
 
-    [Fact]
-    public async Task Etcd_RestoredAsTheManualSays_ServiceStaysWhereItHasMovedSince()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Etcd_Restored_ServiceStaysWhereItHasMovedSince(bool isCleanedByHand)
     {
         await using var running = await StartClusterAsync(ClusterStore.Etcd);
         var nodes = running.Cluster.Nodes.Values;
@@ -109,7 +111,11 @@ public sealed class EtcdStoreTests : ClusterTest
         }
 
         await EtcdctlAsync(running.Observer.Host, "until etcdctl endpoint health; do sleep 0.2; done");
-        await EtcdctlAsync(running.Observer.Host, string.Join('\n', new GuidePage("backup.md").Block("etcdctl")));
+        if (isCleanedByHand)
+        {
+            await EtcdctlAsync(running.Observer.Host, string.Join('\n', new GuidePage("backup.md").Block("etcdctl")));
+        }
+
         await Task.WhenAll(nodes.Select(node => node.Core.StartAsync(Cancellation)));
 
         await running.WaitForAsync(
@@ -117,6 +123,7 @@ public sealed class EtcdStoreTests : ClusterTest
             $"the service found on {running.Passive}");
         Assert.Equal(server, await running.WebServerAsync(running.Passive));
         Assert.DoesNotContain(watch.Seen(), sample => sample.RunsAnything);
+        await EtcdctlAsync(running.Observer.Host, "etcdctl get /microkernel/history | grep restored-");
 
         string PeerOf(ClusterNode node) => $"http://{running.Lab.Topology.Networks[0].AddressOf(node.Host.Spec)}:2380";
     }

@@ -1,6 +1,7 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Processes;
+using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
@@ -25,9 +26,48 @@ public sealed class RestoreTests : ClusterTest
         // What was done after the backup is gone; what it holds is there, and the service with it.
         var status = await running.WaitForAsync(
             s => s.Quorate && Scenario.ActiveNode(s) == running.Active
-                && s.Nodes.All(n => n is { State: Microkernel.V1.NodeState.Online, Standby: false }),
+                && s.Nodes.All(n => n is { State: NodeState.Online, Standby: false }),
             "the service where it was, and all nodes online, none on standby");
         Assert.True(status.Term > 1_000_000_000, "terms go on above all old ones");
+    }
+
+    [Fact]
+    public async Task OldMajority_BootsAfterItWasRemoved_StartsAndFencesNothing()
+    {
+        await using var running = await StartClusterAsync();
+        var survivor = running.Cluster[running.Active];
+        ClusterNode[] lost = [running.Cluster[running.Passive], running.Observer];
+        var server = await running.WebServerAsync(survivor.Name);
+        await MkctlAsync("backup", Backup);
+        await Task.WhenAll(lost.Select(node => node.Host.KillAsync(Cancellation)));
+        await survivor.Core.KillAsync(Cancellation);
+        var self = File.ReadLines($"{survivor.Host.Home}/pki/members")
+            .Single(member => member.StartsWith(survivor.Name, StringComparison.Ordinal));
+        await MkctlAsync(
+            "restore", Backup, "--hold", "--member", self, "--config", "/run/host/microkerneld.yaml",
+            "--microkerneld", ClusterPrograms.OnHost(ClusterPrograms.Core));
+        await survivor.Core.StartAsync(Cancellation);
+        await WaitForAsync(status => status.Nodes.Any(node => node.State == NodeState.Unclean), "the lost host");
+        await MkctlAsync("fence", "confirm", running.Passive, "--i-know-it-is-off");
+        await MkctlAsync("resume", "--without", running.Observer.Name, "--yes");
+        foreach (var node in lost)
+        {
+            await MkctlAsync("node", "remove", node.Name, "--with-references", "--yes");
+        }
+
+        await Task.WhenAll(lost.Select(node => node.Host.TurnOnAsync(Cancellation)));
+
+        await Eventually.TrueAsync(
+            () => lost.All(node => File.ReadAllText(node.Core.Log).Contains("is superseded", StringComparison.Ordinal)),
+            "both cores wait");
+        await WaitForAsync(status => status.Problems.Any(problem => problem.Code == "MK-SUPERSEDED"), "their report");
+        Assert.Equal(server, await running.WebServerAsync(survivor.Name));
+        Assert.NotEqual(0, (await lost[0].Host.ExecuteAsync(["pidof", "apache2"], null, Cancellation)).ExitCode);
+
+        async Task MkctlAsync(params string[] arguments) => (await survivor.MkctlAsync(arguments)).EnsureSuccess();
+
+        Task WaitForAsync(Func<GetStatusResponse, bool> fits, string expected) =>
+            running.Cluster.WaitForAsync(survivor.Name, fits, expected, Patience);
     }
 
     [Fact]

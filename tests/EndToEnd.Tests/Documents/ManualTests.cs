@@ -13,6 +13,9 @@ namespace Microkernel.EndToEnd.Tests.Documents;
 /// </summary>
 public sealed class ManualTests : LabTest, IAsyncLifetime
 {
+    private const string SaveBackup = "tar -cPf /srv/shared/backup.tar /var/backups/vmcluster.mkb /root/passphrase";
+    private const string FetchBackup = "tar -xPf /srv/shared/backup.tar";
+
     private TutorialSite _site = null!;
 
     private SystemdHost First => _site.First;
@@ -63,22 +66,49 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await _site.SetUpAsync();
         var page = new GuidePage("backup.md");
         var server = await _site.AssertServesAsync(First);
-        await page.RunAsync(First, "mkctl backup");
-        await First.ShellAsync("cp /var/backups/*.mkb /srv/shared; mkctl label site-web added=later", Cancellation);
-        await Second.ShellAsync("cp /srv/shared/*.mkb /var/backups", Cancellation);
+        await page.RunAsync(First, "mkctl backup ");
+        await page.RunAsync(First, "mkctl backups verify");
+        await First.ShellAsync($"{SaveBackup}; mkctl label site-web added=later", Cancellation);
+        await Second.ShellAsync(FetchBackup, Cancellation);
 
-        await First.ShellAsync("mkctl maintenance on", Cancellation);
-        await OnBothAsync("systemctl stop microkerneld");
-        await OnBothAsync(host => page.RunAsync(host, "mv"));
         await page.RunAsync(Second, "mkctl restore");
         await page.RunAsync(First, "mkctl restore");
-        await OnBothAsync("systemctl start microkerneld");
+        Assert.Matches("site-web +running +running on vapp1", await page.RunAsync(First, "mkctl resume"));
+        await page.RunAsync(First, "mkctl backups schedule");
+        await First.ShellAsync(
+            "systemctl is-active microkernel-backup.timer && systemctl start microkernel-backup", Cancellation);
 
         await _site.WaitForNodesAsync(2);
         Assert.Equal(server, await _site.AssertServesAsync(First));
         Assert.Empty(await First.ShellAsync("mkctl get resources --selector added=later -o name", Cancellation));
         Assert.Empty(First.BootEnds.Concat(Second.BootEnds));
         page.AssertAllBlocksRan();
+    }
+
+    [Fact]
+    public async Task Backup_RestoredOnReinstalledHosts_StartsTheServiceOnlyOnceResumed()
+    {
+        await _site.SetUpAsync();
+        var page = new GuidePage("backup.md");
+        await page.RunAsync(First, "mkctl backup ");
+        await First.ShellAsync(SaveBackup, Cancellation);
+        await Task.WhenAll(First.KillAsync(Cancellation), Second.KillAsync(Cancellation));
+
+        await OnBothAsync(async host =>
+        {
+            host.ReplaceDisks();
+            await _site.InstallAsync(host);
+            await _site.Tutorial.RunAsync(host, "apt install apache2");
+            await host.ShellAsync(FetchBackup, Cancellation);
+            await page.RunAsync(host, "mkctl restore");
+        });
+
+        Assert.Matches("start +site-web +vapp1", await GuidePage.TypeAsync(First, "mkctl resume --dry-run"));
+        await OnBothAsync("! pidof apache2");
+        await page.RunAsync(First, "mkctl resume");
+        await _site.AssertServesAsync(First);
+        // The fence device's password was decrypted.
+        await GuidePage.TypeAsync(First, "mkctl fence vapp2");
     }
 
     [Fact]

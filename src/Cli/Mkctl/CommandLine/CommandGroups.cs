@@ -15,7 +15,7 @@ internal static partial class CommandGroups
         ("manage storage and guests", "pool volume vm drbd md gateway"),
         ("manage drivers and notifications", "driver agent notify"),
         ("check and investigate", "doctor drill history logs replay simulate graph log report"),
-        ("set up and recover a cluster", "init join leave backup restore recover"),
+        ("set up and recover a cluster", "init join leave backup backups restore resume recover"),
         ("control access", "token cert secret audit"),
         ("migrate from another cluster manager", "import migrate export"),
         ("configure mkctl", "context completion"),

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.Commands;
 using Microkernel.Cli.Commands.Arrays;
+using Microkernel.Cli.Commands.Backups;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Guests;

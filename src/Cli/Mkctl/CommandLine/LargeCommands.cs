@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics.CodeAnalysis;
 using Microkernel.Cli.Commands;
+using Microkernel.Cli.Commands.Backups;
 using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.History;
 using Microkernel.Cli.Commands.Migrate;
@@ -40,6 +41,14 @@ internal static class LargeCommands
         root.Add(new GraphCommand(environment));
         root.Add(new InitCommand(environment));
         root.Add(new JoinCommand(environment));
+        root.Add(new ResumeCommand(environment));
+        root.Add(new Command("backups", "Schedule and verify backups.")
+        {
+            new BackupsScheduleCommand(environment),
+            new BackupsUnscheduleCommand(environment),
+            new BackupsRunCommand(environment),
+            new BackupsVerifyCommand(environment),
+        });
         root.Add(new DoctorCommand(environment));
         root.Add(new ReportCommand(environment));
         root.Add(new CompletionCommand(environment));

@@ -57,12 +57,19 @@ internal sealed class MaintenanceCommand : ChangeCommand
         };
 
     /// <inheritdoc/>
-    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
+    protected override Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
         var names = session.OptionalValue(_names) is { Length: > 0 } given ? given : ["cluster/cluster"];
+        return SwitchedAsync(session, names, _on, cancellation);
+    }
+
+    /// <summary>Returns some objects as they are in or out of maintenance.</summary>
+    internal static async Task<IReadOnlyList<V1.Object>> SwitchedAsync(
+        CommandSession session, string[] names, bool on, CancellationToken cancellation)
+    {
         var objects = await DeclaredObjects.FindAsync(session, names, cancellation);
-        if (!_on && objects.Any(item => item.Cluster is not null
+        if (!on && objects.Any(item => item.Cluster is not null
             && MigrationMarks.StepOf(item) is > MigrationStep.None and < MigrationStep.TakenOver))
         {
             throw new CommandFailure(
@@ -73,29 +80,29 @@ internal sealed class MaintenanceCommand : ChangeCommand
 
         foreach (var item in objects)
         {
-            Set(item);
+            Set(item, on);
         }
 
         return objects;
     }
 
-    private void Set(V1.Object item)
+    private static void Set(V1.Object item, bool on)
     {
         switch (item.SpecCase)
         {
             case SpecCase.Cluster:
                 // It need not be declared yet, and then has no revision that shows a command.
-                item.Metadata.Holds.Add(_on && item.Metadata.Revision == 0 ? ["maintenance"] : []);
-                item.Cluster.Maintenance = _on;
+                item.Metadata.Holds.Add(on && item.Metadata.Revision == 0 ? ["maintenance"] : []);
+                item.Cluster.Maintenance = on;
                 break;
             case SpecCase.Node:
-                item.Node.Maintenance = _on;
+                item.Node.Maintenance = on;
                 break;
             case SpecCase.Resource:
-                item.Resource.Maintenance = _on;
+                item.Resource.Maintenance = on;
                 break;
             case SpecCase.Group:
-                item.Group.Maintenance = _on;
+                item.Group.Maintenance = on;
                 break;
             default:
                 throw CommandFailure.Usage("OBJECT", item.Title(), "a resource, a group, a node or the cluster");

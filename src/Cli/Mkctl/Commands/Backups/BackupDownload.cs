@@ -1,52 +1,22 @@
-using System.CommandLine;
-using System.Globalization;
 using System.Security.Cryptography;
 using Etcdserverpb;
 using Google.Protobuf;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
-using Microkernel.Cli.Output;
 
-namespace Microkernel.Cli.Commands;
+namespace Microkernel.Cli.Commands.Backups;
 
-/// <summary><c>mkctl backup</c>: writes all that the cluster knows, as of one moment, to a file.</summary>
-internal sealed class BackupCommand : ClusterCommand
+/// <summary>Saves the store to a file, which gets its name only when it is complete.</summary>
+internal static class BackupDownload
 {
-    private readonly Argument<string> _file = new("FILE") { Description = "File to write, which must not exist yet." };
-    private readonly Option<bool> _stale = new("--stale")
+    /// <summary>Returns the revision of the backup.</summary>
+    /// <param name="session">The way to the cluster.</param>
+    /// <param name="path">The file.</param>
+    /// <param name="finish">Gets the path of the draft, to add to it or check it.</param>
+    /// <param name="cancellation">Ends it early.</param>
+    public static async Task<long> SaveAsync(
+        CommandSession session, string path, Func<string, Task> finish, CancellationToken cancellation)
     {
-        Description = "Save this node's copy, which may be out of date. Use this if there is no quorum.",
-    };
-
-    /// <summary>Creates the command.</summary>
-    public BackupCommand(CommandEnvironment environment)
-        : base("backup", "Save a consistent snapshot of the running cluster's state to a file.", environment)
-    {
-        Add(_file);
-        Add(_stale);
-    }
-
-    /// <inheritdoc/>
-    public override IReadOnlyList<(string Line, string Remark)> Examples =>
-    [
-        ("mkctl backup /var/backups/vmcluster.mkb", "Only its owner can read the file, because it contains secrets."),
-    ];
-
-    /// <inheritdoc/>
-    protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
-    {
-        var path = Path.GetFullPath(session.Value(_file));
-        if (File.Exists(path))
-        {
-            throw new CommandFailure(ExitCodes.Failed, $"{path}: the file exists already; nothing was written.",
-                "Choose another name, or move the existing file.");
-        }
-
-        if (!session.Value(_stale))
-        {
-            await RequireNewestAsync(session, cancellation);
-        }
-
         var draft = path + ".part";
         try
         {
@@ -61,13 +31,9 @@ internal sealed class BackupCommand : ClusterCommand
                 revision = writer.Complete();
             }
 
+            await finish(draft);
             File.Move(draft, path, overwrite: false);
-            var bytes = new FileInfo(path).Length;
-            session.Print(
-                StructuredResult.Of(("file", path), ("bytes", bytes), ("revision", revision)), [path],
-                () => session.Out.WriteLine(string.Create(
-                    CultureInfo.InvariantCulture, $"{path}: {bytes:n0} bytes, revision {revision}, checked.")));
-            return ExitCodes.Ok;
+            return revision;
         }
         finally
         {
@@ -76,7 +42,7 @@ internal sealed class BackupCommand : ClusterCommand
     }
 
     /// <summary>Answered only when a majority agrees that nothing newer was acknowledged anywhere.</summary>
-    private static async Task RequireNewestAsync(CommandSession session, CancellationToken cancellation)
+    public static async Task RequireNewestAsync(CommandSession session, CancellationToken cancellation)
     {
         try
         {

@@ -1,0 +1,25 @@
+using System.Diagnostics;
+using Microkernel.Cli.Bootstrap;
+
+namespace Microkernel.Cli.Commands.Backups;
+
+/// <summary>The packaged timer that runs <c>mkctl backups run</c>.</summary>
+internal static class BackupTimer
+{
+    public const string Unit = "microkernel-backup.timer";
+
+    public static readonly TimeSpan Period = TimeSpan.FromMinutes(5);
+
+    /// <summary>Returns whether systemd has done it.</summary>
+    public static async Task<bool> TrySwitchAsync(bool on, CancellationToken cancellation)
+    {
+        if (!Directory.Exists("/run/systemd/system") || !File.Exists(NodeSetup.DefaultFile))
+        {
+            return false;
+        }
+
+        using var systemctl = Process.Start("systemctl", [on ? "enable" : "disable", "--now", "--quiet", Unit]);
+        await systemctl.WaitForExitAsync(cancellation);
+        return systemctl.ExitCode == 0;
+    }
+}

@@ -1,0 +1,123 @@
+using System.CommandLine;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Changes;
+using Microkernel.Cli.Failures;
+using Microkernel.Cli.Goals;
+using Microkernel.Cli.Plans;
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Cli.Commands.Backups;
+
+/// <summary><c>mkctl resume</c>: ends the maintenance in which a restored cluster begins.</summary>
+internal sealed class ResumeCommand : ClusterCommand
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    private readonly Option<string[]> _without = new("--without")
+    {
+        Description = "Continue although this node has not reported. A host is fenced; a witness is assumed to run "
+            + "nothing. May be given several times.",
+        HelpName = "NODE",
+    };
+
+    private readonly Option<bool> _yes = new("--yes", "-y") { Description = "Do not ask for confirmation." };
+    private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Only show the findings and the plan." };
+
+    public ResumeCommand(CommandEnvironment environment)
+        : base("resume", "After a restore, show what runs on the hosts, and let the cluster act if you agree.",
+            environment)
+    {
+        Add(_without);
+        Add(_yes);
+        Add(_dryRun);
+        AddForce();
+    }
+
+    public override IReadOnlyList<(string Line, string Remark)> Examples =>
+    [
+        ("mkctl resume", "After 'mkctl restore --hold' on each node."),
+        ("mkctl resume --without vapp2", "If vapp2 is lost."),
+    ];
+
+    protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
+    {
+        var status = await Progress.ShowAsync(
+            session, "Waiting for the nodes and their probes", WaitAsync(session, cancellation));
+        if (!status.Maintenance)
+        {
+            session.Print(new GetPlanResponse(), [], () => session.Out.WriteLine("The cluster is not being held."));
+            return ExitCodes.Ok;
+        }
+
+        var released = await ReleasedAsync(session, cancellation);
+        var plan = await PlanView.AskAsync(session, new() { Objects = { released } }, cancellation);
+        session.Print(plan, [], () => RestoreFindings.Show(session, status, plan));
+        if (Awaited(session, status) is [_, ..] nodes)
+        {
+            throw new CommandFailure(
+                ExitCodes.Refused, $"It is not known what runs on {string.Join(", ", nodes)}; nothing was changed.",
+                $"Restore the same backup there. For what is lost, add: --without {string.Join(" --without ", nodes)}");
+        }
+
+        if (session.Value(_dryRun))
+        {
+            return ExitCodes.Ok;
+        }
+
+        if (!session.Value(_yes) && !Confirmation.Confirms(session, "Let the cluster act? [y/N] ", "y", "--yes"))
+        {
+            throw new CommandFailure(ExitCodes.Refused, "The cluster stays in maintenance.");
+        }
+
+        await ChangeCommand.ApplyAsync(session, () => ReleasedAsync(session, cancellation), cancellation);
+        session.Remark("The cluster manages its resources again. Follow it with 'mkctl status --watch'.");
+        return ExitCodes.Ok;
+    }
+
+    private static Task<IReadOnlyList<V1.Object>> ReleasedAsync(CommandSession session, CancellationToken ct) =>
+        MaintenanceCommand.SwitchedAsync(session, ["cluster/cluster"], on: false, ct);
+
+    private List<string> Awaited(CommandSession session, GetStatusResponse status) =>
+        [.. status.Nodes.Where(RestoreFindings.IsUnknown).Select(node => node.Name).Except(Lost(session))];
+
+    private string[] Lost(CommandSession session) => session.Value(_without) ?? [];
+
+    /// <summary>Returns the status once every node is probed, or else as it is when the time is up.</summary>
+    private async Task<GetStatusResponse> WaitAsync(CommandSession session, CancellationToken cancellation)
+    {
+        var time = session.Terminal.Time;
+        var began = time.GetTimestamp();
+        while (true)
+        {
+            var status = await session.Cluster.CallAsync(
+                (invoker, options) => new ClusterService.ClusterServiceClient(invoker).GetStatusAsync(new(), options),
+                cancellation, isRead: true);
+            var misspelt = Lost(session).Except(status.Nodes.Select(node => node.Name)).FirstOrDefault();
+            if (status.Quorate && misspelt is not null)
+            {
+                throw CommandFailure.Usage("--without", misspelt, "the name of a node");
+            }
+
+            var outlook = status.Quorate ? await Outlooks.TryReadAsync(session, cancellation) : null;
+            var isLate = time.GetElapsedTime(began) > (session.GivenTimeout ?? DefaultTimeout);
+            if (outlook is not null && (isLate || IsSettled(session, outlook)))
+            {
+                return outlook.Status;
+            }
+
+            if (isLate)
+            {
+                throw new CommandFailure(
+                    ExitCodes.Timeout, "The cluster has no quorum; nothing was changed.",
+                    "Restore the same file with the same options on each member, so that all print the same cluster "
+                    + "ID. If most members are lost, restore again and name the others with --member.");
+            }
+
+            await Task.Delay(Interval, time, cancellation);
+        }
+    }
+
+    private bool IsSettled(CommandSession session, Outlook outlook) =>
+        !outlook.Status.Maintenance || (outlook.KnowsWhatRuns && Awaited(session, outlook.Status).Count == 0);
+}
