@@ -23,6 +23,12 @@ public sealed class StoreOptions
     public long QuotaBytes { get; set; } = 2L << 30;
 
     /// <summary>
+    /// Gets or sets the prefixes of the owner's keys; default none. With any, no alarm is raised and the owner can
+    /// always write. etcd's API refuses puts at the quota instead, and below these prefixes at twice the quota.
+    /// </summary>
+    public IReadOnlyList<string> ReservedPrefixes { get; set; } = [];
+
+    /// <summary>
     /// Gets or sets how long history is kept before it is compacted; at least one second; null keeps it until a client
     /// compacts. Default 1 hour.
     /// </summary>

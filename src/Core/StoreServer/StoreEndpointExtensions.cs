@@ -1,6 +1,7 @@
 using Microkernel.Rpc;
 using Microkernel.Store;
 using Microkernel.Store.Etcd;
+using Microkernel.Store.Replication;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -17,9 +18,11 @@ public static class StoreEndpointExtensions
     {
         ArgumentNullException.ThrowIfNull(endpoints);
         var requireLeader = endpoints.ServiceProvider.GetRequiredService<LeaderRequirement>();
-        endpoints.MapUntyped<KvService>(requireLeader);
+        var store = endpoints.ServiceProvider.GetRequiredService<ReplicatedKeyValueStore>();
+        var requireRoom = new ClientQuota(store, requireLeader);
+        endpoints.MapUntyped<KvService>(requireRoom);
         endpoints.MapUntyped<WatchService>();
-        endpoints.MapUntyped<LeaseService>(requireLeader);
+        endpoints.MapUntyped<LeaseService>(requireRoom);
         endpoints.MapUntyped<ClusterService>(requireLeader);
         endpoints.MapUntyped<MaintenanceService>(requireLeader);
         endpoints.MapUntyped<AuthService>();

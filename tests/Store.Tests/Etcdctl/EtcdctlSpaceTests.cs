@@ -56,6 +56,34 @@ public sealed class EtcdctlSpaceTests
         }
     }
 
+    [Fact]
+    public async Task Quota_UsedUpWithReservedPrefixes_RefusesClientsButNotTheOwner()
+    {
+        await using var server = await EtcdServer.StartAsync(options =>
+        {
+            options.QuotaBytes = QuotaBytes;
+            options.ReservedPrefixes = ["own/"];
+        });
+        string value = new('v', QuotaBytes);
+
+        await server.Store.PutAsync(Keys.Put("full/1", value));
+        await RefusedAsync("put", "full/more", "v");
+        await RefusedAsync("lease", "grant", "60");
+        Assert.Equal("OK", await RunAsync(server, "put", "own/driver", "v"));
+
+        await server.Store.PutAsync(Keys.Put("full/2", value));
+        await RefusedAsync("put", "own/driver", "v");
+        Assert.True(await TryPutAsync(server, "own/core", "v"));
+        Assert.Equal("", await RunAsync(server, "alarm", "list"));
+
+        await RunAsync(server, "del", "full/", "--prefix");
+        await Eventually.TrueAsync(
+            async () => (await Etcdctl.RunAsync(server.Endpoint, "", "put", "full/more", "v")).ExitCode == 0, "room");
+
+        async Task RefusedAsync(params string[] arguments) => Assert.Contains(
+            "space exceeded", (await Etcdctl.RunAsync(server.Endpoint, "", arguments)).Error, StringComparison.Ordinal);
+    }
+
     private static async Task<bool> TryPutAsync(EtcdServer server, string key, string value)
     {
         try

@@ -95,6 +95,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
             store.RequestSizeBytesMax = Limits.StoreRequestBytes;
             store.TransactionOperationsMax = 100_000;
             store.QuotaBytes = _options.StoreQuota;
+            store.ReservedPrefixes = [Table.Root, "/drivers/"];
             store.PeerScheme = _security.Dialer.Scheme;
             store.ConfigurePeerHandler = _security.Dialer.Configure;
         });

@@ -53,13 +53,14 @@ internal sealed class SpaceCheck(StoreReplica replica, StoreOptions options, Tim
         {
             var contents = replica.Contents;
             long size = contents.Keys.SizeBytes;
-            if (!contents.Alarms.NoSpace && size > options.QuotaBytes)
+            bool usesAlarm = options.ReservedPrefixes.Count == 0;
+            if (usesAlarm && !contents.Alarms.NoSpace && size > options.QuotaBytes)
             {
                 return Request(AlarmRequest.Types.AlarmAction.Activate, memberId);
             }
 
             // Any member's alarm: the leader that raised it may be another.
-            return contents.Alarms.NoSpace && size < options.QuotaBytes * ClearBelow
+            return contents.Alarms.NoSpace && (!usesAlarm || size < options.QuotaBytes * ClearBelow)
                 ? Request(AlarmRequest.Types.AlarmAction.Deactivate, memberId: 0)
                 : null;
         }
