@@ -86,7 +86,7 @@ internal sealed class OcfAgent(
             return AgentTest.Report(tested, result);
         }
 
-        return Judge(operation, OcfOutcome.Of(operation, result)) with
+        return Judge(operation, CrashedPrimary.Judge(type, operation, OcfOutcome.Of(operation, result))) with
         {
             Attributes = cluster.Attributes.Since(began),
             Utilization = cluster.NeedsOf(operation.Resource),
