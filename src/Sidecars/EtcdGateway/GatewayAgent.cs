@@ -1,12 +1,21 @@
+using System.Collections.Concurrent;
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.EtcdGateway.Patroni;
 
 namespace Microkernel.EtcdGateway;
 
 /// <summary>A gateway as a resource: the cluster keeps its credentials and orders it before its clients.</summary>
-internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
+internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IResourceAgent
 {
+    /// <summary>A switchover includes a checkpoint, and a failover may have to wait for a lease.</summary>
+    private static readonly TimeSpan RoleTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>Hashes of the credentials in use, because deriving a token is too slow for each monitor.</summary>
+    private readonly ConcurrentDictionary<string, string> _credentials = [];
+
     public string Name => "etcd:gateway";
 
     public bool ChecksItself => true;
@@ -32,7 +41,12 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
                 DefaultValue = $"{GatewaySettings.PortDefault}",
             },
         },
-        Actions = { "start stop monitor promote demote".Split(' ').Select(name => new AgentAction { Name = name }) },
+        Actions =
+        {
+            "start stop monitor notify".Split(' ').Select(name => new AgentAction { Name = name }),
+            new AgentAction { Name = "promote", Timeout = RoleTimeout.ToDuration() },
+            new AgentAction { Name = "demote", Timeout = RoleTimeout.ToDuration() },
+        },
     });
 
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
@@ -82,20 +96,67 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
         {
             case ResourceAction.Start when gateways.Serve(resource) is null:
                 var settings = GatewaySettings.Read(operation.Parameters);
-                await gateways.ReadAsync(settings.Prefix, ct);
+                await gateways.Core.ReadAsync([settings.LeaderKeyOrDefault], ct);
                 gateways.Save(resource, settings);
                 break;
             case ResourceAction.Stop:
                 gateways.Remove(resource);
+                _credentials.TryRemove(resource, out _);
                 break;
             case ResourceAction.Promote or ResourceAction.Demote when gateways.Serve(resource) is { } running:
+                await SwitchOverAsync(operation, running, ct);
                 gateways.Save(resource, running with { IsPromoted = operation.Action == ResourceAction.Promote });
+                await gateways.FollowStoreAsync(resource, ct);
+                break;
+            case ResourceAction.Monitor when setup.Session.IsActive && gateways.Serve(resource) is { } running:
+                TakePassword(operation, running);
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-resume":
                 await ResumeAsync(operation, ct);
                 break;
             case ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload:
                 throw new ResourceActionException(Outcome.FailedHere, $"{Name} has no action {operation.Action}");
+        }
+    }
+
+    private async Task SwitchOverAsync(ResourceOperation operation, GatewaySettings settings, CancellationToken ct)
+    {
+        var isPromotion = operation.Action == ResourceAction.Promote;
+        var successor =
+            isPromotion ? operation.Node : operation.Meta.GetValueOrDefault("notify_promote_uname", "").Trim();
+        var handsOver = successor != operation.Node && RunsOn(operation, successor);
+        if (settings.LeaderKey is null || !(isPromotion || handsOver))
+        {
+            return;
+        }
+
+        var switchover = new Switchover(settings, gateways.Core, setup.Time)
+        {
+            From = isPromotion ? null : operation.Node,
+        };
+        var failure = await switchover.RunAsync(
+            successor, leader => !isPromotion || RunsOn(operation, leader), operation.Timeout * 0.7, ct);
+        // A failed demotion would stop the primary. The promotion that follows it asks again, and fails.
+        if (failure is not null && isPromotion)
+        {
+            throw new ResourceActionException(failure);
+        }
+    }
+
+    private void TakePassword(ResourceOperation monitor, GatewaySettings running)
+    {
+        var reader = new ParameterReader(monitor.Parameters, node: "");
+        if (reader.Text("user") is not { } user || reader.Text("password") is not { } password)
+        {
+            return;
+        }
+
+        var credentials = GatewaySettings.HashOf($"{user}\0{password}");
+        if (_credentials.GetValueOrDefault(monitor.Resource) != credentials)
+        {
+            var token = GatewaySettings.TokenOf(running.Prefix, user, password);
+            gateways.Save(monitor.Resource, running with { TokenHash = GatewaySettings.HashOf(token) });
+            _credentials[monitor.Resource] = credentials;
         }
     }
 
@@ -109,17 +170,18 @@ internal sealed class GatewayAgent(Gateways gateways) : IResourceAgent
         }
 
         var last = LastLeaders.OfCluster(order);
-        var isThere = order.Nodes.Any(
-            node => node.Name == last && node.State is ResourceState.Started or ResourceState.Promoted);
-        if (last is not null && last != leader && (isThere || leader.Length == 0))
+        if (last is not null && last != leader && (RunsOn(order, last) || leader.Length == 0))
         {
             throw new ResourceActionException(
                 $"{last} is the last leader that a running gateway has seen, so other members may lack its newest "
                 + $"data. Use --leader {last}; another is accepted only while {last} is offline or in standby");
         }
 
-        await gateways.ResumeAsync(settings, leader, ct);
+        await new PrefixHistory(settings, gateways.Core.Channel).ResumeAsync(leader, gateways.Core.OptionsOf(ct));
     }
+
+    private static bool RunsOn(ResourceOperation operation, string name) => operation.Nodes.Any(
+        node => node.Name == name && node.State is ResourceState.Started or ResourceState.Promoted);
 
     private static Parameter Text(string name, string summary) =>
         new() { Name = name, Summary = summary, Type = ParameterType.String, Required = true };

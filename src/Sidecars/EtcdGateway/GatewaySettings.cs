@@ -17,6 +17,13 @@ internal sealed record GatewaySettings(int Port, string Prefix, string TokenHash
 
     private const int HashRounds = 100_000;
 
+    [JsonIgnore]
+    public string LeaderKeyOrDefault => LeaderKey ?? Prefix + "leader";
+
+    /// <summary>Where Patroni keeps its other keys: beside the leader key.</summary>
+    [JsonIgnore]
+    public string Folder => LeaderKeyOrDefault[..(LeaderKeyOrDefault.LastIndexOf('/') + 1)];
+
     /// <exception cref="AgentArgumentException">A parameter is missing or malformed.</exception>
     public static GatewaySettings Read(AgentParameters parameters)
     {
@@ -48,7 +55,7 @@ internal sealed record GatewaySettings(int Port, string Prefix, string TokenHash
 
     public bool Accepts(string token) => HashOf(token) == TokenHash;
 
-    private static string HashOf(string token) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+    public static string HashOf(string token) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
 }
 
 [JsonSerializable(typeof(GatewaySettings))]

@@ -1,10 +1,8 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
-using Etcdserverpb;
-using Google.Protobuf;
 using Grpc.Core;
-using Grpc.Net.Client;
 using Microkernel.Driver;
-using Microkernel.Driver.V1;
+using Microkernel.EtcdGateway.Patroni;
 using Microsoft.Extensions.Hosting;
 
 namespace Microkernel.EtcdGateway;
@@ -16,15 +14,17 @@ namespace Microkernel.EtcdGateway;
 internal sealed class Gateways : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, IDisposable> _listeners = [];
+    private readonly ConcurrentDictionary<string, MemberWatch> _members = [];
+    private readonly SemaphoreSlim _reporting = new(1);
+    private readonly OffHosts _off = new();
     private readonly string _folder;
     private readonly ResourceNotes _notes;
     private readonly LastLeaders _leaders;
+    private readonly LeaseHolders _holders;
     private readonly DriverSetup _setup;
-    private readonly Lazy<GrpcChannel> _core;
 
     public Gateways(string folder, LastLeaders leaders, DriverSetup setup)
     {
@@ -32,9 +32,12 @@ internal sealed class Gateways : BackgroundService
         _folder = folder;
         _notes = new ResourceNotes(folder);
         _setup = setup;
-        _core = new(() => DriverSocketChannel.Open(setup.Session.CoreSocket));
+        Core = new CoreLink(setup);
+        _holders = new LeaseHolders(Core, _off, setup);
         setup.Session.Deactivated += CloseAll;
     }
+
+    public CoreLink Core { get; }
 
     public bool AnyRuns => _notes.Resources.Count > 0;
 
@@ -51,7 +54,7 @@ internal sealed class Gateways : BackgroundService
 
             if (_setup.Session.IsActive && !_listeners.ContainsKey(resource))
             {
-                var api = new JsonApi(settings, _core.Value, _setup.Time);
+                var api = new JsonApi(settings, Core.Channel, _holders, _setup.Time);
                 _listeners[resource] = new Listener(api).Start(settings.Port, _setup.Loggers);
             }
 
@@ -63,10 +66,19 @@ internal sealed class Gateways : BackgroundService
     public IEnumerable<string> RivalsOf(GatewaySettings settings) => _notes.Resources.Where(
         resource => Find(resource) is { } other && other.Port == settings.Port && other.Prefix != settings.Prefix);
 
+    /// <summary>Other credentials end all connections, so that no watch outlives its password.</summary>
     public void Save(string resource, GatewaySettings settings)
     {
         Directory.CreateDirectory(_folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        _notes.Write(resource, JsonSerializer.Serialize(settings, SettingsJson.Default.GatewaySettings));
+        lock (_lock)
+        {
+            if (Find(resource)?.TokenHash != settings.TokenHash)
+            {
+                Close(resource);
+            }
+
+            _notes.Write(resource, JsonSerializer.Serialize(settings, SettingsJson.Default.GatewaySettings));
+        }
     }
 
     public void Remove(string resource)
@@ -74,47 +86,16 @@ internal sealed class Gateways : BackgroundService
         lock (_lock)
         {
             _notes.Remove(resource);
-            _listeners.Remove(resource, out var listener);
-            listener?.Dispose();
-            Score(resource, "");
-            _setup.State.Publish(ResourceProblem.Attribute(resource, null));
-            _setup.State.Publish(LastLeaders.Attribute(resource, null));
+            _members.TryRemove(resource, out _);
+            Close(resource);
+            Publish(resource, new GatewayReport(""));
         }
     }
 
-    /// <summary>Reads a leader key from this node's copy of the store; null if there is no such key.</summary>
-    /// <exception cref="RpcException">The core does not answer.</exception>
-    public async Task<LastLeader?> ReadAsync(string key, CancellationToken ct)
+    /// <summary>Reads a gateway's keys, and reports and acts on them.</summary>
+    public async Task FollowStoreAsync(string resource, CancellationToken ct)
     {
-        var found = await new KV.KVClient(_core.Value).RangeAsync(
-            new RangeRequest { Key = ByteString.CopyFromUtf8(key), Serializable = true }, OptionsOf(ct));
-        return found.Kvs is [var pair] ? new(found.Header.RaftTerm, pair.ModRevision, pair.Value.ToStringUtf8()) : null;
-    }
-
-    /// <inheritdoc cref="PrefixHistory.ResumeAsync"/>
-    public Task ResumeAsync(GatewaySettings settings, string leader, CancellationToken ct) =>
-        new PrefixHistory(settings, _core.Value).ResumeAsync(leader, OptionsOf(ct));
-
-    public override void Dispose()
-    {
-        CloseAll();
-        base.Dispose();
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Interval, _setup.Time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            foreach (var resource in _setup.Session.IsActive ? _notes.Resources : [])
-            {
-                await FollowStoreAsync(resource, stoppingToken);
-            }
-        }
-    }
-
-    private async Task FollowStoreAsync(string resource, CancellationToken ct)
-    {
+        await _reporting.WaitAsync(ct);
         try
         {
             if (Serve(resource) is not { } settings)
@@ -122,67 +103,98 @@ internal sealed class Gateways : BackgroundService
                 return;
             }
 
-            var isHeld = await new PrefixHistory(settings, _core.Value).IsHeldAsync(OptionsOf(ct));
-            var leader = settings.LeaderKey is not { } key ? null
-                : isHeld ? _leaders.Of(resource)
-                : await ReadAsync(key, ct);
+            var now = await Election.ReadAsync(settings, Core, ct);
             lock (_lock)
             {
-                if (_listeners.ContainsKey(resource))
+                if (_listeners.ContainsKey(resource) && ReportOf(resource, settings, now) is { } report)
                 {
-                    Report(resource, settings, leader, isHeld);
+                    Publish(resource, report);
                 }
             }
 
-            if (leader is not null)
+            if (settings.LeaderKey is not null && now is { IsHeld: false, LastLeader: { } leader })
             {
                 _leaders.Remember(resource, leader);
+            }
+
+            if (!now.IsHeld)
+            {
+                await _holders.ReconcileAsync(settings, now, ct);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or RpcException)
         {
             // The next monitor reports a port that stays taken, and a core that restarts changes no role.
         }
-    }
-
-    private void Report(string resource, GatewaySettings settings, LastLeader? leader, bool isHeld)
-    {
-        _setup.State.Publish(LastLeaders.Attribute(resource, isHeld ? leader : null));
-        _setup.State.Publish(ResourceProblem.Attribute(resource, isHeld ? HeldProblem(resource) : null));
-        if (settings.LeaderKey is not null)
+        finally
         {
-            // A primary that has outlasted the restore keeps its address.
-            var leads = leader?.Name == _setup.Session.Node && (!isHeld || settings.IsPromoted);
-            Score(resource, leads ? "INFINITY" : "-INFINITY");
+            _reporting.Release();
         }
     }
 
-    private static ResourceProblem HeldProblem(string resource) => new(
-        "MK-GATEWAY-HELD",
-        $"{resource} serves no keys, because they are from before a restore or recovery and may name an old primary.",
-        $"Find the member that has the newest data, and run: mkctl gateway resume {resource} --leader NODE")
-    { IsCritical = true };
+    public override void Dispose()
+    {
+        CloseAll();
+        _reporting.Dispose();
+        base.Dispose();
+    }
 
-    private CallOptions OptionsOf(CancellationToken ct) =>
-        new(deadline: (_setup.Time.GetUtcNow() + Patience).UtcDateTime, cancellationToken: ct);
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var following = Task.CompletedTask;
+        using var timer = new PeriodicTimer(Interval, _setup.Time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            foreach (var resource in _setup.Session.IsActive ? _notes.Resources : [])
+            {
+                if (following.IsCompleted)
+                {
+                    following = _off.FollowAsync(Core.Channel, () => AnyRuns, stoppingToken);
+                }
+
+                await FollowStoreAsync(resource, stoppingToken);
+            }
+        }
+    }
+
+    private GatewayReport? ReportOf(string resource, GatewaySettings settings, Election now)
+    {
+        var node = _setup.Session.Node;
+        if (now.IsHeld)
+        {
+            return GatewayReport.OfHeld(
+                resource, settings, settings.LeaderKey is null ? null : _leaders.Of(resource), node);
+        }
+
+        if (settings.LeaderKey is not { } key)
+        {
+            return new GatewayReport("");
+        }
+
+        return now.Patroni.Exist
+            ? _members.GetOrAdd(resource, _ => new(resource, node, _setup.Time))
+                .Report(now.Patroni, settings.IsPromoted)
+            : GatewayReport.OfKey(key, now.LastLeader, node);
+    }
+
+    private void Publish(string resource, GatewayReport report) =>
+        Array.ForEach(report.AttributesOf(resource), _setup.State.Publish);
 
     private GatewaySettings? Find(string resource) => _notes.Find(resource) is { } note
         ? JsonSerializer.Deserialize(note, SettingsJson.Default.GatewaySettings)
         : null;
 
-    private void Score(string resource, string value) =>
-        _setup.State.Publish(new AttributeChange { Name = $"promotion:{resource}", Value = value });
+    private void Close(string resource)
+    {
+        _listeners.Remove(resource, out var listener);
+        listener?.Dispose();
+    }
 
     private void CloseAll()
     {
         lock (_lock)
         {
-            foreach (var listener in _listeners.Values)
-            {
-                listener.Dispose();
-            }
-
-            _listeners.Clear();
+            _listeners.Keys.ToList().ForEach(Close);
         }
     }
 }

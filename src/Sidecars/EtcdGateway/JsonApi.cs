@@ -7,7 +7,7 @@ using static Microkernel.EtcdGateway.JsonMessages;
 namespace Microkernel.EtcdGateway;
 
 /// <summary>Answers etcd's JSON paths from the core's store. Clients recognize errors by etcd's exact words.</summary>
-internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimeProvider time)
+internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, LeaseHolders holders, TimeProvider time)
 {
     /// <summary>With <see cref="KeysMax"/>, it keeps a client from filling the cluster's store.</summary>
     public const int RequestBytesMax = 128 * 1024;
@@ -106,7 +106,14 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimePr
         where TRequest : IMessage, new()
         where TResponse : IMessage
     {
-        var response = await call(await AdmitAsync<TRequest>(http), OptionsOf(http));
+        var request = await AdmitAsync<TRequest>(http);
+        var options = OptionsOf(http);
+        var response = await AnswerLimit.CallAsync(request, () => call(request, options), _keys, options);
+        if (response is LeaseGrantResponse granted)
+        {
+            holders.NoteRenewal(granted.ID);
+        }
+
         // The call may have waited for a quorum that a recovery has brought.
         await RequireServedAsync(http);
         return Format(response);
@@ -128,6 +135,7 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, TimePr
     private async Task<string> KeepAliveAsync(HttpContext http)
     {
         var request = await AdmitAsync<LeaseKeepAliveRequest>(http);
+        holders.NoteRenewal(request.ID);
         using var call = _leases.LeaseKeepAlive(OptionsOf(http));
         await call.RequestStream.WriteAsync(request);
         await call.RequestStream.CompleteAsync();

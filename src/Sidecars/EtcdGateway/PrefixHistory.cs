@@ -21,7 +21,6 @@ internal sealed class PrefixHistory(GatewaySettings settings, ChannelBase core)
     private readonly KeyScope _scope = new(settings.Prefix);
     private readonly KV.KVClient _store = new(core);
     private readonly ByteString _mark = ByteString.CopyFromUtf8($"/drivers/etcd/history{settings.Prefix}");
-    private readonly string _leaderKey = settings.LeaderKey ?? settings.Prefix + "leader";
 
     /// <exception cref="RpcException">The store does not answer.</exception>
     public async Task<bool> IsHeldAsync(CallOptions options)
@@ -53,7 +52,7 @@ internal sealed class PrefixHistory(GatewaySettings settings, ChannelBase core)
         var keys = await ListAsync(options);
         var history = await ReadAsync(History, options);
         var mark = await ReadAsync(_mark, options);
-        var leaderKey = ByteString.CopyFromUtf8(_leaderKey);
+        var leaderKey = ByteString.CopyFromUtf8(settings.LeaderKeyOrDefault);
         var awaitsLeader = keys.Any(pair => pair.Key == leaderKey && pair.ModRevision == mark.ModRevision);
         if (!awaitsLeader && !await IsHeldAsync(options))
         {
@@ -86,11 +85,7 @@ internal sealed class PrefixHistory(GatewaySettings settings, ChannelBase core)
 
     private static RequestOp Delete(ByteString key) => new() { RequestDeleteRange = new() { Key = key } };
 
-    private static Compare Unchanged(KeyValue pair) =>
-        new() { Key = pair.Key, Target = Compare.Types.CompareTarget.Mod, ModRevision = pair.ModRevision };
-
-    private ByteString BesideLeader(string name) =>
-        ByteString.CopyFromUtf8(_leaderKey[..(_leaderKey.LastIndexOf('/') + 1)] + name);
+    private ByteString BesideLeader(string name) => ByteString.CopyFromUtf8(settings.Folder + name);
 
     private async Task<bool> MarkAsync(
         KeyValue history, KeyValue mark, IEnumerable<RequestOp> changes, CallOptions options,
@@ -98,7 +93,7 @@ internal sealed class PrefixHistory(GatewaySettings settings, ChannelBase core)
     {
         var request = new TxnRequest
         {
-            Compare = { Unchanged(mark), unchanged.Select(Unchanged) },
+            Compare = { unchanged.Prepend(mark).Select(CoreLink.Unchanged) },
             Success = { changes, Put(_mark, history.Value) },
         };
         return (await _store.TxnAsync(request, options)).Succeeded;

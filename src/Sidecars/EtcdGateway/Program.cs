@@ -26,7 +26,8 @@ public static class Program
         return await new DriverHostBuilder("etcd", "Serves a part of a Microkernel cluster's store by etcd's JSON API.")
             .AddOption(stateDirectory)
             .AddOption(dataDirectory)
-            .AddResources(setup => new FixedAgentClass<IResourceAgent>("etcd", new GatewayAgent(GatewaysOf(setup))))
+            .AddResources(
+                setup => new FixedAgentClass<IResourceAgent>("etcd", new GatewayAgent(GatewaysOf(setup), setup)))
             .AddBackground(GatewaysOf)
             .AllowIdle(unless: () => gateways is { AnyRuns: true })
             .RunAsync(args);

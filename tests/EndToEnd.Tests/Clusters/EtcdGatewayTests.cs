@@ -11,11 +11,14 @@ public sealed class EtcdGatewayTests : InstancesTest
     private const string Denied = "etcdserver: permission denied";
 
     private const string Manifests = """
+        { kind: Secret, metadata: { name: shop }, spec: { values: { password: sesame } } }
+        ---
         kind: Resource
         metadata: { name: store }
         spec:
           agent: etcd:gateway
-          parameters: { user: shop, password: sesame, prefix: /shop/, leader-key: /shop/leader }
+          parameters: { user: shop, prefix: /shop/, leader-key: /shop/leader }
+          secretParameters: { password: { secret: shop, key: password } }
           clone: { promotable: {} }
         """;
 
@@ -26,12 +29,7 @@ public sealed class EtcdGatewayTests : InstancesTest
     {
         await using var running = await StartClusterAsync();
         var host = running.Lab["vapp2"];
-        await StartSidecarAsync(running.Lab["vapp1"]);
-        var sidecar = await StartSidecarAsync(host);
-        await running.WaitForAsync(
-            s => s.Nodes.Count(node => node.Drivers.Any(driver => driver.Name == "etcd")) == 2, "both sidecars");
-        await DeclareAsync(running, Manifests);
-        await running.WaitForAsync(s => RunsOn(s, "store", "vapp1", "vapp2"), "both gateways");
+        var sidecar = await StartGatewaysAsync(running);
         var second = await running.Cluster.Nodes["vapp1"].MkctlAsync(
             "create", "resource", "second", "etcd:gateway", "user=a", "password=b", "prefix=/a/", "--dry-run");
         Assert.Contains("store listens on port 2379", second.Output + second.Error, StringComparison.Ordinal);
@@ -63,17 +61,85 @@ public sealed class EtcdGatewayTests : InstancesTest
         var after = await running.WaitForAsync(s => !Find(s, "store").Instances.Any(i => i.Promoted), "no role");
         Assert.Empty(Find(after, "store").Failures);
 
-        async Task<string?> CallAsync(string path, string fields, string wanted)
+        Task<string?> CallAsync(string path, string fields, string wanted) =>
+            PostAsync(host, token, path, fields, wanted);
+    }
+
+    [Fact]
+    public async Task Gateway_RefusesAHugeAnswerAndAReplacedPassword()
+    {
+        await using var running = await StartClusterAsync();
+        var host = running.Lab["vapp2"];
+        await StartGatewaysAsync(running);
+        var token = await SignInAsync(host, "sesame");
+        var key = $"'key':'{Bytes("/shop/large")}'";
+        await PostAsync(host, token, "kv/put", $"{key},'value':'{Bytes(new('v', 80_000))}'", "header");
+
+        Assert.Null(await ReadAsync(times: 10));
+        Assert.Equal("the reads of a transaction may return at most 4 MiB", await ReadAsync(times: 100));
+
+        await DeclareAsync(running, Manifests.Replace("sesame", "barley", StringComparison.Ordinal));
+        await Eventually.TrueAsync(async () => await SignInAsync(host, "barley") is not null, "the new password");
+        Assert.Null(await SignInAsync(host, "sesame"));
+        Assert.Equal("etcdserver: invalid auth token", await ReadAsync(times: 1));
+
+        Task<string?> ReadAsync(int times)
         {
-            string[] curl =
-            [
-                "curl", "--silent", "--retry", "6", "--retry-connrefused", "--output", "/run/host/answer", "--header",
-                $"Authorization: {token}", "--data", $"{{{fields.Replace('\'', '"')}}}", $"127.0.0.1:2379/v3/{path}",
-            ];
-            (await host.ExecuteAsync(curl, TimeSpan.FromMinutes(2), Cancellation)).EnsureSuccess();
-            var answer = await File.ReadAllTextAsync(Path.Combine(host.Home, "answer"), Cancellation);
-            return JsonNode.Parse(answer)![wanted]?.ToString();
+            var reads = Enumerable.Repeat("{'request_range':{" + key + "}}", times);
+            return PostAsync(host, token, "kv/txn", $"'success':[{string.Join(',', reads)}]", "error");
         }
+    }
+
+    [Fact]
+    public async Task Host_VerifiedOff_LosesOnlyTheLeaseThatIsKnownToBeItsOwn()
+    {
+        await using var running = await StartClusterAsync();
+        var lost = running.Lab["vapp2"];
+        await StartGatewaysAsync(running);
+        var token = await SignInAsync(lost, "sesame");
+        var stranger = Bytes("/shop/members/elsewhere");
+        foreach (var key in new[] { stranger, Leader })
+        {
+            var lease = await PostAsync(lost, token, "lease/grant", "'TTL':3600", "ID");
+            await PostAsync(lost, token, "kv/put", $"'key':'{key}','value':'{Bytes("vapp2")}','lease':'{lease}'", "");
+        }
+
+        await running.WaitForAsync(s => PromotedNode(s, "store") == "vapp2", "the role on the key's holder");
+        await lost.KillAsync(Cancellation);
+
+        await Eventually.TrueAsync(async () => await ReadAsync(Leader, "kvs") is null, "the end of the lease");
+        Assert.Null(await ReadAsync(Leader, "error"));
+        Assert.NotNull(await ReadAsync(stranger, "kvs"));
+
+        Task<string?> ReadAsync(string key, string wanted) =>
+            PostAsync(running.Lab["vapp1"], token, "kv/range", $"'key':'{key}','serializable':true", wanted);
+    }
+
+    /// <summary>Returns the sidecar of vapp2.</summary>
+    private static async Task<HostService> StartGatewaysAsync(RunningCluster running)
+    {
+        await StartSidecarAsync(running.Lab["vapp1"]);
+        var sidecar = await StartSidecarAsync(running.Lab["vapp2"]);
+        await running.WaitForAsync(
+            s => s.Nodes.Count(node => node.Drivers.Any(driver => driver.Name == "etcd")) == 2, "both sidecars");
+        await DeclareAsync(running, Manifests);
+        await running.WaitForAsync(s => RunsOn(s, "store", "vapp1", "vapp2"), "both gateways");
+        return sidecar;
+    }
+
+    private static Task<string?> SignInAsync(Host host, string password) =>
+        PostAsync(host, "", "auth/authenticate", $"'name':'shop','password':'{password}'", "token");
+
+    private static async Task<string?> PostAsync(Host host, string? token, string path, string fields, string wanted)
+    {
+        string[] curl =
+        [
+            "curl", "--silent", "--retry", "6", "--retry-all-errors", "--output", "/run/host/answer", "--header",
+            $"Authorization: {token}", "--data", $"{{{fields.Replace('\'', '"')}}}", $"127.0.0.1:2379/v3/{path}",
+        ];
+        (await host.ExecuteAsync(curl, TimeSpan.FromMinutes(2), Cancellation)).EnsureSuccess();
+        var answer = await File.ReadAllTextAsync(Path.Combine(host.Home, "answer"), Cancellation);
+        return JsonNode.Parse(answer)![wanted]?.ToString();
     }
 
     private static (string Path, string Body)[] Trespasses()

@@ -123,6 +123,11 @@ internal static class ResourceSection
                 Tone.Warning);
         }
 
+        foreach (var instance in resource.Instances.Where(i => i.Detail.Length > 0))
+        {
+            table.AddNote($"{instance.Node}: {instance.Detail}");
+        }
+
         foreach (var instance in resource.Instances.Where(i => i.Progress is not null))
         {
             var progress = instance.Progress;

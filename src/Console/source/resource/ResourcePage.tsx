@@ -112,6 +112,7 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
           <p key={`${one.node} ${one.name}`}>
             {one.name !== resource.name && `${one.name}: `}
             <StateBadge displayState={ofInstance(one)} /> on {one.node}
+            {one.detail && `: ${one.detail}`}
             {one.progress && (
               <>
                 {" "}

@@ -57,6 +57,8 @@ internal static class InstanceStatuses
                 status.PromotionScore = score;
             }
 
+            var isKnown = state != RunState.Unclean && status.NotWatchedSince is null;
+            status.Detail = isKnown ? NodeAttributes.DetailAt(snapshot, at) : "";
             status.Progress = NodeAttributes.ProgressAt(snapshot, at);
             yield return status;
         }

@@ -172,6 +172,7 @@ internal sealed class StatusBuilder(
                 ? name == self.Node && view.MayPowerOff
                 : !isNeeded && PowerOffReadiness.IsHarmless(snapshot, name, quorum),
             NeededForQuorum = isNeeded,
+            PowerVerifiedOff = PowerProof.Exists(snapshot, name),
             FencingWorked = FenceTrust.LastWorked(snapshot, name)?.Time,
         };
         foreach (var (attribute, value) in NodeAttributes.Of(snapshot, node))

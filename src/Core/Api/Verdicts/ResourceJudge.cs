@@ -106,7 +106,7 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
 
         return resource.Nodes.Select(node => NodeAttributes.ProblemAt(snapshot, new(node, resource.Name)))
                 .OfType<Problem>().FirstOrDefault()?.Message.TrimEnd('.')
-            ?? (demand.NoSuccessor.Length > 0 && !ElectingAgents.Include(resource.Agent)
+            ?? (demand.NoSuccessor.Length > 0 && !ElectingAgents.Include(resource)
                 ? Because("no replica could be promoted", demand.NoSuccessor)
                 : null);
     }

@@ -14,6 +14,7 @@ internal static class NodeAttributes
     private const string CapacityPrefix = "capacity:";
     private const string PromotionPrefix = "promotion:";
     private const string ProgressPrefix = "progress:";
+    private const string DetailPrefix = "detail:";
     private const string UniquePrefix = "unique:";
     private const string BootPrefix = "boot:";
     private const string ProblemPrefix = "problem:";
@@ -105,6 +106,10 @@ internal static class NodeAttributes
     public static string? BootRemedyAt(ClusterSnapshot snapshot, ResourceOnNode at) =>
         ReportedOf(snapshot, at, BootPrefix);
 
+    /// <summary>What a resource's driver reports of the service on a node, for people.</summary>
+    public static string DetailAt(ClusterSnapshot snapshot, ResourceOnNode at) =>
+        ReportedOf(snapshot, at, DetailPrefix) ?? "";
+
     /// <summary>The problem that a resource's driver reports on a node; null for none, or a malformed one.</summary>
     public static Problem? ProblemAt(ClusterSnapshot snapshot, ResourceOnNode at)
     {
@@ -136,6 +141,7 @@ internal static class NodeAttributes
     public static string? ResourceOf(string attribute) =>
         attribute.StartsWith(PromotionPrefix, StringComparison.Ordinal) ? attribute[PromotionPrefix.Length..]
         : attribute.StartsWith(ProgressPrefix, StringComparison.Ordinal) ? attribute[ProgressPrefix.Length..]
+        : attribute.StartsWith(DetailPrefix, StringComparison.Ordinal) ? attribute[DetailPrefix.Length..]
         : attribute.StartsWith(ProblemPrefix, StringComparison.Ordinal) ? attribute[ProblemPrefix.Length..]
         : attribute.StartsWith(ObstaclePrefix, StringComparison.Ordinal) ? attribute[ObstaclePrefix.Length..]
         : null;

@@ -166,7 +166,10 @@ internal sealed class CandidateFinder(ClusterState state)
             else if (sum < 0)
             {
                 var kind = agentScore is null ? ReasonKind.NoPromotionScore : ReasonKind.PromotionBelowZero;
-                bans = bans.With(node, new Reason(kind));
+                var seen = state.Nodes[node].Seen;
+                bans = bans.With(node, agentScore < 0 && seen.Avoided.TryGetValue(declared.Name, out var why)
+                    ? new Reason(ReasonKind.Unfit) { Text = $"{seen.Name} {why}" }
+                    : new Reason(kind));
             }
 
             // INFINITY for the role outweighs INFINITY for running; among nodes that have only that, the agent decides.

@@ -62,6 +62,7 @@ public static class Headlines
         ["MK-NODE-UNHEALTHY"] = "% is not healthy",
         ["MK-NODE-UNKNOWN"] = "% is in an unknown state",
         ["MK-PATHS-MISSING"] = "% has lost a path",
+        ["MK-PATRONI-MEMBER"] = "A member of % cannot be the primary",
         ["MK-PLANNER"] = "The planner fails",
         ["MK-POOL-DISK"] = "Pool % cannot be read on a host",
         ["MK-POOL-SECTORS"] = "The disks of pool % have different sector sizes",

@@ -64,7 +64,8 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
     /// <summary>Databases that choose their next primary only after the loss, so that no plan shows it.</summary>
     private IEnumerable<string> Electing =>
         from placed in _now
-        where ElectingAgents.Include(snapshot.Resource(placed.Key)?.Resource.Agent)
+        join resource in snapshot.Status.Resources on placed.Key equals resource.Name
+        where ElectingAgents.Include(resource)
         where placed.Any(place => place.Promoted) && !Left(placed.Key).Any(place => place.Promoted)
             && Left(placed.Key).Any(place => snapshot.InstanceOn(placed.Key, place.Node) is not null)
         select placed.Key;

@@ -1,0 +1,74 @@
+using Microkernel.Driver;
+
+namespace Microkernel.EtcdGateway.Patroni;
+
+/// <summary>Turns successive readings of Patroni's keys into reports on this node's member. No I/O.</summary>
+internal sealed class MemberWatch(string resource, string node, TimeProvider time)
+{
+    public const string Code = "MK-PATRONI-MEMBER";
+
+    /// <summary>It outweighs every preference, but unlike INFINITY it yields to a move.</summary>
+    public const string LeaderScore = "999999";
+
+    public const string ReplicaScore = "1";
+
+    /// <summary>A switchover or a restart of a member takes less.</summary>
+    private static readonly TimeSpan ProblemDelay = TimeSpan.FromSeconds(20);
+
+    /// <summary>The cluster must have the leader's score before a replica's, or it would switch over.</summary>
+    private static readonly TimeSpan ReadyDelay = TimeSpan.FromSeconds(2);
+
+    /// <summary>A replica writes its position after the leader does, so the least recent lag counts.</summary>
+    private static readonly TimeSpan LagWindow = TimeSpan.FromSeconds(5);
+
+    private readonly List<(long At, long? Bytes)> _lags = [];
+    private (string? Leader, bool IsFit, bool IsIntended)? _condition;
+    private long _since;
+
+    /// <summary>Returns null while the last report is to stay.</summary>
+    public GatewayReport? Report(PatroniKeys keys, bool isPromoted)
+    {
+        _lags.RemoveAll(lag => time.GetElapsedTime(lag.At) > LagWindow);
+        _lags.Add((time.GetTimestamp(), keys.LagBytesOf(node)));
+        var verdict = MemberVerdict.Of(keys, node, _lags.Min(lag => lag.Bytes));
+        var condition = (keys.Leader, verdict.Flaw is null, verdict.IsIntended);
+        if (_condition != condition)
+        {
+            _condition = condition;
+            _since = time.GetTimestamp();
+        }
+
+        var age = time.GetElapsedTime(_since);
+        var report = new GatewayReport(GatewayReport.Never)
+        {
+            Detail = verdict.Detail,
+            Problem = age >= ProblemDelay ? ProblemOf(verdict, keys) : null,
+        };
+        if (keys.Leader == node)
+        {
+            return report with { Score = LeaderScore };
+        }
+
+        if (verdict.Flaw is not null || isPromoted)
+        {
+            return report with { Obstacle = new(Code, verdict.Flaw ?? "Patroni has chosen another primary") };
+        }
+
+        return age >= ReadyDelay ? report with { Score = ReplicaScore } : null;
+    }
+
+    private ResourceProblem? ProblemOf(MemberVerdict verdict, PatroniKeys keys)
+    {
+        if (verdict.Flaw is null || verdict.IsIntended)
+        {
+            return null;
+        }
+
+        var leads = keys.Leader == node;
+        var message = leads ? $"The primary of {resource} does not serve" : $"{node} cannot take {resource} over";
+        return new(Code, $"{message}: {verdict.Flaw}.", $"Read Patroni's log on {node}: journalctl -u '*patroni*'")
+        {
+            IsCritical = leads,
+        };
+    }
+}

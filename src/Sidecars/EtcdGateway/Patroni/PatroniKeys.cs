@@ -1,0 +1,73 @@
+using System.Text.Json;
+
+namespace Microkernel.EtcdGateway.Patroni;
+
+/// <summary>What the keys of a Patroni cluster say. Clients write them, so a malformed one counts as empty.</summary>
+/// <param name="values">By the names below the cluster's folder, such as <c>members/n1</c>.</param>
+internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
+{
+    public const string Members = "members/";
+
+    private const long LagBytesMaxDefault = 1 << 20;
+    private const int TextLengthMax = 40;
+
+    /// <summary>Whether Patroni uses this folder, and not some other client.</summary>
+    public bool Exist => values.ContainsKey("initialize");
+
+    public string? Leader => values.GetValueOrDefault("leader");
+
+    public bool IsPaused => IsOn(Read("config", "pause"));
+
+    public bool IsSynchronous => IsOn(Read("config", "synchronous_mode"));
+
+    public long LagBytesMax => Number(Read("config", "maximum_lag_on_failover")) ?? LagBytesMaxDefault;
+
+    /// <summary>The member that a switchover is requested for; empty when there is none.</summary>
+    public string Candidate => Read("failover", "member");
+
+    /// <summary>Empty unless the present leader has chosen them.</summary>
+    public string[] SynchronousStandbys => IsSynchronous && Read("sync", "leader") == Leader
+        ? Read("sync", "sync_standby").Split(',', StringSplitOptions.RemoveEmptyEntries)
+        : [];
+
+    public bool Has(string member) => values.ContainsKey(Members + member);
+
+    /// <summary>The state of its PostgreSQL, such as "running" or "creating replica".</summary>
+    public string StateOf(string member) =>
+        string.Concat(Read(Members + member, "state").Where(sign => sign is >= ' ' and <= 'z').Take(TextLengthMax));
+
+    public bool IsTagged(string member, string tag) => IsOn(Read(Members + member, "tags", tag));
+
+    public bool MayFailOver(string member) =>
+        !IsTagged(member, "nofailover") && Number(Read(Members + member, "tags", "failover_priority")) is not <= 0;
+
+    /// <summary>Before 3.0.4, Patroni gives only the timeline.</summary>
+    public bool Streams(string member) => Read(Members + member, "timeline") == Read(Members + Leader, "timeline")
+        && (Read(Members + member, "replication_state") == "streaming"
+            || (Version.TryParse(Read(Members + member, "version"), out var own) && own < new Version(3, 0, 4)));
+
+    /// <summary>How far it is behind the leader; null where either gives no position.</summary>
+    public long? LagBytesOf(string member) =>
+        PositionOf(Leader) - PositionOf(member) is { } lag ? Math.Max(0, lag) : null;
+
+    private static bool IsOn(string text) => text.ToLowerInvariant() is "true" or "on" or "yes" or "1" or "quorum";
+
+    private static long? Number(string text) => long.TryParse(text, out var number) ? number : null;
+
+    private long? PositionOf(string? member) => Number(Read(Members + member, "xlog_location"));
+
+    private string Read(string key, params string[] path)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(values.GetValueOrDefault(key) is [_, ..] text ? text : "{}");
+            return path.Aggregate(document.RootElement, (parent, name) =>
+                parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var one) ? one : default)
+                .ToString();
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using Microkernel.EtcdGateway;
+using Microkernel.EtcdGateway.Patroni;
+
+namespace Microkernel.Drivers.Tests.EtcdGateway;
+
+public sealed class MemberWatchTests
+{
+    private readonly ManualTime _time = new();
+    private readonly MemberWatch _watch;
+
+    private readonly Dictionary<string, string> _keys = new()
+    {
+        ["leader"] = "n1",
+        ["config"] = """{"synchronous_mode":true}""",
+        ["sync"] = """{"leader":"n1","sync_standby":"n2"}""",
+        ["members/n1"] = """{"state":"running","xlog_location":9000000,"timeline":2}""",
+        ["members/n2"] = """{"state":"running","xlog_location":9000000,"timeline":2,"replication_state":"streaming"}""",
+    };
+
+    public MemberWatchTests() => _watch = new("pg", "n2", _time);
+
+    [Fact]
+    public void SynchronousReplica_IsScoredOnceTheLeaderHadTimeToReport()
+    {
+        Assert.Null(After(0));
+        Assert.Equal(new GatewayReport("1") { Detail = "synchronous replica, lag 0 MB" }, After(2));
+    }
+
+    [Theory]
+    [InlineData("members/n2", "streaming", "in archive recovery", "does not stream")]
+    [InlineData("members/n2", ":2,", ":1,", "does not stream")]
+    [InlineData("members/n2", "running", "start failed", "start failed")]
+    [InlineData("members/n2", "9000000", "1000000", "maximum_lag_on_failover")]
+    [InlineData("members/n2", "}", "", "its PostgreSQL")]
+    [InlineData("sync", "\"n2\"", "null", "not a synchronous standby")]
+    [InlineData("sync", "n1", "n3", "not a synchronous standby")]
+    [InlineData("config", "}", ",\"pause\":true}", "paused")]
+    public void Replica_ThatCannotTakeOver_IsAnObstacleAtOnceAndAProblemLater(
+        string key, string old, string changed, string reason)
+    {
+        Change(key, old, changed);
+
+        var first = After(0)!;
+
+        Assert.Equal(("-INFINITY", null), (first.Score, first.Problem));
+        Assert.Contains(reason, first.Obstacle?.Reason, StringComparison.Ordinal);
+        Assert.Contains(reason, After(20)?.Problem?.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("sync", "n2", "n3")]
+    [InlineData("members/n2", "}", ""","tags":{"nofailover":true}}""")]
+    public void Replica_ThatIsNotMeantToTakeOver_IsNoProblem(string key, string old, string changed)
+    {
+        Change(key, old, changed);
+
+        Assert.NotNull(After(0)!.Obstacle);
+        Assert.Null(After(60)!.Problem);
+    }
+
+    [Fact]
+    public void Lag_CountsOnlyIfItLasts()
+    {
+        After(0);
+        Change("members/n1", "9000000", "19000000");
+
+        Assert.Equal("1", After(2)!.Score);
+        Assert.Equal("synchronous replica, lag 9 MB", After(6)!.Detail);
+    }
+
+    [Fact]
+    public void PromotedGateway_OfAReplica_GivesUpItsRole() =>
+        Assert.Equal("-INFINITY", _watch.Report(new(_keys), isPromoted: true)!.Score);
+
+    private void Change(string key, string old, string changed) =>
+        _keys[key] = _keys[key].Replace(old, changed, StringComparison.Ordinal);
+
+    private GatewayReport? After(int seconds)
+    {
+        _time.Advance(TimeSpan.FromSeconds(seconds));
+        return _watch.Report(new(_keys), isPromoted: false);
+    }
+}
