@@ -11,15 +11,19 @@ import pymysql
 import redis
 
 TIMEOUT_SECONDS = 5
+# The least that libpq accepts, so that a pause is the server's and not the client's.
+POSTGRES_TIMEOUT_SECONDS = 2
 kind, address, password, command, *rest = sys.argv[1:]
 
 
 class Sql:
     def __init__(self):
         if kind == "postgres":
+            hosts, _, port = address.partition(":")
             self.connection = psycopg2.connect(
-                host=address, user="shop", password=password, dbname="shop", connect_timeout=TIMEOUT_SECONDS,
-                tcp_user_timeout=1000 * TIMEOUT_SECONDS, keepalives_idle=1, keepalives_interval=1)
+                host=hosts, port=port, user="shop", password=password, dbname="shop",
+                target_session_attrs="read-write", connect_timeout=POSTGRES_TIMEOUT_SECONDS,
+                tcp_user_timeout=1000 * POSTGRES_TIMEOUT_SECONDS, keepalives_idle=1, keepalives_interval=1)
             self.connection.autocommit = True
         else:
             self.connection = pymysql.connect(

@@ -10,23 +10,28 @@ class Database:
     host_count = 3
     primary_count = 1
     is_synchronous = True
-    uses_store = False
+    has_default_settings = False
     packages = []
 
     def __init__(self, cluster):
         self.cluster = cluster
-        self.name = type(self).__name__.lower()
+
+    @property
+    def name(self):
+        return type(self).__name__.lower()
 
     @property
     def promotable(self):
         return self.name
 
     def create(self):
+        print(self.declare(), flush=True)
+        self.create_table(until("the address", self.serving, pause=3))
+
+    def declare(self):
         self.prepare()
         self.cluster.run(f"mkctl create secret {self.name} password", PASSWORD)
-        print(self.cluster.run("mkctl apply --timeout 3m -f - 2>&1", (SAMPLES / f"{self.name}.yaml").read_text()),
-              flush=True)
-        self.create_table(until("the address", self.serving, pause=3))
+        return self.cluster.run("mkctl apply --timeout 3m -f - 2>&1", (SAMPLES / f"{self.name}.yaml").read_text())
 
     def prepare(self):
         each(self.cluster.hosts, self.prepare_host)
@@ -50,7 +55,7 @@ class Database:
         return all(one.get("promotionScore", 0) > 0 for one in instances)
 
     def switch_over(self, target):
-        self.cluster.run(f"mkctl move {self.name} {target} --wait")
+        self.cluster.run(f"mkctl move {self.promotable} {target} --wait")
 
     def return_as_former_primary(self, host):
         """Powers on a host that lost its power as the primary."""
@@ -86,31 +91,48 @@ class Paf(Postgres):
         first.run("pg_ctlcluster 17 main stop")
 
     def return_as_former_primary(self, host):
-        """Does what the manual says: PAF cannot make a replica of a crashed primary."""
-        self.cluster.run(f"mkctl maintenance on {host}")
+        """PAF cannot make a replica of a crashed primary, so the cluster holds it back until it has a new copy."""
         host.boot()
+        until("the refused start", lambda: "that of a crashed primary" in str(self.cluster.status()), pause=3)
+        until("an idle cluster", self.cluster.is_idle)
         self.prepare_host(host, self.address)
-        self.cluster.run(f"mkctl maintenance off {host}; mkctl cleanup paf")
+        self.cluster.run("mkctl cleanup paf")
 
 
 class Patroni(Postgres):
+    """Made by the recipe, on a cluster with default settings."""
     address = "10.1.4.164"
     host_count = 2
-    uses_store = True
-    promotable = "patroni-store"
-    packages = ["microkernel-etcd-gateway"]
+    has_default_settings = True
+    packages = ["microkernel-etcd-gateway", "microkernel-drill", "microkernel-jobs"]
     processes = "patroni|postgres"
+    unit = "microkernel-patroni@patroni"
+    config = "/run/patroni/patroni.yml"
+
+    @property
+    def patronictl(self):
+        return f"patronictl -c {self.config}"
+
+    def declare(self):
+        return self.cluster.run(f"mkctl create postgres patroni {self.address}/24 --timeout 3m 2>&1")
 
     def role(self, host):
         role = super().role(host)
         # Only a synchronous replica may take over.
-        return role if role == PRIMARY or host.succeeds(f"curl --fail {host.address}:8008/sync") else "behind"
+        asks = f"curl --fail $(grep -Eom1 '[0-9.]+:8[01]08' {self.config} | head -1)/sync"
+        return role if role == PRIMARY or host.succeeds(asks) else "behind"
 
-    def is_ready(self, instances):
-        return True
+    def switch_over_itself(self, target):
+        target.run(f"{self.patronictl} switchover --candidate {target} --force")
 
-    def switch_over(self, target):
-        target.run(f"patronictl -c /etc/patroni/config.yml switchover --candidate {target} --force")
+
+class PatroniSample(Patroni):
+    """With Debian's unit and a configuration of one's own."""
+    name = "patroni"
+    promotable = "patroni-store"
+    unit = "patroni"
+    config = "/etc/patroni/config.yml"
+    declare = Database.declare
 
 
 class Mysql(Database):
@@ -171,3 +193,4 @@ class Redis(Database):
 
 
 ALL = {kind.__name__.lower(): kind for kind in [Paf, Patroni, Galera, Redis, Mariadb]}
+ALL["patroni-sample"] = PatroniSample

@@ -3,14 +3,10 @@ import os
 import signal
 import subprocess
 import time
+from contextlib import contextmanager
 
 from databases import PASSWORD, PRIMARY, REPLICA
-from lab import FOLDER, HERE, Failure, Host, each, until
-
-STEPS = ["switchover", "restart_core", "kill_replica", "kill_primary", "cut_replica", "cut_primary", "reboot_primary",
-         "stop_and_start", "restore"]
-OF_THE_STORE = ["restart_core", "restore"]
-PLANNED = ["switchover", "restart_core", "reboot_primary", "stop_and_start"]
+from lab import FOLDER, HERE, Failure, Host, until
 
 
 def expect(holds, complaint):
@@ -19,6 +15,10 @@ def expect(holds, complaint):
 
 
 class Trial:
+    steps = ["switchover", "kill_replica", "kill_primary", "cut_replica", "cut_primary", "reboot_primary",
+             "stop_and_start"]
+    planned = ["switchover", "reboot_primary", "stop_and_start"]
+
     def __init__(self, database):
         self.database = database
         self.cluster = database.cluster
@@ -29,11 +29,18 @@ class Trial:
         self.client = [*Host("client").enter(), "/usr/bin/python3", HERE / "client.py",
                        database.protocol, database.address, PASSWORD]
 
-    def play(self, steps):
+    @contextmanager
+    def writing(self):
         with self.log.open("w") as log:
             writer = subprocess.Popen(
                 [*self.client, "write", str(time.time_ns() // 10**6)], stdout=log, process_group=0)
         try:
+            yield
+        finally:
+            os.killpg(writer.pid, signal.SIGKILL)
+
+    def play(self, steps):
+        with self.writing():
             self.settle()
             for step in steps:
                 self.take(step)
@@ -41,8 +48,6 @@ class Trial:
             self.cluster.run("mkctl cleanup")
             until("a healthy status", self.check_healthy, pause=3)
             print(f"{self.database.name}: {len(self.lost)} of {len(self.acknowledged())} acknowledged writes lost")
-        finally:
-            os.killpg(writer.pid, signal.SIGKILL)
 
     def take(self, step):
         before = len(self.acknowledged()) - 1
@@ -50,16 +55,25 @@ class Trial:
         primary = self.database.serving()
         getattr(self, step)(primary, next(host for host in self.hosts if host != primary))
         self.settle()
-        acknowledged = self.acknowledged()
-        stored = set(subprocess.check_output([*self.client, "read"], text=True).split())
-        lost = acknowledged.keys() - stored - self.lost
+        lost = self.missing() - self.lost
         self.lost |= lost
-        times = list(acknowledged.values())[before:]
-        pause = max(later - earlier for earlier, later in zip(times, times[1:]))
-        print(f"{self.database.name} {step}: {primary} -> {self.database.serving()}, longest pause {pause:.1f} s, "
-              f"{len(lost)} of {len(times) - 1} writes lost", flush=True)
+        print(f"{self.database.name} {step}: {primary} -> {self.database.serving()}, "
+              f"longest pause {self.longest_pause(before):.1f} s, "
+              f"{len(lost)} of {len(self.acknowledged()) - before - 1} writes lost", flush=True)
         expect(not (lost and self.database.is_synchronous), f"acknowledged writes are lost: {sorted(lost)}")
-        expect(step not in PLANNED or self.failures() <= failures, f"planned work failed: {self.failures() - failures}")
+        failed = self.failures() - failures
+        expect(step not in self.planned or not failed, f"planned work failed: {failed}")
+
+    def missing(self):
+        return self.acknowledged().keys() - subprocess.check_output([*self.client, "read"], text=True).split()
+
+    def longest_pause(self, first):
+        times = list(self.acknowledged().values())[first:]
+        return max(later - earlier for earlier, later in zip(times, times[1:]))
+
+    def await_writes(self):
+        count = len(self.acknowledged())
+        until("two more writes", lambda: len(self.acknowledged()) > count + 1)
 
     def acknowledged(self):
         return {number: float(at) for number, at in map(str.split, self.log.read_text().split("\n")[:-1])}
@@ -69,8 +83,7 @@ class Trial:
 
     def settle(self):
         """Waits until the client's writes reach every host that is on, and the status says what the hosts show."""
-        count = len(self.acknowledged())
-        until("two more writes", lambda: len(self.acknowledged()) > count + 1)
+        self.await_writes()
         until("the database to be whole", self.check_whole, pause=3)
         ends = {host: host.boot_ends for host in self.hosts}
         expect(ends == self.boot_ends, f"a host was fenced: {ends}")
@@ -108,13 +121,6 @@ class Trial:
         self.database.switch_over(replica)
         until("the address to move", lambda: self.database.serving() not in (primary, None))
 
-    def restart_core(self, primary, _):
-        first = int(self.acknowledged().popitem()[0])
-        primary.run("systemctl restart microkerneld")
-        self.settle()
-        numbers = set(map(int, self.acknowledged()))
-        expect(numbers >= set(range(first, max(numbers))), "the client's writes failed while the core restarted")
-
     def kill_replica(self, _, replica):
         self.kill(replica)
 
@@ -139,26 +145,6 @@ class Trial:
         self.cluster.run("mkctl cluster stop --wait")
         expect(not any(host.succeeds(f"pgrep -x '{self.database.processes}'") for host in self.hosts), "it still runs")
         self.cluster.run("mkctl cluster start")
-
-    def restore(self, former, primary):
-        """Restores a backup whose keys name a former primary, which has missed writes since."""
-        backup = former.run("rm -f /root/store.mkb; mkctl backup /root/store.mkb >&2; base64 /root/store.mkb")
-        primary.run("base64 --decode >/root/store.mkb", backup)
-        # In maintenance the promoted role stays on the former primary.
-        self.cluster.run("mkctl maintenance on")
-        self.database.switch_over(primary)
-        until("the new primary", lambda: self.database.role(primary) == PRIMARY)
-        former.run("systemctl stop patroni")
-        primary.run(f"{self.database.psql} shop", "insert into numbers values (-1)")
-        each(self.hosts, lambda host: host.run("systemctl stop microkerneld"))
-        each(self.hosts, lambda host: host.run("rm -r /var/lib/microkernel/raft; mkctl restore /root/store.mkb"))
-        each(self.hosts, lambda host: host.run("systemctl start microkerneld"))
-        until("the former primary's Patroni", lambda: former.succeeds("systemctl is-active patroni"))
-        until("the held gateway", lambda: "MK-GATEWAY-HELD" in str(self.cluster.status()))
-        resume = f"mkctl gateway resume {self.database.promotable} --leader"
-        expect(not former.succeeds(f"{resume} {former}"), "the former primary was accepted as the leader")
-        self.cluster.run(f"{resume} {primary}")
-        until("the missed write on the former primary", lambda: self.database.has(former, -1))
 
     def kill(self, host):
         """The host has process ids of its own, so this finds only its database."""

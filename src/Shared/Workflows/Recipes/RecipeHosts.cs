@@ -40,7 +40,7 @@ internal static class RecipeHosts
         return [.. hosts.Select((host, at) => (host.Node, host.Disk, AddressOf(host, $"hosts[{at}].address", all)))];
     }
 
-    private static string AddressOf(RecipeHost host, string field, IEnumerable<V1.Object> all)
+    public static string AddressOf(RecipeHost host, string field, IEnumerable<V1.Object> all)
     {
         if (host.HasAddress)
         {

@@ -1,0 +1,90 @@
+using System.Net;
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Workflows.Recipes;
+
+/// <summary>The recipe for PostgreSQL with Patroni.</summary>
+internal static class NewPostgres
+{
+    private const int NameLengthMax = 32;
+    private const int PortMin = 1024, PortDefault = 5432, GatewayPortFirst = 2379, ApiPortFirst = 8008;
+
+    public static List<V1.Object> Expand(PostgresRecipe recipe, IReadOnlyList<V1.Object> all, Func<string> newPassword)
+    {
+        var name = recipe.Name;
+        if (name.Length is 0 or > NameLengthMax || !name.All(sign => char.IsAsciiLetterOrDigit(sign) || sign == '-'))
+        {
+            throw Mistakes.Invalid("name", name, $"up to {NameLengthMax} letters, digits and dashes");
+        }
+
+        NewNames.Require(all, V1.Object.SpecOneofCase.Resource, name);
+        var address = NewAddress.ReadAddress(recipe.Address);
+        var gateways = all.Where(o => o.Resource?.Agent == PostgresObjects.GatewayAgent).ToList();
+        var offset = Enumerable.Range(0, gateways.Count + 1).First(number => gateways.TrueForAll(other =>
+            other.Resource.Parameters.GetValueOrDefault("port", $"{GatewayPortFirst}")
+                != $"{GatewayPortFirst + number}"));
+        var settings = new PatroniSettings(
+            name, HostsOf(recipe, all), ClientsOf(recipe), recipe.HasPort ? recipe.Port : PortDefault,
+            GatewayPortFirst + offset, ApiPortFirst + offset);
+        RequireFree(settings, gateways);
+
+        var objects = PostgresObjects.Of(settings, address, newPassword);
+        // The data of a deleted database is still on the hosts, and has the passwords of its Secret.
+        objects.RemoveAll(made => made.Secret is not null && all.Any(o => o.Title() == made.Title()));
+        NewNames.Require(all, objects);
+        return objects;
+    }
+
+    private static void RequireFree(PatroniSettings settings, List<V1.Object> gateways)
+    {
+        var port = settings.Port;
+        if (port is < PortMin or > ushort.MaxValue || port == settings.GatewayPort || port == settings.ApiPort)
+        {
+            throw Mistakes.Invalid(
+                "port", $"{port}",
+                $"{PortMin} to {ushort.MaxValue}, except {settings.GatewayPort} and {settings.ApiPort}");
+        }
+
+        foreach (var other in gateways)
+        {
+            if (other.Resource.Parameters.GetValueOrDefault("prefix") == settings.Prefix)
+            {
+                throw Mistakes.Refused(
+                    "name", $"{other.Name()} already serves the keys of {settings.Name}", "Take another name.");
+            }
+
+            if (other.Metadata.Labels.GetValueOrDefault(PostgresObjects.PortLabel) == $"{port}")
+            {
+                throw Mistakes.Refused("port", $"{other.Name()} already uses port {port}", "Give another --port.");
+            }
+        }
+    }
+
+    private static List<(string Node, string Address)> HostsOf(PostgresRecipe recipe, IReadOnlyList<V1.Object> all)
+    {
+        var members = RecipeHosts.Members(all);
+        var hosts = recipe.Hosts.Count > 0
+            ? [.. recipe.Hosts]
+            : members.ConvertAll(node => new RecipeHost { Node = node });
+        var nodes = hosts.ConvertAll(host => host.Node);
+        if (nodes.Count < 2 || nodes.Intersect(members).Count() < nodes.Count)
+        {
+            throw Mistakes.Invalid(
+                "hosts", string.Join(' ', nodes), $"at least two nodes, each once, of {string.Join(", ", members)}");
+        }
+
+        var addresses = hosts
+            .Select((host, at) => $"{IPAddress.Parse(RecipeHosts.AddressOf(host, $"hosts[{at}].address", all))}")
+            .ToList();
+        return addresses.Distinct().Count() == nodes.Count
+            ? [.. nodes.Zip(addresses)]
+            : throw Mistakes.Invalid("hosts", string.Join(' ', addresses), "another address for each node");
+    }
+
+    private static List<string> ClientsOf(PostgresRecipe recipe) => recipe.Clients.Count == 0
+        ? ["samenet"]
+        : [.. recipe.Clients.Select(text => IPNetwork.TryParse(text, out var network)
+            ? $"{network}"
+            : throw Mistakes.Invalid("clients", text, "a network, such as 10.1.4.0/24"))];
+}

@@ -1,0 +1,139 @@
+"""The further steps for Patroni, whose state is in the cluster's store."""
+import time
+
+from databases import PRIMARY
+from lab import each, until
+from trial import Trial, expect
+
+REPORT_SECONDS_MAX = 60
+
+
+class PatroniTrial(Trial):
+    steps = [*Trial.steps, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch",
+             "cut_rings", "isolate_primary", "isolate_replica", "restore"]
+    planned = [*Trial.planned, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch"]
+
+    def cut_primary(self, primary, replica):
+        def ended_leases():
+            return replica.run("journalctl -u microkernel-etcd-gateway").count(f"{primary} is verified off")
+
+        before = ended_leases()
+        super().cut_primary(primary, replica)
+        expect(ended_leases() == before + 1, "the lease of the lost host was left to expire")
+
+    def drain(self, primary, replica):
+        self.cluster.run(f"mkctl standby {primary} --wait")
+        expect(self.database.holders() == [replica], "the command has ended before the address had moved")
+        self.cluster.run(f"mkctl unstandby {primary}")
+
+    def patronictl(self, _, replica):
+        before = self.timeline()
+        self.database.switch_over_itself(replica)
+        self.settle()
+        expect(self.timeline() == before + 1, "the cluster has undone the switchover")
+
+    def restart_core(self, primary, _):
+        first = self.last_number()
+        primary.run("systemctl restart microkerneld")
+        self.settle()
+        expect(self.interruptions(first) == 0, "the client's writes failed while the core restarted")
+
+    def change_password(self, primary, replica):
+        first = self.last_number()
+        password = f"store-{first}"
+        self.cluster.run(f"mkctl set secret/patroni-passwords spec.values.store={password}")
+        for host in self.hosts:
+            until("the new password", lambda: host.succeeds(
+                f"grep -q {password} {self.database.config}; {self.database.patronictl} list"))
+        self.switchover(primary, replica)
+        self.settle()
+        expect(self.interruptions(first) == 1, "the change has interrupted the client")
+
+    def break_replication(self, primary, replica):
+        psql = self.database.psql
+        password = primary.run(psql, "select rolpassword from pg_authid where rolname = 'replication'")
+        primary.run(psql, """alter role replication password 'changed';
+            select pg_terminate_backend(pid) from pg_stat_replication""")
+        began = time.monotonic()
+        until("the problem", lambda: "MK-PATRONI-MEMBER" in [
+            problem["code"] for problem in self.cluster.status().get("problems", [])])
+        took = time.monotonic() - began
+        print(f"broken replication was reported after {took:.0f} s", flush=True)
+        expect(took < REPORT_SECONDS_MAX, "that is too late")
+        for command in [f"standby {primary} --wait", f"move {self.database.promotable} {replica}",
+                        "node patch --yes --allow-warnings -- true"]:
+            answer = self.cluster.run(f"! mkctl {command} 2>&1")
+            expect("does not stream" in answer, f"mkctl {command}: {answer}")
+        expect(self.database.holders() == [primary], "the primary has lost its address")
+        primary.run(psql, f"alter role replication password '{password}'")
+
+    def patch(self, primary, _):
+        first, timeline = self.last_number(), self.timeline()
+        for host in self.hosts:
+            self.boot_ends[host].append("reboot")
+        primary.run("systemd-run --unit patch mkctl node patch --yes -- touch /root/patched")
+        for host in self.hosts:
+            until(f"{host} to reboot", lambda: host.boot_ends == self.boot_ends[host], pause=3)
+        each(self.hosts, lambda host: host.boot())
+        until("the job to end", lambda: "SUCCEEDED" in self.cluster.run("mkctl job list -o json"), pause=3)
+        each(self.hosts, lambda host: host.run("rm /root/patched"))
+        switchovers = self.timeline() - timeline
+        print(f"the patch took {switchovers} switchovers", flush=True)
+        expect(self.interruptions(first) == switchovers <= 2, f"{self.interruptions(first)} interruptions")
+
+    def cut_rings(self, primary, _):
+        """The client still reaches the primary, and each host the other's BMC."""
+        self.disconnect(primary, "10.20.0.0/16")
+
+    def isolate_primary(self, primary, _):
+        self.disconnect(primary, "10.0.0.0/8")
+
+    def isolate_replica(self, _, replica):
+        self.disconnect(replica, "10.0.0.0/8")
+
+    def restore(self, former, primary):
+        """Restores a backup whose keys name a former primary, which has missed writes since."""
+        unit = self.database.unit
+        backup = former.run("rm -f /root/store.mkb; mkctl backup /root/store.mkb >&2; base64 /root/store.mkb")
+        primary.run("base64 --decode >/root/store.mkb", backup)
+        # In maintenance the promoted role stays on the former primary.
+        self.cluster.run("mkctl maintenance on")
+        self.database.switch_over_itself(primary)
+        until("the new primary", lambda: self.database.role(primary) == PRIMARY)
+        former.run(f"systemctl stop {unit}")
+        missed = -self.last_number()
+        primary.run(f"{self.database.psql} shop", f"insert into numbers values ({missed})")
+        each(self.hosts, lambda host: host.run("systemctl stop microkerneld"))
+        each(self.hosts, lambda host: host.run("rm -r /var/lib/microkernel/raft; mkctl restore /root/store.mkb"))
+        each(self.hosts, lambda host: host.run("systemctl start microkerneld"))
+        until("the former primary's Patroni", lambda: former.succeeds(f"systemctl is-active {unit}"))
+        until("the held gateway", lambda: "MK-GATEWAY-HELD" in str(self.cluster.status()))
+        resume = f"mkctl gateway resume {self.database.promotable} --leader"
+        expect(not former.succeeds(f"{resume} {former}"), "the former primary was accepted as the leader")
+        self.cluster.run(f"{resume} {primary}")
+        until("the missed write on the former primary", lambda: self.database.has(former, missed))
+
+    def disconnect(self, host, networks):
+        links = host.run(f"ip -oneline address show to {networks} | cut -d' ' -f2").split()
+        host.run(";".join(f"ip link set {link} down" for link in links))
+        fenced = until("a fencing", lambda: [one for one in self.hosts if one.boot_ends != self.boot_ends[one]])[0]
+        self.boot_ends[fenced].append("power cut")
+        if fenced != host:
+            host.run(";".join(f"ip link set {link} up" for link in links))
+        self.await_writes()
+        fenced.boot()
+
+    def timeline(self):
+        return int(self.database.serving().run(self.database.psql, "select pg_walfile_name(pg_current_wal_lsn())")[:8], 16)
+
+    def last_number(self):
+        return int(self.acknowledged().popitem()[0])
+
+    def interruptions(self, first):
+        """Counts the runs of failed writes since that number."""
+        numbers = [number for number in map(int, self.acknowledged()) if number >= first]
+        return sum(later - earlier > 1 for earlier, later in zip(numbers, numbers[1:]))
+
+
+class SampleTrial(PatroniTrial):
+    steps = ["switchover", "drain", "cut_primary", "restore"]
