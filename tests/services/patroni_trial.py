@@ -41,10 +41,11 @@ class PatroniTrial(Trial):
     def change_password(self, primary, replica):
         first = self.last_number()
         password = f"store-{first}"
+        each(self.hosts, lambda host: host.run(f"cp {self.database.config} /root/old.yml"))
         self.cluster.run(f"mkctl set secret/patroni-passwords spec.values.store={password}")
         for host in self.hosts:
-            until("the new password", lambda: host.succeeds(
-                f"grep -q {password} {self.database.config}; {self.database.patronictl} list"))
+            until("the old password to end", lambda: not host.succeeds("patronictl -c /root/old.yml list"), pause=3)
+            host.run(f"{self.database.patronictl} list")
         self.switchover(primary, replica)
         self.settle()
         expect(self.interruptions(first) == 1, "the change has interrupted the client")

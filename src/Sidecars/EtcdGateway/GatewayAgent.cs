@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver;
@@ -13,8 +12,7 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
     /// <summary>A switchover includes a checkpoint, and a failover may have to wait for a lease.</summary>
     private static readonly TimeSpan RoleTimeout = TimeSpan.FromMinutes(3);
 
-    /// <summary>Hashes of the credentials in use, because deriving a token is too slow for each monitor.</summary>
-    private readonly ConcurrentDictionary<string, string> _credentials = [];
+    private readonly PasswordChanges _passwords = new(setup.Time);
 
     public string Name => "etcd:gateway";
 
@@ -101,7 +99,7 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
                 break;
             case ResourceAction.Stop:
                 gateways.Remove(resource);
-                _credentials.TryRemove(resource, out _);
+                _passwords.Forget(resource);
                 break;
             case ResourceAction.Promote or ResourceAction.Demote when gateways.Serve(resource) is { } running:
                 await SwitchOverAsync(operation, running, ct);
@@ -109,7 +107,11 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
                 await gateways.FollowStoreAsync(resource, ct);
                 break;
             case ResourceAction.Monitor when setup.Session.IsActive && gateways.Serve(resource) is { } running:
-                TakePassword(operation, running);
+                if (_passwords.Apply(operation, running) is { } changed)
+                {
+                    gateways.Save(resource, changed);
+                }
+
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-resume":
                 await ResumeAsync(operation, ct);
@@ -140,23 +142,6 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
         if (failure is not null && isPromotion)
         {
             throw new ResourceActionException(failure);
-        }
-    }
-
-    private void TakePassword(ResourceOperation monitor, GatewaySettings running)
-    {
-        var reader = new ParameterReader(monitor.Parameters, node: "");
-        if (reader.Text("user") is not { } user || reader.Text("password") is not { } password)
-        {
-            return;
-        }
-
-        var credentials = GatewaySettings.HashOf($"{user}\0{password}");
-        if (_credentials.GetValueOrDefault(monitor.Resource) != credentials)
-        {
-            var token = GatewaySettings.TokenOf(running.Prefix, user, password);
-            gateways.Save(monitor.Resource, running with { TokenHash = GatewaySettings.HashOf(token) });
-            _credentials[monitor.Resource] = credentials;
         }
     }
 

@@ -8,7 +8,7 @@ namespace Microkernel.EtcdGateway;
 /// <summary>What one gateway serves, and to whom. It holds no secret, so it can be kept in a file.</summary>
 /// <param name="Port">TCP port on 127.0.0.1.</param>
 /// <param name="Prefix">How all keys begin that the user may reach.</param>
-/// <param name="TokenHash">SHA-256 of the one token that is accepted.</param>
+/// <param name="TokenHash">SHA-256 of the token of the present password.</param>
 /// <param name="LeaderKey">The key that names the node to be promoted; null for none.</param>
 /// <param name="IsPromoted">Whether the cluster has promoted this instance.</param>
 internal sealed record GatewaySettings(int Port, string Prefix, string TokenHash, string? LeaderKey, bool IsPromoted)
@@ -16,6 +16,9 @@ internal sealed record GatewaySettings(int Port, string Prefix, string TokenHash
     public const int PortDefault = 2379;
 
     private const int HashRounds = 100_000;
+
+    /// <summary>That of the password before, while clients change over.</summary>
+    public string? FormerTokenHash { get; init; }
 
     [JsonIgnore]
     public string LeaderKeyOrDefault => LeaderKey ?? Prefix + "leader";
@@ -53,7 +56,7 @@ internal sealed record GatewaySettings(int Port, string Prefix, string TokenHash
         Rfc2898DeriveBytes.Pbkdf2(
             password, Encoding.UTF8.GetBytes($"{prefix}\0{user}"), HashRounds, HashAlgorithmName.SHA256, 32));
 
-    public bool Accepts(string token) => HashOf(token) == TokenHash;
+    public bool Accepts(string token) => HashOf(token) == TokenHash || HashOf(token) == FormerTokenHash;
 
     public static string HashOf(string token) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
 }

@@ -72,7 +72,7 @@ internal sealed class Gateways : BackgroundService
         Directory.CreateDirectory(_folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         lock (_lock)
         {
-            if (Find(resource)?.TokenHash != settings.TokenHash)
+            if (Find(resource) is { } before && before with { IsPromoted = settings.IsPromoted } != settings)
             {
                 Close(resource);
             }
@@ -173,7 +173,7 @@ internal sealed class Gateways : BackgroundService
 
         return now.Patroni.Exist
             ? _members.GetOrAdd(resource, _ => new(resource, node, _setup.Time))
-                .Report(now.Patroni, settings.IsPromoted)
+                .Report(now.Patroni, settings.IsPromoted, _holders.SilenceOf(now.LeaseOf(node)))
             : GatewayReport.OfKey(key, now.LastLeader, node);
     }
 

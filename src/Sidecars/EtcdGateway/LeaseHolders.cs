@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Etcdserverpb;
 using Google.Protobuf;
 using Microkernel.Driver;
@@ -16,8 +17,7 @@ internal sealed partial class LeaseHolders(CoreLink core, OffHosts off, DriverSe
     private const int RenewedMax = 1024;
 
     private readonly ILogger _logger = setup.Loggers.CreateLogger<LeaseHolders>();
-    private readonly Lock _lock = new();
-    private readonly Queue<long> _renewed = [];
+    private readonly ConcurrentDictionary<long, long> _renewed = [];
 
     public static string FolderOf(GatewaySettings settings) =>
         $"/drivers/etcd/holders/{Uri.EscapeDataString(settings.Prefix)}/";
@@ -25,19 +25,16 @@ internal sealed partial class LeaseHolders(CoreLink core, OffHosts off, DriverSe
     /// <summary>Notes that a client on this host has got or renewed a lease. Thread-safe.</summary>
     public void NoteRenewal(long lease)
     {
-        lock (_lock)
+        _renewed[lease] = setup.Time.GetTimestamp();
+        if (_renewed.Count > RenewedMax)
         {
-            if (!_renewed.Contains(lease))
-            {
-                _renewed.Enqueue(lease);
-            }
-
-            if (_renewed.Count > RenewedMax)
-            {
-                _renewed.Dequeue();
-            }
+            _renewed.TryRemove(_renewed.MinBy(pair => pair.Value));
         }
     }
+
+    /// <summary>How long ago that was; zero if it is not known.</summary>
+    public TimeSpan SilenceOf(long lease) =>
+        _renewed.TryGetValue(lease, out var last) ? setup.Time.GetElapsedTime(last) : TimeSpan.Zero;
 
     /// <exception cref="Grpc.Core.RpcException">The store does not answer, or a lease has just ended.</exception>
     public async Task ReconcileAsync(GatewaySettings settings, Election now, CancellationToken ct)
@@ -45,7 +42,7 @@ internal sealed partial class LeaseHolders(CoreLink core, OffHosts off, DriverSe
         var self = setup.Session.Node;
         foreach (var (node, record) in now.Holders.Where(pair => pair.Key != self && !pair.Value.Value.IsEmpty))
         {
-            if (IsRenewedHere(record.Lease))
+            if (_renewed.ContainsKey(record.Lease))
             {
                 await WriteAsync(record, record.Lease, "", ct);
             }
@@ -62,7 +59,7 @@ internal sealed partial class LeaseHolders(CoreLink core, OffHosts off, DriverSe
         var own = now.Holders.GetValueOrDefault(self)
             ?? new KeyValue { Key = ByteString.CopyFromUtf8(FolderOf(settings) + self) };
         var isCurrent = own.Lease == lease && (own.Value.IsEmpty || own.Value.ToStringUtf8() == epoch);
-        if (!isCurrent && IsRenewedHere(lease))
+        if (!isCurrent && _renewed.ContainsKey(lease))
         {
             await WriteAsync(own, lease, epoch, ct);
         }
@@ -70,14 +67,6 @@ internal sealed partial class LeaseHolders(CoreLink core, OffHosts off, DriverSe
 
     [LoggerMessage(1, LogLevel.Information, "{Node} is verified off, so its lease in {Prefix} was ended")]
     private static partial void LogEnded(ILogger logger, string node, string prefix);
-
-    private bool IsRenewedHere(long lease)
-    {
-        lock (_lock)
-        {
-            return _renewed.Contains(lease);
-        }
-    }
 
     private Task<long> WriteAsync(KeyValue record, long lease, string epoch, CancellationToken ct)
     {

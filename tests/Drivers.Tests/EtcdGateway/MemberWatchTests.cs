@@ -72,6 +72,10 @@ public sealed class MemberWatchTests
     public void PromotedGateway_OfAReplica_GivesUpItsRole() =>
         Assert.Equal("-INFINITY", _watch.Report(new(_keys), isPromoted: true)!.Score);
 
+    [Fact]
+    public void Replica_WhosePatroniHangs_IsAnObstacleBeforeItsLeaseEnds() =>
+        Assert.NotNull(_watch.Report(new(_keys), isPromoted: false, silence: TimeSpan.FromSeconds(20))?.Obstacle);
+
     private void Change(string key, string old, string changed) =>
         _keys[key] = _keys[key].Replace(old, changed, StringComparison.Ordinal);
 

@@ -80,7 +80,7 @@ public sealed class EtcdGatewayTests : InstancesTest
 
         await DeclareAsync(running, Manifests.Replace("sesame", "barley", StringComparison.Ordinal));
         await Eventually.TrueAsync(async () => await SignInAsync(host, "barley") is not null, "the new password");
-        Assert.Null(await SignInAsync(host, "sesame"));
+        await Eventually.TrueAsync(async () => await SignInAsync(host, "sesame") is null, "the old one to end");
         Assert.Equal("etcdserver: invalid auth token", await ReadAsync(times: 1));
 
         Task<string?> ReadAsync(int times)

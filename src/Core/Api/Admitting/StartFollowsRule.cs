@@ -1,5 +1,6 @@
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
@@ -92,7 +93,11 @@ internal static class StartFollowsRule
         }
         if (UnreadyReplica(end, snapshot, plan) is { } replica)
         {
-            return $"its agent has not reported the replica on {replica} ready for promotion. Wait until it is in sync";
+            var known = NodeAttributes.Obstacles(snapshot)
+                .FirstOrDefault(one => one.Node == replica && one.Resource == end.Resource);
+            return known is not null
+                ? $"{replica} cannot take it over ({known.Code}): {known.Reason}. Fix that or wait for it"
+                : $"its agent has not reported the replica on {replica} ready for promotion. Wait until it is in sync";
         }
         if (StartAfter(end, plan) is not { } start)
         {

@@ -21,16 +21,24 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
     /// <summary>A replica writes its position after the leader does, so the least recent lag counts.</summary>
     private static readonly TimeSpan LagWindow = TimeSpan.FromSeconds(5);
 
+    /// <summary>The keys of a member that hangs or is locked out look well until its lease ends.</summary>
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(8);
+
     private readonly List<(long At, long? Bytes)> _lags = [];
     private (string? Leader, bool IsFit, bool IsIntended)? _condition;
     private long _since;
 
     /// <summary>Returns null while the last report is to stay.</summary>
-    public GatewayReport? Report(PatroniKeys keys, bool isPromoted)
+    public GatewayReport? Report(PatroniKeys keys, bool isPromoted, TimeSpan silence = default)
     {
         _lags.RemoveAll(lag => time.GetElapsedTime(lag.At) > LagWindow);
         _lags.Add((time.GetTimestamp(), keys.LagBytesOf(node)));
         var verdict = MemberVerdict.Of(keys, node, _lags.Min(lag => lag.Bytes));
+        if ((silence - SilenceMax).TotalSeconds > keys.LoopSeconds)
+        {
+            verdict = new("state unknown", "its Patroni has stopped renewing its lease");
+        }
+
         var condition = (keys.Leader, verdict.Flaw is null, verdict.IsIntended);
         if (_condition != condition)
         {
@@ -65,7 +73,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         }
 
         var leads = keys.Leader == node;
-        var message = leads ? $"The primary of {resource} does not serve" : $"{node} cannot take {resource} over";
+        var message = leads ? $"The primary of {resource} has a fault" : $"{node} cannot take {resource} over";
         return new(Code, $"{message}: {verdict.Flaw}.", $"Read Patroni's log on {node}: journalctl -u '*patroni*'")
         {
             IsCritical = leads,

@@ -9,6 +9,7 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     public const string Members = "members/";
 
     private const long LagBytesMaxDefault = 1 << 20;
+    private const long LoopSecondsDefault = 10;
     private const int TextLengthMax = 40;
 
     /// <summary>Whether Patroni uses this folder, and not some other client.</summary>
@@ -21,6 +22,9 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     public bool IsSynchronous => IsOn(Read("config", "synchronous_mode"));
 
     public long LagBytesMax => Number(Read("config", "maximum_lag_on_failover")) ?? LagBytesMaxDefault;
+
+    /// <summary>A member renews its lease once in each loop.</summary>
+    public long LoopSeconds => Number(Read("config", "loop_wait")) ?? LoopSecondsDefault;
 
     /// <summary>The member that a switchover is requested for; empty when there is none.</summary>
     public string Candidate => Read("failover", "member");
