@@ -1,4 +1,5 @@
 """The further steps for Patroni, whose state is in the cluster's store."""
+import re
 import time
 
 from databases import PRIMARY
@@ -6,12 +7,15 @@ from lab import each, until
 from trial import Trial, expect
 
 REPORT_SECONDS_MAX = 60
+NETWORKS = ["10.20.1", "10.20.2", "10.1.4"]
+EVERYTHING = [f"{network}.{half}/25" for network in NETWORKS for half in (0, 128)]
 
 
 class PatroniTrial(Trial):
     steps = [*Trial.steps, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch",
-             "cut_rings", "isolate_primary", "isolate_replica", "restore"]
+             "cut_replication", "split", "isolate_primary", "isolate_replica", "restore"]
     planned = [*Trial.planned, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch"]
+    drain_order = ["demote patroni", "stop patroni-patroni", "stop patroni"]
 
     def cut_primary(self, primary, replica):
         def ended_leases():
@@ -24,6 +28,8 @@ class PatroniTrial(Trial):
     def drain(self, primary, replica):
         self.cluster.run(f"mkctl standby {primary} --wait")
         expect(self.database.holders() == [replica], "the command has ended before the address had moved")
+        ends = re.findall(r"(?:demote|stop) patroni(?:-patroni)?(?= succeeded)", self.cluster.run("mkctl events"))
+        expect(ends[-len(self.drain_order):] == self.drain_order, f"the drain went {ends}")
         self.cluster.run(f"mkctl unstandby {primary}")
 
     def patronictl(self, _, replica):
@@ -56,8 +62,7 @@ class PatroniTrial(Trial):
         primary.run(psql, """alter role replication password 'changed';
             select pg_terminate_backend(pid) from pg_stat_replication""")
         began = time.monotonic()
-        until("the problem", lambda: "MK-PATRONI-MEMBER" in [
-            problem["code"] for problem in self.cluster.status().get("problems", [])])
+        until("the problem", self.has_member_problem)
         took = time.monotonic() - began
         print(f"broken replication was reported after {took:.0f} s", flush=True)
         expect(took < REPORT_SECONDS_MAX, "that is too late")
@@ -82,15 +87,22 @@ class PatroniTrial(Trial):
         print(f"the patch took {switchovers} switchovers", flush=True)
         expect(self.interruptions(first) == switchovers <= 2, f"{self.interruptions(first)} interruptions")
 
-    def cut_rings(self, primary, _):
-        """The client still reaches the primary, and each host the other's BMC."""
-        self.disconnect(primary, "10.20.0.0/16")
+    def cut_replication(self, primary, replica):
+        """The other rings still work, so nobody is fenced."""
+        primary.run(f"ip route add blackhole 10.20.1.{replica.number}")
+        until("the problem", self.has_member_problem, pause=3)
+        self.await_writes()
+        primary.run("ip route flush type blackhole")
+
+    def split(self, primary, replica):
+        """The client still reaches both hosts, and each host the other's BMC."""
+        self.disconnect(primary, [f"{network}.{replica.number}" for network in NETWORKS])
 
     def isolate_primary(self, primary, _):
-        self.disconnect(primary, "10.0.0.0/8")
+        self.disconnect(primary, EVERYTHING)
 
     def isolate_replica(self, _, replica):
-        self.disconnect(replica, "10.0.0.0/8")
+        self.disconnect(replica, EVERYTHING)
 
     def restore(self, former, primary):
         """Restores a backup whose keys name a former primary, which has missed writes since."""
@@ -114,13 +126,15 @@ class PatroniTrial(Trial):
         self.cluster.run(f"{resume} {primary}")
         until("the missed write on the former primary", lambda: self.database.has(former, missed))
 
-    def disconnect(self, host, networks):
-        links = host.run(f"ip -oneline address show to {networks} | cut -d' ' -f2").split()
-        host.run(";".join(f"ip link set {link} down" for link in links))
+    def has_member_problem(self):
+        return any(problem["code"] == "MK-PATRONI-MEMBER" for problem in self.cluster.status().get("problems", []))
+
+    def disconnect(self, host, targets):
+        host.run(";".join(f"ip route add blackhole {target}" for target in targets))
         fenced = until("a fencing", lambda: [one for one in self.hosts if one.boot_ends != self.boot_ends[one]])[0]
         self.boot_ends[fenced].append("power cut")
         if fenced != host:
-            host.run(";".join(f"ip link set {link} up" for link in links))
+            host.run("ip route flush type blackhole")
         self.await_writes()
         fenced.boot()
 
@@ -138,3 +152,4 @@ class PatroniTrial(Trial):
 
 class SampleTrial(PatroniTrial):
     steps = ["switchover", "drain", "cut_primary", "restore"]
+    drain_order = ["stop patroni"]

@@ -14,7 +14,11 @@ public static class ResourceDependencies
         var members = groups.Where(group => group.Group.Members.Count > 0)
             .ToDictionary(group => group.Name(), group => group.Group.Members);
         var inGroups = members.Values.SelectMany(names => names.Skip(1).Zip(names));
-        var byOrders = orders.SelectMany(PairsOf).Select(pair => (
+        // What only outlasts a demotion may still have to stop before the clone does.
+        var isOfDemotion = orders.ToLookup(order => order.FirstAction == OrderAction.Demote);
+        var firm = isOfDemotion[false].SelectMany(PairsOf).ToList();
+        var opposed = firm.Select(pair => (Dependent: pair.Dependency, Dependency: pair.Dependent));
+        var byOrders = firm.Concat(isOfDemotion[true].SelectMany(PairsOf).Except(opposed)).Select(pair => (
             members.TryGetValue(pair.Dependent, out var above) ? above[0] : pair.Dependent,
             members.TryGetValue(pair.Dependency, out var below) ? below[^1] : pair.Dependency));
         return inGroups.Concat<(string Dependent, string Dependency)>(byOrders).Distinct()

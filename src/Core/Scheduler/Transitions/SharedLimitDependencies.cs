@@ -213,7 +213,10 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
                         continue;
                     }
 
-                    foreach (var step in (ReadOnlySpan<Step?>)[below.Demoted, below.Stopped])
+                    var outlastsRole = Array.Exists(change.Instance.Declared.Orderings, order =>
+                        order is { FirstAction: ActionKind.Demote, ThenAction: ActionKind.Stop }
+                        && order.Firsts.Contains(instance.Declared));
+                    foreach (var step in (ReadOnlySpan<Step?>)[outlastsRole ? null : below.Demoted, below.Stopped])
                     {
                         step?.Await(copy.Stopped, DependencyStrength.History);
                     }

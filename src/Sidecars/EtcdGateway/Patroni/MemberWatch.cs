@@ -73,7 +73,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         }
 
         var leads = keys.Leader == node;
-        var message = leads ? $"The primary of {resource} has a fault" : $"{node} cannot take {resource} over";
+        var message = leads ? $"The primary of {resource} has a fault" : $"{resource} cannot fail over to this node";
         return new(Code, $"{message}: {verdict.Flaw}.", $"Read Patroni's log on {node}: journalctl -u '*patroni*'")
         {
             IsCritical = leads,
