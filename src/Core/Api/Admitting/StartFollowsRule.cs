@@ -1,6 +1,5 @@
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.Attributes;
-using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
