@@ -116,15 +116,17 @@ class PatroniTrial(Trial):
         former.run(f"systemctl stop {unit}")
         missed = -self.last_number()
         primary.run(f"{self.database.psql} shop", f"insert into numbers values ({missed})")
-        each(self.hosts, lambda host: host.run("systemctl stop microkerneld"))
-        each(self.hosts, lambda host: host.run("rm -r /var/lib/microkernel/raft; mkctl restore /root/store.mkb"))
-        each(self.hosts, lambda host: host.run("systemctl start microkerneld"))
+        self.restore_store()
         until("the former primary's Patroni", lambda: former.succeeds(f"systemctl is-active {unit}"))
         until("the held gateway", lambda: "MK-GATEWAY-HELD" in str(self.cluster.status()))
         resume = f"mkctl gateway resume {self.database.promotable} --leader"
         expect(not former.succeeds(f"{resume} {former}"), "the former primary was accepted as the leader")
         self.cluster.run(f"{resume} {primary}")
         until("the missed write on the former primary", lambda: self.database.has(former, missed))
+
+    def restore_store(self):
+        each(self.hosts, lambda host: host.run("mkctl restore /root/store.mkb --hold"))
+        until("the cluster to resume", lambda: self.cluster.run("mkctl resume --yes 2>&1"), pause=3)
 
     def has_member_problem(self):
         return any(problem["code"] == "MK-PATRONI-MEMBER" for problem in self.cluster.status().get("problems", []))
@@ -153,3 +155,9 @@ class PatroniTrial(Trial):
 class SampleTrial(PatroniTrial):
     steps = ["switchover", "drain", "cut_primary", "restore"]
     drain_order = ["stop patroni"]
+
+    def restore_store(self):
+        """Without a hold, the cluster acts at once."""
+        each(self.hosts, lambda host: host.run("systemctl stop microkerneld"))
+        each(self.hosts, lambda host: host.run("rm -r /var/lib/microkernel/raft; mkctl restore /root/store.mkb"))
+        each(self.hosts, lambda host: host.run("systemctl start microkerneld"))
