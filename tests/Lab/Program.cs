@@ -33,6 +33,7 @@ var commands = new RootCommand("Microkernel's laboratory: hosts as namespaces on
     LoadCommand.Create(),
     CompareCommand.Create(),
     SizeCommand.Create(),
+    CostCommand.Create(),
     TortureCommand.Create(),
     SimulateCommand.Create(),
     SiteCommand.Create(),

@@ -76,7 +76,8 @@ public static class ClusterPrograms
         return path.StartsWith(LabPaths.Repository + '/', StringComparison.Ordinal) ? LabPaths.OnHost(path) : path;
     }
 
-    private static string? Find(string program)
+    /// <summary>Returns the same as <see cref="Path"/>; null for a program that this version lacks.</summary>
+    internal static string? Find(string program)
     {
         if (InstalledIn.Length > 0)
         {

@@ -87,8 +87,12 @@ internal static class CompareCommand
         var commands = new Commands(
             Status: $"{mkctl} status || [ $? -ge 10 ]",
             Document: """kind: Resource\nmetadata: {name: web}\nspec: {agent: "lsb:httpd", stickiness: %s}\n""",
-            Change: $"{mkctl} apply -f /run/change");
-        var figures = await new Trial(cluster.Hosts, commands).RunAsync(ct);
+            Change: $"{mkctl} apply -f /run/change",
+            Set: $"{mkctl} set web spec.stickiness=$number");
+        var trial = new Trial(cluster.Hosts, commands);
+        var figures = await trial.RunAsync(ct);
+        await cluster.DeclareAsync(Trial.ManyResources, "ocf:pacemaker:Dummy", ct);
+        figures.AddRange(await trial.WithManyAsync(ct));
 
         lab.KeepDirectory = false;
         return figures;
@@ -113,13 +117,20 @@ internal static class CompareCommand
             Status: "crm_mon --one-shot",
             Document: """<primitive id="web"><meta_attributes id="meta"><nvpair id="sticky" name="resource-stickiness" value="%s"/>"""
                 + "</meta_attributes></primitive>",
-            Change: "cibadmin --modify --scope resources --xml-file /run/change");
+            Change: "cibadmin --modify --scope resources --xml-file /run/change",
+            Set: "crm_resource --resource web --meta --set-parameter resource-stickiness --parameter-value $number");
         await subject.EnableFencingAsync(cancellationToken);
         var trial = new Trial(subject.Hosts, commands);
         var figures = rows is Rows.All or Rows.Daily ? await trial.RunAsync(cancellationToken) : [];
         figures.AddRange(await OfFaultsAsync(
             rows, subject.Lab, subject.Hosts, () => subject.LeaderAsync(cancellationToken),
             () => subject.WaitUntilFormedAsync(cancellationToken), cancellationToken));
+
+        if (rows is Rows.All or Rows.Daily)
+        {
+            await subject.ApplyAsync(Trial.ManyResources, generation: 1, cancellationToken);
+            figures.AddRange(await trial.WithManyAsync(cancellationToken));
+        }
 
         subject.Lab.KeepDirectory = false;
         return figures;

@@ -15,6 +15,9 @@ internal sealed class HostUsage
     /// <summary>Gets their processor time, with that of the agents that have ended.</summary>
     public double ProcessorSeconds { get; private set; }
 
+    /// <summary>Gets the part of that which agents and other children took.</summary>
+    public double AgentSeconds { get; private set; }
+
     public long ResidentBytes { get; private set; }
 
     public long AnonymousBytes { get; private set; }
@@ -53,7 +56,9 @@ internal sealed class HostUsage
             // After the name in brackets, as fields 14 to 17: its own times, and those of the children that it has
             // waited for.
             var stat = File.ReadAllText($"/proc/{process}/stat");
-            ProcessorSeconds += stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..15].Sum(Parse) / TicksPerSecond;
+            var times = stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..15];
+            ProcessorSeconds += times.Sum(Parse) / TicksPerSecond;
+            AgentSeconds += times[2..].Sum(Parse) / TicksPerSecond;
             ResidentBytes += 1024 * Field($"/proc/{process}/status", "VmRSS:");
             AnonymousBytes += 1024 * Field($"/proc/{process}/status", "RssAnon:");
             Descriptors += Directory.GetFileSystemEntries($"/proc/{process}/fd").Length;

@@ -11,11 +11,14 @@ namespace Microkernel.EndToEnd.Comparison;
 /// <param name="Document">A format of printf(1) for /run/change, which sets the stickiness of the web server to a
 /// number.</param>
 /// <param name="Change">Applies /run/change.</param>
-internal sealed record Commands(string Status, string Document, string Change);
+/// <param name="Set">Sets that stickiness to $number without a file.</param>
+internal sealed record Commands(string Status, string Document, string Change, string Set);
 
 /// <summary>Measures a cluster manager that runs the lab's web server, by what its hosts show.</summary>
 internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
 {
+    public const int ManyResources = 200;
+
     private const int CommandsPerHost = 10;
     private const string PidFile = "/run/httpd.pid", Noticed = "/run/noticed";
 
@@ -37,7 +40,27 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
         return
         [
             Spread("status", status), Spread("status on the first node", status[..CommandsPerHost]),
-            Spread("one change", change), .. rest, .. await KillAsync(firsts, ct),
+            Spread("one change", change), Spread("set", await TimeAsync(commands.Set, ct)), .. rest,
+            .. await KillAsync(firsts, ct),
+        ];
+    }
+
+    /// <summary>Times the commands once the <see cref="ManyResources"/> that were declared are running.</summary>
+    public async Task<Figure[]> WithManyAsync(CancellationToken ct)
+    {
+        int[] firsts = await Task.WhenAll(hosts.Select(host => host.FirstProcessAsync(ct)));
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        limit.CancelAfter(10 * Patience);
+        while (firsts.Sum(first => Directory.GetFiles(On(first, "/run"), "load-*").Length) < ManyResources)
+        {
+            await Task.Delay(500, limit.Token);
+        }
+
+        await Task.Delay(Settling, ct);
+        return
+        [
+            Spread($"status with {ManyResources} resources", await TimeAsync(commands.Status, ct)),
+            Spread($"set with {ManyResources} resources", await TimeAsync(commands.Set, ct)),
         ];
     }
 
@@ -50,7 +73,7 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
         [
             Of(
                 "processor of a node at rest",
-                $"{100 * (after.ProcessorSeconds - before.ProcessorSeconds) / seconds:0.0} % of a core"),
+                $"{100 * (after.ProcessorSeconds - before.ProcessorSeconds) / seconds:0.00} % of a core"),
             Of("wake-ups of a node at rest", $"{after.WakeUpsSince(before) / seconds:0} a second"),
             Of("memory of a node: PSS", $"{after.ProportionalBytes / 1e6 / firsts.Length:0} MB"),
             Of(

@@ -41,6 +41,11 @@ internal sealed class JoinedCluster(Lab lab, bool isWholePackage = false)
                 Install(host, ClusterPrograms.SignIn);
             }
 
+            if (isWholePackage && ClusterPrograms.Find(ClusterPrograms.Jobs) is not null)
+            {
+                Install(host, ClusterPrograms.Jobs);
+            }
+
             await host.TurnOnAsync(ct);
             var address = string.Join(
                 ',', RingsOf(host.Spec).Select(ring => lab.Topology.Network(ring).AddressOf(host.Spec)));

@@ -13,7 +13,7 @@ internal sealed record SizeBaseline(TimeSpan AgentsAlone, double MemoryBytes)
     public static async Task<SizeBaseline> MeasureAsync(int nodes, int resources, string agent, CancellationToken ct)
     {
         await using var lab = await Lab.StartAsync(new LabOptions { Topology = JoinedCluster.Topology(Nodes) }, ct);
-        var cluster = new JoinedCluster(lab);
+        var cluster = new JoinedCluster(lab, isWholePackage: true);
         await cluster.FormAsync(ct);
         await cluster.FenceByLabAsync(ct);
         await cluster.DeclareAsync(resources * Nodes / nodes, agent, ct);

@@ -8,7 +8,11 @@ internal static class SizeCommand
 {
     public static Command Create()
     {
-        var nodes = new Option<int>("--nodes") { Description = "Hosts, 8 to 64.", DefaultValueFactory = _ => 64 };
+        var nodes = new Option<int>("--nodes")
+        {
+            Description = $"Hosts, 8 to 64. Recoveries are timed on up to {SizeTrial.TimedHostsMax}.",
+            DefaultValueFactory = _ => SizeTrial.TimedHostsMax,
+        };
         var resources = new Option<int>("--resources")
         {
             Description = "Resources, at least one for each host.",
@@ -38,7 +42,8 @@ internal static class SizeCommand
             var baseline = await SizeBaseline.MeasureAsync(hosts, count, parsed.GetValue(agent)!, cancellationToken);
             await using var lab = await Lab.StartAsync(
                 new LabOptions { Topology = JoinedCluster.Topology(hosts), KeepDirectory = true }, cancellationToken);
-            using var trial = new SizeTrial(new JoinedCluster(lab), count, parsed.GetValue(agent)!, baseline);
+            var cluster = new JoinedCluster(lab, isWholePackage: true);
+            using var trial = new SizeTrial(cluster, count, parsed.GetValue(agent)!, baseline);
             await trial.RunAsync(cancellationToken);
             lab.KeepDirectory = trial.Missed.Count > 0;
             foreach (var missed in trial.Missed)

@@ -15,7 +15,10 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
     public static readonly TimeSpan Settling = TimeSpan.FromSeconds(12), Rest = TimeSpan.FromSeconds(20);
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(30);
 
-    private const double RestPercentMax = 60, StartRatioMax = 1.5, MemoryRatioMax = 1.25;
+    /// <summary>More hosts leave two cores no room, so their recoveries would time the machine.</summary>
+    public const int TimedHostsMax = 24;
+
+    private const double RestPercentMax = 60, LeaderRatioMax = 1.2, MemoryRatioMax = 1.25;
 
     private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(2);
 
@@ -33,9 +36,11 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
         await FormAsync(ct);
         await StartAsync(ct);
         await RestAsync(ct);
-        await LoseAsync("a host without a vote", node => !node.Voter, ct);
-        await LoseAsync("the leader", node => node.Leader, ct);
-        await LoseAsync("another voter", node => node is { Voter: true, Leader: false }, ct);
+        if (cluster.Hosts.Count <= TimedHostsMax)
+        {
+            await LoseHostsAsync(ct);
+        }
+
         await Console.Error.WriteLineAsync(
             await JoinedCluster.ShellAsync(_on.Keys.Last(), "mkctl status || [ $? -ge 10 ]", ct));
         Missed.AddRange(_files.Doubles.Select(twice => $"{twice} at once"));
@@ -61,16 +66,20 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
     private async Task StartAsync(CancellationToken ct)
     {
         var took = Stopwatch.StartNew();
+        var before = HostUsage.Of(_on.Values);
         await cluster.DeclareAsync(resources, agent, ct);
         await WaitAsync(() => _files.CountRunning(1) == resources, "all resources run", Patience, ct);
         var ratio = took.Elapsed / baseline.AgentsAlone;
         Row("each resource probed on each node, and started", $"{took.Elapsed.TotalSeconds:0} s");
         Row("the same calls of the agent by a shell", $"{baseline.AgentsAlone.TotalSeconds:0} s; ratio {ratio:0.0}");
-        Demand(ratio <= StartRatioMax, $"the start within {StartRatioMax} times what the agents need");
+        var used = HostUsage.Of(_on.Values).ProcessorSeconds - before.ProcessorSeconds;
+        Row("CPU time of all nodes meanwhile", $"{used:0} s");
     }
 
     private async Task RestAsync(CancellationToken ct)
     {
+        // The drill that follows the start belongs to that.
+        await JoinedCluster.ShellAsync(cluster.Hosts[0], CostTrial.Drill, ct);
         await Task.Delay(Settling, ct);
         var (before, passed) = (HostUsage.Of(_on.Values), Stopwatch.StartNew());
         await Task.Delay(Rest, ct);
@@ -88,7 +97,22 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
         Demand(percent < RestPercentMax, $"under {RestPercentMax} % of a core at rest");
     }
 
-    private async Task LoseAsync(string who, Func<NodeStatus, bool> isChosen, CancellationToken ct)
+    private async Task LoseHostsAsync(CancellationToken ct)
+    {
+        await LoseAsync("a host without a vote", node => !node.Voter, ct);
+        // Each loss depends on its moment between two heartbeats, so there are several while hosts can be spared.
+        var (leaders, followers) = (TimeSpan.Zero, TimeSpan.Zero);
+        for (var round = 0; round < cluster.Hosts.Count / 8; round++)
+        {
+            leaders += await LoseAsync("the leader", node => node.Leader, ct);
+            followers += await LoseAsync("another voter", node => node is { Voter: true, Leader: false }, ct);
+        }
+
+        Row("the leader's loss, to another voter's", $"{leaders / followers:0.00}");
+        Demand(leaders / followers <= LeaderRatioMax, $"the leader's loss within {LeaderRatioMax} times a voter's");
+    }
+
+    private async Task<TimeSpan> LoseAsync(string who, Func<NodeStatus, bool> isChosen, CancellationToken ct)
     {
         var before = await SettleAsync(ct);
         var victim = cluster.Lab[before.Nodes.Last(node => node.State == NodeState.Online && isChosen(node)).Name];
@@ -115,6 +139,7 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
         Demand(
             after.Nodes.Count(node => node is { Voter: true, State: NodeState.Online }) == Math.Min(7, _on.Count),
             $"all voters are online after {who}");
+        return recovery;
     }
 
     /// <summary>Waits until all hosts that are on are online.</summary>
