@@ -35,6 +35,9 @@ public interface IRaftMember
     /// <exception cref="ProposalOutcomeUnknownException">The change may have been made.</exception>
     Task ChangeMembershipAsync(MembershipChange change, CancellationToken ct);
 
+    /// <summary>Says that the heartbeat rings miss a member, which speeds up the election if it leads.</summary>
+    void ReportSilent(ulong memberId);
+
     /// <summary>Asks the leader to hand over to a voter; completes when that one leads.</summary>
     /// <exception cref="RaftUnavailableException">The target did not become leader in time.</exception>
     Task TransferLeadershipAsync(ulong targetId, CancellationToken ct);

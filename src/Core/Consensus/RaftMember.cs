@@ -102,6 +102,9 @@ public sealed class RaftMember : IRaftMember, IAsyncDisposable
     }
 
     /// <inheritdoc/>
+    public void ReportSilent(ulong memberId) => _runtime.ReportSilent(memberId);
+
+    /// <inheritdoc/>
     public Task TransferLeadershipAsync(ulong targetId, CancellationToken ct) =>
         _runtime.TransferLeadershipAsync(targetId, _options.RequestTimeout, ct);
 

@@ -35,6 +35,22 @@ public sealed class CoreOptionsLoaderTests : IDisposable
     }
 
     [Theory]
+    [InlineData("", 50, 100, 500)]
+    [InlineData("raft-election: 250ms", 50, 50, 250)]
+    [InlineData("raft-election-max: 400ms", 50, 50, 400)]
+    [InlineData("raft-heartbeat: 80ms", 80, 80, 500)]
+    public void RaftTimes_ValidBesideEarlierDefaults_StayValid(string line, int tick, int heartbeat, int election)
+    {
+        File.WriteAllText(_file, $"node: a\ncluster: c\ninitial-cluster: a=1@127.0.0.1:1\n{line}");
+
+        var options = CoreOptionsLoader.Load(_file, new Dictionary<string, string>(), _ => null);
+
+        Assert.Equal(
+            (tick, heartbeat, election),
+            (options.RaftTick.Milliseconds, options.RaftHeartbeat.Milliseconds, options.RaftElection.Milliseconds));
+    }
+
+    [Theory]
     [InlineData("nod: a", "unknown setting 'nod'")]
     [InlineData("node: c", "node = 'c': expected one of initial-cluster: a, b")]
     [InlineData("listen: nowhere", "listen = 'nowhere'")]

@@ -106,6 +106,9 @@ public sealed class CoreOptions : KernelOptions
     /// <summary>Time between two messages of an idle Raft leader. Range 10 ms to 10 s.</summary>
     public TimeSpan RaftHeartbeat { get; set; }
 
+    /// <summary>The unit of Raft's timeouts and turns: the heartbeat's interval, or a part of it.</summary>
+    public TimeSpan RaftTick { get => field == default ? RaftHeartbeat : field; set; }
+
     /// <summary>Silence of the leader after which a follower stands for election. At least five heartbeats.</summary>
     public TimeSpan RaftElection { get; set; }
 

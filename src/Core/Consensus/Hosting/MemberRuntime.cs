@@ -121,6 +121,8 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
 
     public void ReportDisconnected(ulong memberId) => _loop.Post(() => _node.ReportDisconnected(memberId));
 
+    public void ReportSilent(ulong memberId) => _loop.Post(() => _node.ReportSilent(memberId));
+
     public ISnapshotSink OpenSnapshotSink(SnapshotMetadata metadata, ulong sizeBytes, uint checksum) =>
         _storage.Snapshots.Receive(metadata, sizeBytes, checksum);
 

@@ -11,11 +11,11 @@ internal sealed partial class RaftNode
     private long _leaderHeardTick;
 
     /// <summary>
-    /// How many of the next ticks can cause nothing: those of the leader's pause, or one after the leader was heard.
+    /// How many of the next ticks can cause nothing: those of the leader's pause, or those until its next beat.
     /// </summary>
     public int QuietTicks => LeaderId == 0 || IsLeader
         ? 0
-        : (int)Math.Max(0, Math.Max(_leaderPauseEndsTick, _leaderHeardTick + 1) - _now);
+        : (int)Math.Max(0, Math.Max(_leaderPauseEndsTick, _leaderHeardTick + _options.HeartbeatTicks) - _now);
 
     private long LeaderSilenceTicks => _now - Math.Max(_leaderHeardTick, _leaderPauseEndsTick);
 

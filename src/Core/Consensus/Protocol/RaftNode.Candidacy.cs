@@ -60,6 +60,19 @@ internal sealed partial class RaftNode
         }
     }
 
+    /// <summary>
+    /// Notes that something else, such as the heartbeat rings, misses the leader. If this member has missed it for
+    /// most of a timeout too, the voters stand in turn instead of waiting for a random time.
+    /// </summary>
+    public void ReportSilent(ulong id)
+    {
+        var canElectAnother = _membership.Configuration.Voters.Count > 2 && _membership.IsVoter(Id);
+        if (canElectAnother && LeaderSilenceTicks >= ElectionTicks - UsualSilenceTicks)
+        {
+            ReportDisconnected(id);
+        }
+    }
+
     private void RestartElectionTimer() => (_timerStartedTick, _timerDrawnTicks, _missingLeader) =
         (_now, _random.Next(_options.ElectionTicks, 2 * _options.ElectionTicks), null);
 

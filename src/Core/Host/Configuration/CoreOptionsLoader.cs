@@ -39,6 +39,7 @@ public static class CoreOptionsLoader
         }
 
         TakeMemberFile(options, unset);
+        FitRaftDefaults(options, unset.ConvertAll(setting => setting.Name));
         var asksCluster = options.BootTokenFile.Length > 0 && options.InitialCluster.Count == 0;
         if (unset.Find(setting => setting.Default is null && !(asksCluster && MemberFile.Has(setting))) is { } missing)
         {
@@ -53,6 +54,23 @@ public static class CoreOptionsLoader
 
         Validate(options);
         return options;
+    }
+
+    /// <summary>Settings that were valid beside the defaults of 0.2.0, 50 and 400 ms, stay valid.</summary>
+    private static void FitRaftDefaults(CoreOptions options, List<string> unset)
+    {
+        if (unset.Contains("raft-election") && options.RaftElectionMax.TotalMilliseconds is >= 400 and < 500)
+        {
+            options.RaftElection = options.RaftElectionMax;
+        }
+
+        if (unset.Contains("raft-heartbeat"))
+        {
+            // Members exchange pauses in ticks, so those keep their length.
+            options.RaftTick = options.RaftHeartbeat / 2;
+            var isTooRare = options.RaftElection < 5 * options.RaftHeartbeat;
+            options.RaftHeartbeat = isTooRare ? options.RaftTick : options.RaftHeartbeat;
+        }
     }
 
     /// <summary>Fills in what no other source has set, and takes the id that the node has got by rejoining.</summary>

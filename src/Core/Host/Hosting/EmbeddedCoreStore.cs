@@ -38,7 +38,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         _stateMachine = new StoreStateMachine(time);
         _transport = new GrpcRaftTransport(
             security.RaftTransport(options.RaftElection, priority.RaiseThread), time, loggers);
-        _lastContact = new LastContactTracker(time, options.RaftHeartbeat);
+        _lastContact = new LastContactTracker(time, options.RaftTick);
         _contacts = new ContactTrackingTransport(_transport, _lastContact, _refused, options.Self);
     }
 

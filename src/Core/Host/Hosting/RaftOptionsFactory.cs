@@ -31,10 +31,10 @@ internal static class RaftOptionsFactory
             Id = options.Self.Id,
             JoinExistingCluster = options.JoinsExisting,
             DataDirectory = options.LogDirectory,
-            TickInterval = options.RaftHeartbeat,
-            HeartbeatTicks = 1,
-            ElectionTicks = (int)Math.Ceiling(options.RaftElection / options.RaftHeartbeat),
-            ElectionTicksMax = (int)Math.Ceiling(options.RaftElectionMax / options.RaftHeartbeat),
+            TickInterval = options.RaftTick,
+            HeartbeatTicks = (int)(options.RaftHeartbeat / options.RaftTick),
+            ElectionTicks = (int)Math.Ceiling(options.RaftElection / options.RaftTick),
+            ElectionTicksMax = (int)Math.Ceiling(options.RaftElectionMax / options.RaftTick),
             ThreadStarted = threadStarted,
         };
         foreach (var member in options.InitialCluster)

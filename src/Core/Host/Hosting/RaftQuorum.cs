@@ -56,6 +56,14 @@ internal sealed class RaftQuorum : IQuorum, IDisposable
         ? status.Voters.Union(status.OutgoingVoters)
         : status.Voters;
 
+    public void ReportSilent(string node)
+    {
+        if (_members.Find(node) is { } found)
+        {
+            _raft.ReportSilent(found.Id);
+        }
+    }
+
     public async Task HandOverAsync(string node, CancellationToken ct)
     {
         try

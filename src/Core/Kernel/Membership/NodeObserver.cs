@@ -82,6 +82,12 @@ internal sealed class NodeObserver(
     public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         silences.Follow(snapshot, ct);
+        var leader = quorum.Leader;
+        if (peers.Find(leader)?.Change.State == PeerState.Silent)
+        {
+            quorum.ReportSilent(leader);
+        }
+
         var authority = Authority;
         if (_countedIn != authority)
         {

@@ -27,6 +27,11 @@ internal interface IQuorum
 
     bool LeadsIn(ulong term) => IsLeader && Term == term;
 
+    /// <summary>Says that no heartbeat ring hears a node. If it leads, the next leader is elected sooner.</summary>
+    void ReportSilent(string node)
+    {
+    }
+
     /// <summary>Has another node lead instead of this one.</summary>
     Task HandOverAsync(string node, CancellationToken ct);
 

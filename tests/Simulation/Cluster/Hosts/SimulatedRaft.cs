@@ -42,6 +42,8 @@ internal sealed class SimulatedRaft : IRaftMember
         return await read.Completion.Task;
     }
 
+    public void ReportSilent(ulong memberId) => Post(() => _member.Node.ReportSilent(memberId));
+
     public async Task TransferLeadershipAsync(ulong targetId, CancellationToken ct)
     {
         Post(() => _member.Node.TransferLeadership(targetId));

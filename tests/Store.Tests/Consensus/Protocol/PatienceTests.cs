@@ -78,6 +78,23 @@ public sealed class PatienceTests
         _group.FinishWrites(1);
     }
 
+    [Theory]
+    [InlineData(Configured - 2, RaftRole.Leader)]
+    [InlineData(2, RaftRole.Follower)]
+    public void Leader_MissedByTheRings_IsReplacedAtOnceOnlyIfRaftMissesItToo(int silentTicks, RaftRole role)
+    {
+        Lead();
+        Each(1, silentTicks: 1);
+        _group.CutOff(1);
+        Each(1, silentTicks);
+
+        _group[2].ReportSilent(1);
+        _group[3].ReportSilent(1);
+        Each(1, silentTicks: 1);
+
+        Assert.Equal(role, _group[2].Role);
+    }
+
     private void Lead()
     {
         // Who votes stands in the first entry.
