@@ -11,6 +11,9 @@ public static class UnixSocket
     public static SocketsHttpHandler HttpHandler(string path, Action<PeerCredentials>? connected = null) => new()
     {
         UseProxy = false,
+        UseCookies = false,
+        AllowAutoRedirect = false,
+        InitialHttp2StreamWindowSize = 1 << 20,
         ConnectCallback = async (_, ct) => await ConnectAsync(path, connected, ct),
     };
 

@@ -16,6 +16,8 @@ internal sealed class DrillGrpcService(
 
     private readonly SemaphoreSlim _turn = new(1);
 
+    public bool IsBusy => _turn.CurrentCount == 0 || commands.AnyRuns || facts.IsLooking;
+
     public override async Task<RunDrillResponse> RunDrill(RunDrillRequest request, ServerCallContext context)
     {
         var ct = context.CancellationToken;

@@ -42,18 +42,21 @@ public static class Program
             DefaultValueFactory = _ => "/run/microkernel/ocf",
         };
 
+        DrillGrpcService? service = null;
         return await new DriverHostBuilder("drill",
             "Checks whether a Microkernel cluster would survive the loss of each host.")
             .AddOption(interval)
             .AddOption(fenceLimit)
             .AddOption(stateDirectory)
             .AddOption(ocfDirectory)
-            .AddService(Capability.Drill, setup => new DrillGrpcService(
+            .AddService(Capability.Drill, setup => service = new DrillGrpcService(
                 setup.Session, new AnswerCache(setup.Value(interval), setup.Time),
                 new HostCommands(setup.Value(stateDirectory)), new HostInspector(setup.Value(ocfDirectory), setup.Time),
                 setup.Time))
             .AddBackground(setup => new Schedule(
                 setup.Session, setup.Value(fenceLimit), setup.Time, setup.Loggers.CreateLogger<Schedule>()))
+            // The core keeps it running on the examiner. Elsewhere it only watches for the start of a Pacemaker.
+            .AllowIdle(unless: () => service is { IsBusy: true } || LocalPacemaker.IsConfigured || LocalPacemaker.Runs)
             .RunAsync(args);
     }
 }

@@ -20,6 +20,18 @@ internal sealed class AttemptLimit(TimeProvider time)
     private readonly Lock _lock = new();
     private readonly List<(string Name, string Address, long Began)> _attempts = [];
 
+    /// <summary>Whether any attempt still counts.</summary>
+    public bool IsCounting
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _attempts is [.., var last] && time.GetElapsedTime(last.Began) < Window;
+            }
+        }
+    }
+
     /// <summary>Counts an attempt; returns null, or how long to wait where it may not be made.</summary>
     /// <param name="name">The account; empty where the attempt names none.</param>
     /// <param name="origin">Where it comes from.</param>

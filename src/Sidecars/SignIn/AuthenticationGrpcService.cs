@@ -18,6 +18,9 @@ internal sealed partial class AuthenticationGrpcService(
     // Counted apart: passwords are the way in while the provider fails.
     private readonly AttemptLimit _passwordAttempts = new(time), _providerAttempts = new(time);
 
+    /// <summary>Whether the end of this process would forgive failed attempts.</summary>
+    public bool CountsAttempts => _passwordAttempts.IsCounting || _providerAttempts.IsCounting;
+
     private OpenIdClient Provider => provider ?? throw DriverErrors.Precondition(
         "this node has no OpenID provider configured");
 

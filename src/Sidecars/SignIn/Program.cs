@@ -25,6 +25,9 @@ public static class Program
             builder.AddOption(option);
         }
 
-        return await builder.AddService(Capability.Authentication, arguments.CreateService).RunAsync(args);
+        AuthenticationGrpcService? service = null;
+        return await builder.AddService(Capability.Authentication, setup => service = arguments.CreateService(setup))
+            .AllowIdle(unless: () => service is { CountsAttempts: true })
+            .RunAsync(args);
     }
 }

@@ -10,6 +10,17 @@ public sealed class AttemptLimitTests
     public AttemptLimitTests() => _limit = new AttemptLimit(_time);
 
     [Fact]
+    public void Failure_KeepsTheSidecarFromIdling_WhileItCounts()
+    {
+        Fail(1, _ => "anna", _ => "10.0.0.1");
+        Assert.True(_limit.IsCounting);
+
+        _time.Advance(AttemptLimit.Window);
+
+        Assert.False(_limit.IsCounting);
+    }
+
+    [Fact]
     public void Name_FailedFiveTimes_WaitsUntilTheFirstFailureIsOver_ButOnlyAtThatAddress()
     {
         Fail(1, _ => "anna", _ => "10.0.0.1");

@@ -40,9 +40,13 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
     public string Scheme => tls is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
 
     /// <summary>Makes a handler connect so.</summary>
-    public void Configure(SocketsHttpHandler handler) => handler.ConnectCallback = async (context, ct) =>
-        await SecureAsync(
+    public void Configure(SocketsHttpHandler handler)
+    {
+        // It does not grow by itself in a daemon.
+        handler.InitialHttp2StreamWindowSize = 1 << 20;
+        handler.ConnectCallback = async (context, ct) => await SecureAsync(
             await OpenAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, ct), context.DnsEndPoint.Host, ct);
+    }
 
     /// <summary>Connects to the first address of a member that answers.</summary>
     /// <exception cref="IOException">None does.</exception>

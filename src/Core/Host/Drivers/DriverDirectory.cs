@@ -87,7 +87,11 @@ internal sealed class DriverDirectory(string directory, TimeProvider time) : IDr
     private FileSystemWatcher CreateWatcher()
     {
         Directory.CreateDirectory(directory, FolderMode);
-        var watcher = new FileSystemWatcher(directory) { IncludeSubdirectories = true };
+        var watcher = new FileSystemWatcher(directory)
+        {
+            IncludeSubdirectories = true,
+            NotifyFilter = NotifyFilters.FileName | NotifyFilters.DirectoryName,
+        };
         watcher.Created += OnChanged;
         watcher.Deleted += OnChanged;
         watcher.Renamed += OnChanged;

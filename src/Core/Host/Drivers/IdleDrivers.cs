@@ -23,6 +23,7 @@ internal sealed class IdleDrivers(
     {
         drivers.Changed += Wake;
         on.Change(now => now.ObjectsRevision);
+        on.Change(now => (now.Leader, now.Members, now.Reports));
         on.Change(StoredJobs.AnyRuns);
     }
 

@@ -137,7 +137,7 @@ internal static class CoreHost
 
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         ConfigureLogging(builder.Logging, options);
-        builder.WebHost.UseKestrelCore();
+        builder.WebHost.UseKestrelCore().UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true);
         builder.WebHost.ConfigureKestrel(kestrel => Listen(kestrel, options, new ApiListener(
             security.Tls, security.Incoming, new TrustedProxies(options.TrustedProxies),
             () => kestrel.ApplicationServices.GetRequiredService<SecurityMetrics>())));
@@ -211,6 +211,8 @@ internal static class CoreHost
         JournalFormatter.UseIfConnected(logging, descriptor: 1);
         logging.SetMinimumLevel(options.LogLevel);
         logging.AddFilter("Microsoft", LogLevel.Warning);
+        // While this logs at any level, each request gets a scope and an activity.
+        logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         logging.AddFilter("Grpc", LogLevel.Error);
     }
 

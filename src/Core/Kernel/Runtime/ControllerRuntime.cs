@@ -96,7 +96,8 @@ internal sealed class ControllerRuntime(
             controller.Wake();
         }
 
-        var woken = controller.WakeUp.WaitAsync(wait > TimeSpan.Zero ? wait.Value : Timeout.InfiniteTimeSpan, time, ct);
+        var longest = wait > TimeSpan.Zero ? Polls.Align(wait.Value, time) : Timeout.InfiniteTimeSpan;
+        var woken = controller.WakeUp.WaitAsync(longest, time, ct);
         if (woken.IsCompleted)
         {
             // A controller that always has work must not keep the others from their turns.

@@ -64,7 +64,11 @@ internal sealed class ClusterFolder : IDisposable
     {
         try
         {
-            WholeFile.Write(FactsOf(operation.Resource), Format(operation));
+            var (path, text) = (FactsOf(operation.Resource), Format(operation));
+            if (!File.Exists(path) || !File.ReadAllBytes(path).SequenceEqual(Encoding.UTF8.GetBytes(text)))
+            {
+                WholeFile.Write(path, text);
+            }
         }
         catch (IOException) when (
             operation.Action is ResourceAction.Monitor or ResourceAction.Stop or ResourceAction.Demote)

@@ -134,7 +134,13 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
     /// </summary>
     private List<ProgramRemains> Look(string resource)
     {
-        foreach (var record in records.Of(resource))
+        var recorded = records.Of(resource);
+        if (recorded.Count == 0)
+        {
+            return [];
+        }
+
+        foreach (var record in recorded)
         {
             // A stop or a migration is waited for instead: to break it off could only do harm.
             var isAbandoned = record.Began <= sole.KilledAt

@@ -89,7 +89,7 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     {
         try
         {
-            return File.ReadAllText($"/proc/{id}/{file}");
+            return System.Text.Encoding.UTF8.GetString(File.ReadAllBytes($"/proc/{id}/{file}"));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -30,6 +30,8 @@ internal static class DriverApplication
             kestrel.Limits.MinRequestBodyDataRate = null;
             kestrel.Limits.Http2.MaxStreamsPerConnection = OperationGate.OperationsMax;
         });
+        // Saves two changes of thread for each call. The calls themselves still run on threads of their own.
+        builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true);
         builder.Services.AddRoutingCore();
         // The node's core alone connects, and sends what the cluster has accepted.
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = null);
@@ -43,6 +45,8 @@ internal static class DriverApplication
     {
         logging.SetMinimumLevel(least);
         logging.AddFilter("Microsoft", LogLevel.Warning);
+        // While this logs at any level, each request gets a scope and an activity.
+        logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         logging.AddFilter("Grpc", LogLevel.Warning);
         logging.AddSimpleConsole(console =>
         {

@@ -129,7 +129,8 @@ internal sealed class DriverGrpcService(
             for (Task? news = null; ;)
             {
                 news ??= subscription.Reader.WaitToReadAsync(ends.Token).AsTask();
-                await news.WaitAsync(beat, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await news.WaitAsync(Polls.Align(beat, time), time)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (news.IsCompleted)
                 {
                     await news;

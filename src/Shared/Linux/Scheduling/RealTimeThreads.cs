@@ -71,6 +71,8 @@ internal sealed class RealTimeThreads : IDisposable
             var allowed = _time.GetElapsedTime(_lookedAt, now) * ShareMax;
             _lookedAt = now;
             _threads.RemoveAll(thread => !Look(thread, allowed));
+            var next = Polls.Align(Period, _time);
+            _timer.Change(next < Period / 2 ? next + Period : next, Period);
         }
     }
 

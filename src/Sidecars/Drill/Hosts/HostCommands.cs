@@ -20,6 +20,9 @@ internal sealed class HostCommands(string folder)
 
     private readonly Lock _lock = new();
 
+    public bool AnyRuns => Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.output")
+        .Any(output => !File.Exists(Path.ChangeExtension(output, ".exit")));
+
     /// <exception cref="RpcException">INVALID_ARGUMENT, or FAILED_PRECONDITION where the host cannot start
     /// it.</exception>
     public void Start(string id, IReadOnlyList<string> command)

@@ -26,6 +26,8 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
     private readonly ConcurrentDictionary<HostQuestion, bool> _unanswered = new();
     private readonly Binaries _binaries = new();
 
+    public bool IsLooking => !_looks.IsEmpty;
+
     /// <exception cref="RpcException">INVALID_ARGUMENT: one is malformed. FAILED_PRECONDITION: a tool of the host
     /// failed.</exception>
     public async Task<List<HostFact>> FindAsync(IEnumerable<HostQuestion> questions, CancellationToken ct)
