@@ -21,4 +21,21 @@ public sealed class LocalResourcesTests
 
         Assert.Equal(mayBeActive, state.Local.MaybeActive().Any());
     }
+
+    [Fact]
+    public async Task Record_OfWhatWasNotFound_HasAKeyOnlyWhileACoreOfAnEarlierVersionReports()
+    {
+        await using var state = await TestState.StartAsync();
+        state.Local.Set("db", new ResourceRecord { State = RecordedState.Stopped });
+
+        foreach (var isUpgraded in (bool[])[false, true, false])
+        {
+            await state.WriteAsync(Tables.Reports.Put("b", new NodeReport { ReadsNotRunning = isUpgraded }));
+            await state.Local.ReconcileAsync(state.Tracker.Current, TestContext.Current.CancellationToken);
+
+            var stored = (await state.Writer.ReadBarrierAsync(TestContext.Current.CancellationToken)).Resources;
+            Assert.Equal(RecordedState.Stopped, stored[new("a", "db")].State);
+            Assert.Equal(!isUpgraded, stored.HasOwnKey(new("a", "db")));
+        }
+    }
 }

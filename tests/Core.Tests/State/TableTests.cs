@@ -25,7 +25,7 @@ public sealed class TableTests
             "fencing/worked/", "formation",
             "groups/events/", "groups/heads/", "heartbeat/keys", "highest-removed-id", "history", "leader",
             "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "obstacles/", "refreshes/",
-            "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/",
+            "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/", "not-running/",
             "security/authority", "security/issued/",
             "security/revoked/", "security/tokens/", "security/trust/", "incidents/", "jobs/",
         ];

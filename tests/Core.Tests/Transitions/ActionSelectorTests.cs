@@ -70,9 +70,21 @@ public sealed class ActionSelectorTests
         Assert.Equal([fence], Next([fence], busy));
     }
 
+    [Fact]
+    public void Probes_ComeInPortions_AndLeaveRoomForStops()
+    {
+        var portion = Next(Actions(ActionKind.Probe, "a", 100), portion: 64);
+        var stop = Action(ActionKind.Stop, "a", "web");
+
+        var next = Next([Action(ActionKind.Probe, "a", "db"), stop], portion.ConvertAll(ActionKey.Of), portion: 64);
+
+        Assert.Equal(64, portion.Count);
+        Assert.Equal([stop], next);
+    }
+
     private List<PlannedAction> Next(
-        IEnumerable<PlannedAction> actions, IReadOnlyCollection<ActionKey>? underWay = null) =>
-        [.. ActionSelector.Next(actions, _snapshot, underWay ?? [], _ => 4)];
+        IEnumerable<PlannedAction> actions, IReadOnlyCollection<ActionKey>? underWay = null, int portion = 4) =>
+        [.. ActionSelector.Next(actions, _snapshot, underWay ?? [], _ => 4, _ => portion)];
 
     private static IEnumerable<PlannedAction> Actions(ActionKind kind, string node, int count, string name = "r") =>
         Enumerable.Range(0, count).Select(i => Action(kind, node, $"{name}{i}"));

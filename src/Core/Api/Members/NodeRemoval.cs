@@ -195,6 +195,7 @@ internal sealed class NodeRemoval(
         changes.Add(Tables.FenceResults.Delete(node));
         changes.Add(ApiTables.Trust.Delete(node));
         changes.Add(Tables.Resources.DeleteAllOf(node));
+        changes.Add(Tables.NotRunning.Delete(node));
         changes.Add(Tables.Cleanups.DeleteAllOf(node));
         changes.Add(Tables.Attributes.DeleteAllOf(node));
         changes.AddRange(Revocations(snapshot, node, $"{node} has left", time));

@@ -29,7 +29,7 @@ internal static class KnownObstacles
         {
             var last = instances.Last();
             last.Obstacles.Add(obstacles.SelectMany(onNode => onNode).Where(one => one.Resource == instances.Key));
-            last.UnknownOn.Add(BlindSpots.Of(snapshot, instances.Key));
+            last.UnknownOn.Add(new BlindSpots(snapshot).Of(instances.Key));
         }
     }
 }

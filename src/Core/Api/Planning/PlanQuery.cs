@@ -14,6 +14,10 @@ internal sealed class PlanQuery(
     ClusterTracker tracker, IQuorum quorum, TransitionPublisher publisher, SecretVault vault, TimeProvider time)
 {
     private volatile CachedPlan? _cached;
+    private int _made;
+
+    /// <summary>How many plans it has made.</summary>
+    public int Made => _made;
 
     /// <exception cref="RpcException">The request names what is not there, or objects that would not be
     /// accepted.</exception>
@@ -88,6 +92,7 @@ internal sealed class PlanQuery(
     {
         try
         {
+            Interlocked.Increment(ref _made);
             var input = new SchedulerInputs().Build(
                 snapshot, quorum.HasQuorum, publisher.UnderWayKeys, time.GetUtcNow());
             input = input with

@@ -4,6 +4,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Node.V1;
+using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -34,6 +35,8 @@ internal static class ResourceStatuses
 
         var records = InstanceStatuses.ByResource(
             snapshot, publisher.UnderWayKeys.Select(key => new ResourceOnNode(key.Node, key.Resource)));
+        var underWay = publisher.UnderWay;
+        var blindSpots = new BlindSpots(snapshot);
         var obstacles = TakeoverObstacles.Of(snapshot).SelectMany(onNode => onNode).ToLookup(one => one.Resource);
         return snapshot.OfKind(Object.SpecOneofCase.Resource)
             .Concat(snapshot.Deleted.Where(deleted => deleted.Resource is not null))
@@ -42,14 +45,14 @@ internal static class ResourceStatuses
                 : found.Name(), NameOrder.Instance)
             .ThenBy(found => place.TryGetValue(found.Name(), out var at) ? at.Index : 0)
             .Select(found => StatusOf(
-                monitoring, publisher, heldUp, found, place.GetValueOrDefault(found.Name()).Group,
-                [.. records[found.Name()]], obstacles[found.Name()], now))
+                monitoring, underWay[found.Name()].ToDictionary(), blindSpots, heldUp, found,
+                place.GetValueOrDefault(found.Name()).Group, [.. records[found.Name()]], obstacles[found.Name()], now))
             .Where(status => !status.Deleted || status.Instances.Count > 0);
     }
 
     private static ResourceStatus StatusOf(
-        MonitoringGaps monitoring, TransitionPublisher publisher, IReadOnlyDictionary<string, string> heldUp,
-        Object resource, Object? group,
+        MonitoringGaps monitoring, Dictionary<ResourceOnNode, (ActionKind Kind, string Reason)> underWay,
+        BlindSpots blindSpots, IReadOnlyDictionary<string, string> heldUp, Object resource, Object? group,
         IReadOnlyList<(ResourceOnNode At, ResourceRecord Record)> records, IEnumerable<TakeoverObstacle> obstacles,
         DateTimeOffset now)
     {
@@ -73,7 +76,7 @@ internal static class ResourceStatuses
             Created = resource.Metadata.Created,
             State = RunState.Stopped,
             Obstacles = { obstacles },
-            UnknownOn = { BlindSpots.Of(monitoring.Snapshot, name) },
+            UnknownOn = { blindSpots.Of(name) },
         };
         foreach (var (at, record) in records)
         {
@@ -85,7 +88,6 @@ internal static class ResourceStatuses
             }
         }
 
-        var underWay = publisher.UnderWay(name);
         status.Instances.Add(InstanceStatuses.Of(monitoring, records, underWay));
         var active = status.Instances.Where(one => one.State != RunState.Starting).ToList();
         status.Nodes.Add(active.Select(one => one.Node).Distinct());

@@ -45,6 +45,7 @@ internal sealed class NodeReporter(
             LimitsVoters = true,
             Rejoins = true,
             KeepsClaims = true,
+            ReadsNotRunning = true,
             InternalErrors = { errors.Recent },
         };
         foreach (var source in sources)

@@ -23,7 +23,7 @@ internal static class AgentClusterView
             var name = node.Name();
             var online = snapshot.Members.GetValueOrDefault(name)?.State == MemberState.Online;
             var facts = new NodeFacts { Name = name, Id = node.Node.Id, Online = online };
-            if (online && snapshot.Resources.PlainOn(name).ContainsKey(definition.Name))
+            if (online && snapshot.Resources.IsPlain(new(name, definition.Name)))
             {
                 // Parsing these records would cost more than all else here.
                 facts.State = ResourceState.Stopped;

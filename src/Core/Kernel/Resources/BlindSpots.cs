@@ -9,18 +9,33 @@ namespace Microkernel.Kernel.Resources;
 /// Finds the hosts that may be on, but on which no agent can look for a resource. Starts do not wait for them, because
 /// the cluster has started nothing there, and a host that is down for repair must not prevent a recovery. Pure.
 /// </summary>
-internal static class BlindSpots
+internal sealed class BlindSpots(ClusterSnapshot snapshot)
 {
+    private readonly Dictionary<string, List<string>> _ofAgents = [];
+
     /// <summary>By node, why a copy that a person has started would not be seen.</summary>
-    public static Dictionary<string, string> Of(ClusterSnapshot snapshot, string resource) => (
-        from node in snapshot.Members.Keys
+    public Dictionary<string, string> Of(string resource) => (
+        from node in Candidates(resource)
         let at = new ResourceOnNode(node, resource)
-        let reason = ReasonAt(snapshot, at)
+        let reason = ReasonAt(at)
         where reason is not null && Claims.IsLookedFor(snapshot, at) && !Claims.IsHeld(snapshot, at)
         orderby node
         select KeyValuePair.Create(node, reason)).ToDictionary();
 
-    private static string? ReasonAt(ClusterSnapshot snapshot, ResourceOnNode at)
+    /// <summary>Without Files, the answer is the same for all resources of an agent.</summary>
+    private IEnumerable<string> Candidates(string resource)
+    {
+        if (snapshot.FilesOf(resource).Any() || snapshot.DeclarationOf(resource)?.Resource.Agent is not { } agent)
+        {
+            return snapshot.Members.Keys;
+        }
+
+        return _ofAgents.TryGetValue(agent, out var nodes)
+            ? nodes
+            : _ofAgents[agent] = [.. snapshot.Members.Keys.Where(node => ReasonAt(new(node, resource)) is not null)];
+    }
+
+    private string? ReasonAt(ResourceOnNode at)
     {
         if (snapshot.Reports.GetValueOrDefault(at.Node) is not { } report
             || snapshot.DeclarationOf(at.Resource) is not { Resource: var declared })

@@ -16,11 +16,8 @@ internal sealed class LocalNode(
     /// <summary>Actions that are accepted for each one that may compute.</summary>
     private const int ActionsAhead = 4;
 
-    /// <summary>From here on, a write for each probe costs more than the wait for the others.</summary>
-    private const int ManyObjects = 100;
-
-    private readonly ProbeBatch _ofManyNodes = new(TimeSpan.FromSeconds(2), time);
-    private readonly ProbeBatch _ofManyResources = new(TimeSpan.FromMilliseconds(50), time);
+    private readonly ProbeBatch _ofManyNodes = new(TimeSpan.FromSeconds(5), time);
+    private readonly ProbeBatch _ofManyResources = new(TimeSpan.FromMilliseconds(500), time);
     private readonly List<Task> _actions = [];
     private bool _isClosed;
 
@@ -99,7 +96,7 @@ internal sealed class LocalNode(
     /// <summary>Whether it is one probe of many, of a resource that was not active here.</summary>
     private bool IsBatched(ExecuteRequest request) =>
         request.Order == Order.Probe
-        && (ClusterSize.IsLarge(tracker.Current) || tracker.Current.Objects.Count >= ManyObjects)
+        && ClusterSize.HasManyProbes(tracker.Current)
         && local.Find(request.Resource) is null or { State: RecordedState.Stopped };
 
     private async Task<ExecuteResponse> RunAsync(ExecuteRequest request)
@@ -108,7 +105,10 @@ internal sealed class LocalNode(
         try
         {
             var batch = ClusterSize.IsLarge(tracker.Current) ? _ofManyNodes : _ofManyResources;
-            var response = await (IsBatched(request) ? batch.RunAsync(SendAsync) : SendAsync());
+            var isBatched = IsBatched(request);
+            var response = await (isBatched ? batch.RunAsync(SendAsync) : SendAsync());
+            // Quick probes come in ever larger portions, and slow ones never make a long queue.
+            response.ProbesMax = isBatched ? (uint)Math.Min(2 * batch.Size, Transaction.BatchMax) : 0;
             // What the agent reported of the node, such as a promotion score, is visible no later than the result.
             await attributes.FlushAsync(CancellationToken.None);
             response.Revision = await local.FlushAsync(instance, CancellationToken.None);

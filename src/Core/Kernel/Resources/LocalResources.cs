@@ -19,11 +19,13 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
 
     private readonly HashSet<string> _unwritten = [];
     private readonly Dictionary<string, long> _revisions = [];
+    private readonly RecordLayout _layout = new(self.Node, self.Incarnation);
 
     /// <summary>An older record must never be written after a newer one.</summary>
     private readonly FifoLock _writing = new();
     private ImmutableDictionary<string, ResourceRecord> _records = ImmutableDictionary<string, ResourceRecord>.Empty;
     private ulong? _startSequence;
+    private bool _allowsRows;
 
     public event Action? Changed;
 
@@ -125,7 +127,7 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
             var batch = Batching.Of(_unwritten.Prepend(instance).Distinct(), Transaction.BatchMax, one => records[one])
                 .First();
             var revision = await writer.CommitAsync(
-                new Transaction().Add(batch.Select(one => Tables.Resources.Put(KeyOf(one), records[one]))), ct);
+                new Transaction(_layout.Writes(tracker.Current, batch.Select(one => (one, records[one])))), ct);
             batch.ForEach(one => _revisions[one] = revision!.Value);
             _unwritten.ExceptWith(batch.Where(one => _records[one] == records[one]));
         }
@@ -133,8 +135,18 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
         return _revisions.GetValueOrDefault(instance);
     }
 
+    public override void Watch(Triggers on) => on.Change(now => now.Reports);
+
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        // An upgrade has ended, or a core has gone back to an earlier version.
+        if (_allowsRows != RecordLayout.AllowsRows(snapshot))
+        {
+            using var turn = await _writing.EnterAsync(ct);
+            _allowsRows = !_allowsRows;
+            _unwritten.UnionWith(_records.Where(pair => NotRunningRow.CanHold(pair.Value)).Select(pair => pair.Key));
+        }
+
         foreach (var instance in _unwritten.ToList())
         {
             await FlushAsync(instance, ct);
@@ -146,7 +158,7 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
     private async Task<bool> TrySetAsync(string instance, ResourceRecord record, Transaction conditions)
     {
         using var turn = await _writing.EnterAsync(CancellationToken.None);
-        var revision = await writer.CommitAsync(conditions.Put(Tables.Resources, KeyOf(instance), record), default);
+        var revision = await writer.CommitAsync(conditions.Add(_layout.Claim(instance, record)), default);
         if (revision is not null)
         {
             _revisions[instance] = revision.Value;

@@ -10,6 +10,9 @@ internal sealed class ProbeBatch(TimeSpan waitMax, TimeProvider time)
     private TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _running;
 
+    /// <summary>How many probes ended in time for the last write.</summary>
+    public int Size { get; private set; }
+
     /// <summary>Runs a probe, and then waits for the others.</summary>
     public async Task<T> RunAsync<T>(Func<Task<T>> probe)
     {
@@ -24,8 +27,10 @@ internal sealed class ProbeBatch(TimeSpan waitMax, TimeProvider time)
             if (_released.Task.IsCompleted)
             {
                 _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
+                Size = 0;
             }
 
+            Size++;
             var batch = _released;
             if (_running == 0)
             {

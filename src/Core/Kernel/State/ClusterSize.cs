@@ -24,4 +24,7 @@ internal static class ClusterSize
     private static bool Exceeds(ClusterSnapshot snapshot, int nodes) =>
         snapshot.OfKind(Object.SpecOneofCase.Node).Count() > nodes
         && snapshot.Reports.Values.All(report => report.LimitsVoters);
+
+    /// <summary>Whether probes are so many that those which find nothing are written and journaled together.</summary>
+    public static bool HasManyProbes(ClusterSnapshot snapshot) => IsLarge(snapshot) || snapshot.Objects.Count >= 100;
 }

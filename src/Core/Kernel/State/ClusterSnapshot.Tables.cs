@@ -176,6 +176,9 @@ internal sealed partial record ClusterSnapshot
         return before with { StoredResources = row.Record is null ? all.Remove(at) : all.SetItem(at, row.Record) };
     }
 
+    public static ClusterSnapshot WithNotRunning(ClusterSnapshot before, string node, Row<ByteString?> row) =>
+        before with { StoredResources = before.StoredResources.SetRow(node, new(row.Record ?? ByteString.Empty)) };
+
     public static ClusterSnapshot WithObject(ClusterSnapshot before, string key, Row<ByteString?> row)
     {
         var found = row.Record is null ? null : Tables.Objects.Parse(row.Record);

@@ -85,8 +85,7 @@ internal sealed partial record ClusterSnapshot
     public IEnumerable<Object> OfKind(Object.SpecOneofCase kind) => Index.ByKind[kind];
 
     /// <summary>Finds an object; null when it is not declared.</summary>
-    public Object? Find(Object.SpecOneofCase kind, string name) =>
-        Objects.GetValueOrDefault(ObjectCodec.Key(Kinds.Get(kind), name));
+    public Object? Find(Object.SpecOneofCase kind, string name) => Index.Find(kind, name);
 
     /// <summary>Deleted objects that still count, as resources have yet to stop by them.</summary>
     public IEnumerable<Object> Deleted => Index.Deleted.Values;

@@ -14,12 +14,14 @@ internal sealed class ObjectIndex
     private readonly ConcurrentDictionary<string, string> _digests = new();
     private readonly ConcurrentDictionary<string, ulong> _fingerprints = new();
     private readonly ConcurrentDictionary<string, IReadOnlySet<string>> _notProbed = new();
+    private readonly Dictionary<Object.SpecOneofCase, Dictionary<string, Object>> _byName;
     private ILookup<string, string>? _dependencies;
     private ILookup<string, Object>? _files;
 
     public ObjectIndex(IReadOnlyDictionary<string, Object> objects, IEnumerable<DeletionRecord> deletions)
     {
         ByKind = objects.Values.ToLookup(found => found.SpecCase);
+        _byName = ByKind.ToDictionary(kind => kind.Key, kind => kind.ToDictionary(found => found.Name()));
         Cluster = EffectiveCluster.Of(ByKind[Object.SpecOneofCase.Cluster]
             .FirstOrDefault(found => found.Metadata.Name == Defaults.ClusterName)?.Cluster);
         foreach (var group in ByKind[Object.SpecOneofCase.Group])
@@ -93,6 +95,9 @@ internal sealed class ObjectIndex
 
     /// <summary>What holds for the cluster as a whole, defaults filled in.</summary>
     public EffectiveCluster Cluster { get; }
+
+    public Object? Find(Object.SpecOneofCase kind, string name) =>
+        _byName.TryGetValue(kind, out var ofKind) && ofKind.TryGetValue(name, out var found) ? found : null;
 
     /// <summary>A member of a group is cloned only with its group, as the scheduler has it.</summary>
     public CloneSpec? CloneOf(string name, ResourceSpec? resource)

@@ -42,7 +42,7 @@ internal static class Refreshes
             && before.Find(Object.SpecOneofCase.Resource, found.Name()) is not null);
         var scopes = resources.Concat(deleted).Where(IsTakenOver)
             .Select(resource => All with { Resource = resource.Name() }).ToHashSet();
-        foreach (var node in nodes.Where(node => before.Resources.On(node).Count > 0))
+        foreach (var node in nodes.Where(node => before.Resources.HasAnyOn(node)))
         {
             var endsMaintenance = before.HasOwnMaintenance(node) && !after.HasOwnMaintenance(node);
             var isEmptied = Serves(before, node) && !Serves(after, node);

@@ -12,6 +12,10 @@ internal static class Tables
     public static readonly Table<ResourceOnNode, ResourceRecord> Resources =
         new("resources/", NodeAndResource, ResourceRecord.Parser) { CustomApply = ClusterSnapshot.WithResource };
 
+    /// <summary>By node. See <see cref="NotRunningRow"/>.</summary>
+    public static readonly Table<string, NotRunningRecord> NotRunning =
+        new("not-running/", Name, NotRunningRecord.Parser) { CustomApply = ClusterSnapshot.WithNotRunning };
+
     public static readonly Table<string, V1.Object> Objects =
         new("objects/", StoreKey, V1.Object.Parser) { CustomApply = ClusterSnapshot.WithObject };
 
@@ -123,7 +127,8 @@ internal static class Tables
     /// <summary>A key is looked up in this order, so the tables that change most come first.</summary>
     public static readonly IReadOnlyList<Table> All =
     [
-        Resources, Objects, Deletions, Attributes, Reports, Members, Moves, Restarts, Removals, Cleanups, Refreshes,
+        Resources, NotRunning,
+        Objects, Deletions, Attributes, Reports, Members, Moves, Restarts, Removals, Cleanups, Refreshes,
         Renames, EarlierFiles, EarlierDefinitions, AgentTraits, FenceRequests, FenceResults, DeviceChecks, FenceAgents,
         InFlightFencings, Grants, FencingHistory, Groups, GroupEvents, Events, ObjectsGuard, Leader, HeartbeatKey,
         Formation, Arbiter, MemberList, HighestRemovedId, History, FenceTargets, FencingWorked, Reservations, Obstacles,

@@ -10,6 +10,9 @@ namespace Microkernel.Kernel.Transitions;
 /// </summary>
 internal sealed class ActionBacklog
 {
+    /// <summary>Planning takes long from so many actions on, so the times below grow with them.</summary>
+    private const int LargePlan = 5000;
+
     /// <summary>How long starts wait for the probes of other resources.</summary>
     private static readonly TimeSpan ProbingMax = TimeSpan.FromSeconds(2);
 
@@ -18,7 +21,9 @@ internal sealed class ActionBacklog
 
     private readonly Dictionary<ResourceOnNode, ActionKind> _sent = [];
     private readonly HashSet<ActionKey> _awaited;
-    private readonly List<PlannedAction> _waiting;
+    private readonly Dictionary<string, List<PlannedAction>> _waiting;
+    private readonly HashSet<string> _relieved = [];
+    private readonly int _size;
     private readonly TimeProvider _time;
     private readonly long _planned;
     private ClusterSnapshot _verified;
@@ -29,7 +34,8 @@ internal sealed class ActionBacklog
         TimeProvider time)
     {
         _verified = snapshot;
-        _waiting = [.. waiting];
+        _waiting = waiting.GroupBy(action => action.Node).ToDictionary(all => all.Key, all => all.ToList());
+        _size = 1 + (plan.Actions.Count / LargePlan);
         _time = time;
         _planned = time.GetTimestamp();
         var predecessors = plan.Actions.SelectMany(action => action.After).ToHashSet();
@@ -37,14 +43,25 @@ internal sealed class ActionBacklog
         Sent([.. sent]);
     }
 
-    public IReadOnlyList<PlannedAction> Waiting => _waiting;
-
     /// <summary>Whether a new plan may have more to do.</summary>
-    public bool NeedsPlan => _time.GetElapsedTime(_planned) >= _lifetime;
+    public bool NeedsPlan => _time.GetElapsedTime(_planned) >= _size * _lifetime;
+
+    /// <summary>The actions that may have found room since the last call.</summary>
+    public List<PlannedAction> TakeCandidates()
+    {
+        var candidates = _waiting.Where(onNode => _verified.Cluster.BatchLimit > 0 || _relieved.Contains(onNode.Key))
+            .SelectMany(onNode => onNode.Value).ToList();
+        _relieved.Clear();
+        return candidates;
+    }
 
     public void Sent(HashSet<ActionKey> actions)
     {
-        _waiting.RemoveAll(action => actions.Contains(ActionKey.Of(action)));
+        foreach (var node in actions.Select(action => action.Node).Distinct())
+        {
+            _waiting.GetValueOrDefault(node)?.RemoveAll(action => actions.Contains(ActionKey.Of(action)));
+        }
+
         foreach (var action in actions)
         {
             _sent[new(action.Node, action.Resource)] = action.Kind;
@@ -53,6 +70,7 @@ internal sealed class ActionBacklog
 
     public void Ended(ActionKey action)
     {
+        _relieved.Add(action.Node);
         var lifetime = action.Kind == ActionKind.Probe ? ProbingMax : TimeSpan.Zero;
         if (_awaited.Contains(action) && lifetime < _lifetime)
         {

@@ -21,11 +21,15 @@ internal sealed class ActionDispatcher(
     /// <summary>For a node that has not answered yet, or whose core reports no limit.</summary>
     private const int LimitDefault = 4;
 
-    private readonly Dictionary<string, uint> _limits = [];
+    private readonly Dictionary<string, uint> _limits = [], _probeLimits = [];
 
     /// <summary>How many actions a node accepts at one time, as it last reported.</summary>
     public int LimitOf(string node) =>
         _limits.TryGetValue(node, out var limit) && limit > 0 ? int.CreateSaturating(limit) : LimitDefault;
+
+    /// <summary>The same for the probes of what was not active there.</summary>
+    public int ProbeLimitOf(string node) =>
+        Math.Max(LimitOf(node), int.CreateSaturating(_probeLimits.GetValueOrDefault(node)));
 
     /// <summary>Dispatches one action with the leader's authority; answers how it ended.</summary>
     /// <exception cref="RpcException">It was not carried out, or nobody knows.</exception>
@@ -99,6 +103,11 @@ internal sealed class ActionDispatcher(
     private ExecuteResponse RecordLimit(string node, ExecuteResponse response)
     {
         _limits[node] = response.OrdersMax;
+        if (response.ProbesMax > 0)
+        {
+            _probeLimits[node] = response.ProbesMax;
+        }
+
         return response;
     }
 }

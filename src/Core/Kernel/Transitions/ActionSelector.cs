@@ -26,12 +26,15 @@ internal static class ActionSelector
     /// <param name="snapshot">What they were planned from.</param>
     /// <param name="underWay">Actions that have not ended.</param>
     /// <param name="allowance">How many actions a node takes at one time.</param>
+    /// <param name="probePortion">How far probes may fill a node that has room; at least its allowance.</param>
     public static IEnumerable<PlannedAction> Next(
         IEnumerable<PlannedAction> ready, ClusterSnapshot snapshot, IReadOnlyCollection<ActionKey> underWay,
-        Func<string, int> allowance)
+        Func<string, int> allowance, Func<string, int> probePortion)
     {
-        var taken = underWay.Where(key => key.Kind != ActionKind.Fence)
-            .GroupBy(key => key.Node).ToDictionary(group => group.Key, group => group.Count());
+        // However large a portion of probes is, it leaves the room for stops free.
+        var taken = underWay.Where(key => key.Kind != ActionKind.Fence).GroupBy(key => key.Node).ToDictionary(
+            keys => keys.Key,
+            keys => keys.Count() - Math.Max(0, keys.Count(key => key.Kind == ActionKind.Probe) - allowance(keys.Key)));
         // Probes are tens of thousands, and ranking a start reads all nodes; those of a full node are not ranked.
         var byRank = ready
             .Where(action => action.Kind is not (ActionKind.Probe or ActionKind.Start)
@@ -47,8 +50,14 @@ internal static class ActionSelector
                     continue;
                 }
                 var count = taken.GetValueOrDefault(action.Node);
-                // What ends a service finds room also where slow starts have taken all of it.
-                if (count >= allowance(action.Node) * (rank == Rank.End ? 2 : 1))
+                var room = rank switch
+                {
+                    // What ends a service finds room also where slow starts have taken all of it.
+                    Rank.End => 2 * allowance(action.Node),
+                    Rank.Probe => probePortion(action.Node),
+                    _ => allowance(action.Node),
+                };
+                if (count >= room)
                 {
                     continue;
                 }
@@ -67,10 +76,13 @@ internal static class ActionSelector
         ActionKind.Probe => RecordOf(action.Node, action, snapshot) is { State: not RecordedState.Stopped }
             ? Rank.Recover
             : Rank.Probe,
-        _ => snapshot.Members.Keys.Any(node => RecordOf(node, action, snapshot) is { StartSequence: > 0 })
+        _ => snapshot.Members.Keys.Any(node => HasRun(new(node, action.Resource), snapshot))
             ? Rank.Recover
             : Rank.Begin,
     };
+
+    private static bool HasRun(ResourceOnNode at, ClusterSnapshot snapshot) =>
+        snapshot.Resources.HasOwnKey(at) && snapshot.Resources[at].StartSequence > 0;
 
     private static ResourceRecord? RecordOf(string node, PlannedAction action, ClusterSnapshot snapshot) =>
         snapshot.Resources.GetValueOrDefault(new ResourceOnNode(node, action.Resource));

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Google.Protobuf;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Observation;
@@ -24,47 +23,45 @@ internal sealed class ObservationCache
     public static ObservationCache Of(ClusterSnapshot snapshot) => OfObjects.GetOrCreateValue(snapshot.Objects);
 
     /// <summary>Converts the plain records of a node, as if no action were under way.</summary>
-    public IReadOnlyCollection<ResourceObservation> PlainOn(
+    public IEnumerable<ResourceObservation> PlainOn(
         ClusterSnapshot snapshot, string node, MemberRecord member, IReadOnlyDictionary<string, string> attributes)
     {
-        var records = snapshot.Resources.PlainOn(node);
+        var records = snapshot.Resources;
         // All that ResourceObservations reads for such a record, but the attributes.
         object basis = (member, snapshot.Deletions, snapshot.Refreshes, snapshot.Restarts,
             snapshot.Reports.GetValueOrDefault(node));
         var kept = _nodes.GetValueOrDefault(node);
         if (kept is null || !kept.Basis.Equals(basis) || !kept.Attributes.SequenceEqual(attributes))
         {
-            kept = new Kept(basis, attributes, Records: null, []);
+            kept = new Kept(basis, attributes, Converted.None, Converted.None);
         }
 
-        if (kept.Records != records)
+        var (keys, row) = (records.PlainOn(node), records.RowOf(node));
+        kept = kept with
         {
-            var known = kept.Observations;
-            kept = kept with
-            {
-                Records = records,
-                Observations = records.ToDictionary(
-                    pair => new Written(pair.Key, pair.Value),
-                    pair => known.GetValueOrDefault(new(pair.Key, pair.Value)) ?? Observe(pair.Key, pair.Value)),
-            };
-            _nodes[node] = kept;
-        }
+            Keys = kept.Keys.Source == keys
+                ? kept.Keys
+                : new(keys, [.. keys.Select(pair => Observe(pair.Key, Tables.Resources.Parse(pair.Value)))]),
+            Row = kept.Row.Source == row
+                ? kept.Row
+                : new(row, [.. row.Instances.Select(instance => Observe(instance, row.Find(instance)!))]),
+        };
+        _nodes[node] = kept;
+        var overridden = records.NotableOn(node).Select(pair => pair.Key.Resource).Concat(keys.Keys).ToHashSet();
+        return kept.Keys.Observations.Concat(kept.Row.Observations.Where(seen => !overridden.Contains(seen.Resource)));
 
-        return kept.Observations.Values;
-
-        ResourceObservation Observe(string instance, ByteString record) => Shared(ResourceObservations.Of(
-            snapshot, new(node, instance), Tables.Resources.Parse(record), member, attributes, [], now: default));
+        ResourceObservation Observe(string instance, ResourceRecord record) => Shared(
+            ResourceObservations.Of(snapshot, new(node, instance), record, member, attributes, [], now: default));
     }
 
     private ResourceObservation Shared(ResourceObservation seen) =>
         _last.AddOrUpdate(seen.Resource, (_, now) => now, (_, last, now) => last == now ? last : now, seen);
 
-    private readonly record struct Written(string Instance, ByteString Record)
+    private sealed record Converted(object? Source, ResourceObservation[] Observations)
     {
-        public override int GetHashCode() => Instance.GetHashCode(StringComparison.Ordinal);
+        public static readonly Converted None = new(null, []);
     }
 
     private sealed record Kept(
-        object Basis, IReadOnlyDictionary<string, string> Attributes, object? Records,
-        Dictionary<Written, ResourceObservation> Observations);
+        object Basis, IReadOnlyDictionary<string, string> Attributes, Converted Keys, Converted Row);
 }

@@ -109,14 +109,14 @@ internal sealed partial class TransitionExecutor(
             return false;
         }
 
-        backlog.Sent(Begin(backlog.Waiting, snapshot, ct));
-        return publisher.UnderWayKeys.Count > 0;
+        backlog.Sent(Begin(backlog.TakeCandidates(), snapshot, ct));
+        return publisher.IsAnythingUnderWay;
     }
 
     private HashSet<ActionKey> Begin(IEnumerable<PlannedAction> ready, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var underWay = publisher.UnderWayKeys;
-        var selected = ActionSelector.Next(ready, snapshot, underWay, dispatcher.LimitOf);
+        var selected = ActionSelector.Next(ready, snapshot, underWay, dispatcher.LimitOf, dispatcher.ProbeLimitOf);
         var begun = new HashSet<ActionKey>();
         foreach (var action in Bounded(selected, snapshot.Cluster.BatchLimit, underWay.Count))
         {
@@ -187,7 +187,10 @@ internal sealed partial class TransitionExecutor(
         _backlog = attempt.IsCompletedSuccessfully ? _backlog : null;
         publisher.Ended(key, attempt.IsCompletedSuccessfully);
         Progressed?.Invoke();
-        context.Spawn(WakeAfterAsync(Task.Delay(wait, time, ct)));
+        if (wait > TimeSpan.Zero)
+        {
+            context.Spawn(WakeAfterAsync(Task.Delay(wait, time, ct)));
+        }
     }
 
     private async Task FenceAsync(PlannedAction action, ClusterSnapshot snapshot, CancellationToken ct)

@@ -22,14 +22,13 @@ internal sealed class TransitionPublisher(TimeProvider time)
     /// <summary>Actions that have not ended.</summary>
     public IReadOnlySet<ActionKey> UnderWayKeys => _underWay.Keys.ToHashSet();
 
-    /// <summary>What is under way with a resource's instances, apart from probes; by node and instance.</summary>
-    public IReadOnlyDictionary<ResourceOnNode, (ActionKind Kind, string Reason)> UnderWay(string resource)
-    {
-        return _underWay.Where(pair => pair.Key.Kind is not (ActionKind.Probe or ActionKind.Fence) &&
-                InstanceNames.ResourceOf(pair.Key.Resource) == resource)
-            .GroupBy(pair => new ResourceOnNode(pair.Key.Node, pair.Key.Resource))
-            .ToDictionary(group => group.Key, group => (group.First().Key.Kind, group.First().Value));
-    }
+    /// <summary>What is under way with instances, apart from probes; by their resource.</summary>
+    public ILookup<string, (ResourceOnNode At, (ActionKind Kind, string Reason) Action)> UnderWay => _underWay
+        .Where(pair => pair.Key.Kind is not (ActionKind.Probe or ActionKind.Fence))
+        .Select(pair => (At: new ResourceOnNode(pair.Key.Node, pair.Key.Resource), (pair.Key.Kind, pair.Value)))
+        .DistinctBy(one => one.At).ToLookup(one => InstanceNames.ResourceOf(one.At.Resource));
+
+    public bool IsAnythingUnderWay => !_underWay.IsEmpty;
 
     /// <summary>The last plan; null before the first of a term.</summary>
     public Plan? Plan { get; private set; }
