@@ -17,6 +17,8 @@ internal sealed class AnswerCache(TimeSpan interval, TimeProvider time) : IDispo
 
     public TimeSpan Interval => interval;
 
+    public bool Has(string key) => _answers.ContainsKey(key);
+
     /// <summary>Returns an answer that the drill may reuse, or asks.</summary>
     /// <param name="drill">Says what may be reused.</param>
     /// <param name="key">Changes with anything declared that the answer depends on.</param>

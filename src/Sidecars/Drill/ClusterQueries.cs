@@ -13,15 +13,21 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
 {
     private const int QuestionsAtOnce = 100;
 
+    /// <summary>Somebody waits for a preview, so it leaves further agents to the drill that follows.</summary>
+    private const int PreviewAgentsMax = 20;
+
     private static readonly TimeSpan CallTimeout = TimeSpan.FromMinutes(1);
 
-    private readonly ConcurrentDictionary<string, Task<CheckAgentResponse>> _agents = new();
+    private readonly ConcurrentDictionary<(string Node, string Resource), Task<CheckAgentResponse>> _agents = new();
     private readonly Dictionary<(string Node, HostQuestion Question), HostFact> _facts = [];
     private readonly Dictionary<string, AgentInfo> _descriptions = [];
     private long _revision, _secrets;
     private ulong _basis;
+    private int _newAgents;
 
     public bool IsPreview => drill.Preview;
+
+    public PreviewScope? Scope => IsPreview ? drill.Scope : null;
 
     /// <summary>Whether what earlier drills found on the hosts is good enough.</summary>
     public bool ReusesFacts { get; init; }
@@ -151,14 +157,8 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
     }
 
     /// <exception cref="RpcException">The node's core or driver does not answer.</exception>
-    public Task<CheckAgentResponse> AgentAsync(string node, Object resource) => resource.Metadata.Revision == 0
-        ? Task.FromResult(new CheckAgentResponse())
-        : _agents.GetOrAdd(
-            $"agent {node} {resource.Name()} {resource.Metadata.Revision} {_secrets}", key => answers.GetAsync(
-                drill, key, "agents of " + node,
-                async () => await core.Drills.CheckAgentAsync(
-                    new CheckAgentRequest { Node = node, Resource = resource.Name(), Revision = _revision }, Options),
-                answer => answer is { Missing: "", Objection: "" }, ct));
+    public Task<CheckAgentResponse> AgentAsync(string node, Object resource) =>
+        _agents.GetOrAdd((node, resource.Name()), _ => AskAgentAsync(node, resource));
 
     /// <summary>
     /// What a device says to a node; a question that could not be put is not answered, with the reason.
@@ -203,5 +203,28 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
         {
             return new CheckFenceStepResponse { Reason = e.Status.Detail };
         }
+    }
+
+    private async Task<CheckAgentResponse> AskAgentAsync(string node, Object resource)
+    {
+        var spec = resource.Resource;
+        var definition = new ResourceSpec
+        {
+            Agent = spec.Agent,
+            Parameters = { spec.Parameters },
+            SecretParameters = { spec.SecretParameters },
+            Clone_ = spec.Clone_,
+        };
+        var key = $"agent {node} {resource.Name()} {definition.ToByteString().ToBase64()} {_secrets}";
+        var isTooMuch = IsPreview && !answers.Has(key) && Interlocked.Increment(ref _newAgents) > PreviewAgentsMax;
+        if (resource.Metadata.Revision == 0 || isTooMuch)
+        {
+            return new CheckAgentResponse();
+        }
+
+        var request = new CheckAgentRequest { Node = node, Resource = resource.Name(), Revision = _revision };
+        return await answers.GetAsync(
+            drill, key, "agents of " + node, async () => await core.Drills.CheckAgentAsync(request, Options),
+            answer => answer is { Missing: "", Objection: "" }, ct);
     }
 }

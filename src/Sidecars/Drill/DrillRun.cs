@@ -29,21 +29,23 @@ internal static class DrillRun
             throw new RpcException(new Status(StatusCode.FailedPrecondition, refusal));
         }
 
-        var now = await queries.PlanAsync(null, []);
-        snapshot = snapshot with { Proofs = Proofs.Of(snapshot, now, began) };
+        var now = queries.Scope?.Plan ?? await queries.PlanAsync(null, []);
+        snapshot = snapshot with { Proofs = queries.Scope is null ? Proofs.Of(snapshot, now, began) : [] };
         var views = await ViewsAsync(queries, snapshot);
         var answers = await DeviceAnswersAsync(queries, snapshot);
         var report = new ReportBuilder();
         report.Add(null, HostHealth.Judge(snapshot, views));
         foreach (var lost in snapshot.Online)
         {
-            var failover = lost.Witness
+            var isLeftOut = queries.Scope?.Hosts.Contains(lost.Name) == false;
+            var failover = lost.Witness || isLeftOut
                 ? Failover.None
                 : await Failover.RehearseAsync(queries, snapshot, now, lost.Name);
+            var holdsUp = isLeftOut ? now.Placements.Any(place => place.Node == lost.Name) : failover.Moves.Count > 0;
             List<DrillFinding> general =
             [
                 .. Quorum.Judge(snapshot, lost, views),
-                .. Fencing.Judge(snapshot, lost, answers, holdsUpResources: failover.Moves.Count > 0),
+                .. Fencing.Judge(snapshot, lost, answers, holdsUp),
             ];
             report.Add(lost.Name, general.Concat(failover.Findings));
             report.End(lost.Name, failover.Moves, [.. Takeovers.Of(snapshot, lost.Name, failover, general)]);

@@ -32,22 +32,28 @@ internal sealed class Admission(
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
     public async Task<List<RequestOp>> AdmitAsync(
+        ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct) =>
+        (await AdmitWithPlanAsync(before, writes, force, ct)).Writes;
+
+    /// <summary>The same, with the plan for the changed state, which spares the caller one of its own.</summary>
+    public async Task<(List<RequestOp> Writes, Plan? Plan)> AdmitWithPlanAsync(
         ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct)
     {
         var after = before.With(writes);
-        await CheckAsync(before, after, force, ct);
+        var plan = await CheckAsync(before, after, force, ct);
         var refreshes = Refreshes.Writes(Refreshes.CalledFor(before, after)).Where(one => !writes.Contains(one))
             .ToList();
-        return
+        List<RequestOp> all =
         [
             .. writes, .. refreshes, .. EarlierFiles.Keep(before, after),
             .. EarlierDefinitions.Keep(after.With(refreshes)),
         ];
+        return (all, plan);
     }
 
-    /// <summary>Checks a change by the state that it would leave.</summary>
+    /// <summary>Checks a change by the state that it would leave, and returns the plan for that state.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
-    public async Task CheckAsync(ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
+    public async Task<Plan?> CheckAsync(ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
     {
         Enforce(EmptyNodeRule.Check(before, after));
         Enforce(CutOverRule.Check(before, after));
@@ -82,6 +88,7 @@ internal sealed class Admission(
 
         // Last, so that an operator who forces a restart has heard of every other risk.
         Enforce(plan is null ? null : EditRule.Check(change, plan, earlierPlan, plans));
+        return plan;
 
         void Enforce(Objection? objection)
         {

@@ -19,9 +19,11 @@ internal sealed class DrillWarnings(DrillRouter drills, ClusterTracker tracker, 
     /// <param name="revision">Of the change; 0 for a dry run.</param>
     /// <param name="objects">What a dry run would declare.</param>
     /// <param name="deleted">What a dry run would delete.</param>
+    /// <param name="scope">What the change concerns.</param>
     /// <param name="ct">Ends it early.</param>
     public async Task<IReadOnlyList<string>> FindAsync(
-        long revision, IEnumerable<Object> objects, IEnumerable<ObjectReference> deleted, CancellationToken ct)
+        long revision, IEnumerable<Object> objects, IEnumerable<ObjectReference> deleted, PreviewScope? scope,
+        CancellationToken ct)
     {
         var snapshot = tracker.Current;
         var survived = (snapshot.Drill?.Losses ?? []).Where(loss => loss.Verdict != DrillVerdict.Fails)
@@ -38,6 +40,7 @@ internal sealed class DrillWarnings(DrillRouter drills, ClusterTracker tracker, 
             var request = new RunDrillRequest
             {
                 Preview = true,
+                Scope = scope,
                 Revision = revision,
                 Objects = { objects.Select(Masked) },
                 Deleted = { deleted },

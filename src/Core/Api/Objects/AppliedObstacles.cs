@@ -1,4 +1,3 @@
-using Microkernel.Api.Planning;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Goals;
@@ -11,11 +10,11 @@ namespace Microkernel.Api.Objects;
 /// <summary>Finds why the resources that an apply declares or places cannot run.</summary>
 internal static class AppliedObstacles
 {
-    public static IEnumerable<string> Find(IEnumerable<V1.Object> applied, ClusterSnapshot after, PlanQuery plans)
+    public static IEnumerable<string> Find(IEnumerable<V1.Object> applied, ClusterSnapshot after, Plan? plan)
     {
         var resources = applied.SelectMany(AppliedGoal.ResourcesOf)
             .SelectMany(name => after.Find(Kind.Group, name)?.Group.Members ?? [name]).Distinct().ToList();
-        if (resources.Count == 0 || plans.TryPlan(after) is not { Notices.Count: > 0 } plan || AwaitsClones(plan))
+        if (resources.Count == 0 || plan is not { Notices.Count: > 0 } || AwaitsClones(plan))
         {
             return [];
         }

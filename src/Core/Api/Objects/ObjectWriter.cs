@@ -9,6 +9,7 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
+using Microkernel.Scheduling.Plans;
 using Microkernel.Store;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -18,8 +19,8 @@ namespace Microkernel.Api.Objects;
 /// <summary>A valid change of objects.</summary>
 /// <param name="Writes">What makes it.</param>
 /// <param name="Objects">What the audit trail says of it.</param>
-/// <param name="Answer">Makes the response from the revision, which is 0 where nothing was written.</param>
-internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange> Objects, Func<long, T> Answer);
+/// <param name="Answer">Makes the response from the revision, 0 if nothing was written, and admission's plan.</param>
+internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange> Objects, Func<long, Plan?, T> Answer);
 
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
@@ -29,36 +30,41 @@ internal sealed class ObjectWriter(
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
 
-    public Task<ApplyResponse> ApplyAsync(ApplyRequest request, AuditRecord? audit, CancellationToken ct)
+    public Task<ApplyResponse> ApplyAsync(
+        ApplyRequest request, AuditRecord? audit, CancellationToken ct, Action<Plan?>? planned = null)
     {
         RefuseTwice(request.Objects);
         var prunedKeys = PrunedKeys(request);
         return ChangeAsync(
-            snapshot => PrepareAsync(snapshot, request, prunedKeys, ct), request.DryRun, request.Force, audit, ct);
+            snapshot => PrepareAsync(snapshot, request, prunedKeys, ct), request.DryRun, request.Force, audit, ct,
+            planned);
     }
 
     public Task<DeleteResponse> DeleteAsync(
         IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
-        bool force = false) =>
-        ChangeAsync(snapshot => Task.FromResult(PrepareDeletion(snapshot, references)), dryRun, force, audit, ct);
+        bool force = false, Action<Plan?>? planned = null) => ChangeAsync(
+        snapshot => Task.FromResult(PrepareDeletion(snapshot, references)), dryRun, force, audit, ct, planned);
 
     /// <summary>Prepares, admits and commits a change; again if somebody else has changed objects meanwhile.</summary>
     public async Task<T> ChangeAsync<T>(
         Func<ClusterSnapshot, Task<ObjectChange<T>>> prepare, bool dryRun, bool force, AuditRecord? audit,
-        CancellationToken ct)
+        CancellationToken ct, Action<Plan?>? planned = null)
     {
         for (var attempt = 0; attempt < TriesMax; attempt++)
         {
             var snapshot = tracker.Current;
             var change = await prepare(snapshot);
-            var writes = change.Writes.Count == 0 ? [] : await admission.AdmitAsync(snapshot, change.Writes, force, ct);
+            var (writes, plan) = change.Writes.Count == 0
+                ? ([], null)
+                : await admission.AdmitWithPlanAsync(snapshot, change.Writes, force, ct);
+            planned?.Invoke(plan);
             if (dryRun || writes.Count == 0)
             {
-                return change.Answer(0);
+                return change.Answer(0, plan);
             }
             if (await CommitAsync(snapshot, writes, audit, change.Objects, ct) is { } revision)
             {
-                return change.Answer(revision);
+                return change.Answer(revision, plan);
             }
         }
         throw CallErrors.Aborted("the objects are changed all the time: try again");
@@ -129,10 +135,11 @@ internal sealed class ObjectWriter(
         response.Warnings.Add(response.FieldWarnings.Select(FieldWarnings.Sentence));
         var made = changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one })
             .Concat(gone.Select(found => new AuditChange { Old = found }));
-        return new(changes, [.. made], revision => new ApplyResponse(response)
+        return new(changes, [.. made], (revision, plan) => new ApplyResponse(response)
         {
             Revision = revision,
-            Obstacles = { AppliedObstacles.Find(request.Objects, planned, plans) },
+            Obstacles = { AppliedObstacles.Find(request.Objects, planned, plan ?? plans.TryPlan(planned)) },
+            AllPlaced = plan?.Notices.All(notice => notice.Code != "no-node") == true,
         });
     }
 
@@ -162,7 +169,7 @@ internal sealed class ObjectWriter(
         var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
         return new(
             Deleting(snapshot, gone, []), gone.ConvertAll(found => new AuditChange { Old = found }),
-            revision => new DeleteResponse { Warnings = { warnings }, Revision = revision });
+            (revision, _) => new DeleteResponse { Warnings = { warnings }, Revision = revision });
     }
 
     /// <summary>Commits admitted changes, and who made them; null when somebody else was quicker.</summary>

@@ -39,7 +39,7 @@ internal sealed class ResourceRenamer(ObjectWriter writer)
         return new(
             [.. ObjectWrites.Of(renaming.Changes), .. Requests(snapshot, from, to)],
             [.. renaming.Changes.Select(change => new AuditChange { Old = change.Old, New = change.New })],
-            revision => new RenameResponse
+            (revision, _) => new RenameResponse
             {
                 Object = renamed.Reference(),
                 References = { renaming.Changes.Where(one => one.Old != subject).Select(one => one.New.Reference()) },

@@ -8,6 +8,7 @@ using Microkernel.Api.Security;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
+using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 
@@ -35,13 +36,17 @@ internal sealed class ObjectServiceImpl(
                 $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time");
         }
 
-        var response = await writer.ApplyAsync(request, trail.Begin(context, "", ""), context.CancellationToken);
+        Plan? plan = null;
+        var response = await writer.ApplyAsync(
+            request, trail.Begin(context, "", ""), context.CancellationToken, admitted => plan = admitted);
         AuditInterceptor.MarkWritten(context);
         if (response.Results.Any(result => result.Change != ApplyResult.Types.Change.Unchanged))
         {
+            var changed = request.Objects
+                .Where((_, at) => response.Results[at].Change != ApplyResult.Types.Change.Unchanged);
             var warnings = await drill.FindAsync(
                 response.Revision, request.DryRun ? request.Objects : [], request.DryRun ? request.Prune : [],
-                context.CancellationToken);
+                PreviewScopes.Of(tracker.Current, plan, changed, request.Prune), context.CancellationToken);
             response.Warnings.Add(warnings);
             response.FieldWarnings.Add(warnings.Select(FieldWarnings.General));
         }
@@ -52,11 +57,14 @@ internal sealed class ObjectServiceImpl(
     public override async Task<DeleteResponse> Delete(DeleteRequest request, ServerCallContext context)
     {
         CheckCount("objects", request.Objects.Count);
+        Plan? plan = null;
         var response = await writer.DeleteAsync(
-            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken, request.Force);
+            request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken, request.Force,
+            admitted => plan = admitted);
         AuditInterceptor.MarkWritten(context);
         response.Warnings.Add(await drill.FindAsync(
-            response.Revision, [], request.DryRun ? request.Objects : [], context.CancellationToken));
+            response.Revision, [], request.DryRun ? request.Objects : [],
+            PreviewScopes.Of(tracker.Current, plan, [], request.Objects), context.CancellationToken));
         return response;
     }
 

@@ -10,8 +10,7 @@ internal sealed class Companions(ClusterQueries queries, DrillSnapshot snapshot,
 
     /// <summary>What the processes of a resource use on a node; without a type where that is not known.</summary>
     public async Task<HostFact> ServiceAsync(string resource, string node) =>
-        snapshot.Resource(resource) is { } declared && snapshot.InstanceOn(resource, node) is not null
-        && HostRequirements.Processes(declared) is { } question && await queries.ComparesServicesAsync(node)
+        ProcessesOf(resource, node) is { } question && await queries.ComparesServicesAsync(node)
             ? await queries.FactAsync(node, question)
             : new HostFact();
 
@@ -59,11 +58,20 @@ internal sealed class Companions(ClusterQueries queries, DrillSnapshot snapshot,
     private async Task<List<SocketName>> PortsAsync(IEnumerable<(string Resource, string Node)> services)
     {
         var ports = new List<SocketName>();
-        foreach (var (resource, node) in services)
+        foreach (var host in services.GroupBy(one => one.Node, one => ProcessesOf(one.Resource, one.Node)))
         {
-            ports.AddRange(Provisions.PortsOf(await ServiceAsync(resource, node)));
+            if (host.OfType<HostQuestion>().ToList() is { Count: > 0 } questions
+                && await queries.ComparesServicesAsync(host.Key))
+            {
+                ports.AddRange((await queries.FactsAsync(host.Key, questions)).SelectMany(Provisions.PortsOf));
+            }
         }
 
         return ports;
     }
+
+    private HostQuestion? ProcessesOf(string resource, string node) =>
+        snapshot.Resource(resource) is { } declared && snapshot.InstanceOn(resource, node) is not null
+            ? HostRequirements.Processes(declared)
+            : null;
 }

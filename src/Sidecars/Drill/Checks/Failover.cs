@@ -41,6 +41,12 @@ internal sealed record Failover(IReadOnlyList<DrillMove> Moves, IReadOnlyList<Dr
         {
             faults = [];
             var companions = new Companions(queries, snapshot, places);
+            // All hosts begin to validate now. Each check below waits for its own answer, or its exception.
+            foreach (var (resource, _, target) in places.Starts)
+            {
+                _ = queries.AgentAsync(target, resource);
+            }
+
             foreach (var (resource, source, target) in places.Starts.Concat(places.Heirs))
             {
                 var check = new Target(queries, snapshot, companions, resource, source, target);

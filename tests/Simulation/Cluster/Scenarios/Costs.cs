@@ -1,3 +1,6 @@
+using Microkernel.Api.Drills;
+using Microkernel.Api.Planning;
+using Microkernel.Api.Services;
 using Microkernel.V1;
 using Simulation.Cluster.Administration;
 using Simulation.Cluster.Faults;
@@ -10,7 +13,7 @@ namespace Simulation.Cluster.Scenarios;
 internal static class Costs
 {
     [Scenario(4, Hazards.Administration)]
-    public static void Start_Of500Resources_TakesFewPlansAndEntries(Script script)
+    public static void Start_Of500Resources_TakesFewPlansEntriesAndKeys(Script script)
     {
         var site = Steady(script);
         script.World.Agents!.AreQuick = true;
@@ -27,6 +30,36 @@ internal static class Costs
         var entries = site.Leader.Snapshot.Revision - revision;
         script.World.Tell("world", $"{plans} plans and {entries} entries");
         script.World.Check(plans <= 25 && entries <= 1500, "work is shared", $"{plans} plans, {entries} entries");
+        var records = site.Leader.Snapshot.StoredResources;
+        Expect(records.Count > 1000 && records.Keys.Count(records.HasOwnKey) == 500);
+    }
+
+    [Scenario(8, Hazards.Administration)]
+    public static void Change_OfOneResource_TakesThreePlans(Script script)
+    {
+        var site = Steady(script);
+        Declare(site, 16);
+        script.Within(120, () => site.IsSteady && site.Services.Copies.Count() == 16);
+        script.Throughout(10, () => site.IsSteady);
+        var (leader, planner) = (site.Leader!, script.World.Planner);
+        var queries = leader.Get<PlanQuery>();
+        var plans = -queries.Made;
+        script.World.Planner = input =>
+        {
+            plans++;
+            return planner(input);
+        };
+        var request = new ApplyRequest();
+        request.Objects.Add(Stage.Read("Resource r1 = parameters: { id: s1 }, priority: 5"));
+        var response = new ApplyResponse();
+
+        site.Ask(leader, async () => response = await leader.Create<ObjectServiceImpl>().Apply(request, Call));
+        script.Throughout(3, () => site.Services.Copies.Count() == 16);
+
+        // A drill's preview plans the loss of each host of its scope, and mkctl asks for a plan unless all is placed.
+        plans += queries.Made + (response.AllPlaced ? 0 : 1);
+        plans += PreviewScopes.Of(leader.Snapshot, queries.ReadCurrent(), request.Objects, [])!.Hosts.Count;
+        script.World.Check(plans == 3, "work is shared", $"{plans} plans");
     }
 
     [Scenario(2, Hazards.Administration)]
