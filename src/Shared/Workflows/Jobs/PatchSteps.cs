@@ -72,7 +72,9 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         Patch.Nodes.Add(nodes);
         job.Total = (uint)nodes.Count;
         Describe("", isPatched: false);
-        return status.Unrest() is { } problem
+
+        // The next phase waits for a transition. The leader still shows one for a moment after its last action.
+        return new GetStatusResponse(status) { Transition = null }.Unrest() is { } problem
             ? new JobStep.Fail($"The cluster is not well: {problem}.")
             : new JobStep.Enter(JobPhase.Drilling);
     }

@@ -56,6 +56,22 @@ internal static class Jobs
         script.Settle();
     }
 
+    [Scenario(3, Hazards.SlowAgents)]
+    public static void Patch_StartedDuringATransition_WaitsForItsEnd(Script script)
+    {
+        var site = new JobSite(script);
+        var host = script.PlaceOf("disk");
+        script.World.Moods.Set(host, "disk", ResourceAction.Stop, AgentMood.Long);
+        script.Change(host, Kind.Resource, "disk", disk => disk.Resource.TargetRole = TargetRole.Stopped);
+        script.Wait(1);
+
+        site.Start(Patch("upgrade", host.Name));
+
+        script.Within(30, () => site.Last.Waiting.Contains("stop disk", StringComparison.Ordinal));
+        ExpectSuccess(site.AwaitEnd());
+        script.Change(host, Kind.Resource, "disk", disk => disk.Resource.TargetRole = TargetRole.Started);
+    }
+
     [Scenario(3)]
     public static void Patch_CommandFails_StaysInTheStatusUntilTheHostIsBack(Script script)
     {
