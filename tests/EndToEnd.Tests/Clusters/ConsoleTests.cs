@@ -34,6 +34,34 @@ public sealed class ConsoleTests : InstancesTest
         PlayOnClusterAsync("tasks", "migration.yaml", "promotable.yaml");
 
     [Fact]
+    public async Task Sidecar_ItsJobIsCancelledAndItsRecipeApplied_InTheBrowser()
+    {
+        await BuildAsync();
+        await using var running = await StartClusterAsync();
+        foreach (var node in running.Cluster.Nodes.Values)
+        {
+            await node.InstallDriver(ClusterPrograms.Jobs).StartAsync(Cancellation);
+            await node.InstallDrill().StartAsync(Cancellation);
+        }
+
+        await running.Cluster.WaitForAsync(
+            Scenario.Observer,
+            status => status.Nodes.All(node =>
+                node.Drivers.Count(one => one is { Name: "jobs" or "drill", State: V1.DriverState.Active }) == 2),
+            "both sidecars on each node", Patience);
+        var patch = running.Observer.Host.ExecuteAsync(
+            [
+                ClusterPrograms.OnHost(ClusterPrograms.Client), "node", "patch", "--node", "vapp2", "--yes",
+                "--no-reboot", "--allow-warnings", "--", "sleep", "infinity",
+            ],
+            Timeout, Cancellation);
+
+        await PlayOnAsync(running, "jobs");
+
+        Assert.Contains("cancelled", (await patch).Error, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
     public async Task FirstRun_InTheBrowserOfAnEmptyHost_FoundsAClusterThatASecondHostJoins()
     {
         await BuildAsync();
@@ -93,6 +121,11 @@ public sealed class ConsoleTests : InstancesTest
             await ApplyAsync(running, sample);
         }
 
+        await PlayOnAsync(running, file);
+    }
+
+    private static async Task PlayOnAsync(RunningCluster running, string file)
+    {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var network = running.Lab.Topology.Network(LabTopology.Service);
         var ports = running.Cluster.Nodes.Keys.ToDictionary(node => node, _ => TestPorts.Reserve());

@@ -91,11 +91,13 @@ public sealed class FloatingAddressTests : LabTest
         await TypeAsync(lab, "mkctl set front-check command=false");
 
         await cluster.WaitForAsync(
-            Second, status => status.Problems.Count(one => one.Code == "MK-CHECK-FAILED") == 2, "reports", Patience);
+            Second,
+            status => status.Problems.Any(one => one.Code == "MK-CHECK-FAILED"
+                && status.Nodes.All(node => one.Message.Contains(node.Name, StringComparison.Ordinal))),
+            "the failure on both hosts", Patience);
         await TypeAsync(lab, """
-            mkctl status
             mkctl plan | grep 'Nothing to do'
-            mkctl set front-check spec.agent=check:port command- port=81 2>&1 | grep 'has not passed'
+            mkctl set front-check spec.agent=check:port command= port=81 2>&1 | grep 'has not passed'
             """);
         Assert.True(await HasAddressAsync(lab, First));
         await TypeAsync(lab, "mkctl set front-check command='/etc/init.d/httpd status'");
