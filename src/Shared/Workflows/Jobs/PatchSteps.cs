@@ -157,7 +157,9 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         {
             node.Node.Leave = true;
             var outlook = await calls.OutlookAsync(new GetPlanRequest { Objects = { node } });
-            if (Unsettled(outlook.Status) is { } reason)
+
+            // A standby has stopped this host's copies, so the other hosts are needed until it returns.
+            if ((node.Node.Standby ? outlook.Status.Unrest() : Unsettled(outlook.Status)) is { } reason)
             {
                 return new JobStep.Wait(reason);
             }
