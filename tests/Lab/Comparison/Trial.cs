@@ -22,8 +22,8 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
     private const int CommandsPerHost = 10;
     private const string PidFile = "/run/httpd.pid", Noticed = "/run/noticed";
 
-    /// <summary>What follows a start is over by then, and the rest holds each duty of a minute once.</summary>
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(30), Rest = TimeSpan.FromSeconds(60);
+    /// <summary>Unused sidecars are idle by then, and the rest holds each duty of a minute once.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(60), Rest = TimeSpan.FromSeconds(60);
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
@@ -56,7 +56,7 @@ internal sealed class Trial(IReadOnlyList<Host> hosts, Commands commands)
             await Task.Delay(500, limit.Token);
         }
 
-        await Task.Delay(Settling, ct);
+        await Task.Delay(Settling / 2, ct);
         return
         [
             Spread($"status with {ManyResources} resources", await TimeAsync(commands.Status, ct)),

@@ -44,8 +44,12 @@ internal static class CostCommand
         return command;
     }
 
-    private static Task ProbeAsync(CostTrial trial) =>
-        trial.MeasureAsync("a probe or start, with 12 nodes and 120 resources", 13 * 120, () => trial.StartAsync(120));
+    private static async Task ProbeAsync(CostTrial trial)
+    {
+        await trial.StartAsync(12);
+        await trial.SettleAsync();
+        await trial.MeasureAsync("a probe, with 12 nodes and 120 new resources", 12 * 120, () => trial.ProbeAsync(120));
+    }
 
     private static async Task FailOverAsync(CostTrial trial)
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Comparison;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Load.Watching;
@@ -46,6 +47,21 @@ internal sealed class CostTrial(JoinedCluster cluster, CancellationToken ct) : I
     {
         await cluster.DeclareAsync(resources, "ocf:lab:light", ct);
         await WaitAsync(() => _files.CountRunning(1) == resources);
+    }
+
+    /// <summary>Declares disabled resources. A node is joining until it has probed all of them.</summary>
+    public async Task ProbeAsync(int resources)
+    {
+        await cluster.ApplyAsync(
+            Enumerable.Range(1, resources).Select(number => $"kind: Resource\nmetadata: {{ name: p{number} }}\n"
+                + $"spec: {{ agent: 'ocf:lab:light', parameters: {{ state: /run/p{number} }}, targetRole: Stopped }}"),
+            ct);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        limit.CancelAfter(SizeTrial.Patience);
+        while ((await CoreSocket.StatusAsync(cluster.Hosts[0])).Nodes.Any(node => node.State != V1.NodeState.Online))
+        {
+            await Task.Delay(500, limit.Token);
+        }
     }
 
     /// <summary>Prints a row for one of so many pieces.</summary>
