@@ -22,13 +22,13 @@ internal sealed class AnswerCache(TimeSpan interval, TimeProvider time) : IDispo
     /// <summary>Returns an answer that the drill may reuse, or asks.</summary>
     /// <param name="drill">Says what may be reused.</param>
     /// <param name="key">Changes with anything declared that the answer depends on.</param>
-    /// <param name="queue">One question of a queue is asked at a time: many fence devices allow a single
-    /// session.</param>
+    /// <param name="queue">Its name, and how many of its questions are asked at a time.</param>
     /// <param name="ask">Asks; an exception is not kept.</param>
     /// <param name="isGood">A bad answer is reused by previews only.</param>
     /// <param name="ct">Ends the wait.</param>
     public async Task<T> GetAsync<T>(
-        RunDrillRequest drill, string key, string queue, Func<Task<T>> ask, Func<T, bool> isGood, CancellationToken ct)
+        RunDrillRequest drill, string key, (string Name, int AtOnce) queue, Func<Task<T>> ask, Func<T, bool> isGood,
+        CancellationToken ct)
         where T : class
     {
         if (_answers.TryGetValue(key, out var kept) && kept.Answer is T known &&
@@ -37,7 +37,7 @@ internal sealed class AnswerCache(TimeSpan interval, TimeProvider time) : IDispo
             return known;
         }
 
-        var turn = _turns.GetOrAdd(queue, _ => new SemaphoreSlim(1));
+        var turn = _turns.GetOrAdd(queue.Name, _ => new SemaphoreSlim(queue.AtOnce));
         await turn.WaitAsync(ct);
         try
         {

@@ -11,7 +11,7 @@ namespace Microkernel.Drill;
 /// <summary>The read-only queries that one drill makes of the cluster. Nothing here changes anything.</summary>
 internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunDrillRequest drill, CancellationToken ct)
 {
-    private const int QuestionsAtOnce = 100;
+    private const int QuestionsAtOnce = 100, AgentsAtOnce = 4;
 
     /// <summary>Somebody waits for a preview, so it leaves further agents to the drill that follows.</summary>
     private const int PreviewAgentsMax = 20;
@@ -183,7 +183,8 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
             return await answers.GetAsync(
                 drill,
                 $"device {node} {level.Name()} {index} {level.Metadata.Revision} {device.Metadata.Revision} {_secrets}",
-                "device " + device.Name(),
+                // Many devices allow a single session.
+                ("device " + device.Name(), AtOnce: 1),
                 // As often as a fencing tries: the device may have been busy with the leader's own check.
                 async () =>
                 {
@@ -223,8 +224,10 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
         }
 
         var request = new CheckAgentRequest { Node = node, Resource = resource.Name(), Revision = _revision };
+        // A preview must not queue behind all questions of a drill.
         return await answers.GetAsync(
-            drill, key, "agents of " + node, async () => await core.Drills.CheckAgentAsync(request, Options),
+            drill, key, ($"agents of {node} {IsPreview}", AgentsAtOnce),
+            async () => await core.Drills.CheckAgentAsync(request, Options),
             answer => answer is { Missing: "", Objection: "" }, ct);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class IdleDrivers(
     DriverRegistry drivers, DriverDemand demand, IQuorum quorum, CoreOptions options, NodeIdentity self,
     KernelContext context) : Controller(minInterval: TimeSpan.FromMilliseconds(100))
 {
-    /// <summary>Between two checks of a driver that may become idle, or whose last resources may stop.</summary>
+    /// <summary>A new leader starts its drill only at the next check, since its failover is more urgent.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
     private HashSet<DriverConnection> _needed = [];
@@ -23,7 +23,6 @@ internal sealed class IdleDrivers(
     {
         drivers.Changed += Wake;
         on.Change(now => now.ObjectsRevision);
-        on.Change(now => (now.Leader, now.Members, now.Reports));
         on.Change(StoredJobs.AnyRuns);
     }
 
@@ -52,6 +51,6 @@ internal sealed class IdleDrivers(
             }
         }
 
-        return spare.Count > 0 || !snapshot.Deletions.IsEmpty ? PollInterval : null;
+        return PollInterval;
     }
 }

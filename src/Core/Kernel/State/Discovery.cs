@@ -49,7 +49,7 @@ internal static class Discovery
             .Where(name => !leftOut.Contains(name) && !(snapshot.UniqueClones.Contains(name)
                 ? snapshot.Resources.On(node).Any(pair => pair.Value.Incarnation == incarnation
                     && InstanceNames.ResourceOf(pair.Key.Resource) == name)
-                : snapshot.Resources.GetValueOrDefault(new ResourceOnNode(node, name))?.Incarnation == incarnation));
+                : snapshot.Resources.IncarnationOf(new ResourceOnNode(node, name)) == incarnation));
     }
 
     /// <summary>

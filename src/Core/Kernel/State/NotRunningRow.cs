@@ -36,13 +36,17 @@ internal sealed class NotRunningRow
 
     public bool Contains(string instance) => Findings.ContainsKey(instance);
 
-    public ResourceRecord? Find(string instance) => !Findings.TryGetValue(instance, out var found) ? null : new()
+    public string? IncarnationOf(string instance) => Findings.GetValueOrDefault(instance).Incarnation;
+
+    public ResourceRecord? Find(string instance) =>
+        Findings.TryGetValue(instance, out var found) ? found.WriteTo(new ResourceRecord()) : null;
+
+    /// <summary>Converts all records. Creating them would take most of the time, so one object is reused.</summary>
+    public T[] ConvertAll<T>(Func<string, ResourceRecord, T> convert)
     {
-        State = RecordedState.Stopped,
-        Incarnation = found.Incarnation,
-        StoppedAs = found.StoppedAs,
-        LookedRevision = found.LookedRevision,
-    };
+        var record = new ResourceRecord();
+        return [.. Findings.Select(pair => convert(pair.Key, pair.Value.WriteTo(record)))];
+    }
 
     /// <summary>The instances that were added, probed again or dropped since an earlier row.</summary>
     public IEnumerable<string> ChangedSince(NotRunningRow earlier) => this == earlier
@@ -71,5 +75,15 @@ internal sealed class NotRunningRow
         return findings;
     }
 
-    private readonly record struct Finding(string Incarnation, ulong StoppedAs, long LookedRevision);
+    private readonly record struct Finding(string Incarnation, ulong StoppedAs, long LookedRevision)
+    {
+        public ResourceRecord WriteTo(ResourceRecord record)
+        {
+            record.State = RecordedState.Stopped;
+            record.Incarnation = Incarnation;
+            record.StoppedAs = StoppedAs;
+            record.LookedRevision = LookedRevision;
+            return record;
+        }
+    }
 }

@@ -53,6 +53,10 @@ internal sealed class ResourceRecords : IReadOnlyDictionary<ResourceOnNode, Reso
     /// <summary>Whether a record has a key of its own in the store.</summary>
     public bool HasOwnKey(ResourceOnNode at) => NodeOf(at.Node).HasOwnKey(at.Resource);
 
+    /// <summary>The run of a core that has written a record; null where there is none.</summary>
+    public string? IncarnationOf(ResourceOnNode at) =>
+        HasOwnKey(at) ? this[at].Incarnation : RowOf(at.Node).IncarnationOf(at.Resource);
+
     /// <summary>Whether there is a record that is not notable.</summary>
     public bool IsPlain(ResourceOnNode at) => !NodeOf(at.Node).Notable.ContainsKey(at.Resource) && ContainsKey(at);
 

@@ -25,6 +25,9 @@ internal sealed class LeaderController(
     /// <summary>Longest rest between two plans; what happened meanwhile goes into one.</summary>
     private static readonly TimeSpan RestMax = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Each pass looks at all nodes, so with many of them it waits for several actions to end.</summary>
+    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(20);
+
     /// <summary>Rests take so many times as long as planning, which leaves the processors to the agents.</summary>
     private const int RestFactor = 3;
 
@@ -59,6 +62,7 @@ internal sealed class LeaderController(
         snapshot = tracker.Current;
         if (planner.IsTimely(executor.Holds(snapshot)) && executor.Continue(snapshot, ct))
         {
+            await Task.Delay(ClusterSize.IsLarge(snapshot) ? Gathering : TimeSpan.Zero, time, ct);
             return PollInterval;
         }
 

@@ -42,9 +42,7 @@ internal sealed class ObservationCache
             Keys = kept.Keys.Source == keys
                 ? kept.Keys
                 : new(keys, [.. keys.Select(pair => Observe(pair.Key, Tables.Resources.Parse(pair.Value)))]),
-            Row = kept.Row.Source == row
-                ? kept.Row
-                : new(row, [.. row.Instances.Select(instance => Observe(instance, row.Find(instance)!))]),
+            Row = kept.Row.Source == row ? kept.Row : new(row, row.ConvertAll(Observe)),
         };
         _nodes[node] = kept;
         var overridden = records.NotableOn(node).Select(pair => pair.Key.Resource).Concat(keys.Keys).ToHashSet();
