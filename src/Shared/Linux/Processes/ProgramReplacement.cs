@@ -12,6 +12,8 @@ public static unsafe partial class ProgramReplacement
     /// <summary>Exit code when the program could not be replaced (sysexits.h, EX_TEMPFAIL).</summary>
     public const int FailedExitCode = 75;
 
+    private const int CloneFileSystem = 0x200;
+
     /// <summary>
     /// Path of the program that runs; where a package has replaced it, that of the new file. For a packaged driver or
     /// sidecar it is the path of its link, whose name tells the file that they share what to run.
@@ -29,10 +31,16 @@ public static unsafe partial class ProgramReplacement
             pointers[i] = (byte*)Marshal.StringToCoTaskMemUTF8(all[i]);
         }
 
+        // While a thread that shares its working directory is in execve(2), the others cannot start threads, which the
+        // runtime answers with a crash.
+        _ = Unshare(CloneFileSystem);
         _ = Replace(program, pointers);
         return Marshal.GetLastPInvokeErrorMessage();
     }
 
     [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Replace(string path, byte** arguments);
+
+    [LibraryImport("libc", EntryPoint = "unshare")]
+    private static partial int Unshare(int flags);
 }
