@@ -18,7 +18,7 @@ public sealed class ProbeBatchTests
     [Fact]
     public async Task Probe_BesideAnother_EndsWithItAlsoWhenThatFails()
     {
-        var (slow, quick) = (_batch.RunAsync(() => _slow.Task), Quick());
+        var (slow, quick) = (_batch.RunAsync(() => _slow.Task, () => false), Quick());
         Assert.False(quick.IsCompleted);
 
         _slow.SetException(new IOException());
@@ -30,7 +30,7 @@ public sealed class ProbeBatchTests
     [Fact]
     public async Task Probe_BesideOneThatHangs_EndsAfterTheLongestWait()
     {
-        var (slow, quick) = (_batch.RunAsync(() => _slow.Task), Quick());
+        var (slow, quick) = (_batch.RunAsync(() => _slow.Task, () => false), Quick());
 
         _time.Advance(WaitMax);
 
@@ -38,5 +38,5 @@ public sealed class ProbeBatchTests
         Assert.False(slow.IsCompleted);
     }
 
-    private Task<string> Quick() => _batch.RunAsync(() => Task.FromResult("quick"));
+    private Task<string> Quick() => _batch.RunAsync(() => Task.FromResult("quick"), () => false);
 }

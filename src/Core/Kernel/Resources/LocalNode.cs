@@ -106,7 +106,7 @@ internal sealed class LocalNode(
         {
             var batch = ClusterSize.IsLarge(tracker.Current) ? _ofManyNodes : _ofManyResources;
             var isBatched = IsBatched(request);
-            var response = await (isBatched ? batch.RunAsync(SendAsync) : SendAsync());
+            var response = await (isBatched ? batch.RunAsync(SendAsync, IsFound) : SendAsync());
             // Quick probes come in ever larger portions, and slow ones never make a long queue.
             response.ProbesMax = isBatched ? (uint)Math.Min(2 * batch.Size, Transaction.BatchMax) : 0;
             // What the agent reported of the node, such as a promotion score, is visible no later than the result.
@@ -124,5 +124,7 @@ internal sealed class LocalNode(
         }
 
         Task<ExecuteResponse> SendAsync() => workers.Of(instance).ExecuteAsync(request, isOfLeader: true);
+
+        bool IsFound() => local.RecordOf(instance) is { State: not RecordedState.Stopped };
     }
 }

@@ -42,6 +42,7 @@ internal static class MultipleActiveStop
             stopping, FailureCounts.Describe("monitor", found, context), FailureCounts.TimeoutOf(snapshot, resource));
     }
 
-    private static bool Runs(ResourceRecord record) =>
+    /// <summary>Whether it is a copy of its own, and no end of a migration.</summary>
+    public static bool Runs(ResourceRecord record) =>
         record is { State: RecordedState.Started, MigratedTo: "", ExpectedFrom: "" };
 }

@@ -13,8 +13,8 @@ internal sealed class ProbeBatch(TimeSpan waitMax, TimeProvider time)
     /// <summary>How many probes ended in time for the last write.</summary>
     public int Size { get; private set; }
 
-    /// <summary>Runs a probe, and then waits for the others.</summary>
-    public async Task<T> RunAsync<T>(Func<Task<T>> probe)
+    /// <summary>Runs a probe, and then waits for the others, unless its result is urgent.</summary>
+    public async Task<T> RunAsync<T>(Func<Task<T>> probe, Func<bool> isUrgent)
     {
         _running++;
         try
@@ -32,7 +32,7 @@ internal sealed class ProbeBatch(TimeSpan waitMax, TimeProvider time)
 
             Size++;
             var batch = _released;
-            if (_running == 0)
+            if (_running == 0 || isUrgent())
             {
                 batch.TrySetResult();
             }

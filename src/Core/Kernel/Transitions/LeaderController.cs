@@ -104,6 +104,7 @@ internal sealed class LeaderController(
         await writer.WriteAsync(Restarts.Forget(snapshot, plan), ct);
         ct.ThrowIfCancellationRequested();
         executor.Dispatch(plan, snapshot, dispatched, ct);
+        await writer.WriteAsync(Restarts.OfSurplus(snapshot, publisher.UnderWayKeys, time.GetUtcNow()), ct);
         _rest = (time.Uptime() + (RestFactor * took < RestMax ? RestFactor * took : RestMax), snapshot.Members);
     }
 }

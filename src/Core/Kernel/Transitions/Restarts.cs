@@ -1,5 +1,7 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
@@ -23,14 +25,36 @@ internal static class Restarts
             ActiveState.Anywhere(snapshot)
                 .Where(pair => pair.Value.State == RecordedState.Started
                     && members.Contains(InstanceNames.ResourceOf(pair.Key.Resource)))
-                .Select(pair => new RunningCopy
-                {
-                    Node = pair.Key.Node,
-                    Instance = pair.Key.Resource,
-                    StartSequence = pair.Value.StartSequence,
-                }),
+                .Select(pair => CopyOf(pair.Key, pair.Value)),
         },
         };
+
+    /// <summary>
+    /// Writes that make <c>multipleActive: StopStart</c> persist where one copy can stop before another, whose node may
+    /// be joining or busy. The next plan would take the remaining copy for legitimate.
+    /// </summary>
+    public static IReadOnlyList<RequestOp> OfSurplus(
+        ClusterSnapshot snapshot, IEnumerable<ActionKey> underWay, DateTimeOffset now)
+    {
+        var stops = underWay.Where(action => action.Kind == ActionKind.Stop)
+            .Select(action => new ResourceOnNode(action.Node, action.Resource)).ToHashSet();
+        var writes =
+            from instance in stops.Where(at => RestartsAllCopies(snapshot, at.Resource) && Runs(at))
+                .Select(at => at.Resource).Distinct()
+            let late = snapshot.Members.Keys.Select(node => new ResourceOnNode(node, instance))
+                .Where(at => !stops.Contains(at) && Runs(at) && !Concerns(snapshot, at, snapshot.Resources[at]))
+                .Select(at => CopyOf(at, snapshot.Resources[at])).ToList()
+            where late.Count > 0
+            select Tables.Restarts.Put(
+                Tables.RestartKey(instance, snapshot.Revision),
+                new() { Resource = InstanceNames.ResourceOf(instance), Time = now.ToTimestamp(), Copies = { late } });
+        return [.. writes.Take(Transaction.BatchMax)];
+
+        bool Runs(ResourceOnNode at) => snapshot.Resources.HasOwnKey(at)
+            && snapshot.Resources[at] is { Pending: PendingOrder.Unspecified } record && MultipleActiveStop.Runs(record)
+            && snapshot.Members.GetValueOrDefault(at.Node)?.State == MemberState.Online
+            && snapshot.IsManagedOn(at.Resource, at.Node) && Claims.IsCurrent(snapshot, at, record);
+    }
 
     /// <summary>
     /// Whether a copy has to be stopped for a restart, or was. What has failed meanwhile is recovered by its own
@@ -56,4 +80,12 @@ internal static class Restarts
                 plan.Actions.Any(action => action.Kind == ActionKind.Start && action.Node == copy.Node
                     && action.Resource == copy.Instance));
     }
+
+    private static bool RestartsAllCopies(ClusterSnapshot snapshot, string instance) =>
+        snapshot.DeclarationOf(instance)?.Resource.MultipleActive
+            is V1.MultipleActive.Unspecified or V1.MultipleActive.StopStart
+        && snapshot.CloneOf(InstanceNames.ResourceOf(instance)) is not { GloballyUnique: false };
+
+    private static RunningCopy CopyOf(ResourceOnNode at, ResourceRecord record) =>
+        new() { Node = at.Node, Instance = at.Resource, StartSequence = record.StartSequence };
 }

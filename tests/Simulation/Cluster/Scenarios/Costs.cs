@@ -75,6 +75,19 @@ internal static class Costs
         Expect(site.Services.Stopped.Count < 50);
     }
 
+    [Scenario(4)]
+    public static void SecondCopy_WhoseStopHasToWait_IsStoppedLikeTheFirst(Script script)
+    {
+        var stage = new Stage(script).Then("Resource a; Cluster cluster = batchLimit: 1").Mark();
+        stage.Bench.StartByHand(stage["n2"], "a");
+
+        script.Insist("refreshes", core => core.Operations.Refresh(new() { Resource = "a" }, Call));
+
+        var actions = stage.Rest().Actions;
+        Expect(actions.StartsWith("stop a@n1, stop a@n2, start a@", StringComparison.Ordinal), actions);
+        Expect(script.Leader.Core!.Snapshot.Restarts.IsEmpty);
+    }
+
     private static Site Steady(Script script)
     {
         var site = new Site(script);
