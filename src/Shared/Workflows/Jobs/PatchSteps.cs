@@ -38,7 +38,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     };
 
     /// <summary>A host refuses calls while its drill sidecar is upgraded, or has yet to start after a boot.</summary>
-    private static async Task<JobStep> OnHostAsync(Func<Task<JobStep>> step)
+    private async Task<JobStep> OnHostAsync(Func<Task<JobStep>> step)
     {
         try
         {
@@ -47,6 +47,10 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
         {
             return new JobStep.Wait(e.Status.Detail);
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Unavailable && job.Phase == JobPhase.Rebooting)
+        {
+            return new JobStep.Wait("it does not answer yet");
         }
     }
 

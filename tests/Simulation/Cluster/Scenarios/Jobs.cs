@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Api.Jobs;
 using Microkernel.Api.Objects;
+using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Store;
 using Microkernel.V1;
@@ -175,6 +176,23 @@ internal static class Jobs
                 Expect(job.Failure?.Message.Contains("migrate_", StringComparison.Ordinal) != false, $"{job}");
                 Expect(!Status(script.Leader).Nodes.Any(node => node.Standby));
             });
+    }
+
+    [Scenario(2, Hazards.Migration)]
+    public static void Patch_WhoseStandbyLeavesOneCopyOfADisk_PatchesTheEmptyHost(Script script)
+    {
+        var site = new JobSite(script);
+        var host = script.PlaceOf("mail");
+        var other = script.World.Hosts.First(one => one != host);
+        var eitherCopy = Tables.Attributes.Put(
+            new(other.Name, $"needs:{ClusterManifest.Replica}"), new() { Value = "1 1 n1 n2", Lasting = true });
+        script.Ask(other, core => core.Get<StateWriter>().CommitAsync(new Transaction(eitherCopy), core.Process.Ended));
+
+        site.Start(Patch("upgrade", host.Name));
+
+        script.Within(120, () => site.Last.Checkpoint is { Standby: true }
+            && Status(other).Nodes.Any(node => node.Needed.Length > 0));
+        ExpectSuccess(site.AwaitEnd());
     }
 
     [Scenario(3)]
