@@ -53,6 +53,7 @@ public sealed class PatchedGuestTests : GuestTest
         if (!sample.IsCompleted)
         {
             await host.KillAsync(Cancellation);
+            await EventuallyAsync(async () => !await host.IsOnAsync(Cancellation), $"{node} off");
             await host.TurnOnAsync(Cancellation);
         }
     }

@@ -62,8 +62,8 @@ public sealed class AnsibleTests : LabTest
         Assert.NotEqual(process, (await ServingAsync(cluster, "10.1.4.151")).Process);
         Assert.DoesNotContain(
             "Resource/old", await cluster.Admin.ShellAsync("mkctl get resources -o name"), StringComparison.Ordinal);
-        await AssertRiskNeedsForceAsync(cluster);
         await AssertSecretsAreKeptAsync(cluster, ansible);
+        await AssertRiskNeedsForceAsync(cluster);
     }
 
     [Fact]
@@ -135,8 +135,8 @@ public sealed class AnsibleTests : LabTest
     private static async Task AssertRiskNeedsForceAsync(SystemdCluster cluster)
     {
         const string Prune =
-            "ansible n2 --diff -m microkernel.cluster.apply -a 'src=site/site.yaml prune=risky=yes timeout=60";
-        await cluster.Admin.ShellAsync("mkctl set spare metadata.labels.risky=yes spec.managed=false");
+            "ansible n2 --diff -m microkernel.cluster.apply -a 'src=site/site.yaml prune=source=ansible";
+        await cluster.Admin.ShellAsync("mkctl set spare spec.managed=false");
 
         var refused = await cluster.Admin.ShellAsync($"{Prune}' 2>&1 || :");
         var forced = await cluster.Admin.ShellAsync($"{Prune} force=true' 2>&1");
