@@ -13,9 +13,9 @@ EVERYTHING = [f"{network}.{half}/25" for network in NETWORKS for half in (0, 128
 
 class PatroniTrial(Trial):
     steps = [*Trial.steps, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch",
-             "cut_replication", "split", "isolate_primary", "isolate_replica", "restore"]
-    planned = [*Trial.planned, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch"]
-    drain_order = ["demote patroni", "stop patroni-patroni", "stop patroni"]
+             "hang_primary", "cut_replication", "split", "isolate_primary", "isolate_replica", "restore"]
+    planned = [*Trial.planned, "drain", "patronictl", "restart_core", "change_password", "patch"]
+    drain_order = ["demote patroni", "start patroni-ip", "stop patroni-patroni", "stop patroni"]
 
     def cut_primary(self, primary, replica):
         def ended_leases():
@@ -28,7 +28,7 @@ class PatroniTrial(Trial):
     def drain(self, primary, replica):
         self.cluster.run(f"mkctl standby {primary} --wait")
         expect(self.database.holders() == [replica], "the command has ended before the address had moved")
-        ends = re.findall(r"(?:demote|stop) patroni(?:-patroni)?(?= succeeded)", self.cluster.run("mkctl events"))
+        ends = re.findall(r"(?:(?:demote|stop) patroni(?:-patroni)?|start patroni-ip)(?= succeeded)", self.cluster.run("mkctl events"))
         expect(ends[-len(self.drain_order):] == self.drain_order, f"the drain went {ends}")
         self.cluster.run(f"mkctl unstandby {primary}")
 
@@ -67,7 +67,7 @@ class PatroniTrial(Trial):
         print(f"broken replication was reported after {took:.0f} s", flush=True)
         expect(took < REPORT_SECONDS_MAX, "that is too late")
         for command in [f"standby {primary} --wait", f"move {self.database.promotable} {replica}",
-                        "node patch --yes --allow-warnings -- true"]:
+                        f"ban patroni-patroni {primary}", "node patch --yes --allow-warnings -- true"]:
             answer = self.cluster.run(f"! mkctl {command} 2>&1")
             expect("does not stream" in answer, f"mkctl {command}: {answer}")
         expect(self.database.holders() == [primary], "the primary has lost its address")
@@ -86,6 +86,10 @@ class PatroniTrial(Trial):
         switchovers = self.timeline() - timeline
         print(f"the patch took {switchovers} switchovers", flush=True)
         expect(self.interruptions(first) == switchovers <= 2, f"{self.interruptions(first)} interruptions")
+
+    def hang_primary(self, primary, replica):
+        primary.run(f"systemctl kill --kill-whom=main --signal=STOP {self.database.unit}")
+        until("the address to move", lambda: self.database.holders() == [replica], pause=3)
 
     def cut_replication(self, primary, replica):
         """The other rings still work, so nobody is fenced."""
@@ -154,7 +158,7 @@ class PatroniTrial(Trial):
 
 class SampleTrial(PatroniTrial):
     steps = ["switchover", "drain", "cut_primary", "restore"]
-    drain_order = ["stop patroni"]
+    drain_order = ["stop patroni", "start patroni-ip"]
 
     def restore_store(self):
         """Without a hold, the cluster acts at once."""

@@ -62,6 +62,9 @@ internal sealed class Gateways : BackgroundService
         }
     }
 
+    /// <inheritdoc cref="MemberWatch.IsAbandoned"/>
+    public bool HasAbandonedPrimary(string resource) => _members.GetValueOrDefault(resource) is { IsAbandoned: true };
+
     /// <summary>Returns the running gateways that serve another prefix on the same port.</summary>
     public IEnumerable<string> RivalsOf(GatewaySettings settings) => _notes.Resources.Where(
         resource => Find(resource) is { } other && other.Port == settings.Port && other.Prefix != settings.Prefix);
@@ -160,8 +163,10 @@ internal sealed class Gateways : BackgroundService
     private GatewayReport? ReportOf(string resource, GatewaySettings settings, Election now)
     {
         var node = _setup.Session.Node;
+        var member = _members.GetOrAdd(resource, _ => new(resource, node, _setup.Time));
         if (now.IsHeld)
         {
+            member.NoteOutage();
             return GatewayReport.OfHeld(
                 resource, settings, settings.LeaderKey is null ? null : _leaders.Of(resource), node);
         }
@@ -172,8 +177,7 @@ internal sealed class Gateways : BackgroundService
         }
 
         return now.Patroni.Exist
-            ? _members.GetOrAdd(resource, _ => new(resource, node, _setup.Time))
-                .Report(now.Patroni, settings.IsPromoted, _holders.SilenceOf(now.LeaseOf(node)))
+            ? member.Report(now.Patroni, settings.IsPromoted, _holders.SilenceOf(now.LeaseOf(node)))
             : GatewayReport.OfKey(key, now.LastLeader, node);
     }
 

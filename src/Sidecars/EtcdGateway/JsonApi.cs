@@ -135,11 +135,12 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, LeaseH
     private async Task<string> KeepAliveAsync(HttpContext http)
     {
         var request = await AdmitAsync<LeaseKeepAliveRequest>(http);
-        holders.NoteRenewal(request.ID);
         using var call = _leases.LeaseKeepAlive(OptionsOf(http));
         await call.RequestStream.WriteAsync(request);
         await call.RequestStream.CompleteAsync();
-        return string.Concat(await call.ResponseStream.ReadAllAsync().Select(FormatResult).ToListAsync());
+        var answers = await call.ResponseStream.ReadAllAsync().Select(FormatResult).ToListAsync();
+        holders.NoteRenewal(request.ID);
+        return string.Concat(answers);
     }
 
     private async Task<string> WatchAsync(HttpContext http)

@@ -76,6 +76,34 @@ public sealed class MemberWatchTests
     public void Replica_WhosePatroniHangs_IsAnObstacleBeforeItsLeaseEnds() =>
         Assert.NotNull(_watch.Report(new(_keys), isPromoted: false, silence: TimeSpan.FromSeconds(20))?.Obstacle);
 
+    [Fact]
+    public void Replica_InFailsafeMode_IsNotReadyForOneTtlAfterTheStoreWasAway()
+    {
+        Change("config", "}", ""","failsafe_mode":true,"ttl":30}""");
+        After(0);
+
+        Assert.Contains("without its store", After(25)!.Obstacle?.Reason, StringComparison.Ordinal);
+        Assert.NotNull(After(15)!.Obstacle);
+        After(15);
+        Assert.Equal("1", After(2)!.Score);
+    }
+
+    [Theory]
+    [InlineData("n2", true)]
+    [InlineData("n1", false)]
+    public void Member_WhoseLeaseHasExpired_IsAbandonedOnlyIfItLedLast(string lastLeader, bool isAbandoned)
+    {
+        _keys["leader"] = lastLeader;
+        After(0);
+
+        _keys.Remove("members/n2");
+        _keys["leader"] = "n1";
+        After(1);
+        After(5);
+
+        Assert.Equal(isAbandoned, _watch.IsAbandoned);
+    }
+
     private void Change(string key, string old, string changed) =>
         _keys[key] = _keys[key].Replace(old, changed, StringComparison.Ordinal);
 

@@ -37,6 +37,7 @@ internal static class FileChanges
                from resource in resources
                where after.FilesOf(resource.Name()).Contains(file)
                    && InstanceNameChanges.MayBeActive(before, resource.Name())
+                   && !resource.Metadata.Annotations.ContainsKey("files/reloads")
                select file.Warning(
                    $"{resource.Name()} is not restarted for it, and keeps what it has read. "
                    + $"To have it read the file: mkctl restart {resource.Name()}"),

@@ -19,16 +19,15 @@ internal static class PostgresObjects
         var patroni = StorageObjects.Resource($"{name}-patroni", $"systemd:microkernel-patroni@{name}", []);
         patroni.Resource.Clone_ = new();
         patroni.Resource.Files.Add(files.Select(file => file.Name()));
+        patroni.Metadata.Annotations["files/reloads"] = "true";
         var ip = new V1.Object { Metadata = new() { Name = $"{name}-ip" }, Resource = address };
-        var follows = StorageObjects.Needs(ip.Name(), name, isPromoted: true);
-        follows.Single(o => o.Order is not null).Order.Symmetrical = false;
         var secret = new SecretSpec { Values = { Passwords.ToDictionary(key => key, _ => newPassword()) } };
         List<V1.Object> objects =
         [
             .. files, Gateway(settings), patroni, ip,
             .. settings.Hosts.Select(host => StorageObjects.OnlyOn(name, host.Node)),
-            .. StorageObjects.Needs(patroni.Name(), name), .. follows,
-            Outlasts(patroni.Name(), name), Outlasts(ip.Name(), name),
+            .. settings.Hosts.Select(host => StorageObjects.OnlyOn(patroni.Name(), host.Node)),
+            .. Constraints(name, patroni.Name(), ip.Name()),
         ];
         objects.ForEach(made => made.Metadata.Labels["postgres"] = name);
         return [new() { Metadata = new() { Name = SecretOf(name) }, Secret = secret }, .. objects];
@@ -76,18 +75,34 @@ internal static class PostgresObjects
             new() { Metadata = new() { Name = $"{settings.Name}-{suffix}" }, File = spec };
     }
 
-    /// <summary>The demotion is the switchover, and clients are served while Patroni prepares it.</summary>
-    private static V1.Object Outlasts(string resource, string gateway) => new()
+    /// <summary>
+    /// The demotion is the switchover. Clients are served while Patroni prepares it, and the address moves before the
+    /// former primary's Patroni stops, which takes seconds.
+    /// </summary>
+    private static V1.Object[] Constraints(string gateway, string patroni, string ip) =>
+    [
+        Together(new() { Resource = gateway, ResourceRole = Role.Promoted, With = patroni }),
+        Together(new() { Resource = ip, With = gateway, WithRole = Role.Promoted }),
+        Order($"{patroni}-after-gateway", new() { First = gateway, Then = patroni }),
+        Order($"{ip}-after-gateway", new() { First = gateway, Then = ip, Kind = OrderKind.Optional }),
+        Order($"{ip}-after-promotion", OneWay(OrderAction.Promote, gateway, OrderAction.Start, ip)),
+        Order($"{ip}-outlasts-switchover", Outlasts(ip, gateway)),
+        Order($"{patroni}-outlasts-switchover", Outlasts(patroni, gateway)),
+        Order($"{patroni}-outlasts-move", OneWay(OrderAction.Start, ip, OrderAction.Stop, patroni)),
+    ];
+
+    private static V1.Object Together(ColocationSpec spec) => new()
     {
-        Metadata = new() { Name = $"{resource}-outlasts-switchover" },
-        Order = new()
-        {
-            First = gateway,
-            FirstAction = OrderAction.Demote,
-            Then = resource,
-            ThenAction = OrderAction.Stop,
-            Kind = OrderKind.Optional,
-            Symmetrical = false,
-        },
+        Metadata = new() { Name = $"{spec.Resource}-with-primary" },
+        Colocation = new(spec) { Score = Scores.Infinity },
     };
+
+    private static V1.Object Order(string name, OrderSpec spec) =>
+        new() { Metadata = new() { Name = name }, Order = spec };
+
+    private static OrderSpec Outlasts(string resource, string gateway) =>
+        new(OneWay(OrderAction.Demote, gateway, OrderAction.Stop, resource)) { Kind = OrderKind.Optional };
+
+    private static OrderSpec OneWay(OrderAction firstAction, string first, OrderAction thenAction, string then) =>
+        new() { FirstAction = firstAction, First = first, ThenAction = thenAction, Then = then, Symmetrical = false };
 }

@@ -3,8 +3,8 @@ namespace Microkernel.EtcdGateway.Patroni;
 /// <summary>Whether a member could be the primary, by Patroni's own rules. Pure.</summary>
 /// <param name="Detail">Its role and lag, for the status.</param>
 /// <param name="Flaw">Why it could not; null if it could.</param>
-/// <param name="IsIntended">Whether the configuration asks for that.</param>
-internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool IsIntended = false)
+/// <param name="IsExcused">Whether that is no fault of this member.</param>
+internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool IsExcused = false)
 {
     public static MemberVerdict Of(PatroniKeys keys, string member, long? lagBytes)
     {
@@ -33,7 +33,8 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
         var lag = lagBytes is null ? "lag unknown" : $"lag {lagBytes >> 20} MB";
         if (!keys.Streams(member))
         {
-            return new($"replica, not streaming, {lag}", "its replica does not stream from the primary");
+            var isPrimaryDown = keys.StateOf(keys.Leader!) != "running";
+            return new($"replica, not streaming, {lag}", "its replica does not stream from the primary", isPrimaryDown);
         }
 
         var isStandby = keys.SynchronousStandbys.Contains(member, StringComparer.OrdinalIgnoreCase);
@@ -45,7 +46,7 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
 
         if (!keys.MayFailOver(member))
         {
-            return new(detail, "its tags in Patroni rule out a failover", IsIntended: true);
+            return new(detail, "its tags in Patroni rule out a failover", IsExcused: true);
         }
 
         if (keys.IsSynchronous && !isStandby)

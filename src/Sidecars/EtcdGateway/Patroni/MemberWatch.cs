@@ -15,6 +15,9 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
     /// <summary>A switchover or a restart of a member takes less.</summary>
     private static readonly TimeSpan ProblemDelay = TimeSpan.FromSeconds(20);
 
+    /// <summary>For faults of the primary, which is stopped for a moment in each switchover.</summary>
+    private static readonly TimeSpan PrimaryDelay = TimeSpan.FromSeconds(5);
+
     /// <summary>The cluster must have the leader's score before a replica's, or it would switch over.</summary>
     private static readonly TimeSpan ReadyDelay = TimeSpan.FromSeconds(2);
 
@@ -25,21 +28,22 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(8);
 
     private readonly List<(long At, long? Bytes)> _lags = [];
-    private (string? Leader, bool IsFit, bool IsIntended)? _condition;
+    private (string? Leader, bool IsFit, bool IsExcused)? _condition;
     private long _since;
+    private long? _outage;
+    private bool _ledLast;
+
+    /// <summary>Whether its Patroni fell silent as the leader and was replaced, so nobody demotes its server.</summary>
+    public bool IsAbandoned { get; private set; }
+
+    /// <summary>Notes that Patroni is without its store now.</summary>
+    public void NoteOutage() => _outage = time.GetTimestamp();
 
     /// <summary>Returns null while the last report is to stay.</summary>
     public GatewayReport? Report(PatroniKeys keys, bool isPromoted, TimeSpan silence = default)
     {
-        _lags.RemoveAll(lag => time.GetElapsedTime(lag.At) > LagWindow);
-        _lags.Add((time.GetTimestamp(), keys.LagBytesOf(node)));
-        var verdict = MemberVerdict.Of(keys, node, _lags.Min(lag => lag.Bytes));
-        if ((silence - SilenceMax).TotalSeconds > keys.LoopSeconds)
-        {
-            verdict = new("state unknown", "its Patroni has stopped renewing its lease");
-        }
-
-        var condition = (keys.Leader, verdict.Flaw is null, verdict.IsIntended);
+        var verdict = Judge(keys, silence);
+        var condition = (keys.Leader, verdict.Flaw is null, verdict.IsExcused);
         if (_condition != condition)
         {
             _condition = condition;
@@ -47,12 +51,15 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         }
 
         var age = time.GetElapsedTime(_since);
+        _ledLast = keys.Has(node) ? keys.Leader == node : _ledLast;
+        var leads = keys.Leader == node;
+        IsAbandoned = _ledLast && !leads && keys.Leader is not null && age >= PrimaryDelay;
         var report = new GatewayReport(GatewayReport.Never)
         {
             Detail = verdict.Detail,
-            Problem = age >= ProblemDelay ? ProblemOf(verdict, keys) : null,
+            Problem = age >= (leads ? PrimaryDelay : ProblemDelay) ? ProblemOf(verdict, keys) : null,
         };
-        if (keys.Leader == node)
+        if (leads)
         {
             return report with { Score = LeaderScore };
         }
@@ -65,9 +72,30 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         return age >= ReadyDelay ? report with { Score = ReplicaScore } : null;
     }
 
+    private MemberVerdict Judge(PatroniKeys keys, TimeSpan silence)
+    {
+        var unread = _lags is [.., var last] ? time.GetElapsedTime(last.At) : TimeSpan.Zero;
+        if (Math.Max(unread.TotalSeconds, silence.TotalSeconds) > keys.RetrySeconds + keys.LoopSeconds)
+        {
+            NoteOutage();
+        }
+
+        _lags.RemoveAll(lag => time.GetElapsedTime(lag.At) > LagWindow);
+        _lags.Add((time.GetTimestamp(), keys.LagBytesOf(node)));
+        if ((silence - SilenceMax).TotalSeconds > keys.LoopSeconds)
+        {
+            return new("state unknown", "its Patroni has stopped renewing its lease");
+        }
+
+        var verdict = MemberVerdict.Of(keys, node, _lags.Min(lag => lag.Bytes));
+        var isHeldBack = _outage is { } at && time.GetElapsedTime(at).TotalSeconds < keys.FailsafeSeconds;
+        var wait = $"Patroni may promote no replica for {keys.FailsafeSeconds} s after it was without its store";
+        return isHeldBack && verdict.Flaw is null ? new(verdict.Detail, wait, IsExcused: true) : verdict;
+    }
+
     private ResourceProblem? ProblemOf(MemberVerdict verdict, PatroniKeys keys)
     {
-        if (verdict.Flaw is null || verdict.IsIntended)
+        if (verdict.Flaw is null || verdict.IsExcused)
         {
             return null;
         }

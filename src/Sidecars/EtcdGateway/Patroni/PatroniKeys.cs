@@ -9,7 +9,7 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     public const string Members = "members/";
 
     private const long LagBytesMaxDefault = 1 << 20;
-    private const long LoopSecondsDefault = 10;
+    private const long LoopSecondsDefault = 10, RetrySecondsDefault = 10, TtlSecondsDefault = 30;
     private const int TextLengthMax = 40;
 
     /// <summary>Whether Patroni uses this folder, and not some other client.</summary>
@@ -25,6 +25,12 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
 
     /// <summary>A member renews its lease once in each loop.</summary>
     public long LoopSeconds => Number(Read("config", "loop_wait")) ?? LoopSecondsDefault;
+
+    public long RetrySeconds => Number(Read("config", "retry_timeout")) ?? RetrySecondsDefault;
+
+    /// <summary>A primary without the store calls its replicas, which then stay out of elections for so long.</summary>
+    public long FailsafeSeconds =>
+        IsOn(Read("config", "failsafe_mode")) ? Number(Read("config", "ttl")) ?? TtlSecondsDefault : 0;
 
     /// <summary>The member that a switchover is requested for; empty when there is none.</summary>
     public string Candidate => Read("failover", "member");
