@@ -143,6 +143,9 @@ class PatroniTrial(Trial):
             host.run("ip route flush type blackhole")
         self.await_writes()
         fenced.boot()
+        until("its return", self.cluster.is_idle)
+        # The drill puts a host in standby that was fenced three times in an hour.
+        self.cluster.run(f"mkctl unstandby {fenced}")
 
     def timeline(self):
         return int(self.database.serving().run(self.database.psql, "select pg_walfile_name(pg_current_wal_lsn())")[:8], 16)

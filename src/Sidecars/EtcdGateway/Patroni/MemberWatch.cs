@@ -64,6 +64,12 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
             return report with { Score = LeaderScore };
         }
 
+        // The candidate of a switchover loses its stream on the way, and the plan must keep its promotion.
+        if (keys.Candidate == node && age < ProblemDelay)
+        {
+            return null;
+        }
+
         if (verdict.Flaw is not null || isPromoted)
         {
             return report with { Obstacle = new(Code, verdict.Flaw ?? "Patroni has chosen another primary") };
