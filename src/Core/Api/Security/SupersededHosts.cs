@@ -27,38 +27,49 @@ internal sealed class SupersededHosts(
     public CompareHistoryResponse Compare(CompareHistoryRequest request, Caller caller)
     {
         var wasMember = caller.Role.HasFlag(Role.Node) || caller.Refusal is TlsRefusal.Revoked or TlsRefusal.Expired;
-        if (!wasMember || request.Term >= quorum.Term || ClusterToken.Read(options.DataDirectory) is not { } token
-            || token == request.ClusterToken)
+        if (!wasMember || ClusterToken.Read(options.DataDirectory) is not { } token)
         {
             return new CompareHistoryResponse();
         }
 
-        context.Spawn(context.InvokeAsync(() => RememberAsync(caller.Origin)));
+        if (token == request.ClusterToken || request.Term >= quorum.Term)
+        {
+            context.Post(() => Forget(caller.Origin));
+            return new CompareHistoryResponse();
+        }
+
         var snapshot = tracker.Current;
-        return new() { Superseded = true, Formed = snapshot.History.Id.Length > 0 && !history.IsDue(snapshot) };
+        var isFormed = snapshot.History.Id.Length > 0 && !history.IsDue(snapshot);
+        if (isFormed)
+        {
+            context.Spawn(context.InvokeAsync(() => RememberAsync(caller.Origin)));
+        }
+
+        return new CompareHistoryResponse { Superseded = true, Formed = isFormed };
     }
 
     private async Task RememberAsync(string host)
     {
-        var isKnown = _lastHeard.ContainsKey(host);
-        if (!isKnown && _lastHeard.Count == HostsMax)
+        if (_lastHeard.Count == HostsMax && !_lastHeard.ContainsKey(host))
         {
             return;
         }
 
-        _lastHeard[host] = time.GetTimestamp();
-        if (isKnown)
-        {
-            return;
-        }
-
+        var now = time.GetTimestamp();
+        _lastHeard[host] = now;
         Changed?.Invoke();
-        while (time.GetElapsedTime(_lastHeard[host]) < Memory)
+        await Task.Delay(Memory, time);
+        if (_lastHeard.GetValueOrDefault(host) == now)
         {
-            await Task.Delay(Memory / 5, time);
+            Forget(host);
         }
+    }
 
-        _lastHeard.Remove(host);
-        Changed?.Invoke();
+    private void Forget(string host)
+    {
+        if (_lastHeard.Remove(host))
+        {
+            Changed?.Invoke();
+        }
     }
 }
