@@ -115,6 +115,41 @@ public sealed class EtcdGatewayTests : InstancesTest
             PostAsync(running.Lab["vapp1"], token, "kv/range", $"'key':'{key}','serializable':true", wanted);
     }
 
+    [Fact]
+    public async Task Restore_FromBeforeASwitchover_NeverServesTheFormerLeader()
+    {
+        const string Backup = "/run/lab/night.mkb";
+        await using var running = await StartClusterAsync();
+        var host = running.Lab["vapp1"];
+        await StartGatewaysAsync(running);
+        var token = await SignInAsync(host, "sesame");
+        await LeadAsync("vapp1");
+        (await running.Observer.MkctlAsync("backup", Backup)).EnsureSuccess();
+        await LeadAsync("vapp2");
+
+        await Restoration.RunAsync(running.Cluster, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
+
+        Assert.Null(await ReadLeaderAsync());
+        await running.WaitForAsync(s => s.Problems.Any(problem => problem.Code == "MK-GATEWAY-HELD"), "the hold");
+        Assert.Null(await ReadLeaderAsync());
+        await Eventually.TrueAsync(
+            async () =>
+                (await running.Observer.MkctlAsync("gateway", "resume", "store", "--leader", "vapp2")).ExitCode == 0,
+            "the last leader is accepted");
+        await Eventually.TrueAsync(async () => await ReadLeaderAsync() is not null, "the leader key");
+        Assert.Contains(Bytes("vapp2"), await ReadLeaderAsync(), StringComparison.Ordinal);
+
+        Task<string?> ReadLeaderAsync() =>
+            PostAsync(host, token, "kv/range", $"'key':'{Leader}','serializable':true", "kvs");
+
+        async Task LeadAsync(string node)
+        {
+            var lease = await PostAsync(host, token, "lease/grant", "'TTL':3600", "ID");
+            await PostAsync(host, token, "kv/put", $"'key':'{Leader}','value':'{Bytes(node)}','lease':'{lease}'", "");
+            await running.WaitForAsync(s => PromotedNode(s, "store") == node, $"the role on {node}");
+        }
+    }
+
     /// <summary>Returns the sidecar of vapp2.</summary>
     private static async Task<HostService> StartGatewaysAsync(RunningCluster running)
     {

@@ -47,6 +47,11 @@ public sealed class RestoreTests : ClusterTest
             "restore", Backup, "--hold", "--member", self, "--config", "/run/host/microkerneld.yaml",
             "--microkerneld", ClusterPrograms.OnHost(ClusterPrograms.Core));
         await survivor.Core.StartAsync(Cancellation);
+        await WaitForAsync(status => status.Quorate, "a quorum of one");
+        var review = await survivor.MkctlAsync(
+            "resume", "--dry-run", "--without", running.Passive, "--without", running.Observer.Name);
+        Assert.Matches($"fence +- +{running.Passive}", review.EnsureSuccess().Output);
+        Assert.DoesNotMatch($"fence +- +{running.Observer.Name}", review.Output);
         await WaitForAsync(status => status.Nodes.Any(node => node.State == NodeState.Unclean), "the lost host");
         await MkctlAsync("fence", "confirm", running.Passive, "--i-know-it-is-off");
         await MkctlAsync("resume", "--without", running.Observer.Name, "--yes");

@@ -215,7 +215,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await GuidePage.TypeAsync(First, "mkctl move site --to vapp2 --wait");
         await Task.WhenAll(Second.KillAsync(Cancellation), _site.Third.KillAsync(Cancellation));
         await _site.WaitForAsync(status => !status.Quorate, "no quorum");
-        await page.RunAsync(First, "mkctl restore");
+        Assert.Matches("(?s)fence +- +vapp2.*start +site-web +vapp1", await page.RunAsync(First, "mkctl restore"));
         await _site.AssertServesAsync(First);
         await _site.WaitForAsync(
             status => status.Problems.Count(one => one.Remedy.Contains("old cluster", StringComparison.Ordinal)) == 2,

@@ -50,8 +50,13 @@ internal sealed class ResumeCommand : ClusterCommand
             return ExitCodes.Ok;
         }
 
-        var released = await ReleasedAsync(session, cancellation);
-        var plan = await PlanView.AskAsync(session, new() { Objects = { released } }, cancellation);
+        var silent = status.Nodes.Where(node => node.State is NodeState.Unknown or NodeState.Unclean);
+        var supposed = new GetPlanRequest
+        {
+            Objects = { await ReleasedAsync(session, cancellation) },
+            LostNodes = { silent.Select(node => node.Name) },
+        };
+        var plan = await PlanView.AskAsync(session, supposed, cancellation);
         session.Print(plan, [], () => RestoreFindings.Show(session, status, plan));
         if (Awaited(session, status) is [_, ..] nodes)
         {
