@@ -125,6 +125,31 @@ public sealed class BackupCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Pair_HalfRestored_IsToldOnBothNodesToFinishAndNotToRecover()
+    {
+        await _cluster.JoinAsync("n2");
+        await ShowsAsync("(2 of 2 votes needed), 2 of 2 nodes online");
+        await AdminAsync("maintenance", "on");
+        await AdminAsync("create", "resource", "db", "ocf:heartbeat:Dummy");
+        await AdminAsync("backup", Backup);
+
+        await RestoreAsync(_cluster.Nodes[1]);
+
+        await ShowsAsync("n2 was restored from a backup");
+        foreach (var node in _cluster.Nodes)
+        {
+            var status = await _cluster.StatusAsync(node);
+            TestContext.Current.TestOutputHelper?.WriteLine(status);
+            Assert.Contains("Run 'mkctl restore'", status, StringComparison.Ordinal);
+            Assert.DoesNotMatch("mkctl recover|fence confirm|maintenance off", status);
+        }
+
+        await RestoreAsync(First);
+        await ShowsAsync("2 of 2 nodes online");
+        Assert.DoesNotContain("MK-SUPERSEDED", await _cluster.StatusAsync(First), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Schedule_KeepsTheNewestBackups_AndReportsAFailureUntilOneSucceeds()
     {
         var folder = Directory.CreateDirectory(Path.Combine(_cluster.Directory, "backups")).FullName;

@@ -20,6 +20,16 @@ internal static partial class Wording
             $"These hosts have a log from before the restore, so their cores wait: {hosts}.",
             "Restore the same backup on a member. Purge the packages on any other host, and have it join again.");
 
+    public static Problem OthersNotRestored(string cluster, string node) =>
+        ProblemKind.QuorumLost.About("Cluster", cluster,
+            $"{node} was restored from a backup, and waits for the other members. Services are left as they are.",
+            "Run 'mkctl restore' with the same file and options on each member, and then: mkctl resume");
+
+    public static Problem NotRestoredYet(string cluster, string node, string peer) =>
+        ProblemKind.QuorumLost.About("Cluster", cluster,
+            $"{peer} was restored from a backup, and {node} has an earlier log. Services are left as they are.",
+            $"Run 'mkctl restore' on {node} with the same file and options as on {peer}, and then: mkctl resume");
+
     public static Problem HeldSinceRestore(string cluster) =>
         ProblemKind.Maintenance.About("Cluster", cluster,
             $"The cluster is in maintenance since its state was restored: nothing is started, stopped or recovered.",

@@ -28,7 +28,7 @@ namespace Microkernel.Api.StatusReporting;
 internal sealed class StatusBuilder(
     KernelContext kernel, LocalStatus local, IQuorum quorum, PeerTable peers, TransitionPublisher publisher,
     PlanQuery plans, CoreHealthMonitor cores, MemberDirectory members, NodeIdentity self, TimeProvider time,
-    TlsOptionsFactory? tls = null)
+    TlsOptionsFactory? tls = null, UnfinishedRestore? restore = null)
 {
     private volatile Dictionary<string, Verdict> _lastVerdicts = [];
 
@@ -127,6 +127,7 @@ internal sealed class StatusBuilder(
         _lastVerdicts = verdicts;
         var problems = status.Problems.Concat(VerdictProblems.Of(status))
             .OrderByDescending(problem => problem.Severity).ToList();
+        restore?.Explain(status, snapshot, problems);
         problems.ForEach(problem => problem.Headline = Headlines.Of(problem));
         status.Problems.Clear();
         status.Problems.Add(problems);

@@ -26,8 +26,11 @@ internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeP
     /// <param name="isActing">A cluster at work gives way only to one that has formed.</param>
     /// <param name="ct">Ends it early.</param>
     /// <exception cref="HistoryEndedException">It is.</exception>
-    public async Task CheckAsync(IEnumerable<ClusterMember> members, ulong term, bool isActing, CancellationToken ct)
+    /// <returns>A member of a restored cluster that has not formed; null if there is none.</returns>
+    public async Task<string?> CheckAsync(
+        IEnumerable<ClusterMember> members, ulong term, bool isActing, CancellationToken ct)
     {
+        string? restored = null;
         var asked = members.Where(member => member.Name != options.Node && term > 0)
             .Select(async member => (member.Name, Answer: await AskAsync(member, term, ct)));
         await foreach (var answered in Task.WhenEach(asked))
@@ -42,7 +45,11 @@ internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeP
             {
                 throw new HistoryEndedException(Reason(node));
             }
+
+            restored = answer.Superseded ? node : restored;
         }
+
+        return restored;
     }
 
     /// <summary>Returns when this node has a log without the mark. Until then the restored nodes hear of it.</summary>

@@ -1,3 +1,4 @@
+using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -7,8 +8,8 @@ namespace Microkernel.Core.Histories;
 
 /// <summary>Keeps asking the members that are missing whether they were restored, and ends the core if so.</summary>
 internal sealed class SupersessionMonitor(
-    Supersession supersession, MemberDirectory members, IQuorum quorum, KernelContext context)
-    : Controller(minInterval: Interval)
+    Supersession supersession, MemberDirectory members, IQuorum quorum, UnfinishedRestore restore,
+    KernelContext context) : Controller(minInterval: Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -28,7 +29,8 @@ internal sealed class SupersessionMonitor(
         _wasMissing = missing.Count > 0;
         try
         {
-            await context.OffloadAsync(() => supersession.CheckAsync(asked, quorum.Term, isActing: true, ct));
+            restore.RestoredPeer =
+                await context.OffloadAsync(() => supersession.CheckAsync(asked, quorum.Term, isActing: true, ct));
         }
         catch (HistoryEndedException e)
         {

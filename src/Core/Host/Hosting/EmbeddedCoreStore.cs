@@ -1,6 +1,7 @@
 using Microkernel.Api.Audit;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
 using Microkernel.Core.Histories;
@@ -107,7 +108,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
         CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));
-        services.AddController<SupersessionMonitor>();
+        services.AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>();
     }
 
     public override void Map(WebApplication app)
