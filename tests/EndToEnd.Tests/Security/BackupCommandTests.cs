@@ -150,6 +150,28 @@ public sealed class BackupCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Resume_WhileAFileHasANewerPasswordThanTheBackup_IsRefusedUntilTheSecretHasItToo()
+    {
+        var path = Path.Combine(_cluster.Directory, "password");
+        File.WriteAllText(path + ".yaml", $$"""
+            { kind: Secret, metadata: { name: db }, spec: { values: { word: old } } }
+            ---
+            { kind: File, metadata: { name: word }, spec: { path: {{path}}, secret: { secret: db, key: word } } }
+            """);
+        await AdminAsync("apply", "-f", path + ".yaml");
+        await AdminAsync("backup", Backup);
+        File.WriteAllText(path, "new");
+
+        await RestoreAsync(First);
+
+        AssertFails("other contents: word", await AskAsync("resume", "--yes"));
+        await AdminAsync("resume", "--dry-run", "--overwrite-files");
+        File.WriteAllText(path + ".yaml", "{ kind: Secret, metadata: { name: db }, spec: { values: { word: new } } }");
+        await AdminAsync("apply", "-f", path + ".yaml");
+        await Eventually.TrueAsync(async () => (await AskAsync("resume", "--yes")).ExitCode == 0, "the resumption");
+    }
+
+    [Fact]
     public async Task Schedule_KeepsTheNewestBackups_AndReportsAFailureUntilOneSucceeds()
     {
         var folder = Directory.CreateDirectory(Path.Combine(_cluster.Directory, "backups")).FullName;

@@ -66,6 +66,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Alert = new("MK-ALERT", Severity.Warning),
         File = new("MK-FILE", Severity.Warning),
         FileReplaced = new("MK-FILE-REPLACED", Severity.Info),
+        FileDiffers = new("MK-FILE-DIFFERS", Severity.Info),
         NearMiss = new("MK-NEAR-MISS", Severity.Info),
         KeyRotation = new("MK-KEY-ROTATION", Severity.Info),
         NodeLeft = new("MK-NODE-LEFT", Severity.Info);
@@ -83,7 +84,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Planner, ActionRefused, ClaimKept, Internal,
         CannotJoin, FenceWithdrawn, NodeSuspect, LargeFrames, NearMiss,
         InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
-        Backup, Superseded,
+        Backup, Superseded, FileDiffers,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

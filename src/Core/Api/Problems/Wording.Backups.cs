@@ -30,6 +30,11 @@ internal static partial class Wording
             $"{peer} was restored from a backup, and {node} has an earlier log. Services are left as they are.",
             $"Run 'mkctl restore' on {node} with the same file and options as on {peer}, and then: mkctl resume");
 
+    public static Problem FileDiffers(string file, string path, string nodes, string source) =>
+        ProblemKind.FileDiffers.About("File", file,
+            $"{path} on {nodes} differs from File/{file}, and is overwritten when the maintenance ends.",
+            $"To keep its contents, put them into {source} first.");
+
     public static Problem HeldSinceRestore(string cluster) =>
         ProblemKind.Maintenance.About("Cluster", cluster,
             $"The cluster is in maintenance since its state was restored: nothing is started, stopped or recovered.",

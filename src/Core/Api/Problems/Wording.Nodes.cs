@@ -100,7 +100,8 @@ internal static partial class Wording
     public static Problem Undeclared(string node, IEnumerable<string> resources) =>
         ProblemKind.Undeclared.About("Node", node,
             $"{node} may run {resources}, which the restored configuration does not declare.",
-            $"Declare the resources again. To stop them instead, empty the node: mkctl standby {node}");
+            "Declare the resources again, with the Files and passwords that they have now. "
+            + $"To stop them instead, empty the node: mkctl standby {node}");
 
     public static Problem SharedIdentity(string node, string nodes, string name, string value) =>
         ProblemKind.SharedIdentity.About("Node", node,

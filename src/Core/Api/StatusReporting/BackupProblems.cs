@@ -26,6 +26,19 @@ internal static class BackupProblems
             }
         }
 
+        var differing =
+            from report in OnlineNodes.Reports(snapshot)
+            from name in report.Value.DifferingFiles
+            group report.Key by name;
+        foreach (var nodes in differing)
+        {
+            if (snapshot.Find(V1.Object.SpecOneofCase.File, nodes.Key)?.File is { } file)
+            {
+                var source = file.Secret is { } secret ? $"Secret/{secret.Secret}" : $"File/{nodes.Key}";
+                yield return Wording.FileDiffers(nodes.Key, file.Path, string.Join(", ", nodes), source);
+            }
+        }
+
         // A host reaches each node by one address, which need not be the same for all.
         var hosts = OnlineNodes.Reports(snapshot).Select(report => report.Value.SupersededHosts)
             .MaxBy(addresses => addresses.Count);

@@ -109,6 +109,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
         CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));
         services.AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>();
+        services.AddController<DifferingFiles>().AddAlias<IReportSource, DifferingFiles>();
     }
 
     public override void Map(WebApplication app)

@@ -224,6 +224,13 @@ internal sealed class LocalFiles(
             Report(name, new FileReport());
         }
 
+        // What a restore has left undeclared still reads its files, of which the backup has no copy.
+        if (snapshot.Resources.Notable.Any(pair => Claims.IsForgotten(snapshot, pair.Key))
+            || snapshot.Members.Values.Any(StoreHistory.IsUnmet))
+        {
+            return;
+        }
+
         // What was deleted together with its file stops first.
         if (!snapshot.Deletions.IsEmpty || drivers.Active(Capability.Files) is not { IsIdle: false } driver)
         {

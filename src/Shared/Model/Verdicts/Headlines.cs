@@ -42,6 +42,7 @@ public static class Headlines
         ["MK-FENCE-WITHDRAWN"] = "% may still lose its power",
         ["MK-FENCING-DISABLED"] = "Fencing is disabled",
         ["MK-FILE"] = "File % cannot be written on a host",
+        ["MK-FILE-DIFFERS"] = "File % will overwrite other content",
         ["MK-FILE-REPLACED"] = "File % has replaced other content",
         ["MK-GATEWAY-HELD"] = "% waits for you to name its leader",
         ["MK-GUEST-STATE"] = "% is paused, or libvirt does not respond",

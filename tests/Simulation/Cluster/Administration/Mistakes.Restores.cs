@@ -39,6 +39,22 @@ internal sealed partial class Mistakes
         bool Has(string name) => site._site.Leader!.Snapshot.Attributes.ContainsKey(new("n2", name));
     }
 
+    [Scenario(3, Hazards.Administration)]
+    public static void Backup_FromBeforeAResourceAndItsFile_KeepsTheFileWhileThatRuns(Script script)
+    {
+        var site = new Mistakes(script);
+        var disasters = new Disasters(site._site, site._commands);
+        disasters.BackUp();
+        Expect(site.Apply("File b = path: /etc/two, text: k; Resource later = parameters: { id: y }, files: [b]"));
+        script.Within(20, () => site.Services.Copies.Count() == 2 && IsOnBoth());
+
+        disasters.Restore(_ => 0);
+
+        script.Throughout(40, IsOnBoth);
+
+        bool IsOnBoth() => site.First.Files.ContainsKey("/etc/two") && site.Second.Files.ContainsKey("/etc/two");
+    }
+
     /// <summary>The agent knows this service by its instance name, and so finds nothing under the other one.</summary>
     private void RestoreAfterRenaming(string inBackup, string since)
     {

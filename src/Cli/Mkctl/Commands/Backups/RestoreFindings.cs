@@ -8,8 +8,10 @@ namespace Microkernel.Cli.Commands.Backups;
 /// <summary>Shows what a restored cluster has found on its hosts, beside what it would make of them.</summary>
 internal static class RestoreFindings
 {
+    public const string FileDiffers = "MK-FILE-DIFFERS";
+
     private static readonly string[] Codes =
-        ["MK-UNDECLARED", "MK-RESOURCE-MULTIPLE", "MK-GATEWAY-HELD", "MK-SUPERSEDED", "MK-DRIVER-MISSING"];
+        ["MK-UNDECLARED", "MK-RESOURCE-MULTIPLE", "MK-GATEWAY-HELD", "MK-SUPERSEDED", "MK-DRIVER-MISSING", FileDiffers];
 
     /// <summary>A silent witness counts as offline, but may have become a host since the backup.</summary>
     public static bool IsUnknown(NodeStatus node) =>

@@ -21,6 +21,11 @@ internal sealed class ResumeCommand : ClusterCommand
         HelpName = "NODE",
     };
 
+    private readonly Option<bool> _overwrite = new("--overwrite-files")
+    {
+        Description = "Replace the files on the hosts that differ from the backup's Files.",
+    };
+
     private readonly Option<bool> _yes = new("--yes", "-y") { Description = "Do not ask for confirmation." };
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Only show the findings and the plan." };
 
@@ -29,6 +34,7 @@ internal sealed class ResumeCommand : ClusterCommand
             environment)
     {
         Add(_without);
+        Add(_overwrite);
         Add(_yes);
         Add(_dryRun);
         AddForce();
@@ -63,6 +69,16 @@ internal sealed class ResumeCommand : ClusterCommand
             throw new CommandFailure(
                 ExitCodes.Refused, $"It is not known what runs on {string.Join(", ", nodes)}; nothing was changed.",
                 $"Restore the same backup there. For what is lost, add: --without {string.Join(" --without ", nodes)}");
+        }
+
+        var files = status.Problems.Where(problem => problem.Code == RestoreFindings.FileDiffers)
+            .Select(problem => problem.About.Name).ToList();
+        if (files.Count > 0 && !session.Value(_overwrite))
+        {
+            throw new CommandFailure(
+                ExitCodes.Refused,
+                $"These Files would overwrite other contents: {string.Join(", ", files)}; nothing was changed.",
+                "Repeat the changes that were made to them or their Secrets, or add --overwrite-files.");
         }
 
         if (session.Value(_dryRun))
