@@ -181,6 +181,15 @@ internal sealed class Gateways : BackgroundService
             : GatewayReport.OfKey(key, now.LastLeader, node);
     }
 
+    /// <summary>A restored configuration may keep the gateway stopped on the very host that led last.</summary>
+    public void ReportLastLeader(string resource)
+    {
+        lock (_lock)
+        {
+            _setup.State.Publish(LastLeaders.Attribute(resource, _leaders.Of(resource)));
+        }
+    }
+
     private void Publish(string resource, GatewayReport report) =>
         Array.ForEach(report.AttributesOf(resource), _setup.State.Publish);
 

@@ -29,10 +29,13 @@ internal sealed class LastLeaders(string folder)
     public static AttributeChange Attribute(string resource, LastLeader? leader) =>
         new() { Name = NameOf(resource), Value = $"{leader}" };
 
-    /// <summary>The newest that any running gateway has seen.</summary>
+    /// <summary>The newest that any gateway has seen.</summary>
     public static string? OfCluster(ResourceOperation operation) => operation.Nodes
         .Select(node => LastLeader.Parse(node.Attributes.GetValueOrDefault(NameOf(operation.Resource))))
         .OfType<LastLeader>().MaxBy(leader => (leader.Term, leader.Revision))?.Name;
+
+    public static bool IsReportedBy(ResourceOperation operation, string name) => operation.Nodes.Any(
+        node => node.Name == name && node.Attributes.ContainsKey(NameOf(operation.Resource)));
 
     public LastLeader? Of(string resource)
     {

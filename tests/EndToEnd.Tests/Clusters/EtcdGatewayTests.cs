@@ -150,6 +150,29 @@ public sealed class EtcdGatewayTests : InstancesTest
         }
     }
 
+    [Fact]
+    public async Task Restore_WithTheLastLeaderInStandby_AcceptsNoOtherLeader()
+    {
+        const string Backup = "/run/lab/night.mkb";
+        await using var running = await StartClusterAsync();
+        var host = running.Lab["vapp2"];
+        await StartGatewaysAsync(running);
+        var token = await SignInAsync(host, "sesame");
+        await PostAsync(host, token, "kv/put", $"'key':'{Leader}','value':'{Bytes("vapp2")}'", "");
+        await running.WaitForAsync(s => PromotedNode(s, "store") == "vapp2", "the role on the key's holder");
+        (await running.Observer.MkctlAsync("standby", "vapp2", "--force")).EnsureSuccess();
+        await running.WaitForAsync(s => Find(s, "store").Nodes is ["vapp1"], "no gateway on vapp2");
+        (await running.Observer.MkctlAsync("backup", Backup)).EnsureSuccess();
+
+        await Restoration.RunAsync(running.Cluster, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
+
+        await running.WaitForAsync(
+            s => s.Transition is null && s.Nodes.Count(node => node.Attributes.ContainsKey("last-leader:store")) == 2,
+            "what both hosts remember");
+        var refused = await running.Observer.MkctlAsync("gateway", "resume", "store", "--leader", "vapp1");
+        Assert.Contains("vapp2 is the last leader", refused.Error, StringComparison.Ordinal);
+    }
+
     /// <summary>Returns the sidecar of vapp2.</summary>
     private static async Task<HostService> StartGatewaysAsync(RunningCluster running)
     {
