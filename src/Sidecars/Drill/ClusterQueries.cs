@@ -224,9 +224,11 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
         }
 
         var request = new CheckAgentRequest { Node = node, Resource = resource.Name(), Revision = _revision };
+        // Before a preview blames a host, it asks again what had a bad answer.
+        var reuse = IsPreview && !ReusesFacts ? new RunDrillRequest { ReuseAnswers = true } : drill;
         // A preview must not queue behind all questions of a drill.
         return await answers.GetAsync(
-            drill, key, ($"agents of {node} {IsPreview}", AgentsAtOnce),
+            reuse, key, ($"agents of {node} {IsPreview}", AgentsAtOnce),
             async () => await core.Drills.CheckAgentAsync(request, Options),
             answer => answer is { Missing: "", Objection: "" }, ct);
     }
