@@ -18,7 +18,7 @@ internal static class PreviewScopes
 
     /// <summary>Returns null, which means the whole cluster, where the planner has failed.</summary>
     public static PreviewScope? Of(
-        ClusterSnapshot snapshot, Plan? plan, IEnumerable<Object> changed, IEnumerable<ObjectReference> deleted)
+        ClusterSnapshot snapshot, Plan? plan, IReadOnlyList<Object> changed, IEnumerable<ObjectReference> deleted)
     {
         if (plan is null)
         {
@@ -28,7 +28,10 @@ internal static class PreviewScopes
         var names = changed.SelectMany(NamesIn)
             .SelectMany(name => snapshot.Find(Kind.Group, name)?.Group.Members ?? [name]).ToHashSet();
         var known = plan.Placements.Select(place => InstanceNames.ResourceOf(place.Resource));
-        var concernsAll = deleted.Any() || !names.IsSubsetOf(known) || names.Any(TakesRoom);
+        // The snapshot lacks what a dry run declares.
+        var takesRoom = changed.Concat(names.Select(snapshot.DeclarationOf)).Any(TakesRoom)
+            || snapshot.Resources.Notable.Any(pair => pair.Value.Utilization.Count > 0);
+        var concernsAll = deleted.Any() || !names.IsSubsetOf(known) || takesRoom;
         var hosts =
             from place in plan.Placements
             where place.Node is not null
@@ -40,7 +43,7 @@ internal static class PreviewScopes
         return new PreviewScope { Hosts = { hosts.Take(HostsMax) }, Plan = PlanMessages.Of(plan) };
 
         // That may be the room which the failover of another host needs.
-        bool TakesRoom(string name) => snapshot.DeclarationOf(name)?.Resource is { } spec
+        bool TakesRoom(Object? declared) => declared?.Resource is { } spec
             && (spec.Utilization.Count > 0 || snapshot.Agents.Of(spec.Agent).UtilizationParameters.Count > 0);
     }
 

@@ -46,7 +46,7 @@ internal sealed class ObjectServiceImpl(
                 .Where((_, at) => response.Results[at].Change != ApplyResult.Types.Change.Unchanged);
             var warnings = await drill.FindAsync(
                 response.Revision, request.DryRun ? request.Objects : [], request.DryRun ? request.Prune : [],
-                PreviewScopes.Of(tracker.Current, plan, changed, request.Prune), context.CancellationToken);
+                PreviewScopes.Of(tracker.Current, plan, [.. changed], request.Prune), context.CancellationToken);
             response.Warnings.Add(warnings);
             response.FieldWarnings.Add(warnings.Select(FieldWarnings.General));
         }

@@ -75,6 +75,19 @@ internal static class Costs
         Expect(site.Services.Stopped.Count < 50);
     }
 
+    [Scenario(2, Hazards.Administration)]
+    public static void DryRun_ThatTakesRoomOnOneHost_ConcernsTheOtherToo(Script script)
+    {
+        var site = Steady(script);
+        Declare(site, 2);
+        script.Within(60, () => site.IsSteady && site.Services.Copies.Count() == 2);
+        var plan = site.Leader!.Get<PlanQuery>().ReadCurrent();
+
+        var scope = PreviewScopes.Of(site.Leader.Snapshot, plan, Stage.Read("Resource r1 = utilization: {cpu: 3}"), []);
+
+        Expect(scope!.Hosts.Count == 2);
+    }
+
     [Scenario(4)]
     public static void SecondCopy_WhoseStopHasToWait_IsStoppedLikeTheFirst(Script script)
     {
