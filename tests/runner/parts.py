@@ -1,4 +1,4 @@
-"""Reads tests/parts.toml, and tells which part a test belongs to."""
+"""Reads each parts.toml below tests/, and tells which part a test belongs to."""
 import os
 import re
 import tomllib
@@ -83,7 +83,11 @@ def reach(name, test):
 
 
 def load():
-    return parse((ROOT / "tests/parts.toml").read_text(encoding="utf-8"))
+    """The files are one table, so a part that is declared twice is an error."""
+    files = [ROOT / "tests/parts.toml", *sorted(ROOT.glob("tests/*/**/parts.toml"))]
+    table = parse("\n".join(file.read_text(encoding="utf-8") for file in files))
+    table.parts = dict(sorted(table.parts.items(), key=lambda pair: pair[1].round))
+    return table
 
 
 def parse(text):

@@ -72,7 +72,7 @@ class Results:
             return False
         weights = changes.weights_since(commit)
         # A part without paths, such as the quick tier, does not say what it depends on.
-        if not part.paths or "tests/parts.toml" in weights:
+        if not part.paths or any(file.endswith("/parts.toml") for file in weights):
             return True
         return bool(changes.touched([part], weights, changes.parts_of_test_files(self.table, weights)))
 

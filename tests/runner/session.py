@@ -86,7 +86,7 @@ class Session:
         faults = [f"{project} lists no tests: is it in Microkernel.sln?" for project, methods in self.methods.items() if not methods]
         faults += self.table.faults([f"{project}.{method}" for project, methods in self.methods.items() for method in methods])
         self.table_faults = faults
-        self.total.add(Outcome(failures=[f"tests/parts.toml: {fault}" for fault in faults], passed=0 if faults else 1))
+        self.total.add(Outcome(failures=[f"parts.toml: {fault}" for fault in faults], passed=0 if faults else 1))
 
     def run_part(self, part, deadline):
         """Returns whether it came to its end before the deadline of the run."""
