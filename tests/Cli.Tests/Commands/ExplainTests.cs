@@ -33,7 +33,7 @@ public class ExplainTests
     [Fact]
     public async Task Explain_EveryKind_HasATextForEachField()
     {
-        foreach (var kind in Model.Kinds.All)
+        foreach (var kind in Microkernel.Model.Kinds.All)
         {
             var run = await CommandRun.StartAsync("explain", kind.Name, "--recursive", "-o", "json");
 
