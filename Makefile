@@ -12,7 +12,7 @@ export DOTNET_TieredPGO := 0
 LAB_PROGRAM := dotnet artifacts/publish/Lab/release/lab.dll
 MACHINE_TESTS := artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*.MachineTests.*" --output detailed
 
-help:
+help: ## List the everyday targets.
 	@for target in demo up down build test test-changed format docs deb install clean help-all; do \
 	    awk -F ':.*## ' -v target=$$target '$$1 == target { printf "  make %-16s %s\n", $$1, $$2 }' Makefile; \
 	done

@@ -15,7 +15,11 @@ internal sealed class NotRunningRow
     private readonly RenamedResources? _names;
     private NotRunningRow? _byName;
 
-    public NotRunningRow(ByteString stored, RenamedResources? names = null) => (_stored, _names) = (stored, names);
+    public NotRunningRow(ByteString stored, RenamedResources? names = null)
+    {
+        _stored = stored;
+        _names = names;
+    }
 
     public bool IsEmpty => _stored.IsEmpty;
 

@@ -36,7 +36,8 @@ internal sealed class ObservationCache
             kept = new Kept(basis, attributes, Converted.None, Converted.None);
         }
 
-        var (keys, row) = (records.PlainOn(node), records.RowOf(node));
+        var keys = records.PlainOn(node);
+        var row = records.RowOf(node);
         kept = kept with
         {
             Keys = kept.Keys.Source == keys
