@@ -10,6 +10,10 @@ using Microkernel.Store.Backups;
 
 namespace Microkernel.Core.Histories;
 
+/// <inheritdoc cref="Supersession.CheckAsync"/>
+internal delegate Task<string?> SupersessionCheck(
+    IEnumerable<ClusterMember> members, ulong term, bool isActing, CancellationToken ct);
+
 /// <summary>Asks other members whether a restore has superseded this node's log, and remembers it (ADR 0067).</summary>
 internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeProvider time)
 {

@@ -8,7 +8,7 @@ namespace Microkernel.Core.Histories;
 
 /// <summary>Keeps asking the members that are missing whether they were restored, and ends the core if so.</summary>
 internal sealed class SupersessionMonitor(
-    Supersession supersession, MemberDirectory members, IQuorum quorum, UnfinishedRestore restore,
+    SupersessionCheck check, MemberDirectory members, IQuorum quorum, UnfinishedRestore restore,
     KernelContext context) : Controller(minInterval: Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -29,8 +29,7 @@ internal sealed class SupersessionMonitor(
         _wasMissing = missing.Count > 0;
         try
         {
-            restore.RestoredPeer =
-                await context.OffloadAsync(() => supersession.CheckAsync(asked, quorum.Term, isActing: true, ct));
+            restore.RestoredPeer = await context.OffloadAsync(() => check(asked, quorum.Term, isActing: true, ct));
         }
         catch (HistoryEndedException e)
         {

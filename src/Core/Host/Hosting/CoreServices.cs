@@ -2,9 +2,11 @@ using System.Diagnostics.CodeAnalysis;
 using Microkernel.Api;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
+using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Supervision;
 using Microkernel.Core.Drivers.Swapping;
+using Microkernel.Core.Histories;
 using Microkernel.Core.Machine;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;
@@ -51,7 +53,9 @@ internal static class CoreServices
 
     /// <summary>Registers what only the embedded store needs.</summary>
     public static void AddRaft(IServiceCollection services) => services.AddSingleton<IQuorum, RaftQuorum>()
-        .AddSingleton<ArbitratedTakeover>().AddController<TwoNodeTakeover>().AddController<VoterReconciler>();
+        .AddSingleton<ArbitratedTakeover>().AddController<TwoNodeTakeover>().AddController<VoterReconciler>()
+        .AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>()
+        .AddController<DifferingFiles>().AddAlias<IReportSource, DifferingFiles>();
 
     /// <summary>Registers the settings, and the services that are made from them or by hand.</summary>
     private static void AddSettings(

@@ -108,8 +108,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
         CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));
-        services.AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>();
-        services.AddController<DifferingFiles>().AddAlias<IReportSource, DifferingFiles>();
+        services.AddSingleton<SupersessionCheck>(provider => provider.GetRequiredService<Supersession>().CheckAsync);
     }
 
     public override void Map(WebApplication app)

@@ -6,6 +6,7 @@ using Microkernel.Api.Operations;
 using Microkernel.Api.Security;
 using Microkernel.Api.Services;
 using Microkernel.Consensus;
+using Microkernel.Core.Histories;
 using Microkernel.Core.Hosting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
@@ -85,6 +86,8 @@ internal sealed class SimulatedCore
         Tls = world.Tls is null ? null : TlsIdentity.Load(options.TlsFiles, time);
         CoreServices.Add(services, options, identity, Tls is null ? null : new(Tls, Cluster, world.Tls!.Metrics), time);
         CoreServices.AddRaft(services);
+        // The simulation does not carry this question; RestoreTests puts it to real cores.
+        services.AddSingleton<SupersessionCheck>((_, _, _, _) => Task.FromResult<string?>(null));
         if (world.Misreading.Mistake == PlantedMistake.UnfitLeaderStays)
         {
             services.Remove(services.Single(one =>
