@@ -6,6 +6,9 @@ namespace Microkernel.Cli.Tests.Recipes;
 /// <summary>The console's recipes.test.js fills in its forms from the same table, mistakes.json.</summary>
 public class RecipeMistakesTests
 {
+    private const string PostgresOnTwo =
+        """{"postgres": {"name": "a", "address": "10.1.4.9", "hosts": [{"node": "vapp1"}, {"node": "vapp2"}],""";
+
     private static readonly Dictionary<string, JsonNode> Table =
         JsonNode.Parse(File.ReadAllText(Path.Combine(Site.Folder, "mistakes.json")))!.AsArray()
             .ToDictionary(row => $"{row!["command"]}", row => row!);
@@ -52,8 +55,8 @@ public class RecipeMistakesTests
     [InlineData("""{"address": {"name": "a b", "address": "10.1.4.150"}}""", "name")]
     [InlineData("""{"postgres": {"name": "../a", "address": "10.1.4.9"}}""", "name")]
     [InlineData("""{"postgres": {"name": "a", "address": "10.1.4.9", "hosts": [{"node": "vapp1"}]}}""", "hosts")]
-    [InlineData("""{"postgres": {"name": "a", "address": "10.1.4.9", "clients": ["all trust"]}}""", "clients")]
-    [InlineData("""{"postgres": {"name": "a", "address": "10.1.4.9", "port": 2379}}""", "port")]
+    [InlineData(PostgresOnTwo + """ "clients": ["all trust"]}}""", "clients")]
+    [InlineData(PostgresOnTwo + """ "port": 2379}}""", "port")]
     [InlineData("""{"service": {"name": "a", "address": "10.1.4.150", "agent": "nginx"}}""", "agent")]
     [InlineData("""{"guest": {"name":"libvirt", "memory":"1G", "disks": [{"pool":"fast", "size":"8M"}]}}""", "name")]
     [InlineData("""{"guest": {"name":"a", "memory":"1G", "disks": [{"pool":"x", "size":"8M"}]}}""", "disks[0].pool")]

@@ -92,7 +92,7 @@ public sealed class RejoinPolicyTests
         var problem = Assert.Single(ProblemFinder.Find(status, snapshot, _ => null), one => one.About.Name == "b");
 
         Assert.Equal(code, problem.Code);
-        Assert.StartsWith("Do not let its core start", problem.Remedy, StringComparison.Ordinal);
+        Assert.StartsWith("It may still have the old cluster's log", problem.Remedy, StringComparison.Ordinal);
     }
 
     [Fact]

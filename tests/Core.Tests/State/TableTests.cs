@@ -27,7 +27,7 @@ public sealed class TableTests
             "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "obstacles/", "refreshes/",
             "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/", "not-running/",
             "security/authority", "security/issued/",
-            "security/revoked/", "security/tokens/", "security/trust/", "incidents/", "jobs/",
+            "security/revoked/", "security/tokens/", "security/trust/", "incidents/", "jobs/", "backups/",
         ];
 
         Assert.Equal(paths.Select(path => "/microkernel/" + path).Order(), All.Select(table => table.Prefix).Order());

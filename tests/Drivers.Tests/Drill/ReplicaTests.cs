@@ -108,6 +108,7 @@ public sealed class ReplicaTests
         new ResourceStatus
         {
             Name = "disk",
+            Agent = agent,
             Instances =
             {
                 new InstanceStatus { Node = "a", State = RunState.Started, Promoted = true },

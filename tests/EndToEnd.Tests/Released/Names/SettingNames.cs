@@ -27,5 +27,6 @@ internal static class SettingNames
     ];
 
     private static IEnumerable<string> Flags(string program, string sources) =>
-        SourceNames.Find(sources, @"new Option<[^(]+>\(""(--[a-z-]+)""").Select(flag => $"{program} {flag}");
+        SourceNames.Find(sources, @"Option<[^(]+>(?: \w+ = new)?\(""(--[a-z-]+)""")
+            .Select(flag => $"{program} {flag}");
 }
