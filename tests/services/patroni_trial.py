@@ -1,4 +1,5 @@
 """The further steps for Patroni, whose state is in the cluster's store."""
+import json
 import re
 import time
 
@@ -13,7 +14,8 @@ EVERYTHING = [f"{network}.{half}/25" for network in NETWORKS for half in (0, 128
 
 class PatroniTrial(Trial):
     steps = [*Trial.steps, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch",
-             "hang_primary", "cut_replication", "split", "isolate_primary", "isolate_replica", "restore"]
+             "mistype_settings", "hang_primary", "cut_replication", "split", "isolate_primary", "isolate_replica",
+             "restore"]
     planned = [*Trial.planned, "drain", "patronictl", "restart_core", "change_password", "patch"]
     drain_order = ["demote patroni", "start patroni-ip", "stop patroni-patroni", "stop patroni"]
 
@@ -72,6 +74,21 @@ class PatroniTrial(Trial):
             expect("does not stream" in answer, f"mkctl {command}: {answer}")
         expect(self.database.holders() == [primary], "the primary has lost its address")
         primary.run(psql, f"alter role replication password '{password}'")
+
+    def mistype_settings(self, primary, replica):
+        """A rule of pg_hba is indented too little. Patroni must still start."""
+        def declare(text):
+            primary.run("mkctl apply -f -", json.dumps({**file, "metadata": {"name": name}, "spec": {**spec, "text": text}}))
+
+        name = "patroni-patroni"
+        file = json.loads(self.cluster.run(f"mkctl get file {name} -o json"))
+        spec = file["spec"]
+        declare(spec["text"].replace("    - local replication", "   - local replication"))
+        until("the problem", lambda: "is not valid YAML" in self.cluster.run("mkctl status || true"))
+        self.cluster.run(f"mkctl standby {replica} --wait && mkctl unstandby {replica}")
+        until("the replica", lambda: " synchronous replica" in self.cluster.run("mkctl status || true"), pause=3)
+        declare(spec["text"])
+        until("the end of the problem", lambda: not self.has_member_problem())
 
     def patch(self, primary, _):
         first, timeline = self.last_number(), self.timeline()

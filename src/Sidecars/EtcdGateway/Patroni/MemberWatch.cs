@@ -54,10 +54,11 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         _ledLast = keys.Has(node) ? keys.Leader == node : _ledLast;
         var leads = keys.Leader == node;
         IsAbandoned = _ledLast && !leads && keys.Leader is not null && age >= PrimaryDelay;
+        var fault = age >= (leads ? PrimaryDelay : ProblemDelay) ? ProblemOf(verdict, keys) : null;
         var report = new GatewayReport(GatewayReport.Never)
         {
             Detail = verdict.Detail,
-            Problem = age >= (leads ? PrimaryDelay : ProblemDelay) ? ProblemOf(verdict, keys) : null,
+            Problem = fault ?? ProblemOfSettings(keys.MistakeOf(node)),
         };
         if (leads)
         {
@@ -113,4 +114,10 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
             IsCritical = leads,
         };
     }
+
+    private ResourceProblem? ProblemOfSettings(string mistake) => mistake.Length == 0
+        ? null
+        : new(
+            Code, $"Patroni keeps its earlier settings, because File/{resource}-patroni has a mistake: {mistake}.",
+            $"Correct it: mkctl edit file {resource}-patroni");
 }

@@ -10,7 +10,7 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
 
     private const long LagBytesMaxDefault = 1 << 20;
     private const long LoopSecondsDefault = 10, RetrySecondsDefault = 10, TtlSecondsDefault = 30;
-    private const int TextLengthMax = 40;
+    private const int TextLengthMax = 120;
 
     /// <summary>Whether Patroni uses this folder, and not some other client.</summary>
     public bool Exist => values.ContainsKey("initialize");
@@ -43,8 +43,10 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     public bool Has(string member) => values.ContainsKey(Members + member);
 
     /// <summary>The state of its PostgreSQL, such as "running" or "creating replica".</summary>
-    public string StateOf(string member) =>
-        string.Concat(Read(Members + member, "state").Where(sign => sign is >= ' ' and <= 'z').Take(TextLengthMax));
+    public string StateOf(string member) => Printable(Read(Members + member, "state"));
+
+    /// <summary>Why its host could not use the settings of the File; empty if it could.</summary>
+    public string MistakeOf(string member) => Printable(Read(Members + member, "tags", "microkernel_mistake"));
 
     public bool IsTagged(string member, string tag) => IsOn(Read(Members + member, "tags", tag));
 
@@ -59,6 +61,9 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     /// <summary>How far it is behind the leader; null where either gives no position.</summary>
     public long? LagBytesOf(string member) =>
         PositionOf(Leader) - PositionOf(member) is { } lag ? Math.Max(0, lag) : null;
+
+    private static string Printable(string text) =>
+        string.Concat(text.Where(sign => sign is >= ' ' and <= 'z').Take(TextLengthMax));
 
     private static bool IsOn(string text) => text.ToLowerInvariant() is "true" or "on" or "yes" or "1" or "quorum";
 
