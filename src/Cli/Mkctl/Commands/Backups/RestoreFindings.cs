@@ -50,6 +50,7 @@ internal static class RestoreFindings
 
     private static Cell Found(NodeStatus node) => node switch
     {
+        { State: NodeState.Online, Standby: true } => new Cell("online, but declared in standby", Tone.Warning),
         { State: NodeState.Online } => "online",
         { State: NodeState.Joining } => new Cell("not probed yet", Tone.Warning),
         { Witness: true } => new Cell("has not reported; as a witness, it will not be fenced", Tone.Warning),
