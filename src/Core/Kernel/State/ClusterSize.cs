@@ -25,6 +25,6 @@ internal static class ClusterSize
         snapshot.OfKind(Object.SpecOneofCase.Node).Count() > nodes
         && snapshot.Reports.Values.All(report => report.LimitsVoters);
 
-    /// <summary>Whether probes are so many that those which find nothing are written and journaled together.</summary>
+    /// <summary>Whether probes are so many that those which find nothing are written together.</summary>
     public static bool HasManyProbes(ClusterSnapshot snapshot) => IsLarge(snapshot) || snapshot.Objects.Count >= 100;
 }

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Transitions;
@@ -21,15 +22,20 @@ internal sealed class ActionDispatcher(
     /// <summary>For a node that has not answered yet, or whose core reports no limit.</summary>
     private const int LimitDefault = 4;
 
-    private readonly Dictionary<string, uint> _limits = [], _probeLimits = [];
+    /// <summary>That the last probes were quick says nothing about those of a later change.</summary>
+    private static readonly TimeSpan ProbeLimitLifetime = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<string, uint> _limits = [];
+    private readonly Dictionary<string, (uint Limit, TimeSpan Until)> _probeLimits = [];
 
     /// <summary>How many actions a node accepts at one time, as it last reported.</summary>
     public int LimitOf(string node) =>
         _limits.TryGetValue(node, out var limit) && limit > 0 ? int.CreateSaturating(limit) : LimitDefault;
 
     /// <summary>The same for the probes of what was not active there.</summary>
-    public int ProbeLimitOf(string node) =>
-        Math.Max(LimitOf(node), int.CreateSaturating(_probeLimits.GetValueOrDefault(node)));
+    public int ProbeLimitOf(string node) => _probeLimits.TryGetValue(node, out var last) && time.Uptime() < last.Until
+        ? Math.Max(LimitOf(node), int.CreateSaturating(last.Limit))
+        : LimitOf(node);
 
     /// <summary>Dispatches one action with the leader's authority; answers how it ended.</summary>
     /// <exception cref="RpcException">It was not carried out, or nobody knows.</exception>
@@ -105,7 +111,7 @@ internal sealed class ActionDispatcher(
         _limits[node] = response.OrdersMax;
         if (response.ProbesMax > 0)
         {
-            _probeLimits[node] = response.ProbesMax;
+            _probeLimits[node] = (response.ProbesMax, time.Uptime() + ProbeLimitLifetime);
         }
 
         return response;
