@@ -35,6 +35,8 @@ public sealed class DriverSwapTests : ClusterTest
         Assert.Equal(webServer, await running.WebServerAsync(running.Active));
         var events = await running.EventsAsync();
         Assert.Equal(4, events.Count(e => e.Code == "DriverSwapped"));
+        var audit = (await running.Observer.MkctlAsync("audit", "-o", "json")).EnsureSuccess().Output.Split('\n');
+        Assert.Equal(4, audit.Count(record => record.Contains("/SwapDriver", StringComparison.Ordinal)));
         Assert.DoesNotContain(
             events,
             e => e.Code is "NodeSilent" or "NodeLost" or "FencingStarted" or "OperationStarted"

@@ -33,10 +33,10 @@ internal sealed partial class CoreUpgrade(
 
     /// <summary>Prepares the replacement, and begins it once the caller has been answered.</summary>
     /// <exception cref="RpcException">It cannot be; then nothing has changed.</exception>
-    public Task<UpgradeCoreResponse> BeginAsync(string program, CancellationToken ct) =>
-        kernel.InvokeAsync(() => PrepareAsync(program, ct));
+    public Task<UpgradeCoreResponse> BeginAsync(string program, Task answered, CancellationToken ct) =>
+        kernel.InvokeAsync(() => PrepareAsync(program, answered, ct));
 
-    private async Task<UpgradeCoreResponse> PrepareAsync(string program, CancellationToken ct)
+    private async Task<UpgradeCoreResponse> PrepareAsync(string program, Task answered, CancellationToken ct)
     {
         if (_isUnderWay)
         {
@@ -58,7 +58,7 @@ internal sealed partial class CoreUpgrade(
             await HandLeadershipOverAsync(ct);
             Successor = path;
             LogReplaced(logger, self.Version, path, version);
-            kernel.Spawn(kernel.OffloadAsync(EndAsync));
+            kernel.Spawn(kernel.OffloadAsync(() => EndAsync(answered)));
             return new UpgradeCoreResponse { Program = path, Version = version, CoreEpoch = self.CoreEpoch };
         }
         catch
@@ -69,8 +69,9 @@ internal sealed partial class CoreUpgrade(
         }
     }
 
-    private async Task EndAsync()
+    private async Task EndAsync(Task answered)
     {
+        await answered;
         await Task.Delay(AnswerTime, time);
         lifetime.StopApplication();
     }

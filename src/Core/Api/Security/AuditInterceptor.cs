@@ -4,6 +4,7 @@ using Grpc.Core.Interceptors;
 using Microkernel.Api.Audit;
 using Microkernel.Model;
 using Microkernel.V1;
+using Role = Microkernel.Security.Identities.Role;
 
 namespace Microkernel.Api.Security;
 
@@ -18,7 +19,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
     public override async Task<TResponse> UnaryServerHandler<TRequest, TResponse>(
         TRequest request, ServerCallContext context, UnaryServerMethod<TRequest, TResponse> continuation)
     {
-        if (AuthorizationPolicy.Find(context.Method) is not { Changes: true })
+        if (AuthorizationPolicy.Find(context.Method) is not { Changes: true } || IsForwarded(request, context))
         {
             return await continuation(request, context);
         }
@@ -45,6 +46,11 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         }
     }
 
+    /// <summary>The core that a person has called records these, under that person's name.</summary>
+    private static bool IsForwarded(object request, ServerCallContext context) =>
+        request is InstructResourceRequest or SwapDriverRequest or UpgradeCoreRequest
+        && Caller.Of(context).Role == Role.Node;
+
     private static bool IsDryRun(object request) =>
         request is ApplyRequest { DryRun: true } or DeleteRequest { DryRun: true }
             or RenameRequest { DryRun: true } or ReplaceNodeRequest { DryRun: true };
@@ -68,6 +74,8 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         InstructResourceRequest instruct => (
             $"Resource/{instruct.Resource}",
             $"{instruct.Command} on {string.Join(", ", instruct.NextNodes.Prepend(instruct.Node))}"),
+        SwapDriverRequest swap => ("Node/" + swap.Node, $"{swap.Driver} {swap.Target}".TrimEnd()),
+        UpgradeCoreRequest upgrade => ("Node/" + upgrade.Node, upgrade.Program),
         // Its arguments may hold secrets.
         StartHostCommandRequest command => ("Node/" + command.Node, command.Command.FirstOrDefault() ?? ""),
         StartJobRequest start => ("Job", start.Spec?.Title() ?? ""),

@@ -46,12 +46,20 @@ internal sealed class NodeDriverServiceImpl(
     public override Task<UpgradeCoreResponse> UpgradeCore(UpgradeCoreRequest request, ServerCallContext context) =>
         forwarder.OnAsync(
             request.Node, other => new Client(other).UpgradeCoreAsync(request, LimitsOf(context)),
-            () => upgrade.BeginAsync(request.Program, context.CancellationToken));
+            () => upgrade.BeginAsync(request.Program, EndOf(context), context.CancellationToken));
 
     public override Task<SwapDriverResponse> SwapDriver(SwapDriverRequest request, ServerCallContext context) =>
         forwarder.OnAsync(
             request.Node, other => new Client(other).SwapDriverAsync(request, LimitsOf(context)),
             () => SwapAsync(request, context));
+
+    /// <summary>Ends when the call has been audited and answered, or has broken off.</summary>
+    private static Task EndOf(ServerCallContext context)
+    {
+        var end = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        context.GetHttpContext().Response.OnCompleted(() => Task.FromResult(end.TrySetResult()));
+        return end.Task;
+    }
 
     private static CallOptions LimitsOf(ServerCallContext context) =>
         new(deadline: context.Deadline, cancellationToken: context.CancellationToken);

@@ -247,7 +247,7 @@ internal static class CoreHost
         app.MapGrpcService<SignInServiceImpl>();
         app.MapUntyped<AuditServiceImpl>();
         app.MapUntyped<TrustServiceImpl>();
-        app.MapUntyped<NodeDriverServiceImpl>();
+        app.MapUntyped<NodeDriverServiceImpl>(audit);
         app.MapUntyped<GroupServiceImpl>();
         app.MapUntyped<FactsServiceImpl>();
         app.MapUntyped<HealthServiceImpl>();
