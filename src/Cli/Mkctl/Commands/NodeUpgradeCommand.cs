@@ -28,7 +28,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Only show what the scheduler of this mkctl would stop or move; nothing is changed.",
+        Description = "Only show what this version would stop or move, and which of its changes concern the cluster.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -98,6 +98,11 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).ListAsync(new ListRequest(), options),
             cancellation);
         var status = await session.ReadStatusAsync("Reading", cancellation);
+        foreach (var note in UpgradeNotes.Of(listed.Objects, status))
+        {
+            session.Remark(note);
+        }
+
         var lines = UpgradePreview.Disturbances([.. listed.Objects], status);
         return (status, lines.Count == 0 ? null : $"When a new core leads, it would {string.Join("; ", lines)}.");
     }

@@ -1,0 +1,89 @@
+using Microkernel.Model;
+using Microkernel.V1;
+
+namespace Microkernel.Cli.Upgrades;
+
+/// <summary>Finds the changes since 0.2.0 that concern a cluster. Pure.</summary>
+internal static class UpgradeNotes
+{
+    private static readonly Version Previous = new(0, 2, 0);
+
+    /// <summary>Returns a paragraph for each, which names the objects; none once all cores are newer.</summary>
+    public static IReadOnlyList<string> Of(IReadOnlyList<V1.Object> objects, GetStatusResponse status)
+    {
+        var oldest = status.Nodes.Min(node => Version.TryParse(node.Version, out var version) ? version : null);
+        if (oldest > Previous)
+        {
+            return [];
+        }
+
+        var notes =
+            from item in objects
+            from note in NotesOn(item)
+            group item.Title() by note into concerned
+            select $"{string.Join(", ", concerned)}: {concerned.Key}";
+        return oldest is not null && oldest < Previous
+            ? [$"A node runs {oldest}, so also read \"Before you upgrade\" of {Previous} in the changelog.", .. notes]
+            : [.. notes];
+    }
+
+    private static IEnumerable<string> NotesOn(V1.Object item) => item switch
+    {
+        { FenceDevice: { } device } => OnDevice(device),
+        { Resource: { } resource } => OnAgent(resource).Concat(OnSecrets(resource)),
+        _ => [],
+    };
+
+    private static IEnumerable<string> OnDevice(FenceDeviceSpec device)
+    {
+        if (BuiltInDevices.Has(device.Agent) && !device.TrustAgent)
+        {
+            yield return "The watchdog of a virtual machine no longer proves that it is off. If your hosts are virtual "
+                + "and never paused, set trustAgent=true through the first node that you have upgraded.";
+        }
+
+        if (FenceTarget.MissingAsOff.Any(device.Parameters.ContainsKey) && !device.TrustAgent)
+        {
+            yield return "missing_as_off is now ignored unless the device has trustAgent: true.";
+        }
+
+        var namesSystem = device.Parameters.Keys.Any(key => key is "systems_uri" or "systems-uri");
+        if (device.Agent == "fence_redfish" && !namesSystem)
+        {
+            yield return "If the controller has several hosts, fencing now fails until you set systems_uri.";
+        }
+    }
+
+    private static string[] OnAgent(ResourceSpec resource) => resource.Agent switch
+    {
+        "libvirt:domain" or "xen:domain" or "ocf:heartbeat:VirtualDomain" or "ocf:heartbeat:Xen" =>
+            ["An edit that restarts a running guest now needs --force, also in your scripts."],
+        "etcd:gateway" =>
+        [
+            "A gateway now takes a changed Secret without a restart, so Patroni must have the password that is in it. "
+            + "A constraint that keeps the address from the primary's node now causes a switchover.",
+        ],
+        "md:array" => ["systemd no longer forces a shutdown after 30 minutes, so that a resync can finish."],
+        "ocf:heartbeat:Filesystem" when GetsPanicOnErrors(resource) =>
+            ["From its next mount, a host with an I/O error on GFS2 panics and is fenced."],
+        "ocf:heartbeat:anything" when IsOldCheck(resource) =>
+        [
+            "This check keeps a stale result while it is stopped. After the upgrade, create or import its address "
+            + "again.",
+        ],
+        _ => [],
+    };
+
+    private static string[] OnSecrets(ResourceSpec resource) =>
+        resource.Agent.StartsWith("ocf:", StringComparison.Ordinal) && resource.SecretParameters.Count > 0
+            ? ["If anyone has run 'mkctl agent test' on it, viewers may have seen its secrets, so change them."]
+            : [];
+
+    private static bool GetsPanicOnErrors(ResourceSpec mount) => ValueOf(mount, "fstype") == "gfs2"
+        && !ValueOf(mount, "options").Split(',').Any(option => option.Split('=')[0] is "errors" or "debug");
+
+    private static bool IsOldCheck(ResourceSpec resource) =>
+        ValueOf(resource, "monitor_hook").Contains("attrd_updater", StringComparison.Ordinal);
+
+    private static string ValueOf(ResourceSpec spec, string name) => spec.Parameters.GetValueOrDefault(name, "");
+}

@@ -1,0 +1,46 @@
+using Microkernel.Cli.Upgrades;
+using Microkernel.V1;
+
+namespace Microkernel.Cli.Tests.Upgrades;
+
+public sealed class UpgradeNotesTests
+{
+    private const string Guest = "'resource': { 'agent': 'libvirt:domain' }";
+    private const string Mount = "'resource': { 'agent': 'ocf:heartbeat:Filesystem', 'parameters': ";
+
+    [Theory]
+    [InlineData("'fenceDevice': { 'agent': 'watchdog' }", "trustAgent=true")]
+    [InlineData("'fenceDevice': { 'agent': 'fence_redfish' }", "systems_uri")]
+    [InlineData("'fenceDevice': { 'agent': 'fence_virsh', 'parameters': { 'missing_as_off': '1' } }", "ignored")]
+    [InlineData("'resource': { 'agent': 'etcd:gateway' }", "password")]
+    [InlineData("'resource': { 'agent': 'ocf:heartbeat:mysql', 'secretParameters': { 'pw': {} } }", "agent test")]
+    [InlineData(Mount + "{ 'fstype': 'gfs2' } }", "panics")]
+    public void Object_WhoseBehaviourChanges_GetsANote(string spec, string expected) =>
+        Assert.Contains(expected, Assert.Single(NotesFrom("0.2.0", spec)), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("'fenceDevice': { 'agent': 'fence_ipmilan' }")]
+    [InlineData("'fenceDevice': { 'agent': 'watchdog', 'trustAgent': true }")]
+    [InlineData("'fenceDevice': { 'agent': 'fence_redfish', 'parameters': { 'systems_uri': '/1' } }")]
+    [InlineData(Mount + "{ 'fstype': 'ext4' } }")]
+    [InlineData(Mount + "{ 'fstype': 'gfs2', 'options': 'noatime,errors=withdraw' } }")]
+    public void Object_ThatWorksAsBefore_GetsNone(string spec) => Assert.Empty(NotesFrom("0.2.0", spec));
+
+    [Fact]
+    public void Objects_WithTheSameChange_ShareANote() => Assert.StartsWith(
+        "Resource/x0, Resource/x1: ", Assert.Single(NotesFrom("0.2.0", Guest, Guest)), StringComparison.Ordinal);
+
+    [Fact]
+    public void Cluster_ThatIsUpgraded_GetsNone() => Assert.Empty(NotesFrom("0.3.0", Guest));
+
+    [Fact]
+    public void Cluster_ThatSkipsAVersion_IsSentToItsChangelog() =>
+        Assert.Contains("changelog", Assert.Single(NotesFrom("0.1.0")), StringComparison.Ordinal);
+
+    private static IReadOnlyList<string> NotesFrom(string version, params string[] specs) => UpgradeNotes.Of(
+        [
+            .. specs.Select((spec, at) =>
+                V1.Object.Parser.ParseJson($"{{ 'metadata': {{ 'name': 'x{at}' }}, {spec} }}".Replace('\'', '"'))),
+        ],
+        new() { Nodes = { new NodeStatus { Version = "0.3.0" }, new NodeStatus { Version = version } } });
+}
