@@ -8,16 +8,16 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Released;
 
 /// <summary>
-/// Upgrades running clusters of the released versions. Each has a web service and a promotable clone, and that of
-/// ac4a3868 also has a renamed resource.
+/// Upgrades running clusters of the released versions. Each has a web service and a promotable clone, and the last
+/// two also have a renamed resource.
 /// </summary>
 public sealed class RollingUpgradeTests : ClusterTest
 {
-    private const string Latest = "ac4a3868";
+    private const string Latest = "f2092095";
 
     private ReleasedHosts _release = null!;
 
-    public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", Latest];
+    public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", "ac4a3868", Latest];
 
     [Theory]
     [MemberData(nameof(Versions))]
