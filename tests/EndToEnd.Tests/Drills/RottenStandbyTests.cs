@@ -149,7 +149,7 @@ public sealed class RottenStandbyTests : LabTest
         await cluster.ShellAsync(Standby, Provision);
         await lab.Links.PlugAsync(Standby, LabTopology.Service);
         await cluster.ApplyAsync(Standby, Manifest);
-        foreach (var line in (string[])["unban banned", "cleanup", "restart old-config"])
+        foreach (var line in (string[])["unban banned", "manage unmanaged", "cleanup", "restart old-config"])
         {
             (await cluster.Cluster[Standby].MkctlAsync(line.Split(' '))).EnsureSuccess();
         }
