@@ -117,11 +117,13 @@ internal sealed class NodeRemoval(
             }
         }
 
+        // A claim that the node has taken since it was found idle must not be deleted with its records.
+        var isStillIdle = StoreOperations.NoneAfter($"{Tables.Resources.Prefix}{node}/", snapshot.Revision);
         var revision = await writer.CommitAsync(
-            new Transaction(changes).IfUnchanged(Tables.ObjectsGuard, snapshot)
+            new Transaction(changes).IfUnchanged(Tables.ObjectsGuard, snapshot).If(isStillIdle)
                 .If(term is null ? [] : [term.Comparison]),
             CancellationToken.None)
-            ?? throw CallErrors.Unavailable("objects were changed at the same time: try again");
+            ?? throw CallErrors.Unavailable($"objects or the resources of {node} changed at the same time: try again");
         events.Record(EventFactory.About("Node", node, "NodeRemoved", Severity.Info, told));
         await tracker.WaitForAsync(revision, ct);
     }

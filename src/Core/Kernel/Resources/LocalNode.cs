@@ -70,11 +70,13 @@ internal sealed class LocalNode(
 
     private string? AgainstActivation(ClusterSnapshot snapshot, ExecuteRequest request)
     {
+        var isArrival = request.Order is Order.Start or Order.Expect;
         // An action may have waited for notifications, and 'standby --wait' ends when nothing is recorded here.
         var drain = snapshot.Find(Object.SpecOneofCase.Node, self.Node)?.Node switch
         {
             { Leave: true } => "leaves",
-            { Standby: true } when request.Order is Order.Start or Order.Expect => "is in standby",
+            { Standby: true } when isArrival => "is in standby",
+            _ when isArrival && snapshot.Removals.ContainsKey(self.Node) => "is being removed",
             _ => null,
         };
         if (drain is not null && !NeededNodes.Of(snapshot).ContainsKey(self.Node))
