@@ -27,7 +27,7 @@ internal sealed class RevocationKeeper(
     {
         _kept ??= await kernel.OffloadAsync(Read);
         var next = With(_kept, snapshot);
-        if (!next.Equals(_kept))
+        if (!next.Equals(_kept) && options.DataDirectory.Length > 0)
         {
             await kernel.OffloadAsync(() => PemFiles.WritePrivate(_file, next.ToByteString().ToBase64()));
         }

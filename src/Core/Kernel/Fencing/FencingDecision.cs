@@ -39,7 +39,8 @@ internal class FencingDecision(Func<bool> isWanted, TimeProvider time)
         var running = run(end.Token);
         while (!running.IsCompleted && !ct.IsCancellationRequested && !HasExpired)
         {
-            await Task.WhenAny(running, Task.Delay(PollInterval, time, end.Token));
+            // A delay that is cancelled ends on a thread of the pool, which no simulation can repeat.
+            await Task.WhenAny(running, Task.Delay(PollInterval, time, CancellationToken.None));
         }
 
         end.Cancel();
