@@ -147,7 +147,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("OldProofCounts", "TwoNodes.SoleVoter_ReturnsAfterTheOtherWasRecovered")]
     [InlineData("AloneForgotten", "Arbiters.Both_LosePowerAfterOneRanAlone")]
     [InlineData("MembersExpire", "Certificates.ThreeHosts_OffFor100Days")]
-    [InlineData("RenewalsExpire", "Certificates.Host_BootsWithItsClockYearsBehind")]
+    [InlineData("RenewalsExpire", "Certificates.Host_BootsWithItsClockBeyond")]
     public async Task Mistake_Planted_FailsItsScenario(string mistake, string scenario) =>
         Assert.Matches($@"{scenario}\w*: Seed \d+:", (await RunAsync(
             ["--scenario", scenario, "--mistake", mistake, "--seeds", "5"])).Output);

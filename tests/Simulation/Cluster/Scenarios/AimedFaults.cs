@@ -151,7 +151,7 @@ internal sealed class AimedFaults(Script script)
         // Only one clock is ever wrong, as in all other worlds.
         if (host.Id == 1)
         {
-            host.ClockOffset -= TimeSpan.FromDays(_random.Next(1000));
+            host.ClockOffset += TimeSpan.FromDays(_random.Next(-1000, 1000));
         }
 
         script.Repair(host);

@@ -16,20 +16,12 @@ internal static class Certificates
     public static void TwoHosts_OffFor100Days_FormAgainAndRenew(Script script) => OffFor100Days(script);
 
     [Scenario(3, Hazards.Certificates)]
-    public static void Host_BootsWithItsClockYearsBehindAfterTheOthersRenewed_JoinsAndSaysSo(Script script)
-    {
-        script.Settle();
-        var host = script.World.Hosts[script.World.Random.Next(3)];
-        Break(host);
-        script.LetDaysPass(70);
-        script.Wait(30);
+    public static void Host_BootsWithItsClockYearsBehindAfterTheOthersRenewed_JoinsAndSaysSo(Script script) =>
+        Expect(Reports(RejoinAfterRenewals(script, TimeSpan.FromDays(-3000)), Outdated));
 
-        host.ClockOffset -= TimeSpan.FromDays(3000);
-        script.Repair(host);
-
-        script.Settle();
-        Expect(Reports(host, Outdated));
-    }
+    [Scenario(3, Hazards.Certificates)]
+    public static void Host_BootsWithItsClockBeyondTheOthersRenewals_Joins(Script script) =>
+        RejoinAfterRenewals(script, TimeSpan.FromDays(1000));
 
     [Scenario(3, Hazards.Certificates)]
     public static void Authority_ChangedWhileCoresRestartAndCertificatesExpire_StopsNothing(Script script)
@@ -68,5 +60,20 @@ internal static class Certificates
 
         script.Settle();
         script.Within(15, () => !hosts.Exists(host => Reports(host, Outdated)));
+    }
+
+    private static SimulatedHost RejoinAfterRenewals(Script script, TimeSpan clockError)
+    {
+        script.Settle();
+        var host = script.World.Hosts[script.World.Random.Next(3)];
+        Break(host);
+        script.LetDaysPass(70);
+        script.Wait(30);
+
+        host.ClockOffset += clockError;
+        script.Repair(host);
+
+        script.Settle();
+        return host;
     }
 }

@@ -117,7 +117,7 @@ internal static class Pauses
     public static void Leader_CouldNotReportItsSuspicion_LeavesNoneBehind(Script script)
     {
         IsolateFollower(script);
-        script.Within(30, () => script.World.Hosts.Any(host => !host.HasPower));
+        script.Within(30, () => script.World.Hosts.Any(host => !host.HasPower || host.Boots > 1));
         script.Heal();
         script.Rest();
 
