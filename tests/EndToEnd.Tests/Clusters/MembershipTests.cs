@@ -94,8 +94,8 @@ public sealed class MembershipTests : ClusterTest
         await running.Lab[Scenario.Observer].TurnOnAsync(Cancellation);
         await running.Lab[running.Passive].TurnOnAsync(Cancellation);
         await running.WaitForAsync(
-            s => s.Quorate && StateOf(s, running.Passive) == NodeState.Online
-                && s.Problems.Any(p => p.Code == "MK-WAITING-FOR-ALL"),
+            s => s.Quorate && s.Problems.Any(p => p.Code == "MK-WAITING-FOR-ALL")
+                && StateOf(s, running.Passive) == NodeState.Online,
             "a quorum that waits for the other member");
         Assert.Null(Scenario.ActiveNode(await running.Cluster.StatusAsync(Scenario.Observer)));
 

@@ -16,6 +16,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
 {
     /// <summary>For each object, how many changes of it were acknowledged.</summary>
     private readonly Dictionary<(Object.SpecOneofCase Kind, string Name), ulong> _acknowledged = [];
+    private bool _hasSetRight;
 
     /// <summary>Whether the cluster has been told what to run.</summary>
     public bool HasDeclared { get; private set; }
@@ -112,6 +113,12 @@ internal sealed class SimulatedOperator(ClusterWorld world)
 
         void Wait(int seconds) => world.Events.Plan(1000, () =>
         {
+            // The faults have ended, and the host was asked to stay.
+            if (_hasSetRight)
+            {
+                return;
+            }
+
             if (seconds > 0 && host.Core is { } core && !core.Get<GracefulLeave>().HasLeft)
             {
                 Wait(seconds - 1);
@@ -131,6 +138,7 @@ internal sealed class SimulatedOperator(ClusterWorld world)
     public void SetRight() => Ask("sets all right", async core =>
     {
         var context = Script.Call;
+        _hasSetRight = true;
         world.Harm.Changed();
         await ChangeAsync(core, Object.SpecOneofCase.Cluster, "cluster", found => found.Cluster.Maintenance = false);
         foreach (var host in world.Hosts)
