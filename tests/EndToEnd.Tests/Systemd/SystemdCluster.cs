@@ -39,6 +39,9 @@ public sealed class SystemdCluster : IAsyncDisposable
         Admin = new Workstation(lab, Hosts);
     }
 
+    /// <summary>Gets the lab.</summary>
+    public Lab Lab => _lab;
+
     /// <summary>Gets what it runs.</summary>
     public ServiceStack Stack { get; }
 
@@ -80,18 +83,33 @@ public sealed class SystemdCluster : IAsyncDisposable
         var cluster = await BootAsync(stack, hosts);
         return await cluster.OrEndAsync(async () =>
         {
-            await Task.WhenAll(cluster.Hosts.Select(cluster.InstallAsync));
-            await cluster.FoundAsync();
-            await stack.CreateAsync(cluster);
+            await cluster.FormAsync();
             cluster._client = await stack.StartClientAsync(cluster);
             await cluster.SettleAsync();
         });
     }
 
+    /// <summary>Returns the cluster on hosts that are running already.</summary>
+    public static SystemdCluster On(Lab lab, ServiceStack stack) => new(lab, stack);
+
+    /// <summary>Installs all hosts, has them form the cluster, and declares the stack.</summary>
+    public async Task FormAsync()
+    {
+        await Task.WhenAll(Hosts.Select(InstallAsync));
+        await FoundAsync();
+        await Stack.CreateAsync(this);
+    }
+
     /// <summary>Installs what a new host needs.</summary>
     public async Task InstallAsync(SystemdHost host)
     {
-        await host.ShellAsync(host.Spec.Machine is null ? Install : Unpack(), Cancellation);
+        var install = host.Spec.Machine switch
+        {
+            null => Install,
+            { IsStock: true } => InstallOnStock(),
+            _ => Unpack(),
+        };
+        await host.ShellAsync(install, Cancellation);
         if (Servers.Contains(host))
         {
             await Stack.PrepareAsync(host);
@@ -252,6 +270,15 @@ public sealed class SystemdCluster : IAsyncDisposable
             systemctl enable --now {string.Join(' ', drivers)}
             """;
     }
+
+    /// <summary>The packages must not see systemd, since each reload takes an emulated processor 10 seconds.</summary>
+    private static string InstallOnStock() => $"""
+        ln -sfn {LabPaths.OnHost(SystemdImage.Packages)} /srv/packages
+        unshare --mount sh -ec 'mount -t tmpfs none /run/systemd
+            {Install} {ClusterPrograms.DrbdDriver} {ClusterPrograms.LibvirtDriver}'
+        systemctl daemon-reload
+        systemctl start multi-user.target
+        """;
 
     private static List<string> JoinLines(string said) =>
         [.. said.Split('\n', StringSplitOptions.TrimEntries)

@@ -78,6 +78,7 @@ internal sealed class MachineCards(HostSpec host, string home)
             ["driver"] = "raw",
             ["node-name"] = id,
             ["cache"] = new JsonObject { ["no-flush"] = true },
+            ["discard"] = "unmap",
             ["file"] = new JsonObject
             {
                 ["driver"] = "file",
@@ -85,7 +86,10 @@ internal sealed class MachineCards(HostSpec host, string home)
                 ["locking"] = disk.IsShared ? "off" : "auto",
             },
         });
-        yield return ("device_add", Device("virtio-blk-pci", FirstDiskSlot + index, "drive", id, "serial", disk.Name));
+        var device = Device("virtio-blk-pci", FirstDiskSlot + index, "drive", id, "serial", disk.Name);
+        device["logical_block_size"] = disk.SectorBytes;
+        device["physical_block_size"] = disk.SectorBytes;
+        yield return ("device_add", device);
     }
 
     private static JsonObject Device(

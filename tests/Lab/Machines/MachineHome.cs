@@ -32,12 +32,12 @@ public static class MachineHome
     }
 
     /// <summary>Makes <see cref="Disk"/> unless it is there.</summary>
-    internal static async Task MakeDiskAsync(string home, CancellationToken cancellationToken)
+    internal static async Task MakeDiskAsync(string home, string image, CancellationToken cancellationToken)
     {
         var disk = Path.Combine(home, Disk);
         if (!File.Exists(disk))
         {
-            string[] create = ["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", MachineImage.Disk, disk];
+            string[] create = ["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", image, disk];
             (await Command.RunAsync(create, null, null, cancellationToken)).EnsureSuccess();
         }
     }
@@ -66,7 +66,12 @@ public static class MachineHome
                 $"disks='{string.Join(' ', host.Machine!.Disks.Select(d => d.Path))}'",
             ]);
         File.WriteAllLines(Path.Combine(home, "cables"), cards.Cables);
-        File.Copy(LabPaths.Asset(host.HasSystemd ? "systemd/machine-boot" : "machine-boot"), Path.Combine(
-            home, "boot"), overwrite: true);
+        var boot = host switch
+        {
+            { Machine.IsStock: true } => "stock/boot",
+            { HasSystemd: true } => "systemd/machine-boot",
+            _ => "machine-boot",
+        };
+        File.Copy(LabPaths.Asset(boot), Path.Combine(home, "boot"), overwrite: true);
     }
 }

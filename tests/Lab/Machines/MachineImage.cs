@@ -93,7 +93,7 @@ public static class MachineImage
     }
 
     /// <summary>Runs a script that fills a folder, its last argument, unless the folder has a disk.</summary>
-    private static async Task BuildAsync(
+    internal static async Task BuildAsync(
         string script, string[] arguments, string folder, CancellationToken cancellationToken)
     {
         await using var turn = await LockAsync(folder, cancellationToken);

@@ -56,6 +56,13 @@ public static class QemuLine
         "-append",
         $"com1=115200,8n1 console=com1 dom0_mem={MemoryMiB}M,max:{MemoryMiB}M spec-ctrl=no xpti=no noreboot");
 
+    /// <summary>Returns the same for a machine of <see cref="StockImage"/>, with memory for several guests.</summary>
+    public static IReadOnlyList<string> OfStock(string home, string name) => Of(
+        home, 4 * MemoryMiB, Processor, RootDisk(home),
+        "-kernel", Path.Combine(StockImage.Directory, "vmlinuz"),
+        "-initrd", Path.Combine(StockImage.Directory, "initrd"),
+        "-append", $"root=/dev/vda rw console=ttyS0 {Kernel} no_timer_check {WithSystemd} systemd.hostname={name}");
+
     /// <summary>Returns the same for a machine that has only the iPXE of its network cards to boot by.</summary>
     public static IReadOnlyList<string> OfDiskless(string home) => Of(home, MemoryMiB, Processor, [], "-boot", "n");
 

@@ -19,7 +19,8 @@ public static class HostCommand
                 return 1;
             }
 
-            var result = await lab[parsed.GetValue(host)!].ExecuteAsync(parsed.GetValue(line)!, null, token);
+            var result = await lab[parsed.GetValue(host)!]
+                .ExecuteAsync(parsed.GetValue(line)!, TimeSpan.FromHours(1), token);
             await Console.Out.WriteAsync(result.Output);
             await Console.Error.WriteAsync(result.Error);
             return result.ExitCode;

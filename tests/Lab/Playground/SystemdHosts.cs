@@ -6,7 +6,14 @@ namespace Microkernel.EndToEnd.Playground;
 /// <summary>Leaves two empty hosts with systemd running, on which a person installs the packages.</summary>
 internal static class SystemdHosts
 {
-    public static async Task<int> StartAsync(LabOptions options, string[] packages, CancellationToken cancellationToken)
+    public static LabTopology ContainersWith(string[] packages)
+    {
+        var all = LabTopology.ThreeAlike;
+        var nodes = all.Hosts.Take(2).Select(host => host with { HasSystemd = true, Packages = packages });
+        return all with { Hosts = [.. nodes, all.Host("client")] };
+    }
+
+    public static async Task<int> StartAsync(LabOptions options, CancellationToken cancellationToken)
     {
         if (SystemdImage.Missing() is { } missing)
         {
@@ -14,11 +21,9 @@ internal static class SystemdHosts
             return 1;
         }
 
-        var all = LabTopology.ThreeAlike;
-        var nodes = all.Hosts.Take(2).Select(host => host with { HasSystemd = true, Packages = packages }).ToList();
-        var topology = all with { Hosts = [.. nodes, all.Host("client")] };
+        var topology = options.Topology;
         await SystemdImage.PrepareAsync(topology, cancellationToken);
-        var lab = await Lab.StartAsync(options with { Topology = topology }, cancellationToken);
+        var lab = await Lab.StartAsync(options, cancellationToken);
         try
         {
             await lab.TurnOnAsync(cancellationToken);
@@ -30,7 +35,7 @@ internal static class SystemdHosts
         }
 
         lab.Detach();
-        foreach (var node in nodes)
+        foreach (var node in topology.Hosts.Where(host => host.HasSystemd))
         {
             await Console.Out.WriteLineAsync(
                 $"{node.Name} is up; its simulated BMC is at {Power.IpmiSimulator.AddressOf(node, topology)}.");

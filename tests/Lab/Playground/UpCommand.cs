@@ -22,12 +22,23 @@ public static class UpCommand
             HelpName = "PACKAGE",
             AllowMultipleArgumentsPerToken = true,
         };
-        var command = new Command("up", "Bring the demonstration's cluster up and leave it running.") { lean, systemd };
-        command.SetAction((parsed, token) => RunAsync(parsed.GetValue(lean), parsed.GetValue(systemd) ?? [], token));
+        var stock = new Option<bool>("--stock")
+        {
+            Description = "Instead, boot two empty virtual machines with Debian 13, for pools and guests.",
+        };
+        var command = new Command("up", "Bring the demonstration's cluster up and leave it running.")
+        {
+            lean, systemd, stock,
+        };
+        command.SetAction((parsed, token) =>
+        {
+            var containers = parsed.GetValue(systemd) is [_, ..] names ? SystemdHosts.ContainersWith(names) : null;
+            return RunAsync(parsed.GetValue(lean), parsed.GetValue(stock) ? LabTopology.Stock : containers, token);
+        });
         return command;
     }
 
-    private static async Task<int> RunAsync(bool isLean, string[] packages, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(bool isLean, LabTopology? emptyHosts, CancellationToken cancellationToken)
     {
         if (await LabRequirements.MissingAsync() is { } missing || (missing = ClusterPrograms.Missing()) is not null)
         {
@@ -48,9 +59,9 @@ public static class UpCommand
 
         await DownCommand.RemoveAsync();
         var options = new LabOptions { Directory = LabDirectory, Detached = true, KeepDirectory = true };
-        if (packages.Length > 0)
+        if (emptyHosts is not null)
         {
-            return await SystemdHosts.StartAsync(options, packages, cancellationToken);
+            return await SystemdHosts.StartAsync(options with { Topology = emptyHosts }, cancellationToken);
         }
 
         var lab = await Lab.StartAsync(options, cancellationToken);

@@ -78,12 +78,12 @@ public sealed class MachineChassis(HostSpec host, LabTopology topology, string d
         }
         else if (host.Machine.HasXen)
         {
-            await MachineHome.MakeDiskAsync(_home, cancellationToken);
+            await MachineHome.MakeDiskAsync(_home, MachineImage.Disk, cancellationToken);
             Run([.. QemuLine.OfXen(_home), .. cards.Options]);
         }
         else if (File.Exists(disk) || cards.Board.Length > 0)
         {
-            await MachineHome.MakeDiskAsync(_home, cancellationToken);
+            await MachineHome.MakeDiskAsync(_home, MachineImage.Disk, cancellationToken);
             Run([.. QemuLine.Of(_home), .. cards.Board, .. cards.Options]);
         }
         else if (SavedState.Exists)
@@ -94,7 +94,7 @@ public sealed class MachineChassis(HostSpec host, LabTopology topology, string d
         }
         else
         {
-            await MachineHome.MakeDiskAsync(_home, cancellationToken);
+            await MachineHome.MakeDiskAsync(_home, MachineImage.Disk, cancellationToken);
             Run(QemuLine.Of(_home, QemuLine.NoLab));
         }
     }

@@ -59,11 +59,14 @@ public static class SystemdImage
                     RootOf(host), ["sh", BuildRoot, host.Suite, Path.GetDirectoryName(
                         RootOf(host))!, FirstUser, .. host.Packages],
                     cancellationToken)
-                : MachineImage.PrepareAsync(cancellationToken)),
+                : PrepareAsync(host.Machine, cancellationToken)),
             MakeAsync(
                 Path.Combine(Packages, "Packages"), [Path.Combine(Packaging, "link-deb"), Packages, ProgramsOnHost],
                 cancellationToken),
         ]);
+
+    private static Task PrepareAsync(MachineSpec machine, CancellationToken cancellationToken) =>
+        machine.IsStock ? StockImage.PrepareAsync(cancellationToken) : MachineImage.PrepareAsync(cancellationToken);
 
     private static async Task MakeAsync(string result, string[] line, CancellationToken cancellationToken)
     {

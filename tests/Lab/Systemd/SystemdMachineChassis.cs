@@ -14,10 +14,11 @@ public sealed class SystemdMachineChassis(HostSpec host, LabTopology topology, s
     private protected override async Task<Process> BootAsync()
     {
         var cards = await MachineHome.PrepareAsync(host, topology, directory, CancellationToken.None);
-        await MachineHome.MakeDiskAsync(Home, CancellationToken.None);
+        var isStock = host.Machine!.IsStock;
+        await MachineHome.MakeDiskAsync(Home, isStock ? StockImage.Disk : MachineImage.Disk, CancellationToken.None);
         var home = Path.GetRelativePath(directory, Home);
-        _qemu = MachineHome.Run(
-            [.. QemuLine.Of(home, QemuLine.WithSystemd), "-no-reboot", .. cards.Options], home, directory);
+        var line = isStock ? QemuLine.OfStock(home, host.Name) : QemuLine.Of(home, QemuLine.WithSystemd);
+        _qemu = MachineHome.Run([.. line, "-no-reboot", .. cards.Options], home, directory);
         FirstProcess = _qemu.Id;
         return _qemu;
     }

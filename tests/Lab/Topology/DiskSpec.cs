@@ -10,4 +10,7 @@ public sealed record DiskSpec(string Name, int SizeMiB)
 
     /// <summary>Gets the path of the disk on its machine.</summary>
     public string Path => $"/dev/disk/by-id/virtio-{Name}";
+
+    /// <summary>Gets the size of its logical sectors.</summary>
+    public int SectorBytes { get; init; } = 512;
 }

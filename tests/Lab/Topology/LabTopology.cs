@@ -28,6 +28,22 @@ public sealed record LabTopology(IReadOnlyList<NetworkSpec> Networks, IReadOnlyL
             Demo.Host("client"),
         ]);
 
+    /// <summary>Gets two hosts of pools and guests, with sparse disks of 2 TB, and a client.</summary>
+    public static LabTopology Stock { get; } = new(
+        Demo.Networks,
+        [
+            .. ThreeAlike.Hosts.Take(2).Select(host => host with
+            {
+                Networks = [FirstRing, Service],
+                HasSystemd = true,
+                Machine = new(new("DATA", 2 << 20), new("SPARE", 2 << 20), new("4KN", 2 << 20) { SectorBytes = 4096 })
+                {
+                    IsStock = true,
+                },
+            }),
+            Demo.Host("client"),
+        ]);
+
     /// <summary>Returns the network of that name.</summary>
     /// <exception cref="KeyNotFoundException">There is none of that name.</exception>
     public NetworkSpec Network(string name) => Networks.FirstOrDefault(n => n.Name == name)

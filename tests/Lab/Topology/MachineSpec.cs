@@ -15,4 +15,7 @@ public sealed record MachineSpec(params IReadOnlyList<DiskSpec> Disks)
 
     /// <summary>Gets whether it has no disk, and boots by iPXE from a <see cref="Machines.BootServer"/>.</summary>
     public bool IsDiskless { get; init; }
+
+    /// <summary>Gets whether systemd boots it from <see cref="Machines.StockImage"/>.</summary>
+    public bool IsStock { get; init; }
 }
