@@ -124,6 +124,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     {
         await local.ConfigureAsync(_folder, cancellationToken);
         await local.BringUpAsync(cancellationToken);
+        resource.Volume?.ForgetLimits();
         _configured[resource.Name] = true;
     }
 

@@ -13,12 +13,13 @@ internal static class DrbdAgents
     {
         var agent = new DrbdAgent(folder, parts, setup.State, setup.Session);
         DrbdMetrics.Observe(agent);
+        PoolMetrics.Observe();
         _ = new HealthWatch(
             setup.State, HealthInterval,
             () => DrbdParts.Drbdsetup.Problem,
             () => ProblemOf(agent));
         var volumes = new VolumeAgent(folder, parts, agent, setup);
-        return new FixedAgentClass<IResourceAgent>("drbd", agent, new PoolAgent(parts, volumes, setup.State), volumes);
+        return new FixedAgentClass<IResourceAgent>("drbd", agent, new PoolAgent(parts, volumes, setup), volumes);
     }
 
     private static string? ProblemOf(DrbdAgent agent)

@@ -61,6 +61,7 @@ internal static class DrbdCatalogue
             },
             Text("resync-rate", "Bytes a second for resynchronization, such as 33M; regulated when not given."),
             VerifyInterval(),
+            OnMismatch(),
             Select("fencing", "What a node does about a peer that it has lost.",
                 "resource-and-stonith", "resource-only", "dont-care"),
             Text("after-sb-0pri", "What follows a split brain while no side is promoted, drbd.conf(5); disconnect."),
@@ -91,6 +92,9 @@ internal static class DrbdCatalogue
         Type = ParameterType.Duration,
         Summary = "Time between two comparisons of the copies, from 1m to 366d, such as 30d. Default: never.",
     };
+
+    public static Parameter OnMismatch() => Select(
+        "on-mismatch", "What a copy that is known to differ does when the other host is lost.", "wait", "take-over");
 
     public static Parameter Text(string name, string summary, bool perNode = false) =>
         new() { Name = name, Type = ParameterType.String, Summary = summary, PerNode = perNode };

@@ -100,7 +100,7 @@ internal sealed class DrbdLocalNode(
     /// <summary>Makes this node's side the one that is written to, judging by the last look.</summary>
     public async Task PromoteAsync(CancellationToken deadline)
     {
-        if (resource.Last is { MayBeOld: true })
+        if (resource.Last is { } last && resource.MayBeOld(last))
         {
             throw new ResourceActionException(
                 $"{resource.Node} has not met a peer since its start: its data may be old");
@@ -216,7 +216,7 @@ internal sealed class DrbdLocalNode(
             await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
         }
 
-        for (var tries = 1; state.MayBeOld && resource.UnmetCopies(state, nodes) is { Count: > 0 } unmet; tries++)
+        for (var tries = 1; resource.MayBeOld(state) && resource.UnmetCopies(state, nodes) is [_, ..] unmet; tries++)
         {
             if (tries == TriesMax)
             {
@@ -228,7 +228,7 @@ internal sealed class DrbdLocalNode(
             await Task.Delay(Pause, deadline);
             state = await module.LookAsync(Name, deadline) ?? state;
         }
-        if ((state.IsNewEverywhere && resource.Volume is null) || state.MayBeOld)
+        if ((state.IsNewEverywhere && resource.Volume is null) || resource.MayBeOld(state))
         {
             await DeclareNewestAsync(deadline);
         }
@@ -284,7 +284,6 @@ internal sealed class DrbdLocalNode(
     }
 
     /// <summary>Has this node's copy overwritten with that of another node, unless it is the one to keep.</summary>
-    /// <remarks>All of it is copied: the comparison may not have reached every damaged block.</remarks>
     public async Task RepairAsync(string keep, Finding finding, CancellationToken deadline)
     {
         var state = await module.LookAsync(Name, deadline)
@@ -299,8 +298,18 @@ internal sealed class DrbdLocalNode(
             throw new ResourceActionException(objection);
         }
 
-        var kept = state.Connections.First(peer => resource.PeerName(peer.Peer) == keep);
-        await _drbdadm.RunAsync(deadline, "invalidate", resource.ConnectionName(kept));
+        // A power cut can have lost the marks of the comparison.
+        if (DrbdModule.IsNine || !state.CopiesDiffer)
+        {
+            var kept = state.Connections.First(peer => resource.PeerName(peer.Peer) == keep);
+            await _drbdadm.RunAsync(deadline, "invalidate", resource.ConnectionName(kept));
+            return;
+        }
+
+        foreach (var differing in state.Replications.Where(peer => peer.OutOfSyncBytes > 0))
+        {
+            await new Metadata(_drbdadm, _drbdmeta).FetchMarkedBlocksAsync($"{Name}/{differing.Volume}", deadline);
+        }
     }
 
     private async Task PrepareDisksAsync(CancellationToken deadline)

@@ -59,6 +59,8 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
                 new() { Name = $"needs:{resource.Name}", Value = resource.Needs },
                 ResourceProblem.Attribute(resource.Name, resource.StatusProblem),
                 ResourceObstacle.Attribute(resource.Name, CopyObstacles.Of(resource)),
+                .. LaggingPeer.Attributes(resource),
+                .. UnsafeSettings.Attributes,
             ],
         };
         return resource.Volume?.Follow(resource, seen) ?? seen;
@@ -69,6 +71,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
     private async Task ReadAsync(DrbdResource resource, bool mayShare, CancellationToken deadline)
     {
         var local = parts.LocalNodeOf(resource);
+        resource.WasUnfilled = resource.Volume?.Creation.IsPending == true;
         resource.Last = await parts.Module.LookAsync(name, deadline, mayShare);
         var isSource = rights.IsActive && resource.Spec.InitialSource == resource.Node;
         if (isSource && resource.Last is { IsNewEverywhere: true })
@@ -89,6 +92,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
         }
 
         resource.Finding = _verifier.Finding;
+        resource.UnsafeSetting = UnsafeSettings.OfThisHost(resource);
         resource.SplitFrom = parts.Splits.Find(name, state);
     }
 }

@@ -39,7 +39,14 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// <summary>What comparisons have found, as of the last look.</summary>
     public Finding Finding { get; set; }
 
-    public int? PromotionScore => Last is { } state && !IsHeldBack(state) ? state.PromotionScore : null;
+    /// <summary>Whether the volume lacked its first content when the last look began.</summary>
+    public bool WasUnfilled { get; set; }
+
+    /// <summary>A setting that puts the data at risk, as of the last look.</summary>
+    public ResourceProblem? UnsafeSetting { get; set; }
+
+    public int? PromotionScore =>
+        Last is { } state && !IsHeldBack(state) && !MayBeOld(state) ? state.PromotionScore : null;
 
     /// <summary>The attribute "needs:", which keeps a host with a good copy in service.</summary>
     public string Needs => NeededHosts.ToList() is [_, ..] hosts ? $"1 1 {string.Join(' ', hosts)}" : "";
@@ -104,13 +111,17 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
                 ? new(
                     Disconnected, $"{name} does not replicate: it has no connection with {NamesOf(missing)}.",
                     $"Bring the peer back, or the network to it. {look}")
-                : null;
+                : UnsafeSetting;
         }
     }
 
     /// <summary>Returns whether a finding keeps this copy from being promoted.</summary>
     public bool IsHeldBack(DrbdState state) => FindingPolicy.ForbidsPromotion(
-        Finding, state, Nodes.Any(facts => facts.Online && OtherCopies.Contains(facts.Name)));
+        Finding, state,
+        waits: !spec.SuspectTakesOver || Nodes.Any(facts => facts.Online && OtherCopies.Contains(facts.Name)));
+
+    /// <summary>Returns whether a peer may have writes that this copy lacks.</summary>
+    public bool MayBeOld(DrbdState state) => state.MayBeOld || LaggingPeer.IsThisNode(this, state);
 
     /// <summary>Returns the name of the peer behind one of DRBD's numbers.</summary>
     public string PeerName(long id) => HostOf(id)?.Node ?? $"{id}";
@@ -160,7 +171,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         }
 
         var missing = state.Connections.Where(connection => !connection.IsConnected).ToList();
-        if (state.MayBeOld && missing.Count > 0)
+        if (MayBeOld(state) && missing.Count > 0)
         {
             return (Disconnected,
                 $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer. Only if that is lost"

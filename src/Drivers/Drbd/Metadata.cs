@@ -74,6 +74,26 @@ internal sealed partial class Metadata(HostTool drbdadm, HostTool drbdmeta)
         await drbdadm.RunAsync(deadline, "create-md", "--force", name);
     }
 
+    /// <summary>
+    /// Has a connected secondary of DRBD 8.4 fetch the blocks that a comparison has marked, by attaching its disk again
+    /// as inconsistent. "invalidate" would mark all blocks, and after a disconnect DRBD would choose the direction.
+    /// </summary>
+    public async Task FetchMarkedBlocksAsync(string volume, CancellationToken deadline)
+    {
+        var disk = (await drbdadm.RunAsync(deadline, "--dry-run", "dump-md", volume)).Trim()
+            .Split('\n')[^1].Split(' ')[1..^1];
+        await drbdadm.RunAsync(deadline, "detach", volume);
+        try
+        {
+            // The fifth field of the generation identifier is the flag "consistent".
+            await drbdmeta.RunAsync(deadline, ["--force", .. disk, "set-gi", "::::0"]);
+        }
+        finally
+        {
+            await drbdadm.RunAsync(CancellationToken.None, "attach", volume);
+        }
+    }
+
     /// <summary>Returns whether the bitmap in a dump of DRBD 8.4's metadata marks no block.</summary>
     /// <remarks>The dump's own count is of no use: the kernel leaves garbage after the disk's last bit.</remarks>
     public static bool IsInSync(string dump)

@@ -64,11 +64,55 @@ public sealed class VerificationTests : IDisposable
         Finding.Promoted, await FollowAsync(Start(), Differing, State("Primary", "Off"), State("Primary")));
 
     [Theory]
-    [InlineData("Established", true, false)]
-    [InlineData("Off", true, false)]
-    [InlineData("Off", false, true)]
-    public void SuspectCopy_HasAScore_OnlyWhenTheOtherHostIsGone(string link, bool isOnline, bool hasScore) =>
-        Assert.Equal(hasScore, Suspect(State("Secondary", link), isOnline).PromotionScore is not null);
+    [InlineData("", "Off", false, false)]
+    [InlineData("take-over", "Established", true, false)]
+    [InlineData("take-over", "Off", true, false)]
+    [InlineData("take-over", "Off", false, true)]
+    public void SuspectCopy_HasAScore_OnlyIfThatIsAllowedAndTheOtherHostIsGone(
+        string onMismatch, string link, bool isOnline, bool hasScore) => Assert.Equal(
+        hasScore, Suspect(State("Secondary", link), isOnline, "on-mismatch", onMismatch).PromotionScore is not null);
+
+    [Theory]
+    [InlineData("Secondary", "Off", true, false)]
+    [InlineData("Secondary", "Off", false, true)]
+    [InlineData("Secondary", "Established", true, true)]
+    [InlineData("Primary", "Off", true, true)]
+    public void Copy_WhosePeerHasNotSeenItsResyncEnd_DoesNotTakeOverAlone(
+        string role, string link, bool isPeerAhead, bool hasScore)
+    {
+        var source = Suspect(State("Primary") with { Replications = [new(0, 0, "Off", "Inconsistent", 0, 1)] }, true);
+        var target = Suspect(State(role, link), isPeerOnline: false);
+        target.Finding = Finding.None;
+        foreach (var attribute in isPeerAhead ? LaggingPeer.Attributes(source) : [])
+        {
+            target.Nodes[0].Attributes[attribute.Name] = attribute.Value;
+        }
+
+        Assert.Equal(hasScore, target.PromotionScore is not null);
+    }
+
+    [Theory]
+    [InlineData("fencing", "dont-care", null, true)]
+    [InlineData("dual-primary", "true", 30L, true)]
+    [InlineData("dual-primary", "true", 90L, false)]
+    [InlineData("dual-primary", "false", 30L, false)]
+    public void Setting_ThatFailsWhenAHostIsLost_IsReported(string name, string value, long? o2cb, bool isReported) =>
+        Assert.Equal(isReported, UnsafeSettings.Of(Suspect(State("Primary"), true, name, value), o2cb) is not null);
+
+    [Fact]
+    public void Drbd9_BesideDrbd84_IsReported()
+    {
+        var mixed = new DrbdResource("r0", "n1", Suspect(Differing, true).Spec)
+        {
+            Nodes =
+            [
+                new() { Name = "n1", Attributes = { ["drbd-version"] = "9" } },
+                new() { Name = "n2", Attributes = { ["drbd-version"] = "8.4" } },
+            ],
+        };
+
+        Assert.Equal("MK-STORAGE-UNSAFE", UnsafeSettings.Of(mixed, null)?.Code);
+    }
 
     [Theory]
     [InlineData("Secondary", "Established", "n2", true)]
@@ -117,7 +161,7 @@ public sealed class VerificationTests : IDisposable
         role, [], [new(0, "UpToDate", size)], [new(0, link == "Off" ? "Connecting" : "Connected", "Unknown")],
         [new(0, 0, link, link == "Off" ? "DUnknown" : "UpToDate", outOfSync, size)]);
 
-    private static DrbdResource Suspect(DrbdState state, bool isPeerOnline)
+    private static DrbdResource Suspect(DrbdState state, bool isPeerOnline, string name = "protocol", string value = "")
     {
         var values = new Dictionary<string, string>
         {
@@ -125,6 +169,7 @@ public sealed class VerificationTests : IDisposable
             ["on.n2.address"] = "10.20.1.2:7789",
             ["volume.0.device"] = "/dev/drbd0",
             ["volume.0.disk"] = "/dev/vdb",
+            [name] = value,
         };
         return new("r0", "n1", SpecReader.Read(new(values, AgentParameters.None.Values), "r0", "n1"))
         {

@@ -42,10 +42,39 @@ public sealed class VolumePolicyTests
             Replications = [new(0, 0, link, peer, 0, 16 << 20)],
         };
 
-        var next = new VolumeTasks(new("v", "fast", 16), state) { IsSource = isSource }.Next;
-
-        Assert.Equal(isFilled ? VolumeTask.Fill : VolumeTask.None, next);
+        Assert.Equal(isFilled, CreationPolicy.Next("", "", state, isSource) == CreationStep.Begin);
+        Assert.NotEqual(CreationStep.Begin, CreationPolicy.Next(CreationPolicy.Filled, "", state, isSource));
     }
+
+    [Theory]
+    [InlineData("a", "a", "Repeat")]
+    [InlineData("a", "", "Wait")]
+    [InlineData("a", "b", "Wait")]
+    [InlineData("a", "a completed", "Finish")]
+    [InlineData("filled", "a", "Finish")]
+    [InlineData("", "a", "Finish")]
+    [InlineData("", "", "Finish")]
+    public void Volume_ThatIsUpToDate_IsFilledAgainOnlyIfStoreAndHostNameTheSameAttempt(
+        string stored, string noted, string step) => Assert.Equal(
+        step, $"{CreationPolicy.Next(stored, noted, VerificationTests.State("Secondary"), isSource: true)}");
+
+    [Theory]
+    [InlineData("Primary", "Diskless", "UpToDate", true)]
+    [InlineData("Secondary", "UpToDate", "Diskless", true)]
+    [InlineData("Primary", "UpToDate", "Inconsistent", false)]
+    [InlineData("Secondary", "Diskless", "UpToDate", false)]
+    public void Migration_NeedsACompleteCopy_OnlyOnItsDestination(string role, string own, string peer, bool may) =>
+        Assert.Equal(may, GuestAccess.CanHandOver(VerificationTests.State(role) with
+        {
+            Disks = [new(0, own, 1)],
+            Replications = [new(0, 0, "Established", peer, 0, 1)],
+        }));
+
+    [Theory]
+    [InlineData("", """["r|^/dev/drbd|"]""")]
+    [InlineData("""filter=["a|sd[ab]|","r|.*|"]""", """["r|^/dev/drbd|","a|sd[ab]|","r|.*|"]""")]
+    public void LvmFilter_OfTheSite_StillCounts(string site, string filter) =>
+        Assert.Contains($"filter={filter}", Lvm.SettingsWith(site), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Primary", 16, 16, 16, "GrowCopy")]

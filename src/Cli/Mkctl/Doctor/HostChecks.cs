@@ -21,6 +21,7 @@ internal static class HostChecks
             .. await PortCheck.LookAsync(settings, cancellation),
             .. await FirewallCheck.LookAsync(settings, cancellation),
             .. WatchdogCheck.Look(settings), .. PriorityCheck.Look(settings), .. DiskCheck.Look(settings),
+            .. await LvmCheck.LookAsync(cancellation),
             .. await PacemakerCheck.LookAsync(session, status, cancellation),
             .. ClusterCheck.Look(status, now),
         ];

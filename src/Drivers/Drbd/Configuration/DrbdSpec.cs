@@ -18,6 +18,9 @@ internal sealed record DrbdSpec
     /// <summary>Time between two comparisons of the copies; null: an operator starts them.</summary>
     public TimeSpan? VerifyInterval { get; init; }
 
+    /// <summary>Whether a copy that is known to differ is promoted when the other hosts are lost.</summary>
+    public bool SuspectTakesOver { get; init; }
+
     /// <summary>Its nodes, by name.</summary>
     public required IReadOnlyList<DrbdHost> Hosts { get; init; }
 

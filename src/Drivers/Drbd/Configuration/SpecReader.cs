@@ -34,6 +34,7 @@ internal static partial class SpecReader
             InitialSource = reader.OneOf(
                 "initial-source", [.. hosts.Where(host => host.HasDisk).Select(host => host.Node)]),
             VerifyInterval = ReadVerifyInterval(reader),
+            SuspectTakesOver = ReadSuspectTakesOver(reader),
             Hosts = hosts,
             Sections = sections.Read(),
             AsksCore = sections.AsksCore,
@@ -42,6 +43,9 @@ internal static partial class SpecReader
 
     public static TimeSpan? ReadVerifyInterval(ParameterReader reader) =>
         reader.Duration("verify-interval", TimeSpan.FromMinutes(1), TimeSpan.FromDays(366));
+
+    public static bool ReadSuspectTakesOver(ParameterReader reader) =>
+        reader.OneOf("on-mismatch", "wait", "take-over") == "take-over";
 
     private static IEnumerable<string> NodesOf(AgentParameters parameters) =>
         parameters.Values.Keys

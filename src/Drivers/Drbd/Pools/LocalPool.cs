@@ -1,6 +1,7 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Volumes;
 
 namespace Microkernel.Drivers.Drbd.Pools;
 
@@ -39,8 +40,12 @@ internal sealed class LocalPool(string name, IStatePublisher state)
             (File.Exists(disk) ? File.ResolveLinkTarget(disk, returnFinalTarget: true)?.FullName : null) ?? disk;
     }
 
-    public void Publish(PoolContents? contents) =>
+    public void Publish(PoolContents? contents)
+    {
+        PoolMetrics.Record(name, contents);
+        state.Publish(PeerCopy.Erases(name));
         state.Publish(new AttributeChange { Name = $"pool:{name}", Value = $"{contents}" });
+    }
 
     /// <summary>Creates the group on a claimed disk, in place of what a lost disk has left mapped.</summary>
     public async Task CreateAsync(string disk, CancellationToken deadline)
@@ -77,34 +82,79 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         },
         deadline);
 
-    /// <summary>Enlarges a copy; the metadata goes first, so that it always covers the data.</summary>
-    public Task GrowAsync(string volume, long sizeMiB, CancellationToken deadline) => ChangeAsync(
-        async contents =>
+    /// <summary>Enlarges a copy by space that is erased first, since DRBD may take it at any time afterwards.</summary>
+    public async Task GrowAsync(string volume, long sizeMiB, Action<string> progress, CancellationToken deadline)
+    {
+        var growth = PoolContents.GrowthOf(volume);
+        var addedMiB = 0L;
+        await ChangeAsync(contents => RemoveAsync(contents, [growth], deadline), deadline);
+        if (await ChangeAsync(ReserveAsync, deadline))
+        {
+            await Eraser.EraseAsync(PathOf(name, growth), addedMiB, progress, deadline);
+            await ChangeAsync(AppendAsync, deadline);
+        }
+
+        async Task<bool> ReserveAsync(PoolContents contents)
         {
             CopySteps.RequireRoom(contents, volume, sizeMiB);
-            (string Part, long MiB)[] wanted =
-                [(PoolContents.MetadataOf(volume), PoolContents.MetadataMiB(sizeMiB)), (volume, sizeMiB)];
-            foreach (var (part, size) in wanted.Where(one => contents.SizeOf(one.Part) < one.MiB))
+            var (metadata, metadataMiB) = (PoolContents.MetadataOf(volume), PoolContents.MetadataMiB(sizeMiB));
+            if (contents.SizeOf(metadata) < metadataMiB)
             {
-                await Lvm.RunAsync(deadline, "lvextend", $"--size={size}m", $"{Group}/{part}");
+                await Lvm.RunAsync(deadline, "lvextend", $"--size={metadataMiB}m", $"{Group}/{metadata}");
             }
 
-            return contents.NeededMiB(volume, sizeMiB) > 0;
-        },
-        deadline);
+            addedMiB = sizeMiB - contents.SizeOf(volume);
+            if (addedMiB > 0)
+            {
+                await Lvm.RunAsync(deadline, "lvcreate", "--yes", $"--name={growth}", $"--size={addedMiB}m", Group);
+            }
+
+            return addedMiB > 0;
+        }
+
+        async Task<bool> AppendAsync(PoolContents contents)
+        {
+            var extents = (await Lvm.ListAsync("lvs", "seg_pe_ranges", $"{Group} && lv_name={growth}", deadline))
+                .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
+            if (extents.Length == 0)
+            {
+                throw new ResourceActionException($"the erased space {Group}/{growth} is gone");
+            }
+
+            await RemoveAsync(contents, [growth], deadline);
+            await Lvm.RunAsync(deadline, ["lvextend", $"--size={sizeMiB}m", $"{Group}/{volume}", .. extents]);
+            return true;
+        }
+    }
 
     /// <summary>Removes a copy for good. LVM refuses one that DRBD holds.</summary>
     public Task DestroyAsync(string volume, CancellationToken deadline) => ChangeAsync(
-        async contents =>
-        {
-            foreach (var part in new[] { volume, PoolContents.MetadataOf(volume) }.Where(contents.Parts.ContainsKey))
-            {
-                await Lvm.RunAsync(deadline, "lvremove", "--yes", $"{Group}/{part}");
-            }
-
-            return true;
-        },
+        contents => RemoveAsync(
+            contents, [PoolContents.GrowthOf(volume), volume, PoolContents.MetadataOf(volume)], deadline),
         deadline);
+
+    /// <summary>Keeps the initial RAM disk, which lacks our udev rule, from assembling what guests have made.</summary>
+    public async Task DisableAutoActivationAsync(CancellationToken deadline)
+    {
+        try
+        {
+            await Lvm.RunAsync(deadline, "vgchange", "--setautoactivation=n", Group);
+        }
+        catch (ResourceActionException)
+        {
+            // It is disabled already, or LVM is older than 2.03.12.
+        }
+    }
+
+    private async Task<bool> RemoveAsync(PoolContents contents, string[] parts, CancellationToken deadline)
+    {
+        foreach (var part in parts.Where(contents.Parts.ContainsKey))
+        {
+            await Lvm.RunAsync(deadline, "lvremove", "--yes", $"{Group}/{part}");
+        }
+
+        return parts.Any(contents.Parts.ContainsKey);
+    }
 
     private Task<string> TakeAsync(CopyStep step, string volume, long sizeMiB, int minor, CancellationToken deadline)
     {

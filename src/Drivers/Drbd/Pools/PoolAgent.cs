@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Volumes;
@@ -8,8 +10,11 @@ namespace Microkernel.Drivers.Drbd.Pools;
 /// <remarks>
 /// A lost disk is a problem and not a failure: a restart would stop the volumes, which DRBD serves from the peer.
 /// </remarks>
-internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePublisher state) : IResourceAgent
+internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetup setup) : IResourceAgent
 {
+    /// <summary>What the store has for each running pool and declared path, so that monitors need not ask.</summary>
+    private readonly ConcurrentDictionary<(string Pool, string Path), DiskRecord> _records = [];
+
     public string Name => PoolCatalogue.Pool.Name;
 
     public bool ChecksItself => true;
@@ -20,6 +25,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
         AgentParameters parameters, CancellationToken cancellationToken)
     {
         PoolSpec.Read("pool", parameters);
+        ResyncLimits.Read(parameters);
         return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
     }
 
@@ -27,7 +33,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
     {
         var name = operation.Resource;
         var started = StartedParameters.OfPool(parts, name);
-        var pool = new LocalPool(name, state);
+        var pool = new LocalPool(name, setup.State);
         var answer = "";
         switch (operation.Action)
         {
@@ -38,8 +44,9 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
                     Attributes = await ProbeSectorsAsync(pool, operation, cancellationToken),
                 };
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "test":
-                SectorSizes.RequireEqual(operation, operation.Meta.GetValueOrDefault("disk", DeclaredDisk(operation)));
-                return new(Outcome.Ok, ResourceState.Unspecified);
+                var tested = operation.Meta.GetValueOrDefault("disk");
+                SectorSizes.RequireEqual(operation, tested ?? DeclaredDisk(operation));
+                return new(Outcome.Ok, ResourceState.Unspecified, tested is null ? "" : PoolDisk.LastingPathOf(tested));
             case ResourceAction.Stop:
                 started.Remove();
                 pool.Publish(null);
@@ -48,7 +55,10 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
                 var own = PoolSpec.Read(name, operation.Parameters).Hosts
                     .FirstOrDefault(host => host.Node == operation.Node)
                     ?? throw new ResourceActionException(Outcome.FailedHere, $"{name} has no disk on {operation.Node}");
-                await ProvideAsync(operation, own.Disk, cancellationToken);
+                await StartAsync(operation, own.Disk, cancellationToken);
+                started.Write(operation.Parameters.Values);
+                break;
+            case ResourceAction.Reload:
                 started.Write(operation.Parameters.Values);
                 break;
             case ResourceAction.Notify:
@@ -96,7 +106,9 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
                 return await WrongDiskAsync(pool, operation, deadline).WaitAsync(operation.Timeout / 4, deadline);
             }
 
-            trouble = "no disk has its volume group";
+            trouble = _records.GetValueOrDefault((name, DeclaredDisk(operation))) is { Disk: [_, ..] disk }
+                ? $"its disk {disk} is missing or blank"
+                : "no disk has its volume group";
         }
         catch (Exception e) when (e is ResourceActionException or TimeoutException)
         {
@@ -114,7 +126,8 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
     {
         var declared = DeclaredDisk(operation);
         var disk = await pool.OtherDiskThanAsync(declared, deadline) ?? declared;
-        Array.ForEach(SectorSizes.Attributes(operation.Resource, disk), state.Publish);
+        var isDeclared = await IsDeclaredAsync(operation, disk, deadline);
+        Array.ForEach(SectorSizes.Attributes(operation.Resource, disk), setup.State.Publish);
         if (SectorSizes.Mismatch(operation, disk) is { } mismatch)
         {
             return new ResourceProblem(
@@ -122,35 +135,82 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, IStatePubl
                 $"Replace the disk with the larger sectors: mkctl pool replace {operation.Resource} NODE=DISK");
         }
 
-        return disk == declared ? null : new ResourceProblem(
+        return isDeclared ? null : new ResourceProblem(
             "MK-POOL-DISK", $"The pool {operation.Resource} is on {disk}, and not on {declared} as declared.",
             $"Declare that disk's path in /dev/disk/by-id: mkctl set {operation.Resource} on.{operation.Node}.disk=PATH");
     }
 
-    /// <summary>The group is found by its name, so the path counts only for a host that does not have it.</summary>
-    private async Task ProvideAsync(ResourceOperation operation, string disk, CancellationToken deadline)
+    /// <summary>Records the disk, and returns whether it has had the declared path, if not in this boot.</summary>
+    private async Task<bool> IsDeclaredAsync(ResourceOperation operation, string disk, CancellationToken deadline)
+    {
+        var (name, declared) = (operation.Resource, DeclaredDisk(operation));
+        if (!_records.TryGetValue((name, declared), out var record) && setup.Session.IsActive)
+        {
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(deadline);
+            limit.CancelAfter(operation.Timeout / 8);
+            try
+            {
+                var lasting = disk == declared ? PoolDisk.LastingPathOf(disk) : "";
+                record = _records[(name, declared)] =
+                    await DiskRecord.KeepAsync(setup.Session, name, declared, lasting, limit.Token);
+            }
+            catch (Exception e) when (e is RpcException or OperationCanceledException)
+            {
+                // The next monitor tries again.
+            }
+        }
+
+        return disk == declared || record is not { Disk: "" };
+    }
+
+    /// <summary>The group is found by its name, so the path counts only for a host that has never had it.</summary>
+    private async Task StartAsync(ResourceOperation operation, string disk, CancellationToken deadline)
     {
         var name = operation.Resource;
-        var pool = new LocalPool(name, state);
-        if (await pool.ReadAsync(deadline) is null)
+        var pool = new LocalPool(name, setup.State);
+        _records.TryRemove((name, disk), out _);
+        if (await pool.ReadAsync(deadline) is not null)
         {
-            SectorSizes.RequireEqual(operation, disk);
-            await PoolDisk.ClaimAsync(disk, deadline);
-            await volumes.DetachAsync(name, deadline);
-            await pool.CreateAsync(disk, deadline);
+            await pool.DisableAutoActivationAsync(deadline);
         }
+        else if (await DiskRecord.ReadAsync(setup.Session, name, disk, deadline) is { } lost)
+        {
+            _records[(name, disk)] = lost;
+        }
+        else
+        {
+            await ClaimAsync(operation, disk, deadline);
+        }
+    }
+
+    private async Task ClaimAsync(ResourceOperation operation, string disk, CancellationToken deadline)
+    {
+        var pool = new LocalPool(operation.Resource, setup.State);
+        SectorSizes.RequireEqual(operation, disk);
+        await PoolDisk.ClaimAsync(disk, deadline);
+        await volumes.DetachAsync(operation.Resource, deadline);
+        await pool.CreateAsync(disk, deadline);
+        await pool.DisableAutoActivationAsync(deadline);
+        _records.Clear();
     }
 
     private async Task<string> ObeyAsync(ResourceOperation order, CancellationToken deadline)
     {
+        var pool = new LocalPool(order.Resource, setup.State);
         switch (order.Meta.GetValueOrDefault("command"))
         {
             case "admin-measure":
-                return $"{(await DiskImage.ReadAsync(PathOf("image"), deadline)).SizeMiB}";
-            case "admin-replace" when await new LocalPool(order.Resource, state).ReadAsync(deadline) is not null:
+                var image = await DiskImage.ReadAsync(PathOf("image"), deadline);
+                if (order.Meta.ContainsKey("boots"))
+                {
+                    await image.RequireBootSectorAsync(deadline);
+                }
+
+                return $"{image.SizeMiB}";
+            case "admin-replace" when await pool.ReadAsync(deadline) is not null:
                 throw new ResourceActionException($"this host still has a disk with {order.Resource}: remove it first");
             case "admin-replace":
-                await ProvideAsync(order, PathOf("disk"), deadline);
+                await ClaimAsync(order, PathOf("disk"), deadline);
                 return "";
             case "admin-destroy":
                 var volume = PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));

@@ -17,6 +17,8 @@ internal static class PoolCatalogue
         {
             Required(Text("disk", "The disk, such as /dev/sdb. One that holds data is refused.", perNode: true)),
             Required(Text("address", "The node's IP address for replication.", perNode: true)),
+            Text("resync-max-rate", "Bytes per second that a resync may use. Default: 100M."),
+            Text("resync-min-rate", "The same while the volume is in use. Default: three quarters of the maximum."),
         },
         Actions =
         {
@@ -37,12 +39,13 @@ internal static class PoolCatalogue
             Required(Text("pool", "Name of the drbd:pool resource.")),
             Required(Text("size", "Its size, such as 20G. It grows while in use, and never shrinks.")),
             Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
-            Text("image", "Path of a raw or qcow2 image on the source node, which is copied to a new volume."),
+            Text("image", "Path of a raw, qcow2, VMDK or VHDX image on the source node, to fill a new volume."),
             Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
             Select(
                 "promoted-by", "cluster: the clone is promotable. guest: it is not, and libvirt:domain opens it.",
                 "cluster", "guest"),
             VerifyInterval(),
+            OnMismatch(),
         },
         Actions = { Describe("").Actions },
     }.RestartsOnlyFor("pool", "promoted-by");

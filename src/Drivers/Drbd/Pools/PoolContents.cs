@@ -14,9 +14,15 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
 
     public const int ExtentMiB = 4;
 
-    private const string MetadataSuffix = ".drbd";
+    private const string MetadataSuffix = ".drbd", GrowthSuffix = ".new";
+
+    /// <summary>What is free, or being erased for a volume that grows.</summary>
+    public long AvailableMiB => FreeMiB + Parts.Keys.Where(IsGrowth).Sum(SizeOf);
 
     public static string MetadataOf(string volume) => volume + MetadataSuffix;
+
+    /// <summary>Returns the logical volume in which space is erased before a volume gets it.</summary>
+    public static string GrowthOf(string volume) => volume + GrowthSuffix;
 
     /// <summary>DRBD needs one bit for each 4 KiB, and 36 KiB more.</summary>
     public static long MetadataMiB(long dataMiB) => InExtents((dataMiB / 32768) + 2);
@@ -36,9 +42,12 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
     public long SizeOf(string part) => Parts.GetValueOrDefault(part)?.SizeMiB ?? 0;
 
     /// <summary>Returns the value of the attribute "pool:NAME", as "508 440 data=64".</summary>
-    public override string ToString() => $"{SizeMiB} {FreeMiB}" + string.Concat(
-        Parts.Keys.Select(part => part.Replace(MetadataSuffix, "", StringComparison.Ordinal)).Distinct()
+    public override string ToString() => $"{SizeMiB} {AvailableMiB}" + string.Concat(
+        Parts.Keys.Where(part => !IsGrowth(part))
+            .Select(part => part.Replace(MetadataSuffix, "", StringComparison.Ordinal)).Distinct()
             .Order(StringComparer.Ordinal).Select(volume => $" {volume}={SizeOf(volume)}"));
+
+    private static bool IsGrowth(string part) => part.EndsWith(GrowthSuffix, StringComparison.Ordinal);
 
     private static string[] Words(string line) => line.Split([' ', ',', '\n'], StringSplitOptions.RemoveEmptyEntries);
 

@@ -49,6 +49,17 @@ internal static class PoolDisk
         await Lvm.RunAsync(deadline, "pvcreate", "--norestorefile", "--uuid", uuid, disk);
     }
 
+    /// <summary>Returns a path that names the same disk after a boot, if udev has one.</summary>
+    public static string LastingPathOf(string disk)
+    {
+        const string Folder = "/dev/disk/by-id";
+        var device = SystemCalls.RealPath(disk, 0);
+        return (Directory.Exists(Folder) && device is not null ? Directory.GetFiles(Folder) : [])
+            .Where(link => !link.Contains("/lvm-pv-", StringComparison.Ordinal))
+            .OrderBy(link => link != disk).ThenBy(link => link, StringComparer.Ordinal)
+            .FirstOrDefault(link => SystemCalls.RealPath(link, 0) == device, disk);
+    }
+
     /// <summary>Overwrites the first MiB of a device with zeros.</summary>
     public static void EraseHead(string device)
     {

@@ -22,9 +22,9 @@ internal static class FindingPolicy
         _ => known,
     };
 
-    /// <summary>A suspect copy takes over only when the hosts of all other copies are gone.</summary>
-    public static bool ForbidsPromotion(Finding finding, DrbdState state, bool isOtherCopyOnline) =>
-        finding == Finding.Suspect && (isOtherCopyOnline || state.Replications.Any(peer => peer.IsCurrent));
+    /// <summary>A suspect copy never takes over beside a current one, and otherwise only if it need not wait.</summary>
+    public static bool ForbidsPromotion(Finding finding, DrbdState state, bool waits) =>
+        finding == Finding.Suspect && (waits || state.Replications.Any(peer => peer.IsCurrent));
 
     /// <summary>Returns why this copy must not be overwritten with that of a node now; null if it may.</summary>
     public static string? AgainstOverwriting(DrbdResource resource, DrbdState state, string keep)
@@ -56,7 +56,7 @@ internal static class FindingPolicy
                 $"If its data is right, overwrite the other copy: {repair} {node}")
             { IsCritical = true },
             _ => new(
-                Code, $"The copies of {resource} differ. The copy on {node} is used only if the other host is lost.",
+                Code, $"The copies of {resource} differ. The copy on {node} may be the damaged one.",
                 $"Check both disks, then name the copy that is right: {repair} NODE")
             { IsCritical = true },
         };

@@ -37,6 +37,25 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
         return new DiskImage(path, format, (info.GetProperty("virtual-size").GetInt64() + (1 << 20) - 1) >> 20);
     }
 
-    public Task CopyToAsync(string device, CancellationToken deadline) =>
-        QemuImg.RunAsync(deadline, "convert", "-n", "-t", "none", "-f", Format, "-O", "raw", Path, device);
+    /// <summary>Unlike "none", the cache mode "directsync" needs no flush whose failure could go unnoticed.</summary>
+    public Task CopyToZeroedAsync(string device, CancellationToken deadline) => QemuImg.RunAsync(
+        deadline, "convert", "-n", "--target-is-zero", "-t", "directsync", "-f", Format, "-O", "raw", Path, device);
+
+    /// <summary>qemu-img calls any unknown file raw. A disk for UEFI has this signature too.</summary>
+    public async Task RequireBootSectorAsync(CancellationToken deadline)
+    {
+        var sector = System.IO.Path.GetTempFileName();
+        try
+        {
+            await QemuImg.RunAsync(deadline, "dd", "-f", Format, "bs=512", "count=1", $"if={Path}", $"of={sector}");
+            if (await File.ReadAllBytesAsync(sector, deadline) is not [.., 0x55, 0xAA])
+            {
+                throw new ResourceActionException($"{Path} has no boot sector: if it is compressed, unpack it first");
+            }
+        }
+        finally
+        {
+            File.Delete(sector);
+        }
+    }
 }

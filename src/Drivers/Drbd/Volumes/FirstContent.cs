@@ -1,97 +1,59 @@
 using System.Globalization;
 using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Pools;
 
 namespace Microkernel.Drivers.Drbd.Volumes;
 
-/// <summary>Writes zeros, a file system or an image to a volume that has no data on either host.</summary>
-/// <remarks>
-/// It writes beneath DRBD, which keeps both copies Inconsistent until the caller declares this one valid. So nobody
-/// gets half an image, and after an interruption it starts again. DRBD holds the disk exclusively, which the tools
-/// would refuse: they get a loop device on it.
-/// </remarks>
-internal sealed class FirstContent(VolumeSpec volume, long sizeMiB)
+/// <summary>Writes zeros, and then a file system or an image, to a new volume that is primary here.</summary>
+/// <remarks>DRBD has each host erase its own copy, so only the content crosses the network.</remarks>
+internal sealed class FirstContent(VolumeSpec volume, DiskImage? image, long sizeMiB)
 {
-    private static readonly HostTool Losetup = new("losetup", "mount", TimeSpan.FromMinutes(1));
-    private static readonly HostTool Blkdiscard = new("blkdiscard", "util-linux", TimeSpan.FromDays(1));
     private static readonly HostTool Mke2fs = new("mke2fs", "e2fsprogs", DrbdParts.ToolTimeout);
 
-    private volatile string? _loop;
-    private long _writtenBeforeMiB;
+    public bool IsErased { get; set; }
 
-    /// <summary>The value of the attribute "progress:".</summary>
-    public string Progress
-    {
-        get
-        {
-            var written = _loop is { } loop ? WrittenMiB(loop) - _writtenBeforeMiB : 0;
-            var activity = volume.Image is null ? "erasing" : "copying the image";
-            return $"{Math.Min(99, 100 * written / sizeMiB)} {activity}";
-        }
-    }
-
-    /// <summary>Detaches the loop devices of a disk that a killed driver has left.</summary>
-    /// <exception cref="ResourceActionException">One of that driver's tools still writes.</exception>
-    public static async Task ReleaseAsync(string disk, CancellationToken deadline)
-    {
-        if (await LoopsAsync() is [_, ..] loops)
-        {
-            await Losetup.RunAsync(deadline, ["--detach", .. loops]);
-            if (await LoopsAsync() is [var busy, ..])
-            {
-                throw new ResourceActionException($"an earlier attempt is still writing to {busy}");
-            }
-        }
-
-        async Task<string[]> LoopsAsync() =>
-            (await Losetup.RunAsync(deadline, "--list", "--noheadings", "--output=NAME", "--associated", disk))
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-    }
-
-    public async Task WriteAsync(CancellationToken ended)
+    /// <exception cref="ResourceActionException">The image cannot be used.</exception>
+    public static async Task<FirstContent> PrepareAsync(VolumeSpec volume, long sizeMiB, CancellationToken ended)
     {
         var image = volume.Image is null ? null : await DiskImage.ReadAsync(volume.Image, ended);
-        if (image?.SizeMiB > sizeMiB)
+        return image?.SizeMiB > sizeMiB
+            ? throw new ResourceActionException($"{image.Path} needs {image.SizeMiB} MiB, and it has {sizeMiB} MiB")
+            : new(volume, image, sizeMiB);
+    }
+
+    public async Task WriteAsync(string device, Action<string> progress, CancellationToken ended)
+    {
+        if (!IsErased)
         {
-            throw new ResourceActionException($"{image.Path} needs {image.SizeMiB} MiB, and it has {sizeMiB} MiB");
+            await Eraser.EraseAsync(device, sizeMiB, progress, ended);
         }
 
-        if (!File.Exists("/dev/loop-control"))
+        if (image is not null)
         {
-            await DrbdParts.Modprobe.RunAsync(ended, "loop");
+            await CopyAsync(image, device, progress, ended);
         }
-
-        await ReleaseAsync(volume.Disk, ended);
-        var sectorBytes = File.ReadAllText($"{FolderOf(volume.Disk)}/queue/logical_block_size").Trim();
-        var loop = (await Losetup.RunAsync(
-            ended, "--find", "--show", $"--sizelimit={sizeMiB}M", $"--sector-size={sectorBytes}", volume.Disk)).Trim();
-        try
+        else if (volume.HasFileSystem)
         {
-            _writtenBeforeMiB = WrittenMiB(loop);
-            _loop = loop;
-            await Blkdiscard.RunAsync(ended, "--zeroout", "--force", $"--offset={image?.SizeMiB - 1 ?? 0}M", loop);
-            if (image is not null)
-            {
-                await image.CopyToAsync(loop, ended);
-            }
-            else if (volume.HasFileSystem)
-            {
-                await Mke2fs.RunAsync(ended, "-q", "-t", "ext4", "-b", "4096", "-E", "nodiscard", loop);
-            }
-
-            using var device = File.OpenHandle(loop, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
-            RandomAccess.FlushToDisk(device);
-        }
-        finally
-        {
-            await Losetup.TryRunAsync(CancellationToken.None, "--detach", loop);
+            await Mke2fs.RunAsync(ended, "-q", "-t", "ext4", "-b", "4096", "-E", "nodiscard,lazy_journal_init", device);
         }
     }
 
-    private static string FolderOf(string device) =>
-        $"/sys/block/{File.ResolveLinkTarget(device, returnFinalTarget: true)?.Name ?? Path.GetFileName(device)}";
+    private static async Task CopyAsync(DiskImage from, string device, Action<string> progress, CancellationToken ended)
+    {
+        var (beforeMiB, fileMiB) = (WrittenMiB(device), 1 + (new FileInfo(from.Path).Length >> 20));
+        var copy = from.CopyToZeroedAsync(device, ended);
+        do
+        {
+            progress($"{Math.Min(99, 100 * (WrittenMiB(device) - beforeMiB) / fileMiB)} copying the image");
+        }
+        while (await Task.WhenAny(copy, Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None)) != copy);
+
+        await copy;
+    }
 
     /// <summary>The seventh number counts the sectors written (Linux, Documentation/block/stat.rst).</summary>
-    private static long WrittenMiB(string loop) => long.Parse(
-        File.ReadAllText($"{FolderOf(loop)}/stat").Split(' ', StringSplitOptions.RemoveEmptyEntries)[6],
+    private static long WrittenMiB(string device) => long.Parse(
+        File.ReadAllText($"/sys/block/{Path.GetFileName(device)}/stat")
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)[6],
         CultureInfo.InvariantCulture) >> 11;
 }

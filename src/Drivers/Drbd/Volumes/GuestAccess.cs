@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Kernel;
 using Microkernel.Drivers.Drbd.Pools;
 
 namespace Microkernel.Drivers.Drbd.Volumes;
@@ -24,7 +25,9 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
         {
             var parameters = StartedParameters.OfVolume(parts, volume).Read()
                 ?? throw new ResourceActionException($"{volume} does not run on {node}");
-            var resource = new DrbdResource(volume, node, SpecReader.Read(parameters, volume, node));
+            // Only the running driver knows on-mismatch, and it keeps the guest away by the promotion score.
+            var spec = SpecReader.Read(parameters, volume, node) with { SuspectTakesOver = true };
+            var resource = new DrbdResource(volume, node, spec);
             await new GuestAccess(parts, resource).ObeyAsync(verb, CancellationToken.None);
             return 0;
         }
@@ -34,6 +37,10 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
             return 1;
         }
     }
+
+    /// <summary>Only the destination of a migration needs a disk, so a guest can leave one that has failed.</summary>
+    public static bool CanHandOver(DrbdState state) =>
+        state.IsConnected && (state.IsPrimary ? state.Replications.Any(peer => peer.IsCurrent) : state.IsUpToDate);
 
     /// <summary>Writes the hook, unless it names this program already.</summary>
     public void Offer()
@@ -105,10 +112,10 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
                 await PromoteAsync(deadline);
                 break;
             case "share":
-                if (await parts.Module.LookAsync(resource.Name, deadline) is not { IsUpToDate: true } state
-                    || !state.Replications.Any(peer => peer.IsCurrent))
+                if (await parts.Module.LookAsync(resource.Name, deadline) is not { } state || !CanHandOver(state))
                 {
-                    throw new ResourceActionException($"{resource.Name} does not have two complete, connected copies");
+                    throw new ResourceActionException(
+                        $"the destination has no complete, connected copy of {resource.Name}");
                 }
 
                 await File.WriteAllTextAsync(PathOf("shared"), "", deadline);
@@ -148,6 +155,11 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
 
     private async Task PromoteAsync(CancellationToken deadline)
     {
+        if (File.Exists(PathOf("unfilled")))
+        {
+            throw new ResourceActionException($"{resource.Name} has not been filled yet");
+        }
+
         resource.Last = await parts.Module.LookAsync(resource.Name, deadline);
         resource.Finding = parts.Records.FindingOf(resource.Name);
         await File.WriteAllTextAsync(PathOf("open"), "", deadline);

@@ -10,7 +10,7 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 /// Carries out a volume's tasks in the background, one at a time. They may take hours, and their failure must not stop
 /// a volume that is in use: it is reported as a problem, and tried again.
 /// </summary>
-internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSetup setup, Action changed)
+internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSetup setup, DrbdAgent replication)
     : IAsyncDisposable
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
@@ -19,14 +19,22 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _ended = new();
     private Task _work = Task.CompletedTask;
-    private (VolumeTask Task, long Time) _last;
-    private volatile FirstContent? _content;
+    private (VolumeTask Task, string State, long Time) _last;
+    private volatile string? _progress;
+    private volatile ResyncLimits? _limits;
     private volatile string? _failure;
     private volatile bool _wasConnected;
     private long _copyMiB;
     private long _fileSystemMiB;
 
     public VolumeSpec Volume { get; set; } = volume;
+
+    public VolumeCreation Creation { get; } = new(volume.Name, parts, setup.Session);
+
+    public static string DeviceOf(DrbdResource resource) => resource.Spec.Hosts[0].Volumes[0].Device;
+
+    /// <summary>Notes that drbdadm has reset the limits of the resync.</summary>
+    public void ForgetLimits() => _limits = null;
 
     /// <summary>Starts what is due after a look, and adds the volume's part to the look's result.</summary>
     public ResourceResult Follow(DrbdResource resource, ResourceResult seen)
@@ -43,6 +51,8 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
             IsSource = (Volume.Source ?? resource.Spec.Hosts[0].Node) == resource.Node,
             IsShared = new GuestAccess(parts, resource).IsShared,
             WasConnected = _wasConnected,
+            IsCreated = Creation.Last == CreationStep.Finish,
+            NewLimits = NewLimitsOf(resource),
             IsMounted = Volume.HasFileSystem && IsMounted(resource),
             CopyMiB = _copyMiB,
             FileSystemMiB = _fileSystemMiB,
@@ -57,19 +67,21 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
             new GuestAccess(parts, resource).PassOn(attributes["obstacle"].Value);
         }
 
+        // A look that began during the filling may still show this host as the primary.
+        var isUnfilled = Creation.IsPending || resource.WasUnfilled;
         Start(tasks, resource);
-        attributes["volume"].Value = $"{tasks.DeviceMiB} {state.Role} {(state.IsUpToDate ? "complete" : "partial")}";
-        var content = _content;
-        if (content is not null)
+        var completeness = state.IsUpToDate && !isUnfilled ? "complete" : "partial";
+        attributes["volume"].Value = $"{tasks.DeviceMiB} {(isUnfilled ? "Secondary" : state.Role)} {completeness}";
+        attributes["progress"].Value = _progress ?? attributes["progress"].Value;
+        if (isUnfilled)
         {
-            attributes["progress"].Value = content.Progress;
             attributes["promotion"].Value = "";
         }
 
         attributes["problem"] = ResourceProblem.Attribute(resource.Name, resource.StatusProblem ?? ProblemOf(tasks));
         return seen with
         {
-            State = Volume.IsForGuest || content is not null ? ResourceState.Started : seen.State,
+            State = Volume.IsForGuest || isUnfilled ? ResourceState.Started : seen.State,
             Attributes = [.. attributes.Values],
         };
     }
@@ -88,15 +100,42 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         _ended.Dispose();
     }
 
-    private static string DeviceOf(DrbdResource resource) => resource.Spec.Hosts[0].Volumes[0].Device;
-
     private static int MinorOf(DrbdResource resource) =>
         int.Parse(DeviceOf(resource).AsSpan("/dev/drbd".Length), CultureInfo.InvariantCulture);
 
     private static bool IsMounted(DrbdResource resource) => Directory.Exists($"/sys/fs/ext4/drbd{MinorOf(resource)}");
 
+    private static bool IsResyncing(DrbdResource resource) =>
+        resource.Last?.Replications.Any(peer => peer.IsSynchronizing && !peer.IsComparison) == true;
+
+    /// <summary>Both hosts let the lower minor go first, so neither can wait for the other.</summary>
+    private ResyncLimits? NewLimitsOf(DrbdResource resource)
+    {
+        if (!IsResyncing(resource))
+        {
+            return _limits = null;
+        }
+
+        var earlier = replication.Resources
+            .Where(other => other.Volume?.Volume.Pool == Volume.Pool && IsResyncing(other))
+            .Select(MinorOf).Where(minor => minor < MinorOf(resource));
+        var limits = ResyncLimits.OrDefault(StartedParameters.OfPool(parts, Volume.Pool).Read()) with
+        {
+            After = earlier.DefaultIfEmpty(-1).Max(),
+        };
+        return limits == _limits ? null : limits;
+    }
+
     private ResourceProblem? ProblemOf(VolumeTasks tasks)
     {
+        if (Creation.Last == CreationStep.ReportLoss && tasks.State.IsNewEverywhere)
+        {
+            return new(
+                "MK-VOLUME-LOST", $"{Volume.Name} has had data, but both of its copies are blank.",
+                $"Put an original disk back, or give the data up: mkctl volume destroy {Volume.Name}")
+            { IsCritical = true };
+        }
+
         const string Code = "MK-VOLUME-INCOMPLETE";
         if (tasks.DeviceMiB > Volume.SizeMiB)
         {
@@ -116,7 +155,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         {
             if (tasks.Next != VolumeTask.None && _work.IsCompleted && !_ended.IsCancellationRequested
                 && setup.Session.IsActive
-                && (tasks.Next != _last.Task || Stopwatch.GetElapsedTime(_last.Time) > RetryInterval))
+                && (IsNews(tasks) || Stopwatch.GetElapsedTime(_last.Time) > RetryInterval))
             {
                 // Its tools must not count as those of the operation that happened to look.
                 using var detached = ExecutionContext.SuppressFlow();
@@ -124,6 +163,13 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
             }
         }
     }
+
+    /// <summary>A task that has failed waits even so, because its own steps change the state.</summary>
+    private bool IsNews(VolumeTasks tasks) =>
+        tasks.Next != _last.Task || (_failure is null && Outline(tasks) != _last.State);
+
+    private static string Outline(VolumeTasks tasks) =>
+        $"{tasks.State} {string.Concat(tasks.State.Connections)} {tasks.NewLimits}";
 
     private async Task RunAsync(VolumeTasks tasks, DrbdResource resource)
     {
@@ -140,15 +186,16 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         }
 
         setup.Session.Deactivated -= ended.Cancel;
-        _content = null;
-        _last = (tasks.Next, Stopwatch.GetTimestamp());
-        changed();
+        _progress = null;
+        _last = (tasks.Next, Outline(tasks), Stopwatch.GetTimestamp());
+        replication.Wake();
     }
 
     private async Task CarryOutAsync(VolumeTasks tasks, DrbdResource resource, CancellationToken ended)
     {
         var (name, poolName, sizeMiB) = tasks.Volume;
         var pool = new LocalPool(poolName, setup.State);
+        var peer = PeerCopy.Of(resource);
         switch (tasks.Next)
         {
             case VolumeTask.EndSharing:
@@ -156,22 +203,26 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
                 _wasConnected = false;
                 break;
             // A copy that DRBD has dropped for its errors is not attached again.
-            case VolumeTask.Refill when await pool.ProvideAsync(name, sizeMiB, MinorOf(resource), ended):
+            case VolumeTask.Refill
+                when await pool.ProvideAsync(name, peer.DeviceMiB(name) ?? sizeMiB, MinorOf(resource), ended):
+                _copyMiB = 0;
+                await Creation.ForgetErasingAsync(ended);
                 await DrbdParts.Drbdadm.RunAsync(ended, "attach", name);
                 break;
-            case VolumeTask.Fill when await parts.Module.LookAsync(name, ended) is { IsNewEverywhere: true }:
-                _content = new FirstContent(tasks.Volume, tasks.DeviceMiB);
-                await _content.WriteAsync(ended);
-                // A promotion without the peer would have it fenced.
-                if (await parts.Module.LookAsync(name, ended) is { IsNewEverywhere: true })
-                {
-                    await parts.LocalNodeOf(resource).DeclareNewestAsync(ended);
-                }
-
+            case VolumeTask.Create:
+                await Creation.AdvanceAsync(tasks, resource, text => _progress = text, ended);
+                break;
+            case VolumeTask.LimitResync:
+                await tasks.NewLimits!.ApplyAsync(name, MinorOf(resource), tasks.State.Connections[0].Peer, ended);
+                _limits = tasks.NewLimits;
                 break;
             case VolumeTask.GrowCopy:
-                await pool.GrowAsync(name, sizeMiB, ended);
+                await pool.GrowAsync(name, sizeMiB, text => _progress = text, ended);
                 _copyMiB = sizeMiB;
+                break;
+            // DRBD takes only as much as both copies have, and each has erased that.
+            case VolumeTask.GrowDevice when peer.IsErasing(poolName):
+                await DrbdParts.Drbdadm.RunAsync(ended, "resize", "--assume-clean", name);
                 break;
             case VolumeTask.GrowDevice:
                 await DrbdParts.Drbdadm.RunAsync(ended, "resize", name);

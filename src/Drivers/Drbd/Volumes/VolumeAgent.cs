@@ -36,7 +36,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         if (operation.Action == ResourceAction.Start && started.Read() is null)
         {
             var declared = VolumeSpec.Read(name, operation.Parameters);
-            started.Write(await ProvideAsync(declared, operation.Node, cancellationToken));
+            started.Write(await ProvideAsync(declared, operation, cancellationToken));
         }
 
         if (started.Read() is not { } parameters)
@@ -50,9 +50,13 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         }
 
         var volume = VolumeSpec.Read(name, operation.Parameters);
-        var running = _running.GetOrAdd(name, _ => new RunningVolume(volume, parts, setup, replication.Wake));
+        var running = _running.GetOrAdd(name, _ => new RunningVolume(volume, parts, setup, replication));
         running.Volume = volume;
-        var spec = SpecReader.Read(parameters, name, operation.Node) with { VerifyInterval = volume.VerifyInterval };
+        var spec = SpecReader.Read(parameters, name, operation.Node) with
+        {
+            VerifyInterval = volume.VerifyInterval,
+            SuspectTakesOver = volume.SuspectTakesOver,
+        };
         var resource = new DrbdResource(name, operation.Node, spec) { Nodes = operation.Nodes, Volume = running };
         if (operation.Action == ResourceAction.Stop)
         {
@@ -98,14 +102,15 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         }
 
         await _numbers.ReleaseAsync(name, deadline);
-        await FirstContent.ReleaseAsync(LocalPool.PathOf(pool, name), deadline);
+        await new VolumeCreation(name, parts, setup.Session).ForgetAsync(deadline);
         await new LocalPool(pool, setup.State).DestroyAsync(name, deadline);
         parts.Records.Record(name, Finding.None);
     }
 
     private async Task<Dictionary<string, string>> ProvideAsync(
-        VolumeSpec volume, string node, CancellationToken deadline)
+        VolumeSpec volume, ResourceOperation start, CancellationToken deadline)
     {
+        var node = start.Node;
         var (name, poolName, sizeMiB) = volume;
         var pool = PoolSpec.Read(poolName, StartedParameters.OfPool(parts, poolName).Read()
             ?? throw new ResourceActionException(
@@ -123,8 +128,17 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         }
 
         var number = await _numbers.TakeAsync(name, deadline);
-        await new LocalPool(poolName, setup.State)
-            .ProvideAsync(name, sizeMiB, VolumeSpec.FirstMinor + number, deadline);
+        var creation = new VolumeCreation(name, parts, setup.Session);
+        await creation.PrepareAsync(deadline);
+        // Space beyond the peer's device would be neither erased nor copied.
+        var peer = new PeerCopy(start.Nodes, pool.Hosts.First(host => host.Node != node).Node);
+        sizeMiB = peer.DeviceMiB(name) ?? sizeMiB;
+        if (await new LocalPool(poolName, setup.State)
+            .ProvideAsync(name, sizeMiB, VolumeSpec.FirstMinor + number, deadline))
+        {
+            await creation.TryEraseAsync(volume.Disk, sizeMiB, start.Timeout / 4, deadline);
+        }
+
         var hostName = await File.ReadAllTextAsync("/proc/sys/kernel/hostname", deadline);
         var values = volume.Replication(pool, number, node, hostName.Trim());
         Directory.CreateDirectory(LinkFolder);

@@ -1,8 +1,4 @@
-using Etcdserverpb;
-using Google.Protobuf;
-using Grpc.Core;
 using Microkernel.Driver;
-using Target = Etcdserverpb.Compare.Types.CompareTarget;
 
 namespace Microkernel.Drivers.Drbd.Volumes;
 
@@ -11,8 +7,6 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 internal sealed class VolumeNumbers(IDriverSession session)
 {
     public const int Count = 400;
-
-    private static readonly ByteString Key = ByteString.CopyFromUtf8("/drivers/drbd/volumes");
 
     /// <summary>Returns the lines with the volume in the first free one, unless it has one. Pure.</summary>
     public static string[] With(string[] lines, string volume) => Array.IndexOf(lines, "") switch
@@ -31,30 +25,8 @@ internal sealed class VolumeNumbers(IDriverSession session)
 
     private async Task<string[]> ChangeAsync(Func<string[], string[]> change, CancellationToken deadline)
     {
-        using var channel = DriverSocketChannel.Open(session.CoreSocket);
-        var store = new KV.KVClient(channel);
-        while (true)
-        {
-            try
-            {
-                var stored = (await store.RangeAsync(new() { Key = Key }, cancellationToken: deadline)).Kvs
-                    .FirstOrDefault() ?? new();
-                var lines = change(stored.Value.ToStringUtf8().Split('\n'));
-                var value = ByteString.CopyFromUtf8(string.Join('\n', lines));
-                var request = new TxnRequest
-                {
-                    Compare = { new Compare { Key = Key, Target = Target.Mod, ModRevision = stored.ModRevision } },
-                    Success = { new RequestOp { RequestPut = new() { Key = Key, Value = value } } },
-                };
-                if (value == stored.Value || (await store.TxnAsync(request, cancellationToken: deadline)).Succeeded)
-                {
-                    return lines;
-                }
-            }
-            catch (RpcException e) when (e.StatusCode == StatusCode.Unavailable)
-            {
-                await Task.Delay(TimeSpan.FromSeconds(1), deadline);
-            }
-        }
+        var stored = await new StoredText(session, "volumes")
+            .ChangeAsync(text => string.Join('\n', change(text.Split('\n'))), deadline);
+        return stored.Split('\n');
     }
 }

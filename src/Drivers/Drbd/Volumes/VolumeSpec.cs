@@ -20,6 +20,8 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
 
     public TimeSpan? VerifyInterval { get; init; }
 
+    public bool SuspectTakesOver { get; init; }
+
     /// <summary>Path of the logical volume with the data.</summary>
     public string Disk => LocalPool.PathOf(Pool, Name);
 
@@ -36,6 +38,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
             Source = reader.Text("source"),
             IsForGuest = reader.OneOf("promoted-by", "cluster", "guest") == "guest",
             VerifyInterval = SpecReader.ReadVerifyInterval(reader),
+            SuspectTakesOver = SpecReader.ReadSuspectTakesOver(reader),
         };
         return spec switch
         {

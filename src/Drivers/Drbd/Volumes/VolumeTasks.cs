@@ -15,8 +15,11 @@ internal enum VolumeTask
 
     GrowCopy,
 
-    /// <summary>Writes the first content, and declares it valid.</summary>
-    Fill,
+    /// <summary>Takes the next <see cref="CreationStep"/>.</summary>
+    Create,
+
+    /// <summary>Applies the <see cref="ResyncLimits"/>.</summary>
+    LimitResync,
 
     GrowDevice,
 
@@ -29,6 +32,12 @@ internal enum VolumeTask
 internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 {
     public bool IsSource { get; init; }
+
+    /// <summary>Whether the store is known to say that it has its content.</summary>
+    public bool IsCreated { get; init; } = true;
+
+    /// <summary>The limits that DRBD has yet to get for a resync under way; otherwise null.</summary>
+    public ResyncLimits? NewLimits { get; init; }
 
     public bool IsShared { get; init; }
 
@@ -49,12 +58,18 @@ internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 
     private bool MayBeShared => IsShared || (Volume.IsForGuest && WasConnected);
 
+    /// <summary>DRBD resizes only then without a resync.</summary>
+    private bool CanGrow =>
+        State.IsInSync && (State.IsPrimary || State.Connections.Any(peer => peer.PeerRole == "Primary"));
+
     public VolumeTask Next => State switch
     {
         _ when MayBeShared && !IsConnected => VolumeTask.EndSharing,
         _ when State.Disks.Any(disk => disk.IsLost) => VolumeTask.Refill,
-        { IsNewEverywhere: true } when IsSource => VolumeTask.Fill,
-        _ when Math.Max(CopyMiB, DeviceMiB) < Volume.SizeMiB => VolumeTask.GrowCopy,
+        _ when NewLimits is not null => VolumeTask.LimitResync,
+        { IsNewEverywhere: true } => VolumeTask.Create,
+        { IsUpToDate: true } when !IsCreated => VolumeTask.Create,
+        _ when CanGrow && Math.Max(CopyMiB, DeviceMiB) < Volume.SizeMiB => VolumeTask.GrowCopy,
         { IsPrimary: true, IsInSync: true } when DeviceMiB < Volume.SizeMiB => VolumeTask.GrowDevice,
         { IsPrimary: true } when Volume.HasFileSystem && IsMounted && FileSystemMiB < DeviceMiB =>
             VolumeTask.GrowFileSystem,

@@ -44,7 +44,10 @@ internal sealed class TargetAgent : IResourceAgent, IDisposable
             case ResourceAction.Stop:
                 _watch.Remove(operation.Resource);
                 await target.By.StopAsync(target.Spec, cancellationToken);
-                return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
+                return new ResourceResult(Outcome.Ok, ResourceState.Stopped)
+                {
+                    Attributes = [ResourceProblem.Attribute(operation.Resource, null)],
+                };
             case ResourceAction.Monitor:
                 return await WatchAsync(operation.Resource, target, cancellationToken);
             default:
@@ -93,15 +96,23 @@ internal sealed class TargetAgent : IResourceAgent, IDisposable
             _watch.Set(resource, target);
         }
 
-        return seen;
+        return seen with { Attributes = [ResourceProblem.Attribute(resource, CacheProblem(resource, target, seen))] };
     }
+
+    private static ResourceProblem? CacheProblem(string resource, Exported target, ResourceResult seen) =>
+        seen.State == ResourceState.Started && !target.NeverMoves
+        && target.Spec.Luns.FirstOrDefault(lun => lun.WriteCache == true) is { } cached
+            ? new(
+                "MK-STORAGE-UNSAFE", $"{resource} has a write cache, so a failover loses acknowledged writes.",
+                $"Remove lun.{cached.Number}.write-cache. If it has one host: mkctl set {resource} never-moves=true")
+            : null;
 
     private Exported Read(ParameterReader given)
     {
         var spec = TargetSpecReader.Read(given);
         var by = _implementations[given.OneOf("implementation", [.. _implementations.Keys]) ?? Default];
         by.Check(spec);
-        return new Exported(spec, by);
+        return new Exported(spec, by) { NeverMoves = given.Flag("never-moves") == true };
     }
 
     private sealed class Exported(TargetSpec spec, ITargetImplementation by)
@@ -109,6 +120,8 @@ internal sealed class TargetAgent : IResourceAgent, IDisposable
         public TargetSpec Spec => spec;
 
         public ITargetImplementation By => by;
+
+        public bool NeverMoves { get; init; }
 
         public bool IsUp { get; set; }
     }

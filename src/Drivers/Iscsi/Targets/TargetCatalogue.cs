@@ -58,6 +58,11 @@ internal static class TargetCatalogue
             OfLun("block-size", "Bytes of a block, 512 to 4096; with LIO for files alone.", ParameterType.Integer),
             new Parameter
             {
+                Name = "never-moves", Type = ParameterType.Boolean,
+                Summary = "Says that the target never fails over, so that a write cache is not reported as unsafe.",
+            },
+            new Parameter
+            {
                 Name = "initiators", Type = ParameterType.String, PerNode = true,
                 Summary = "Initiators that may log in, with commas between; all when not given.",
                 Description = "Names as iqn.2026-01.org.example:host. tgt takes addresses and networks as well.",

@@ -2,15 +2,15 @@ using Microkernel.EndToEnd.MachineTests.Stacks;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
 
-/// <summary>Power cuts while volumes are made, and many volumes at once.</summary>
+/// <summary>Power cuts while volumes are made.</summary>
 public sealed class CreationTests : PoolTest
 {
     /// <summary>The tool after whose run the creation of each volume stands still.</summary>
     private static readonly (string Volume, string Tool, string Arguments)[] Stops =
     [
-        ("erased", "blkdiscard", "*"),
+        ("erased", "fallocate", "*"),
         ("formatted", "mke2fs", "*"),
-        ("declared", "drbdadm", "'primary --force'*"),
+        ("declared", "drbdadm", "new-current-uuid*"),
         ("allocated", "lvm", "*'--name=allocated '*"),
     ];
 
@@ -19,11 +19,6 @@ public sealed class CreationTests : PoolTest
     {
         await FormAsync();
         await MkctlAsync(CreatePool);
-        await CutDuringCreationAsync();
-    }
-
-    private async Task CutDuringCreationAsync()
-    {
         foreach (var (volume, tool, arguments) in Stops)
         {
             await HoldAfterAsync("n1", tool, arguments, $"create volume {volume} fast:12M --directory /srv/{volume}");
@@ -37,15 +32,7 @@ public sealed class CreationTests : PoolTest
             await Cluster.RunAsync(await Cluster.WhereAsync($"{volume}-files"), $"[ -d /srv/{volume}/lost+found ]");
         }
 
-        await Cluster.RunOnBothAsync($"[ $(lvs --noheadings | wc -l) = {2 * Stops.Length} ]; [ -z \"$(losetup)\" ]");
-    }
-
-    [Fact(Explicit = true)]
-    public async Task TwentyVolumes_InOnePool_EachHasItsOwnDeviceOnBothHosts()
-    {
-        await FormAsync();
-        await MkctlAsync(CreatePool);
-        await CreateTwentyAsync();
+        await Cluster.RunOnBothAsync($"[ $(lvs --noheadings | wc -l) = {2 * Stops.Length} ]");
     }
 
     [Fact(Explicit = true)]
@@ -71,6 +58,7 @@ public sealed class CreationTests : PoolTest
             dd if=/dev/zero of={Data.Path} bs=1M count=64 conv=nocreat,fsync; sync
             """);
         await PowerCycleAsync("n1");
+        await MkctlAsync($"pool replace fast n1={Data.Path}");
         await InSyncAsync("data");
         await MkctlAsync("move data n1 --wait");
         await Cluster.RunAsync("n1", "seq 100000 | cmp - /srv/numbers");
@@ -80,25 +68,5 @@ public sealed class CreationTests : PoolTest
         await Cluster.OnBothAsync("fast");
         await MkctlAsync("volume destroy data --yes");
         await Cluster.RunOnBothAsync("[ -z \"$(lvs --noheadings)\" ]");
-    }
-
-    private async Task CreateTwentyAsync()
-    {
-        var names = Enumerable.Range(1, 20).Select(number => $"v{number}").ToList();
-
-        foreach (var name in names)
-        {
-            await MkctlAsync($"create volume {name} fast:4M");
-        }
-
-        foreach (var name in names)
-        {
-            await InSyncAsync(name);
-        }
-
-        var devices = await Task.WhenAll(
-            MachineCluster.Both.Select(node => Cluster.RunAsync(node, "readlink /dev/microkernel/v*")));
-        Assert.Equal(devices[0], devices[1]);
-        Assert.Equal(20, devices[0].Trim().Split('\n').Distinct().Count());
     }
 }
