@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Libvirt.Domains;
@@ -18,9 +17,7 @@ internal sealed class DomainAgent : IResourceAgent
     private readonly DriverSetup _setup;
     private readonly Hypervisor _hypervisor;
     private readonly MigrationRecovery _recovery;
-
-    /// <summary>The size of each volume that its guest has been told.</summary>
-    private readonly ConcurrentDictionary<string, long> _knownBytes = [];
+    private readonly RunningGuests _running;
 
     public DomainAgent(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, DriverSetup setup)
     {
@@ -28,6 +25,8 @@ internal sealed class DomainAgent : IResourceAgent
         _volumes = volumes;
         _hypervisor = hypervisor;
         _setup = setup;
+        _running = new(files, hypervisor, setup);
+        new GuestMetrics(() => _running.All, _running.Backups).Observe();
         _recovery = new(files.Migrations, volumes, _hypervisor);
         _ = new MigrationWatch(files.Migrations, _recovery, setup.Time, setup.Loggers.CreateLogger<MigrationWatch>())
             .RunAsync(setup.Session);
@@ -72,12 +71,16 @@ internal sealed class DomainAgent : IResourceAgent
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
-        var guest = new GuestSpec(_setup.Session.Cluster, operation.Resource, operation.Parameters);
-        var process = new GuestProcess(guest.Name, guest.Id);
+        var guest = GuestSpec.ReadLeniently(_setup.Session.Cluster, operation.Resource, operation.Parameters);
+        var process = guest.Process;
+        // With next.memory, it needs room for what it has and for what a restart would give it.
+        var memoryMiB = operation.Action == ResourceAction.Stop
+            ? guest.MemoryMiB
+            : Math.Max(guest.MemoryMiB, QemuProcess.Find(process)?.MemoryMiB ?? 0);
         var stopped = new ResourceResult(Outcome.Ok, ResourceState.Stopped)
         {
             Attributes = [ResourceProblem.Attribute(guest.Name, null)],
-            Utilization = new Dictionary<string, int> { [LibvirtCatalogue.Memory] = guest.MemoryMiB },
+            Utilization = new Dictionary<string, int> { [LibvirtCatalogue.Memory] = memoryMiB },
         };
         // The looks of a swap change nothing, and may come in the middle of a migration.
         var mayChange = _setup.Session.IsActive && operation.OperationId != "adopt";
@@ -90,9 +93,7 @@ internal sealed class DomainAgent : IResourceAgent
                 await StartAsync(guest, cancellationToken);
                 break;
             case ResourceAction.Stop:
-                await _hypervisor.StopAsync(process, operation.Timeout, cancellationToken);
-                await _volumes.CloseAsync(guest.Name, guest.Volumes, cancellationToken);
-                Forget(guest);
+                await StopAsync(guest, operation.Timeout, cancellationToken);
                 return stopped;
             case ResourceAction.MigrateTo:
                 await MigrateAsync(guest, operation, cancellationToken);
@@ -102,11 +103,14 @@ internal sealed class DomainAgent : IResourceAgent
                     operation, connections: 1,
                     streams => TunnelOffer.JoinAsync(streams[0], _files.ConsoleOf(guest.Name), CancellationToken.None));
                 return new(Outcome.Ok, ResourceState.Started, offer);
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
+                var backup = _running.Backups.Request(guest, operation.Meta.GetValueOrDefault("directory"));
+                return new(Outcome.Ok, ResourceState.Started, backup);
             default:
                 break;
         }
 
-        if (await LookAsync(guest, process, operation.Timeout / 4, cancellationToken) is { } seen)
+        if (await LookAsync(guest, operation, mayChange, cancellationToken) is { } seen)
         {
             return seen with { Utilization = stopped.Utilization };
         }
@@ -114,6 +118,7 @@ internal sealed class DomainAgent : IResourceAgent
         if (mayChange)
         {
             // No stop follows a probe that finds nothing.
+            _running.Forget(guest);
             await _volumes.TryCloseAsync(guest.Name, guest.Volumes, cancellationToken);
         }
 
@@ -134,24 +139,56 @@ internal sealed class DomainAgent : IResourceAgent
         }
 
         var definition = _files.PrivateOf(guest.Name, "domain.xml");
-        await File.WriteAllTextAsync(definition, _hypervisor.DefinitionOf(guest, _files), deadline);
+        var images = await CdDrives.ReachableAsync(guest, _hypervisor);
+        await File.WriteAllTextAsync(definition, _hypervisor.DefinitionOf(guest, _files, images), deadline);
         await CloudInitSeed.WriteAsync(guest, _files, deadline);
         await _volumes.OpenAsync(guest.Name, guest.Volumes, deadline);
+        if (guest.StateVolume is { } volume)
+        {
+            await _running.States.LoadAsync(guest.Process, volume, deadline);
+        }
+
         await _hypervisor.VirshAsync(deadline, "create", definition);
+        _running.FollowState(guest);
+    }
+
+    private async Task StopAsync(GuestSpec guest, TimeSpan timeout, CancellationToken deadline)
+    {
+        if (!_recovery.IsArriving(guest.Name) && QemuProcess.Find(guest.Process) is not null)
+        {
+            // This driver may have started after the last monitor.
+            _running.FollowState(guest);
+        }
+
+        await Task.WhenAll(
+            _running.Backups.CancelAsync(guest, timeout / 6), _hypervisor.StopAsync(guest.Process, timeout, deadline));
+        _running.Forget(guest);
+        await _volumes.CloseAsync(guest.Name, guest.Volumes, deadline);
+        MachineState.Delete(guest.Process);
+        _files.Remove(guest.Name);
     }
 
     private async Task MigrateAsync(GuestSpec guest, ResourceOperation operation, CancellationToken deadline)
     {
+        if (!await _running.Backups.CancelAsync(guest, operation.Timeout / 20))
+        {
+            throw new ResourceActionException($"libvirt or the guest agent has not ended the backup of {guest.Name}");
+        }
+
+        // Only one host may write the state volume, and the destination begins when the guest has arrived.
+        _running.States.Finish(guest.Process);
         using var destination = new Destination(operation.PeerNode, guest, _setup.Session);
-        await new OutgoingMigration(guest, _files, _volumes, _hypervisor, _setup.Time).RunAsync(
+        var migration = new OutgoingMigration(guest, _files, _volumes, _hypervisor, _setup.Time).RunAsync(
             operation.PeerNode, () => destination.ConnectAsync(operation.Timeout, deadline), operation.Timeout,
             deadline);
+        await MigrationProgress.FollowAsync(migration, guest.Name, operation.PeerNode, _hypervisor, _setup.State);
     }
 
     /// <summary>Returns null when the guest is not on this host.</summary>
     private async Task<ResourceResult?> LookAsync(
-        GuestSpec guest, GuestProcess process, TimeSpan patience, CancellationToken deadline)
+        GuestSpec guest, ResourceOperation operation, bool mayChange, CancellationToken deadline)
     {
+        var (process, patience) = (guest.Process, operation.Timeout / 4);
         if (_recovery.IsArriving(guest.Name) || !await _hypervisor.HasAsync(process, deadline))
         {
             return null;
@@ -164,34 +201,11 @@ internal sealed class DomainAgent : IResourceAgent
             await _hypervisor.WaitForEndAsync(process, patience, deadline);
         }
 
-        var runs = await _hypervisor.HasAsync(process, deadline);
-        if (_setup.Session.IsActive && runs && state is not null)
+        if (!await _hypervisor.HasAsync(process, deadline))
         {
-            await AnnounceSizesAsync(guest, patience / guest.Volumes.Count);
+            return null;
         }
 
-        return runs ? Judge(guest.Name, state) : null;
-    }
-
-    private async Task AnnounceSizesAsync(GuestSpec guest, TimeSpan patience)
-    {
-        foreach (var volume in guest.Volumes)
-        {
-            var bytes = VolumeHooks.BytesOf(volume);
-            if (bytes > _knownBytes.GetValueOrDefault(volume)
-                && await _hypervisor.TryAnnounceSizeAsync(guest.Name, VolumeHooks.DeviceOf(volume), bytes, patience))
-            {
-                _knownBytes[volume] = bytes;
-            }
-        }
-    }
-
-    private void Forget(GuestSpec guest)
-    {
-        _files.Remove(guest.Name);
-        foreach (var volume in guest.Volumes)
-        {
-            _knownBytes.TryRemove(volume, out _);
-        }
+        return mayChange ? await _running.TendAsync(guest, state, operation) : Judge(guest.Name, state);
     }
 }

@@ -11,6 +11,13 @@ namespace Microkernel.Drivers.Libvirt;
 internal sealed record GuestHost(
     long MemoryMiB, IEnumerable<string> Interfaces, IEnumerable<string> OwnGuests, bool CanAccelerate, bool HasLibvirt)
 {
+    public bool IsXen { get; init; }
+
+    /// <summary>Null while they are not known.</summary>
+    public HostCapabilities? Capabilities { get; init; }
+
+    public Func<string, bool> HasProgram { get; init; } = _ => true;
+
     /// <summary>Returns why it cannot run a guest; null if nothing is known against that.</summary>
     public string? Against(GuestSpec guest) => guest switch
     {
@@ -19,6 +26,10 @@ internal sealed record GuestHost(
         _ when guest.MemoryMiB > MemoryMiB => $"it has {MemoryMiB} MiB of memory, and {guest.MemoryMiB} are needed",
         _ when guest.Bridges.Except(Interfaces).FirstOrDefault() is { } bridge => $"it has no bridge {bridge}",
         _ when OwnGuests.Contains(guest.Name) => $"its libvirt has its own {guest.Name} (see 'virsh undefine')",
-        _ => null,
+        { Machine: { HasState: true } or { IsWindows: true } } when IsXen =>
+            "it runs Xen, and UEFI, a TPM and the profile for Windows need KVM",
+        _ when !HasProgram("genisoimage") => "genisoimage is not installed there",
+        { Machine.HasTpm: true } when !HasProgram("swtpm_setup") => "swtpm-tools is not installed there",
+        _ => Capabilities?.Against(guest.Machine),
     };
 }

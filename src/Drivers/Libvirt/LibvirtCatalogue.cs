@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt;
 
@@ -32,10 +33,14 @@ internal static class LibvirtCatalogue
     {
         Name = "libvirt:domain",
         Summary = "Runs an x86-64 guest on replicated volumes, with KVM or, on a Xen host, with Xen.",
-        Description = "The driver writes the guest's definition for libvirt. A changed parameter needs a restart.",
+        Description = "The driver writes the guest's definition for libvirt. Hardware changes at a restart.",
         Traits = new()
         {
-            ExclusiveUses = { new ExclusiveUse { Kind = "volume", Parameters = { "volumes" } } },
+            ExclusiveUses =
+            {
+                new ExclusiveUse { Kind = "volume", Parameters = { "volumes" } },
+                new ExclusiveUse { Kind = "volume", Parameters = { "state-volume" } },
+            },
             RestartNeedsConsent = true,
             UtilizationParameters = { [Memory] = "memory" },
         },
@@ -49,7 +54,14 @@ internal static class LibvirtCatalogue
             },
             Text("bridges", "Bridges of the hosts, with commas between. It gets a network card on each."),
             Text("mac-addresses", "One for each bridge, with commas between. Default: derived from the guest's name."),
-            Text("iso", "Path of a CD image on the hosts, from which it boots while its disk is empty."),
+            Live("iso", "Path of a CD image on the hosts, from which it boots while its disk is empty."),
+            Live("drivers-iso", "Path of an image for a second CD drive (KVM)."),
+            Text("address", "For cloud-init, the first card's address, such as 10.1.4.20/24. Default: by DHCP."),
+            Text("gateway", "For cloud-init, the default gateway."),
+            Text("dns", "For cloud-init, name servers, with commas between."),
+            Text("vlan", "For cloud-init, the VLAN with which the guest tags the first card's packets."),
+            Text("network-config", "A whole network configuration for cloud-init, instead of those four."),
+            Text("instance-id", "cloud-init sets the guest up again when this changes. Default: its UUID."),
             Text("ssh-keys", "Public ssh keys for cloud-init, one on each line."),
             new Parameter(Text("user-data", "User data for cloud-init.")) { Secret = true },
             new Parameter(Text("accelerator", "tcg emulates the CPU, which is slow but needs no KVM. Xen ignores it."))
@@ -58,18 +70,40 @@ internal static class LibvirtCatalogue
                 Options = { "kvm", "tcg" },
                 DefaultValue = "kvm",
             },
-            Text("cpu-model", "For KVM, a CPU model that both hosts support. Default: that of the first host."),
+            Text("cpu-model", "For KVM, a CPU model such as Haswell,+md-clear. Default: that of the first host."),
+            Text("machine", "For KVM, a machine type such as pc-i440fx-7.2. Default: the first host's newest."),
+            Select(
+                "profile", "KVM's devices. All but basic have a watchdog, a guest agent's channel and a tablet.",
+                "basic", "linux", "windows"),
+            Select("firmware", "For KVM; uefi-secure has Secure Boot.", "bios", "uefi", "uefi-secure"),
+            new Parameter(Text("tpm", "Whether it has a TPM 2.0 (KVM).")) { Type = ParameterType.Boolean },
+            Text("state-volume", "A volume of 8M for UEFI's variables and the TPM; required with either."),
+            Live("agent-timeout", "Restarts it if its guest agent is silent or absent this long. Default: never."),
+            Live("migration-rate", "Bytes per second that a migration of KVM may use, such as 50M. Default: all."),
+            Live("backup-directory", "An existing directory on both hosts, for scheduled backups (KVM)."),
+            Live("backup-interval", "Time between two backups. Default: 1d."),
+            Live("backup-at", "Time of day, in UTC, from which the intervals count. Default: 02:00."),
+            Live("backup-keep", "How many backups are kept. Default: 7."),
+            new Parameter(Live("next.X", $"Replaces X from the next start on: {string.Join(", ", NextStart.Names)}."))
+            {
+                Family = true,
+            },
             new Parameter(Text("host", "Name of the libvirt:host resource.")) { DefaultValue = "libvirt" },
         },
         Actions =
         {
             Action("start", 180), Action("stop", 180), Action("monitor", 60), Action("migrate_to", 1800),
-            Action("migrate_from", 120), Action("notify", 60),
+            Action("migrate_from", 120), Action("notify", 60), Action("reload", 120),
         },
     };
 
     private static Parameter Text(string name, string summary) =>
         new() { Name = name, Type = ParameterType.String, Summary = summary };
+
+    private static Parameter Live(string name, string summary) => new(Text(name, summary)) { Reloadable = true };
+
+    private static Parameter Select(string name, string summary, params string[] options) =>
+        new(Text(name, summary)) { Type = ParameterType.Select, Options = { options }, DefaultValue = options[0] };
 
     private static AgentAction Action(string name, int seconds) =>
         new() { Name = name, Timeout = Duration.FromTimeSpan(TimeSpan.FromSeconds(seconds)) };

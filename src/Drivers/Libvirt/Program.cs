@@ -24,6 +24,8 @@ public static class Program
             DefaultValueFactory = _ => "/run/microkernel/drbd",
         };
 
+        var hypervisor = Hypervisor.OfThisHost();
+        GuestCheck? check = null;
         return await new DriverHostBuilder("libvirt", "Creates, runs and migrates guests for Microkernel.")
             .AddOption(stateFolder)
             .AddOption(volumeFolder)
@@ -31,13 +33,17 @@ public static class Program
             {
                 var files = new GuestFiles(setup.Value(stateFolder));
                 var volumes = new VolumeHooks(setup.Value(volumeFolder));
-                var hypervisor = Hypervisor.OfThisHost();
                 return new FixedAgentClass<IResourceAgent>(
                     "libvirt", new HostAgent(files, volumes, hypervisor),
                     new DomainAgent(files, volumes, hypervisor, setup));
             })
-            .CheckHost(setup => new GuestCheck(new VolumeHooks(setup.Value(volumeFolder)), Hypervisor.OfThisHost()))
+            .CheckHost(CheckOf)
+            .AddService(
+                Driver.V1.Capability.Guests,
+                setup => new GuestGrpcService(new GuestFiles(setup.Value(stateFolder)), CheckOf(setup), hypervisor))
             .AllowIdle()
             .RunAsync(args);
+
+        GuestCheck CheckOf(DriverSetup setup) => check ??= new(new VolumeHooks(setup.Value(volumeFolder)), hypervisor);
     }
 }

@@ -14,9 +14,11 @@ internal sealed class VolumeHooks(string folder)
 
     public static string DeviceOf(string volume) => $"/dev/microkernel/{volume}";
 
-    public static long BytesOf(string volume) => 512 * long.Parse(
-        File.ReadAllText($"/sys/block/{Path.GetFileName(new FileInfo(DeviceOf(volume)).LinkTarget)}/size"),
-        CultureInfo.InvariantCulture);
+    public static string SysfsOf(string volume) =>
+        $"/sys/block/{Path.GetFileName(new FileInfo(DeviceOf(volume)).LinkTarget)}";
+
+    public static long BytesOf(string volume) =>
+        512 * long.Parse(File.ReadAllText($"{SysfsOf(volume)}/size"), CultureInfo.InvariantCulture);
 
     /// <summary>Makes this host their only writer. It fails while the other host is one.</summary>
     public Task OpenAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline) =>

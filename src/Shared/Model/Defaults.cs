@@ -14,6 +14,15 @@ public static class Defaults
     /// <summary>How much a resource likes to stay.</summary>
     public const int Stickiness = 100;
 
+    /// <summary>The agent of the guests that the cluster creates.</summary>
+    public const string GuestAgent = "libvirt:domain";
+
+    /// <summary>How many of them migrate from or to a node at once, unless the cluster has its own limit.</summary>
+    public const int GuestMigrationLimit = 2;
+
+    /// <summary>Begins a parameter of theirs whose value replaces another's at the next start.</summary>
+    public const string NextStartPrefix = "next.";
+
     /// <summary>UDP port of a ring.</summary>
     public const int RingPort = 5405;
 

@@ -18,7 +18,7 @@ public sealed class ConsoleFolder(string folder)
     /// Nothing but these files runs in the page, no text becomes markup, and calls go only to what is named last.
     /// </summary>
     private const string Policy =
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none'; " +
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; " +
         "form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'; connect-src 'self'";
 
     private static readonly FrozenDictionary<string, string> Types = new Dictionary<string, string>

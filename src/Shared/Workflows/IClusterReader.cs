@@ -1,3 +1,4 @@
+using Grpc.Core;
 using Microkernel.V1;
 
 namespace Microkernel.Workflows;
@@ -11,4 +12,9 @@ public interface IClusterReader
 
     /// <summary>Puts a question to a resource's agent on one node.</summary>
     Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken cancellation);
+
+    /// <summary>Calls a node's libvirt driver; the answer is null if that is too old for the call.</summary>
+    Task<T?> AskGuestHostAsync<T>(
+        Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
+        where T : class => Task.FromResult<T?>(null);
 }

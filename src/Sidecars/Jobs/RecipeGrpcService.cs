@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.V1;
 using Microkernel.Workflows;
 using Microkernel.Workflows.Recipes;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Jobs;
 
@@ -23,4 +24,22 @@ internal sealed class RecipeGrpcService(CoreChannel core) : RecipeService.Recipe
         InstructResourceRequest request, CancellationToken cancellation) =>
         await new NodeDriverService.NodeDriverServiceClient(core.Invoker)
             .InstructResourceAsync(request, cancellationToken: cancellation);
+
+    public async Task<T?> AskGuestHostAsync<T>(
+        Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
+        where T : class
+    {
+        try
+        {
+            return await ask(new(core.Invoker), new CallOptions(cancellationToken: cancellation));
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented)
+        {
+            return null;
+        }
+        catch (RpcException e) when (e.StatusCode is StatusCode.InvalidArgument or StatusCode.FailedPrecondition)
+        {
+            throw GuestHardware.MistakeOf(e.Status.Detail);
+        }
+    }
 }

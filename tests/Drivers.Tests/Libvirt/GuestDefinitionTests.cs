@@ -32,6 +32,14 @@ public sealed class GuestDefinitionTests
     [InlineData("mac-addresses", "53:54:00:ea:0b:61")]
     [InlineData("mac-addresses", "52:54:00:ea:0b:61,52:54:00:ea:0b:62")]
     [InlineData("iso", "a.iso")]
+    [InlineData("address", "10.1.4.20")]
+    [InlineData("address", "10.1.4/24")]
+    [InlineData("gateway", "10.1.4.1")]
+    [InlineData("vlan", "4095")]
+    [InlineData("machine", "pc'")]
+    [InlineData("state-volume", "a")]
+    [InlineData("next.volumes", "b")]
+    [InlineData("backup-at", "25:00")]
     public void Parameter_Malformed_IsRefusedByName(string name, string value) => Assert.Contains(
         name, Assert.Throws<AgentArgumentException>(() => Guest(name, value)).Message, StringComparison.Ordinal);
 
@@ -97,12 +105,48 @@ public sealed class GuestDefinitionTests
         Assert.Equal(new ResourceObstacle("MK-DRBD-DISKLESS", "no disk"), found.Obstacle);
     }
 
+    [Fact]
+    public void Guest_WithoutAProfile_HasOnlyTheDevicesThatItAlwaysHad() => Assert.Equal(
+        "disk disk interface serial graphics video rng controller memballoon",
+        string.Join(' ', Xml(Guest("cpus", "2")).Element("devices")!.Elements().Select(device => device.Name)));
+
+    [Fact]
+    public void Parameter_ThatWaitsForTheNextStart_IsInItsDefinition() =>
+        Assert.Equal("4096", Xml(Guest("next.memory", "4G")).Element("memory")!.Value);
+
+    [Fact]
+    public void Mistake_InAParameterThatNeedsNoRestart_FailsNoOperation()
+    {
+        var values = new Dictionary<string, string> { ["memory"] = "2G", ["volumes"] = "a", ["next.cpus"] = "many" };
+
+        var guest = GuestSpec.ReadLeniently("lab", "web", new(values, AgentParameters.None.Values));
+
+        Assert.Contains("many", guest.Mistake, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Guest agent is not responding: Guest agent not available for now", "", 5)]
+    [InlineData("Guest agent is not responding: QEMU guest agent is not connected", "", 0)]
+    [InlineData("Guest agent is not responding: QEMU guest agent is not connected", "10m", 5)]
+    [InlineData("failed to connect to the hypervisor", "10m", 0)]
+    public async Task Agent_CountsAsSilent_OnlyIfItRanOrIsRequired(string refusal, string timeout, int minutes)
+    {
+        var time = new ManualTime();
+        var watch = new AgentWatch((_, _) => throw new ResourceActionException(refusal), time);
+        await watch.SilenceAsync(Guest("agent-timeout", timeout), TimeSpan.FromHours(1));
+        time.Advance(TimeSpan.FromMinutes(5));
+
+        var silence = await watch.SilenceAsync(Guest("agent-timeout", timeout), TimeSpan.FromHours(1));
+
+        Assert.Equal(TimeSpan.FromMinutes(minutes), silence);
+    }
+
     private static XElement Xml(GuestSpec guest) =>
-        XElement.Parse(DomainXml.ForKvm(guest, new GuestFiles("/run/guests")));
+        XElement.Parse(DomainXml.ForKvm(guest, new GuestFiles("/run/guests"), guest.Iso ?? ""));
 
     private static XElement Card(GuestSpec guest) => Xml(guest).Descendants("interface").Single();
 
-    private static GuestSpec Guest(string name, string value, string cluster = "lab")
+    internal static GuestSpec Guest(string name, string value, string cluster = "lab")
     {
         var values = new Dictionary<string, string> { ["memory"] = "2G", ["volumes"] = "a", ["bridges"] = "br0" };
         values[name] = value;

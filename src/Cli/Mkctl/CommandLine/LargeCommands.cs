@@ -66,6 +66,9 @@ internal static class LargeCommands
         Group("node").Add(new NodeUpgradeCommand(environment));
         Group("driver").Add(new DriverVerifyCommand(environment));
         Group("vm").Add(new VmAdoptCommand(environment));
+        Group("vm").Add(new VmBackupCommand(environment));
+        Group("vm").Add(new VmBackupsCommand(environment));
+        Group("vm").Add(new VmRestoreCommand(environment));
 
         Command Group(string name) => root.Subcommands.Single(command => command.Name == name);
     }

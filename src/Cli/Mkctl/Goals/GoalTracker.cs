@@ -213,6 +213,12 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
                     (affected, begun) = (null, session.GivenTimeout is null ? looked : begun);
                 }
 
+                var migrations = Migrations.UnderWay(status);
+                if (migrations is not null && session.GivenTimeout is null)
+                {
+                    begun = looked;
+                }
+
                 (last, obstacles) = (outlook, missing is null ? [] : Outlooks.Few(goal.Obstacles(outlook)));
                 // An operator who forces it knows of an obstacle, and wants the rest done: a host that shuts down, for
                 // one.
@@ -229,7 +235,7 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
                 progress.Show(
                     next is null
                         ? missing ?? "other resources move"
-                        : $"{next.Operation} {next.Resource} on {next.Node}",
+                        : migrations ?? $"{next.Operation} {next.Resource} on {next.Node}",
                     status.Transition?.Done ?? 0, status.Transition?.Total ?? 0);
             }
             else if (await WaitOption.TryStatusAsync(session, cancellation) is { Transition: null } alone

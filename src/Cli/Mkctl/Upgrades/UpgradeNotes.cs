@@ -63,6 +63,15 @@ internal static class UpgradeNotes
             "A gateway now takes a changed Secret without a restart, so Patroni must have the password that is in it. "
             + "A constraint that keeps the address from the primary's node now causes a switchover.",
         ],
+        "drbd:pool" =>
+        [
+            "A blank disk is now taken only by 'mkctl pool replace'. New volumes wait until both hosts are upgraded. "
+            + "systemd no longer forces a shutdown after 30 minutes, so that migrations and resyncs can finish.",
+        ],
+        "drbd:resource" when ValueOf(resource, "fencing") == "dont-care" =>
+            ["The status now warns of fencing=dont-care."],
+        "drbd:resource" or "drbd:volume" when ValueOf(resource, "verify-interval").Length > 0 =>
+            ["A copy that a comparison finds to differ no longer takes over, unless you set on-mismatch=take-over."],
         "md:array" => ["systemd no longer forces a shutdown after 30 minutes, so that a resync can finish."],
         "ocf:heartbeat:Filesystem" when GetsPanicOnErrors(resource) =>
             ["From its next mount, a host with an I/O error on GFS2 panics and is fenced."],

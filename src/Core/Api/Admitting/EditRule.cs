@@ -51,12 +51,14 @@ internal static partial class EditRule
 
     private static Objection? AgainstRestart(List<PlannedAction> stops, ClusterSnapshot after, Plan expected) => (
         from stop in stops
-        where after.DeclarationOf(stop.Resource) is { } declared
+        let declared = after.DeclarationOf(stop.Resource)
+        where declared is not null
             && after.Agents.Of(declared.Resource.Agent).RestartNeedsConsent && IsPlaced(expected, stop)
             && !expected.Actions.Any(other => other.Kind == ActionKind.MigrateTo && other.Resource == stop.Resource)
         let name = InstanceNames.ResourceOf(stop.Resource)
         select new Objection(
-            $"this change would restart {name}, which runs on {stop.Node}. Stop it first with 'mkctl disable {name}'"))
+            $"this change would restart {name}, which runs on {stop.Node}. Stop it first with 'mkctl disable {name}'"
+            + (declared.Resource.Agent == Defaults.GuestAgent ? ", or set next.PARAMETER for its next start" : "")))
         .FirstOrDefault();
 
     private static bool IsPlaced(Plan plan, PlannedAction stop) => plan.Placements.Any(place =>
@@ -67,7 +69,10 @@ internal static partial class EditRule
         var sized = resource.Clone();
         foreach (var (capacity, parameter) in snapshot.Agents.Of(resource.Resource.Agent).UtilizationParameters)
         {
-            if (resource.Resource.Parameters.TryGetValue(parameter, out var text) && AmountOf(text) is { } amount)
+            var parameters = resource.Resource.Parameters;
+            var text = parameters.GetValueOrDefault(Defaults.NextStartPrefix + parameter)
+                ?? parameters.GetValueOrDefault(parameter);
+            if (AmountOf(text ?? "") is { } amount)
             {
                 sized.Resource.Utilization.TryAdd(capacity, amount);
             }

@@ -38,14 +38,22 @@ internal sealed class TakeoverRule(Plan plan, Lazy<Plan?> earlierPlan)
     private Objection? Check(ClusterSnapshot after) => (
         from obstacle in TakeoverObstacles.Of(after).SelectMany(onNode => onNode)
         from end in plan.Actions
-        where end.Kind is ActionKind.Stop or ActionKind.Demote && end.Node != obstacle.Node
+        where end.Kind is ActionKind.Stop or ActionKind.Demote
             && InstanceNames.ResourceOf(end.Resource) == obstacle.Resource
+            && (end.Node != obstacle.Node || RestartNeedsConsent(end, after))
             && after.Resources.GetValueOrDefault(new(end.Node, end.Resource))?.State == RecordedState.Started
             && (RunsInto(obstacle, end, after) || (HasNoSuccessor(end) && IsInService(obstacle.Node, after)))
             && earlierPlan.Value?.Actions.Any(anyway => ActionKey.Of(anyway) == ActionKey.Of(end)) != true
-        select new Objection(
-            $"{end.Resource} would leave {end.Node}, and {obstacle.Node} cannot take it over ({obstacle.Code}): "
-            + $"{obstacle.Reason}. Fix that first")).FirstOrDefault();
+        let outlook = end.Node == obstacle.Node
+            ? $"would stop, and {end.Node} cannot start it again"
+            : $"would leave {end.Node}, and {obstacle.Node} cannot take it over"
+        select new Objection($"{end.Resource} {outlook} ({obstacle.Code}): {obstacle.Reason}. Fix that first"))
+        .FirstOrDefault();
+
+    /// <summary>For other resources, a restart may be what removes the obstacle.</summary>
+    private static bool RestartNeedsConsent(PlannedAction end, ClusterSnapshot after) =>
+        after.DeclarationOf(end.Resource) is { } declared
+        && after.Agents.Of(declared.Resource.Agent).RestartNeedsConsent;
 
     private bool RunsInto(TakeoverObstacle obstacle, PlannedAction end, ClusterSnapshot after) => plan.Actions.Any(
         arrival => arrival.Kind is ActionKind.Start or ActionKind.Promote or ActionKind.MigrateFrom

@@ -48,7 +48,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
 
     /// <summary>The core that a person has called records these, under that person's name.</summary>
     private static bool IsForwarded(object request, ServerCallContext context) =>
-        request is InstructResourceRequest or SwapDriverRequest or UpgradeCoreRequest
+        request is InstructResourceRequest or SwapDriverRequest or UpgradeCoreRequest or OpenScreenRequest
         && Caller.Of(context).Role == Role.Node;
 
     private static bool IsDryRun(object request) =>
@@ -74,6 +74,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         InstructResourceRequest instruct => (
             $"Resource/{instruct.Resource}",
             $"{instruct.Command} on {string.Join(", ", instruct.NextNodes.Prepend(instruct.Node))}"),
+        OpenScreenRequest screen => ($"Resource/{screen.Guest}", screen.Node),
         SwapDriverRequest swap => ("Node/" + swap.Node, $"{swap.Driver} {swap.Target}".TrimEnd()),
         UpgradeCoreRequest upgrade => ("Node/" + upgrade.Node, upgrade.Program),
         // Its arguments may hold secrets.

@@ -233,6 +233,7 @@ internal static class CoreHost
         var audit = app.Services.GetRequiredService<AuditInterceptor>();
         app.MapUntyped<NodeServiceImpl>();
         app.MapUntyped<RecipeServiceImpl>(audit);
+        app.MapUntyped<GuestServiceImpl>(audit);
         app.MapUntyped<ObjectServiceImpl>(audit);
         app.MapUntyped<ClusterServiceImpl>();
         app.MapUntyped<OperationServiceImpl>(audit);

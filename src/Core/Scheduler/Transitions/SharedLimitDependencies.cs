@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.Scheduling.Configuration;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
@@ -48,6 +49,11 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
         if (state.Cluster.MigrationLimit > 0)
         {
             LimitMigrations(moving, (int)Math.Min(state.Cluster.MigrationLimit, int.MaxValue));
+        }
+        else if (Array.FindAll(moving, change => change.Instance.Declared.Object.Resource.Agent == Defaults.GuestAgent)
+            is { Length: > Defaults.GuestMigrationLimit } guests)
+        {
+            LimitMigrations(guests, Defaults.GuestMigrationLimit);
         }
     }
 

@@ -9,23 +9,28 @@ internal static class CloudInitSeed
 {
     private static readonly HostTool Genisoimage = new("genisoimage", "genisoimage", TimeSpan.FromMinutes(5));
 
-    /// <summary>The instance id never changes, so cloud-init sets a guest up only once.</summary>
     public static string MetadataOf(GuestSpec guest)
     {
         var keys = guest.SshKeys.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(key => $"\"{JsonEncodedText.Encode(key, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"");
-        return $"instance-id: {guest.Id}\nlocal-hostname: \"{guest.Name}\"\npublic-keys: [{string.Join(", ", keys)}]\n";
+        return $"instance-id: \"{guest.InstanceId}\"\nlocal-hostname: \"{guest.Name}\"\n"
+            + $"public-keys: [{string.Join(", ", keys)}]\n";
     }
 
     public static async Task WriteAsync(GuestSpec guest, GuestFiles files, CancellationToken deadline)
     {
-        var metadata = files.PrivateOf(guest.Name, "meta-data");
-        var userData = files.PrivateOf(guest.Name, "user-data");
-        await File.WriteAllTextAsync(metadata, MetadataOf(guest), deadline);
-        await File.WriteAllTextAsync(userData, guest.UserData, deadline);
+        (string Name, string? Text)[] contents =
+            [("meta-data", MetadataOf(guest)), ("user-data", guest.UserData), ("network-config", guest.NetworkConfig)];
+        var paths = new List<string>();
+        foreach (var (name, text) in contents.Where(one => one.Text is not null))
+        {
+            paths.Add(files.PrivateOf(guest.Name, name));
+            await File.WriteAllTextAsync(paths[^1], text, deadline);
+        }
+
         files.Write(files.SeedOf(guest.Name), []);
         await Genisoimage.RunAsync(
-            deadline, "-quiet", "-volid", "cidata", "-joliet", "-rock", "-output", files.SeedOf(guest.Name), metadata,
-            userData);
+            deadline,
+            ["-quiet", "-volid", "cidata", "-joliet", "-rock", "-output", files.SeedOf(guest.Name), .. paths]);
     }
 }

@@ -8,30 +8,56 @@ internal static class DomainXml
 {
     private const int FirstCardSlot = 8, FirstDiskSlot = 18, SeedSlot = 30;
 
-    public static string ForKvm(GuestSpec guest, GuestFiles files) => $"""
+    /// <summary>A guest that its watchdog ends is restarted by the cluster, which counts and reports that.</summary>
+    private const string ProfileDevices = """
+        <watchdog model="i6300esb" action="poweroff"><address type="pci" slot="28"/></watchdog>
+        <panic model="isa"/>
+        <controller type="virtio-serial"><address type="pci" slot="29"/></controller>
+        <channel type="unix"><target type="virtio" name="org.qemu.guest_agent.0"/></channel>
+        <controller type="usb" model="qemu-xhci"><address type="pci" slot="7"/></controller>
+        <input type="tablet" bus="usb"/>
+        """;
+
+    private const string Tpm =
+        """<tpm model="tpm-crb"><backend type="emulator" version="2.0" persistent_state="yes"/></tpm>""";
+
+    private const string HyperV = """
+        <hyperv>
+          <relaxed state="on"/><vapic state="on"/><spinlocks state="on" retries="8191"/>
+          <vpindex state="on"/><synic state="on"/><stimer state="on"/>
+        </hyperv>
+        """;
+
+    /// <summary>A CD image that is not among the <paramref name="images"/> leaves its drive empty.</summary>
+    public static string ForKvm(GuestSpec guest, GuestFiles files, params IReadOnlyList<string> images) => $"""
         <domain type="{(guest.IsEmulated ? "qemu" : "kvm")}">
           <name>{guest.Name}</name>
           <uuid>{guest.Id}</uuid>
           <memory unit="MiB">{guest.MemoryMiB}</memory>
           <vcpu>{guest.Cpus}</vcpu>
-          <os><type arch="x86_64" machine="pc">hvm</type><boot dev="hd"/><boot dev="cdrom"/></os>
+          {Boot(guest)}
           <features>
             <acpi/><apic/>{(guest.IsEmulated ? "<tcg><tb-cache unit='MiB'>64</tb-cache></tcg>" : "")}
+            {(guest.Machine.IsWindows && !guest.IsEmulated ? HyperV : "")}
           </features>
           {Cpu(guest)}
+          {(guest.Machine.IsWindows ? WindowsClock(guest) : "")}
+          {(guest.Machine.IsBasic ? "" : "<on_crash>preserve</on_crash>")}
           <devices>
-            {string.Concat(guest.Volumes.Select(Disk))}
+            {string.Concat(guest.Disks.Select(Disk))}
             <disk type="file">
               <driver type="raw"/><source file="{Escape(files.SeedOf(guest.Name))}"/><readonly/>
               <target dev="vdz" bus="virtio"/><address type="pci" slot="{SeedSlot}"/>
             </disk>
-            {(guest.Iso is null ? "" : Drive(guest.Iso))}
+            {Drive(guest, 0, guest.Iso, images)}
+            {Drive(guest, 1, guest.DriversIso, images)}
             {string.Concat(guest.Bridges.Select((bridge, index) => Card(guest, bridge, index)))}
             {Serial(guest, files)}
             <graphics type="vnc"><listen type="socket"/></graphics>
             <video><model type="vga"/></video>
             <rng model="virtio"><backend model="random">/dev/urandom</backend></rng>
-            <controller type="usb" model="none"/>
+            {(guest.Machine.IsBasic ? "<controller type='usb' model='none'/>" : ProfileDevices)}
+            {(guest.Machine.HasTpm ? Tpm : "")}
             <memballoon model="none"/>
           </devices>
         </domain>
@@ -47,7 +73,7 @@ internal static class DomainXml
           <os><type arch="x86_64" machine="xenfv">hvm</type><boot dev="hd"/><boot dev="cdrom"/></os>
           <features><acpi/><apic/><pae/></features>
           <devices>
-            {string.Concat(guest.Volumes.Select(XenDisk))}
+            {string.Concat(guest.Disks.Select(XenDisk))}
             <disk type="file">
               <driver name="phy" type="raw"/><source file="{Escape(files.SeedOf(guest.Name))}"/><readonly/>
               <target dev="xvdp" bus="xen"/>
@@ -78,21 +104,46 @@ internal static class DomainXml
 
     private static string XenCard(GuestSpec guest, string bridge, int index) => $"""
         <interface type="bridge">
-          <mac address="{MacAddress(guest, index)}"/><source bridge="{bridge}"/><model type="netfront"/>
+          <mac address="{guest.MacAddressOf(index)}"/><source bridge="{bridge}"/><model type="netfront"/>
         </interface>
         """;
 
     private static string Serial(GuestSpec guest, GuestFiles files) =>
         $"""<serial type="unix"><source mode="bind" path="{Escape(files.ConsoleOf(guest.Name))}"/></serial>""";
 
-    private static string TargetOf(int disk) => $"vd{(char)('a' + disk)}";
+    public static string TargetOf(int disk) => $"vd{(char)('a' + disk)}";
 
-    private static string Cpu(GuestSpec guest) => guest switch
+    private static string Boot(GuestSpec guest)
     {
-        { CpuModel: { } model } => $"<cpu><model>{Escape(model)}</model></cpu>",
-        { IsEmulated: true } => "",
-        _ => "<cpu mode='host-model'/>",
-    };
+        var secure = guest.Machine.HasSecureBoot ? "yes" : "no";
+        var common =
+            $"<type arch='x86_64' machine='{guest.Machine.Type}'>hvm</type><boot dev='hd'/><boot dev='cdrom'/>";
+        return !guest.Machine.HasUefi ? $"<os>{common}</os>" : $"""
+            <os firmware="efi">
+              {common}
+              <firmware>
+                <feature enabled="{secure}" name="secure-boot"/><feature enabled="{secure}" name="enrolled-keys"/>
+              </firmware>
+              <nvram>{MachineState.VariablesOf(guest.Id)}</nvram>
+            </os>
+            """;
+    }
+
+    private static string WindowsClock(GuestSpec guest) =>
+        $"<clock offset='localtime'>{(guest.IsEmulated ? "" : "<timer name='hypervclock' present='yes'/>")}</clock>";
+
+    /// <summary>Desktop editions of Windows use only the first one or two sockets.</summary>
+    private static string Cpu(GuestSpec guest)
+    {
+        var topology = guest.Machine.IsBasic ? "" : $"<topology sockets='1' cores='{guest.Cpus}' threads='1'/>";
+        var features = string.Concat(guest.Machine.CpuFeatures.Select(name => $"<feature name='{Escape(name)}'/>"));
+        return guest switch
+        {
+            { Machine.CpuModel: { } model } => $"<cpu><model>{Escape(model)}</model>{topology}{features}</cpu>",
+            { IsEmulated: true } => topology.Length == 0 ? "" : $"<cpu>{topology}</cpu>",
+            _ => $"<cpu mode='host-model'>{topology}</cpu>",
+        };
+    }
 
     /// <summary>The host caches nothing, so a write is on both hosts when the guest is told that it is done.</summary>
     private static string Disk(string volume, int index) => $"""
@@ -103,18 +154,21 @@ internal static class DomainXml
         """;
 
     /// <summary>A host that lacks the image must still be able to take the guest over.</summary>
-    private static string Drive(string iso) => $"""
+    public static string DriveWith(string target, string? iso) => $"""
         <disk type="file" device="cdrom">
-          <driver type="raw"/><source file="{Escape(iso)}" startupPolicy="optional"/><target dev="hdc" bus="ide"/>
+          <driver type="raw"/><target dev="{target}" bus="{(target[0] == 's' ? "sata" : "ide")}"/><readonly/>
+          {(iso is null ? "" : $"<source file='{Escape(iso)}' startupPolicy='optional'/>")}
         </disk>
         """;
 
-    private static string MacAddress(GuestSpec guest, int card) => guest.MacAddresses.ElementAtOrDefault(card)
-        ?? $"{card:x}2:{BitConverter.ToString(guest.Id.ToByteArray(), 0, 5).Replace('-', ':')}";
+    private static string Drive(GuestSpec guest, int index, string? iso, IReadOnlyList<string> images) =>
+        iso is null && (guest.Machine.IsBasic || (index > 0 && !guest.Machine.IsWindows))
+            ? ""
+            : DriveWith(guest.Machine.Drives[index], images.Contains(iso) ? iso : null);
 
     private static string Card(GuestSpec guest, string bridge, int index) => $"""
         <interface type="bridge">
-          <mac address="{MacAddress(guest, index)}"/>
+          <mac address="{guest.MacAddressOf(index)}"/>
           <source bridge="{bridge}"/><model type="virtio"/><rom enabled="no"/>
           <address type="pci" slot="{FirstCardSlot + index}"/>
         </interface>

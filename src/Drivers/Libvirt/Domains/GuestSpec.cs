@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microkernel.Driver;
+using Microkernel.Drivers.Libvirt.Backups;
 
 namespace Microkernel.Drivers.Libvirt.Domains;
 
@@ -13,14 +14,15 @@ internal sealed partial class GuestSpec
     /// <exception cref="AgentArgumentException">A parameter is missing or malformed.</exception>
     public GuestSpec(string cluster, string name, AgentParameters parameters)
     {
-        var reader = new ParameterReader(parameters, node: "");
+        Parameters = NextStart.Merge(parameters);
+        var reader = new ParameterReader(Parameters, node: "");
         Name = CheckName("resource", name);
         MemoryMiB = AgentSize.ParseMiB(reader.Required("memory")) is <= int.MaxValue and { } size
             ? (int)size
             : throw reader.Wrong("memory", AgentSize.Expected);
         Cpus = reader.Number("cpus", 1, CpusMax) ?? 1;
-        Volumes = reader.List("volumes");
-        if (Volumes.Count is 0 or > DevicesMax || Volumes.Distinct().Count(NameForm().IsMatch) < Volumes.Count)
+        Disks = reader.List("volumes");
+        if (Disks.Count is 0 or > DevicesMax || Disks.Distinct().Count(NameForm().IsMatch) < Disks.Count)
         {
             throw reader.Wrong("volumes", $"the names of 1 to {DevicesMax} different volumes");
         }
@@ -38,13 +40,25 @@ internal sealed partial class GuestSpec
             throw reader.Wrong("mac-addresses", "one unicast address for each bridge, such as 52:54:00:12:34:56");
         }
 
-        Iso = reader.Text("iso") is null or ['/', ..]
-            ? reader.Text("iso")
-            : throw reader.Wrong("iso", "an absolute path");
+        Machine = new GuestMachine(reader);
+        StateVolume = reader.Text("state-volume");
+        if (StateVolume is null ? Machine.HasState : !NameForm().IsMatch(StateVolume) || Disks.Contains(StateVolume))
+        {
+            throw reader.Wrong("state-volume", "the name of a separate volume for UEFI's variables and the TPM");
+        }
+
+        Iso = PathIn(reader, "iso");
+        DriversIso = PathIn(reader, "drivers-iso");
+        NetworkConfig = CloudInitNetwork.ConfigOf(reader, Bridges.Count == 0 ? null : MacAddressOf(0));
+        InstanceId = CheckName("parameters[\"instance-id\"]", reader.Text("instance-id") ?? $"{Id}");
+        RestartsWhenSilentFor = reader.Duration("agent-timeout", TimeSpan.FromMinutes(1), TimeSpan.FromDays(1));
+        Backups = BackupSchedule.Read(reader);
+        MigrationRateMiB = reader.Text("migration-rate") is { } rate
+            ? AgentSize.ParseMiB(rate) ?? throw reader.Wrong("migration-rate", AgentSize.Expected)
+            : null;
         SshKeys = reader.Text("ssh-keys") ?? "";
         UserData = reader.Text("user-data") ?? "#cloud-config\n{}\n";
         IsEmulated = reader.OneOf("accelerator", "kvm", "tcg") == "tcg";
-        CpuModel = reader.Text("cpu-model");
         Host = reader.Text("host") ?? "libvirt";
     }
 
@@ -53,11 +67,17 @@ internal sealed partial class GuestSpec
     /// <summary>The same on every host and at every start, as are the MAC addresses that follow from it.</summary>
     public Guid Id { get; }
 
+    public GuestProcess Process => new(Name, Id);
+
     public int MemoryMiB { get; }
 
     public long Cpus { get; }
 
-    public IReadOnlyList<string> Volumes { get; }
+    public IReadOnlyList<string> Disks { get; }
+
+    public string? StateVolume { get; }
+
+    public IReadOnlyList<string> Volumes => StateVolume is null ? Disks : [.. Disks, StateVolume];
 
     public IReadOnlyList<string> Bridges { get; }
 
@@ -66,15 +86,56 @@ internal sealed partial class GuestSpec
 
     public string? Iso { get; }
 
+    public string? DriversIso { get; }
+
     public string SshKeys { get; }
 
     public string UserData { get; }
 
     public bool IsEmulated { get; }
 
-    public string? CpuModel { get; }
+    public GuestMachine Machine { get; }
+
+    /// <summary>For cloud-init; null leaves the network to DHCP.</summary>
+    public string? NetworkConfig { get; }
+
+    /// <summary>cloud-init sets a guest up again when this changes.</summary>
+    public string InstanceId { get; }
+
+    /// <summary>How long its agent may fail to answer before it counts as failed; null for no limit.</summary>
+    public TimeSpan? RestartsWhenSilentFor { get; }
+
+    public BackupSchedule? Backups { get; }
+
+    /// <summary>Per second; null for no limit.</summary>
+    public long? MigrationRateMiB { get; }
+
+    /// <summary>What the next start uses.</summary>
+    public AgentParameters Parameters { get; }
+
+    /// <summary>Why the parameters that need no restart are ignored; null if they are not.</summary>
+    public string? Mistake { get; private init; }
 
     public string Host { get; }
+
+    /// <summary>Reads them for an operation. A mistake in one that needs no restart must not cause one.</summary>
+    public static GuestSpec ReadLeniently(string cluster, string name, AgentParameters parameters)
+    {
+        try
+        {
+            return new(cluster, name, parameters);
+        }
+        catch (AgentArgumentException e)
+        {
+            return new(cluster, name, NextStart.WithoutReloadable(parameters)) { Mistake = e.Message };
+        }
+    }
+
+    public static string? PathIn(ParameterReader reader, string name) =>
+        reader.Text(name) is null or ['/', ..] ? reader.Text(name) : throw reader.Wrong(name, "an absolute path");
+
+    public string MacAddressOf(int card) => MacAddresses.ElementAtOrDefault(card)
+        ?? $"{card:x}2:{BitConverter.ToString(Id.ToByteArray(), 0, 5).Replace('-', ':')}";
 
     public static string CheckName(string field, string name) => NameForm().IsMatch(name)
         ? name

@@ -38,7 +38,10 @@ internal abstract class Hypervisor(string driver) : IHypervisor
 
     /// <summary>Returns a guest's definition for libvirt.</summary>
     /// <exception cref="ResourceActionException">This host cannot run it.</exception>
-    public abstract string DefinitionOf(GuestSpec guest, GuestFiles files);
+    public abstract string DefinitionOf(GuestSpec guest, GuestFiles files, IReadOnlyList<string> images);
+
+    /// <summary>Returns whether the process of a guest could reach a file.</summary>
+    public virtual Task<bool> CanReachAsync(string path) => Task.FromResult(File.Exists(path));
 
     /// <summary>Returns the memory from which guests get theirs.</summary>
     public abstract Task<long> MemoryMiBAsync(CancellationToken deadline);
@@ -96,7 +99,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
     protected abstract Task KillAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline);
 
     /// <summary>Returns the output of virsh; null when libvirt refuses, or does not answer in time.</summary>
-    protected async Task<string?> TryVirshAsync(TimeSpan patience, params IReadOnlyList<string> arguments)
+    public async Task<string?> TryVirshAsync(TimeSpan patience, params IReadOnlyList<string> arguments)
     {
         using var limit = new CancellationTokenSource(patience);
         try

@@ -8,16 +8,13 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 /// <summary>Runs each guest as a QEMU process, with KVM or an emulated CPU.</summary>
 internal sealed class KvmHypervisor() : Hypervisor("qemu")
 {
-    /// <summary>ESRCH.</summary>
-    private const int NoProcess = 3;
-
     public override bool CanAccelerate => File.Exists("/dev/kvm");
 
     protected override string DefinitionFolder => "/etc/libvirt/qemu";
 
-    public override string DefinitionOf(GuestSpec guest, GuestFiles files) =>
+    public override string DefinitionOf(GuestSpec guest, GuestFiles files, IReadOnlyList<string> images) =>
         guest.IsEmulated || CanAccelerate
-            ? DomainXml.ForKvm(guest, files)
+            ? DomainXml.ForKvm(guest, files, images)
             : throw new ResourceActionException(
                 Outcome.FailedHere,
                 "there is no /dev/kvm: enable virtualization in the firmware, or set accelerator=tcg");
@@ -27,7 +24,9 @@ internal sealed class KvmHypervisor() : Hypervisor("qemu")
         long.Parse(File.ReadLines("/proc/meminfo").First().Split(' ')[^2], CultureInfo.InvariantCulture) >> 10);
 
     public override Task<bool> HasAsync(GuestProcess process, CancellationToken deadline) =>
-        Task.FromResult(Find(process) is not null);
+        Task.FromResult(QemuProcess.Find(process) is not null);
+
+    public override Task<bool> CanReachAsync(string path) => LibvirtUsers.QemuCanReachAsync(path);
 
     public override async Task<bool> TryAnnounceSizeAsync(string guest, string device, long bytes, TimeSpan patience) =>
         await TryVirshAsync(patience, "blockresize", guest, device, $"{bytes}B") is not null;
@@ -41,7 +40,7 @@ internal sealed class KvmHypervisor() : Hypervisor("qemu")
     {
         try
         {
-            using var qemu = Find(process) is { } id ? Process.GetProcessById(id) : null;
+            using var qemu = QemuProcess.Find(process) is { } found ? Process.GetProcessById(found.Id) : null;
             qemu?.Kill();
         }
         catch (ArgumentException)
@@ -50,26 +49,5 @@ internal sealed class KvmHypervisor() : Hypervisor("qemu")
         }
 
         return Task.CompletedTask;
-    }
-
-    /// <summary>A copy of the guest has the same name and UUID, but runs from other disks.</summary>
-    private static bool IsOurs(GuestProcess process, string commandLine) =>
-        commandLine.Contains($"\0-uuid\0{process.Id}\0", StringComparison.Ordinal)
-        && commandLine.Contains(VolumeHooks.DeviceOf(""), StringComparison.Ordinal);
-
-    private static int? Find(GuestProcess process)
-    {
-        try
-        {
-            var file = $"/run/libvirt/qemu/{process.Name}.pid";
-            return File.Exists(file) && int.TryParse(File.ReadAllText(file), out var id)
-                && IsOurs(process, File.ReadAllText($"/proc/{id}/cmdline"))
-                ? id
-                : null;
-        }
-        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException or { HResult: NoProcess })
-        {
-            return null;
-        }
     }
 }

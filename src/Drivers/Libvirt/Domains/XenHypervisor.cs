@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Libvirt.Domains;
 
@@ -20,8 +21,10 @@ internal sealed class XenHypervisor() : Hypervisor("xen")
 
     protected override string DefinitionFolder => "/etc/libvirt/libxl";
 
-    public override string DefinitionOf(GuestSpec guest, GuestFiles files) =>
-        DomainXml.ForXen(guest, files, hasIso: File.Exists(guest.Iso));
+    public override string DefinitionOf(GuestSpec guest, GuestFiles files, IReadOnlyList<string> images) =>
+        guest.Machine.HasState
+            ? throw new ResourceActionException(Outcome.FailedHere, "UEFI and a TPM need KVM, and this host runs Xen")
+            : DomainXml.ForXen(guest, files, hasIso: images.Contains(guest.Iso));
 
     /// <summary>libvirt takes memory from dom0 for its guests, unless Xen's command line sets dom0's share.</summary>
     public override async Task<long> MemoryMiBAsync(CancellationToken deadline)

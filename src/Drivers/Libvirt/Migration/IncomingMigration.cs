@@ -15,6 +15,7 @@ internal sealed class IncomingMigration(
     private const int SecondsMax = 30 * 24 * 3600;
 
     private readonly MigrationRecovery _recovery = new(files.Migrations, volumes, hypervisor);
+    private string? _stateVolume;
 
     /// <summary>Returns the arguments of the source's command, without its fingerprint.</summary>
     public static Dictionary<string, string> ArgumentsOf(GuestSpec guest, TimeSpan timeout) => new()
@@ -22,6 +23,7 @@ internal sealed class IncomingMigration(
         ["guest"] = guest.Name,
         ["uuid"] = $"{guest.Id}",
         ["volumes"] = string.Join(',', guest.Volumes),
+        ["state-volume"] = guest.StateVolume ?? "",
         ["seconds"] = $"{(int)Math.Min(Math.Ceiling(timeout.TotalSeconds), SecondsMax)}",
     };
 
@@ -44,6 +46,7 @@ internal sealed class IncomingMigration(
         }
 
         var migration = new MigrationRecord(new(name, id), disks, MigrationPhase.Arriving);
+        _stateVolume = disks.Find(volume => volume == arguments.GetValueOrDefault("state-volume"));
         return (control, data) => RunAsync(migration, TimeSpan.FromSeconds(seconds), control, data);
     }
 
@@ -108,6 +111,11 @@ internal sealed class IncomingMigration(
         files.Write(files.SeedOf(migration.Guest), seed);
         files.Migrations.Begin(migration);
         await volumes.ShareAsync(migration.Guest, migration.Volumes, ended);
+        if (_stateVolume is not null)
+        {
+            // QEMU writes what the migration brings only once the guest runs. Until then, a blank file would be saved.
+            await new MachineState(files).LoadAsync(migration.Process, _stateVolume, ended);
+        }
     }
 
     /// <summary>Each libvirt learns that the other has gone from the end of its connection.</summary>

@@ -30,6 +30,7 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
     {
         var guest = process.Name;
         if (action is ResourceAction.Monitor or ResourceAction.MigrateFrom or ResourceAction.Notify
+                or ResourceAction.Reload
             && await hypervisor.HasAsync(process, deadline)
             && records.Read(guest)?.Phase is not (MigrationPhase.Arriving or MigrationPhase.Arrived))
         {

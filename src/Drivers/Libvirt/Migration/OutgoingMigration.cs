@@ -13,8 +13,6 @@ internal sealed class OutgoingMigration(
     /// <summary>The rest of the timeout is for the handover, or for undoing the migration.</summary>
     private const double ShareForCopying = 0.9;
 
-    private GuestProcess Process => new(guest.Name, guest.Id);
-
     /// <summary>Moves the guest. The caller has the guest's turn.</summary>
     /// <param name="peer">Name of the destination.</param>
     /// <param name="connect">Returns the connections to it: one for the two drivers, and one for libvirt.</param>
@@ -62,7 +60,7 @@ internal sealed class OutgoingMigration(
     private async Task PrepareAsync(string peer, Stream control, CancellationToken deadline)
     {
         var seed = await File.ReadAllBytesAsync(files.SeedOf(guest.Name), deadline);
-        files.Migrations.Begin(new(Process, guest.Volumes, MigrationPhase.Leaving));
+        files.Migrations.Begin(new(guest.Process, guest.Volumes, MigrationPhase.Leaving));
         await volumes.ShareAsync(guest.Name, guest.Volumes, deadline);
         await Frames.WriteAsync(control, seed, deadline);
         if (await Frames.ReadAsync(control, deadline) is [_, ..] refusal)
@@ -90,7 +88,10 @@ internal sealed class OutgoingMigration(
         var broken = Task.WhenAny(ForwardAsync(listener, data, cut.Token), Frames.ReadAsync(control, cut.Token));
         try
         {
-            string[] migrate = ["migrate", "--live", "--p2p", "--tunnelled", "--suspend", guest.Name];
+            string[] rate = guest.MigrationRateMiB is { } mebibytes && hypervisor is KvmHypervisor
+                ? [$"--bandwidth={mebibytes}"]
+                : [];
+            string[] migrate = ["migrate", "--live", "--p2p", "--tunnelled", "--suspend", .. rate, guest.Name];
             var virsh = hypervisor.VirshAsync(abandoned.Token, [.. migrate, .. hypervisor.MigrationThrough(path)]);
             await Task.WhenAny(virsh, broken);
             await virsh.WaitAsync(MigrationRecovery.Patience, time, deadline);
@@ -106,7 +107,7 @@ internal sealed class OutgoingMigration(
         }
 
         // virsh reports success even if libvirt has failed in its last step, which ends the source.
-        if (await hypervisor.HasAsync(Process, CancellationToken.None))
+        if (await hypervisor.HasAsync(guest.Process, CancellationToken.None))
         {
             throw new ResourceActionException($"libvirt has copied {guest.Name}, but has not ended its process here");
         }

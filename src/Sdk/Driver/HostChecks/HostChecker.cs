@@ -29,7 +29,7 @@ internal sealed partial class HostChecker : IDisposable
     /// <summary>Learns a resource's definition from an operation, and has a new one checked now.</summary>
     public void Follow(ResourceOperation operation)
     {
-        if (operation.Action is not (ResourceAction.Monitor or ResourceAction.Start))
+        if (operation.Action is not (ResourceAction.Monitor or ResourceAction.Start or ResourceAction.Reload))
         {
             return;
         }

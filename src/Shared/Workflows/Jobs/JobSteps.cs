@@ -36,7 +36,10 @@ internal abstract class JobSteps
 
         return goal.IsDecided(outlook) && goal.Obstacles(outlook).ToList() is [_, ..] obstacles
             ? new JobStep.Fail($"{goal.Doing} cannot be completed.") { Details = obstacles, MustLast = true }
-            : new JobStep.Wait(missing) { IsUnlimited = goal.Postponed(outlook.Status) is not null };
+            : new JobStep.Wait(missing)
+            {
+                IsUnlimited = (goal.Postponed(outlook.Status) ?? Migrations.UnderWay(outlook.Status)) is not null,
+            };
     }
 
     /// <summary>A job is refused while the cluster is unwell, but waits if its leader has been lost since.</summary>

@@ -68,6 +68,13 @@ internal sealed class ReplaceDiskSteps(Job job, JobCalls calls) : JobSteps
             }
         }
 
+        if (!runs && pool.Declared.Resource.Parameters.GetValueOrDefault($"on.{node}.disk") == Replace.Disk)
+        {
+            return new JobStep.Fail(
+                $"{node} could not tell the new disk from the lost one, which had the same path.",
+                Remedy: $"Repeat this when {node} is in service, or give the disk's path in /dev/disk/by-id.");
+        }
+
         job.Situation = $"Check that the parameter on.{node}.disk of {pool.Name} is {Replace.Disk}.";
         return new JobStep.Enter(JobPhase.Declaring);
     }

@@ -8,13 +8,15 @@ namespace Microkernel.Workflows.Recipes;
 internal static class NewGuest
 {
     private const int CpusMax = 255;
+    private const string StateSize = "8M";
 
     public static async Task<List<V1.Object>> ExpandAsync(
         GuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
     {
         Check(recipe);
         var volumes = recipe.Disks.Select((_, index) => $"{recipe.Name}-disk{index}").ToList();
-        var objects = GuestObjects.Guest(recipe.Name, ParametersOf(recipe, volumes)).ToList();
+        var parameters = ParametersOf(recipe, volumes);
+        var objects = GuestObjects.Guest(recipe.Name, parameters).ToList();
         if (recipe.HasUserData)
         {
             var secret = GuestObjects.SecretOf(recipe.Name);
@@ -31,8 +33,19 @@ internal static class NewGuest
             objects.AddRange(StorageObjects.Volume(volume, GuestObjects.Disk(disk.Pool, disk.Size)));
         }
 
+        if (parameters.TryGetValue("state-volume", out var state))
+        {
+            objects.AddRange(StorageObjects.Volume(state, GuestObjects.Disk(recipe.Disks[0].Pool, StateSize)));
+        }
+
         storage.RequireNew(objects, recipe.Reuse);
         storage.RequireRoom(objects, "disks");
+        if (await GuestHardware.FixAsync(recipe.Name, parameters, nodes, cluster, cancellation))
+        {
+            parameters.TryAdd("profile", "linux");
+            objects[0].Resource.Parameters.MergeFrom(parameters);
+        }
+
 
         var images = new HostImages(cluster, storage.PoolNamed(recipe.Disks[0].Pool));
         if (recipe.Iso.Length > 0)
@@ -43,7 +56,8 @@ internal static class NewGuest
         if (recipe.Image.Length > 0)
         {
             var first = objects.First(o => o.Name() == volumes[0]);
-            var source = await images.FindAsync(recipe.Image, Storage.SizeOf(first), cancellation);
+            var source = await images.FindAsync(
+                recipe.Image, Storage.SizeOf(first), mustBoot: recipe.Iso.Length == 0, cancellation);
             first.Resource.Parameters["image"] = recipe.Image;
             first.Resource.Parameters["source"] = source;
         }
@@ -77,6 +91,7 @@ internal static class NewGuest
 
         CheckPath("image", recipe.Image);
         CheckPath("iso", recipe.Iso);
+        CheckPath("drivers_iso", recipe.DriversIso);
     }
 
     private static void CheckPath(string field, string path)
@@ -87,8 +102,12 @@ internal static class NewGuest
         }
     }
 
-    private static Dictionary<string, string> ParametersOf(GuestRecipe recipe, List<string> volumes) =>
-        new Dictionary<string, string>
+    private static Dictionary<string, string> ParametersOf(GuestRecipe recipe, List<string> volumes)
+    {
+        var isWindows = recipe.Profile == "windows";
+        var firmware = recipe.Firmware.Length == 0 && isWindows ? "uefi-secure" : recipe.Firmware;
+        var hasTpm = recipe.HasTpm ? recipe.Tpm : isWindows;
+        return new Dictionary<string, string>(GuestObjects.Network(recipe.Network))
         {
             ["memory"] = recipe.Memory,
             ["cpus"] = recipe.HasCpus ? $"{recipe.Cpus}" : "",
@@ -98,5 +117,11 @@ internal static class NewGuest
             ["iso"] = recipe.Iso,
             ["ssh-keys"] = recipe.SshKeys.Trim(),
             ["accelerator"] = recipe.Emulate ? "tcg" : "",
+            ["drivers-iso"] = recipe.DriversIso,
+            ["profile"] = recipe.Profile,
+            ["firmware"] = firmware,
+            ["tpm"] = hasTpm ? "true" : "",
+            ["state-volume"] = hasTpm || firmware is not ("" or "bios") ? $"{recipe.Name}-state" : "",
         }.Where(pair => pair.Value.Length > 0).ToDictionary();
+    }
 }

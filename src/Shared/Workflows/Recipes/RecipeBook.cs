@@ -42,13 +42,17 @@ public static class RecipeBook
             { Pool: { } pool } => NewPool.Expand(pool, await ReadStorageAsync()),
             { Volume: { } volume } => NewVolume.Expand(volume, await ReadStorageAsync()),
             { Guest: { } guest } => await NewGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
+            { RestoredGuest: { } guest } =>
+                await RestoredGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { Appliance: { } appliance } => NewAppliance.Expand(appliance, all, NewPassword()),
             { Postgres: { } postgres } => NewPostgres.Expand(postgres, all, NewPassword),
             { Address: { } address } => NewAddress.Expand(address, all),
             { Service: { } service } => NewService.Expand(service, all),
             { DefinedGuest: { } guest } => NewDefinedGuest.Expand(guest, all),
             _ => throw Mistakes.Invalid(
-                "", null, "a recipe: pool, volume, guest, appliance, postgres, address, service or defined_guest"),
+                "", null,
+                "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
+                + " or restored_guest"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

@@ -6,15 +6,29 @@ namespace Microkernel.Workflows.Volumes;
 /// <summary>The objects that declare a guest.</summary>
 public static class GuestObjects
 {
-    public const string Agent = "libvirt:domain";
+    public const string Agent = Defaults.GuestAgent;
 
     /// <summary>Name of the clone that all guests share.</summary>
     private const string Host = "libvirt";
 
     public static string SecretOf(string guest) => $"{guest}-cloud-init";
 
-    public static string[] VolumesOf(V1.Object guest) =>
-        (guest.Resource.Parameters.GetValueOrDefault("volumes") ?? "").Split(',', StringSplitOptions.TrimEntries);
+    /// <summary>Returns its disks, and then the volume for UEFI's variables and the TPM if it has one.</summary>
+    public static string[] VolumesOf(V1.Object guest) => VolumesOf(guest.Resource.Parameters);
+
+    public static string[] VolumesOf(IReadOnlyDictionary<string, string> parameters) =>
+        $"{parameters.GetValueOrDefault("volumes")},{parameters.GetValueOrDefault("state-volume")}"
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Returns the parameters for cloud-init's network; those that are not given are empty.</summary>
+    public static Dictionary<string, string> Network(GuestNetwork? network) => new()
+    {
+        ["address"] = network?.Address ?? "",
+        ["gateway"] = network?.Gateway ?? "",
+        ["dns"] = string.Join(',', network?.Dns ?? []),
+        ["vlan"] = network is { HasVlan: true } ? $"{network.Vlan}" : "",
+        ["network-config"] = network?.Config ?? "",
+    };
 
     /// <summary>Returns the parameters of a guest's volume.</summary>
     public static Dictionary<string, string> Disk(string pool, string size) =>

@@ -6,14 +6,20 @@ namespace Microkernel.Workflows.Volumes;
 /// <summary>Asks the hosts of a pool about an image, before anything is declared that needs it.</summary>
 public sealed class HostImages(IClusterReader cluster, Pool pool)
 {
-    /// <summary>Returns the first node that has the image.</summary>
+    /// <summary>Returns a node that has the image, preferably the one that was called.</summary>
     /// <exception cref="MistakeException">None has it, or it is larger than the disk.</exception>
-    public async Task<string> FindAsync(string path, long diskMiB, CancellationToken cancellation)
+    public async Task<string> FindAsync(string path, long diskMiB, bool mustBoot, CancellationToken cancellation)
     {
         var refusals = new List<string>();
-        foreach (var node in pool.Nodes)
+        foreach (var node in pool.Nodes.OrderBy(node => node != pool.Status.Node))
         {
-            var answer = await cluster.InstructAsync(Request(node, path), cancellation);
+            var request = Request(node, path);
+            if (mustBoot)
+            {
+                request.Arguments["boots"] = "true";
+            }
+
+            var answer = await cluster.InstructAsync(request, cancellation);
             if (answer.Succeeded)
             {
                 return SizeIn(answer, "image", node) <= diskMiB
@@ -27,6 +33,16 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
         throw Mistakes.Refused(
             "image", $"No host of {pool.Name} can use the image",
             "Copy it to one of them, and give its path there.", [.. refusals]);
+    }
+
+    /// <summary>Returns the objects of a guest's volume that is a copy of a node's image.</summary>
+    public async Task<V1.Object[]> VolumeFromAsync(
+        string volume, string field, string node, string path, CancellationToken cancellation)
+    {
+        var parameters = GuestObjects.Disk(pool.Name, $"{await MeasureAsync(field, node, path, cancellation)}M");
+        parameters["image"] = path;
+        parameters["source"] = node;
+        return StorageObjects.Volume(volume, parameters);
     }
 
     /// <summary>Returns the size of the disk in a node's image, in MiB.</summary>

@@ -50,7 +50,15 @@ internal static class HostHealth
 
         foreach (var resource in snapshot.Status.Resources.Where(one => !snapshot.Ignores(one.Name, "all")))
         {
-            if (resource.Instances.FirstOrDefault(instance => instance.Progress is not null) is { } busy)
+            foreach (var obstacle in resource.Obstacles.Where(one => one.Code == "MK-GUEST-HOST"))
+            {
+                yield return Finding.Of(DrillWeight.Obstacle, DrillCheck.Host, "Resource", resource.Name,
+                    $"{resource.Name} would not start on {obstacle.Node}: {obstacle.Reason}",
+                    $"Give {obstacle.Node} what it lacks.");
+            }
+
+            if (resource.Instances.FirstOrDefault(one => one is { Progress: not null, State: not RunState.Migrating })
+                is { } busy)
             {
                 yield return Finding.Of(DrillWeight.Warning, DrillCheck.Replica, "Resource", resource.Name,
                     $"{resource.Name} is not in sync on {busy.Node}: {busy.Progress.Percent} %, {busy.Progress.Activity}",

@@ -171,8 +171,8 @@ internal static partial class HostRequirements
         (TypeOf(resource.Agent), name) switch
         {
             _ when value.Length == 0 => null,
-            // An image is copied once, and a guest starts without its installation medium.
-            _ when (resource.Agent, name) is ("drbd:volume", "image") or ("libvirt:domain", "iso") => null,
+            // An image is copied once, and the libvirt driver checks hosts itself.
+            _ when (resource.Agent, name) is ("drbd:volume", "image") or ("libvirt:domain", _) => null,
             // What the agent makes itself.
             ("Filesystem", "directory") => null,
             (_, "device") when resource.Agent == "md:array" => null,

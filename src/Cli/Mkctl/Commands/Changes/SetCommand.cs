@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Model;
 
 namespace Microkernel.Cli.Commands.Changes;
 
@@ -51,6 +52,11 @@ internal sealed class SetCommand : ChangeCommand
         foreach (var (key, value) in assignments)
         {
             FieldChanges.Set(objects[0], key, value);
+            if (agent == Defaults.GuestAgent && !assignments.Any(one => one.Key == Defaults.NextStartPrefix + key))
+            {
+                // It would override the new value.
+                objects[0].Resource.Parameters.Remove(Defaults.NextStartPrefix + key);
+            }
         }
 
         if (objects[0].Resource is { } resource && resource.Agent != agent)

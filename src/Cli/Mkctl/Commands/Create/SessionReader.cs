@@ -1,6 +1,8 @@
+using Grpc.Core;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Volumes;
+using Microkernel.Cli.Failures;
 using Microkernel.V1;
 using Microkernel.Workflows;
 
@@ -18,4 +20,18 @@ internal sealed class SessionReader(CommandSession session) : IClusterReader
     public Task<InstructResourceResponse> InstructAsync(
         InstructResourceRequest request, CancellationToken cancellation) =>
         StorageCalls.TryInstructAsync(session, request, cancellation);
+
+    public async Task<T?> AskGuestHostAsync<T>(
+        Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
+        where T : class
+    {
+        try
+        {
+            return await session.ReadAsync("Asking a host", (via, options) => ask(new(via), options), cancellation);
+        }
+        catch (CommandFailure e) when (e.IsUnknownCall)
+        {
+            return null;
+        }
+    }
 }

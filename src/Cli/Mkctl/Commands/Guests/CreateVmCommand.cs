@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
@@ -31,7 +30,7 @@ internal sealed class CreateVmCommand : StorageChangeCommand
 
     private readonly Option<string?> _cpuModel = new("--cpu-model")
     {
-        Description = "A CPU model of QEMU that both hosts support. Default: that of the host on which it boots.",
+        Description = "A CPU model of QEMU that both hosts support. Default: the newest such model.",
         HelpName = "MODEL",
     };
 
@@ -44,7 +43,7 @@ internal sealed class CreateVmCommand : StorageChangeCommand
 
     private readonly Option<string?> _image = new("--image")
     {
-        Description = "A raw or qcow2 image on one of the pool's hosts, which is copied to the first disk.",
+        Description = "A raw, qcow2, VMDK or VHDX image on one of the pool's hosts, for the first disk.",
         HelpName = "FILE",
     };
 
@@ -54,11 +53,30 @@ internal sealed class CreateVmCommand : StorageChangeCommand
         HelpName = "FILE",
     };
 
-    private readonly Option<string[]> _bridges = new("--bridge")
+    private readonly Option<string?> _driversIso = new("--drivers-iso")
     {
-        Description = "A bridge of the hosts, on which the guest gets a network card. Repeat it for more.",
-        HelpName = "BRIDGE",
+        Description = "An image for a second CD drive, such as the virtio drivers for Windows.",
+        HelpName = "FILE",
     };
+
+    private readonly Option<string?> _profile = new("--profile")
+    {
+        Description = "linux, or windows, which implies --firmware uefi-secure and --tpm. Default: linux.",
+        HelpName = "SYSTEM",
+    };
+
+    private readonly Option<string?> _firmware = new("--firmware")
+    {
+        Description = "bios, uefi, or uefi-secure with Secure Boot. Default: bios.",
+        HelpName = "KIND",
+    };
+
+    private readonly Option<bool?> _tpm = new("--tpm")
+    {
+        Description = "Give it a TPM 2.0.",
+    };
+
+    private readonly NetworkOptions _network = new();
 
     private readonly Option<string?> _keys = new("--ssh-keys")
     {
@@ -90,7 +108,11 @@ internal sealed class CreateVmCommand : StorageChangeCommand
         Add(_disks);
         Add(_image);
         Add(_iso);
-        Add(_bridges);
+        Add(_driversIso);
+        Add(_profile);
+        Add(_firmware);
+        Add(_tpm);
+        _network.AddTo(this);
         Add(_keys);
         Add(_userData);
         Add(_emulate);
@@ -105,6 +127,9 @@ internal sealed class CreateVmCommand : StorageChangeCommand
             "Afterwards 'mkctl move web' migrates it live."),
     ];
 
+    /// <summary>libvirt may have to start and examine QEMU before it can answer.</summary>
+    protected override TimeSpan DefaultTimeout => TimeSpan.FromMinutes(2);
+
     /// <inheritdoc/>
     protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
@@ -115,10 +140,14 @@ internal sealed class CreateVmCommand : StorageChangeCommand
             Memory = session.Value(_memory),
             CpuModel = session.Value(_cpuModel) ?? "",
             Disks = { session.Value(_disks)!.Select(text => RecipeArguments.Disk(_disks.Name, text)) },
-            Image = PathOf(session, _image) ?? "",
-            Iso = PathOf(session, _iso) ?? "",
-            Bridges = { session.Value(_bridges) ?? [] },
-            SshKeys = await ReadAsync(session, _keys, cancellation) ?? "",
+            Image = LocalFiles.PathOf(session, _image) ?? "",
+            Iso = LocalFiles.PathOf(session, _iso) ?? "",
+            DriversIso = LocalFiles.PathOf(session, _driversIso) ?? "",
+            Profile = session.Value(_profile) ?? "",
+            Firmware = session.Value(_firmware) ?? "",
+            Bridges = { _network.Bridges(session) },
+            Network = await _network.ReadAsync(session, cancellation),
+            SshKeys = await LocalFiles.ReadAsync(session, _keys, cancellation) ?? "",
             Emulate = session.Value(_emulate),
             Reuse = session.Value(_reuse),
         };
@@ -129,12 +158,17 @@ internal sealed class CreateVmCommand : StorageChangeCommand
             throw CommandFailure.Usage(_keys.Name, session.Value(_keys), "public keys, but this is a private key");
         }
 
+        if (session.Value(_tpm) is { } hasTpm)
+        {
+            recipe.Tpm = hasTpm;
+        }
+
         if (session.Value(_cpus) is { } cpus)
         {
             recipe.Cpus = cpus;
         }
 
-        if (await ReadAsync(session, _userData, cancellation) is { } userData)
+        if (await LocalFiles.ReadAsync(session, _userData, cancellation) is { } userData)
         {
             recipe.UserData = userData;
         }
@@ -142,36 +176,10 @@ internal sealed class CreateVmCommand : StorageChangeCommand
         return await RecipeCalls.ExpandAsync(session, new() { Guest = recipe }, OptionOf, cancellation);
     }
 
-    private static string? PathOf(CommandSession session, Option<string?> option) => session.Value(option) switch
-    {
-        null => null,
-        "" => throw CommandFailure.Usage(option.Name, "", "the path of a file"),
-        var path => Path.GetFullPath(path),
-    };
-
-    private static async Task<string?> ReadAsync(
-        CommandSession session, Option<string?> option, CancellationToken cancellation)
-    {
-        try
-        {
-            return PathOf(session, option) is { } path
-                ? await File.ReadAllTextAsync(path, new UTF8Encoding(false, throwOnInvalidBytes: true), cancellation)
-                : null;
-        }
-        catch (DecoderFallbackException)
-        {
-            throw CommandFailure.Usage(option.Name, session.Value(option), "UTF-8 text; unpack a compressed file");
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw CommandFailure.Usage(option.Name, session.Value(option), $"a file that can be read: {e.Message}");
-        }
-    }
-
     private string OptionOf(string field) => field.Split('[')[0] switch
     {
         "name" => _name.Name,
         "disks" => _disks.Name,
-        _ => $"--{field.Replace('_', '-')}",
+        _ => NetworkOptions.OptionOf(field),
     };
 }

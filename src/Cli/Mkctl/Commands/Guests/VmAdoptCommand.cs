@@ -76,14 +76,7 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
         var images = new HostImages(new SessionReader(session), pool);
         foreach (var (volume, image) in volumes.Zip(definition.Images))
         {
-            objects.AddRange(StorageObjects.Volume(volume, new()
-            {
-                ["pool"] = pool.Name,
-                ["size"] = $"{await images.MeasureAsync(_file.Name, source, image, cancellation)}M",
-                ["promoted-by"] = "guest",
-                ["image"] = image,
-                ["source"] = source,
-            }));
+            objects.AddRange(await images.VolumeFromAsync(volume, _file.Name, source, image, cancellation));
         }
 
         storage.RequireNew(objects, mayReuse: false);

@@ -35,7 +35,7 @@ internal sealed class ReadyGoal(string doing, IReadOnlyList<V1.Object> resources
         return late.Exists(resource => resource.Resource.Clone_ is not null)
             ? status.Of(names).SelectMany(FailuresOf).Concat(
                 from problem in status.Problems
-                where problem.Code == "MK-VOLUME-INCOMPLETE" && names.Contains(problem.About.Name)
+                where problem.Code is "MK-VOLUME-INCOMPLETE" or "MK-VOLUME-LOST" && names.Contains(problem.About.Name)
                 select problem.Message)
             : new RunGoal(Doing, names) { Undo = "" }.Obstacles(outlook);
     }

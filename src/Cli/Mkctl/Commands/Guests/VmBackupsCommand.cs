@@ -1,0 +1,64 @@
+using System.CommandLine;
+using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Create;
+using Microkernel.Cli.Commands.Volumes;
+using Microkernel.Cli.Failures;
+using Microkernel.Model;
+using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Cli.Commands.Guests;
+
+/// <summary><c>mkctl vm backups</c>.</summary>
+internal sealed class VmBackupsCommand : ClusterCommand
+{
+    private readonly Argument<string> _where = new("GUEST|DIRECTORY")
+    {
+        Description = "A guest that has a backup-directory, or the absolute path of a directory on the hosts.",
+    };
+
+    /// <summary>Creates the command.</summary>
+    public VmBackupsCommand(CommandEnvironment environment)
+        : base("backups", "List the complete backups of guests.", environment)
+    {
+        Add(_where);
+    }
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<(string Line, string Remark)> Examples =>
+    [
+        ("mkctl vm backups /backup", "Also lists those of deleted guests and of other clusters."),
+    ];
+
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
+    {
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
+        var where = session.Value(_where);
+        var directory = where.StartsWith('/') ? where : DirectoryOf(where, storage);
+        var hosts = storage.Status.Nodes
+            .Where(node => Storage.IsPresent(node) && node.Drivers.Any(driver => driver.Name == "libvirt"));
+        var found = await GuestBackups.ListAsync(
+            directory, hosts.Select(node => node.Name), new SessionReader(session), cancellation);
+        if (found.Count == 0)
+        {
+            session.Remark($"note: no host has a backup in {directory}. If there should be one, is that mounted?");
+        }
+
+        return Listing.Print(session, ["guest", "time", "size", "consistency", "node", "path"], found.ConvertAll(Row));
+    }
+
+    private static object?[] Row((string Node, GuestBackup Backup) one) =>
+    [
+        one.Backup.Guest, $"{one.Backup.Time.ToDateTime():s}Z", (one.Backup.SizeBytes + (1 << 20) - 1) >> 20,
+        one.Backup.Frozen ? "frozen" : "crash", one.Node, one.Backup.Path,
+    ];
+
+    private string DirectoryOf(string name, Storage storage)
+    {
+        var guest = storage.Find("guest", GuestObjects.Agent, name);
+        return guest.Resource.Parameters.TryGetValue("backup-directory", out var directory)
+            ? Path.Combine(directory, storage.Status.Cluster, guest.InstanceName())
+            : throw CommandFailure.Usage(_where.Name, name, "a directory, since this guest has no backup-directory");
+    }
+}

@@ -1,0 +1,127 @@
+using Microkernel.Driver;
+using Microkernel.Drivers.Libvirt.Domains;
+
+namespace Microkernel.Drivers.Libvirt.Backups;
+
+/// <summary>
+/// Has libvirt serve a guest's disks by NBD, as they were at one moment (ADR 0069). QEMU keeps what the guest
+/// overwrites in scratch files on this host, and fails the guest's write if it cannot.
+/// </summary>
+internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles files, Hypervisor hypervisor)
+{
+    /// <summary>Allocated beyond the end of each scratch file, and left free besides for the host.</summary>
+    private const long ReserveBytes = 1L << 30;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly HostTool Fallocate = new("fallocate", "util-linux", Patience);
+
+    private readonly long[] _allocated = new long[guest.Disks.Count];
+
+    /// <summary>Whether <see cref="EndAsync"/> has work, which an earlier driver may have left.</summary>
+    public bool IsOpen => File.Exists(JobMark) || File.Exists(FreezeMark);
+
+    private string JobMark => files.PrivateOf(guest.Name, "backup.xml");
+
+    private string FreezeMark => files.PrivateOf(guest.Name, "frozen");
+
+    private string Socket => $"{qemu.Folder}/backup.sock";
+
+    public string AddressOf(int disk) => $"nbd+unix:///{DomainXml.TargetOf(disk)}?socket={Socket}";
+
+    /// <summary>Returns whether the guest's file systems were frozen at that moment.</summary>
+    public async Task<bool> BeginAsync()
+    {
+        RequireRoom(guest.Disks.Sum(disk => Math.Min(ReserveBytes, VolumeHooks.BytesOf(disk))));
+        await File.WriteAllTextAsync(JobMark, Definition());
+        var isFrozen = false;
+        if (qemu.HasAgentChannel)
+        {
+            await File.WriteAllTextAsync(FreezeMark, "");
+            isFrozen = await hypervisor.TryVirshAsync(Patience, "domfsfreeze", guest.Name) is not null;
+        }
+
+        using var limit = new CancellationTokenSource(Patience);
+        await hypervisor.VirshAsync(limit.Token, "backup-begin", guest.Name, JobMark);
+        await ReserveAsync();
+        await ThawAsync();
+        return isFrozen;
+    }
+
+    /// <summary>Keeps space allocated ahead of QEMU, so that nobody else can take it.</summary>
+    /// <exception cref="ResourceActionException">It runs short, and the export must end at once.</exception>
+    public async Task ReserveAsync()
+    {
+        RequireRoom(0);
+        foreach (var (index, disk) in guest.Disks.Index())
+        {
+            var ahead = Math.Min(ReserveBytes, VolumeHooks.BytesOf(disk));
+            var wanted = new FileInfo(ScratchOf(index)).Length + ahead;
+            if (wanted - _allocated[index] > ahead / 8)
+            {
+                // Some file systems cannot, and then the free space alone has to do.
+                await Fallocate.TryRunAsync(CancellationToken.None, "-n", $"--length={wanted}", ScratchOf(index));
+                _allocated[index] = wanted;
+            }
+        }
+    }
+
+    /// <summary>Makes one attempt to end the job and thaw the guest.</summary>
+    public async Task EndAsync()
+    {
+        if (File.Exists(JobMark) && (await hypervisor.TryVirshAsync(Patience, "domjobabort", guest.Name) is not null
+            || await hypervisor.TryVirshAsync(Patience, "domjobinfo", guest.Name) is { } job && IsIdle(job)))
+        {
+            File.Delete(JobMark);
+        }
+
+        await ThawAsync();
+
+        static bool IsIdle(string job) => job.Contains("None", StringComparison.Ordinal);
+    }
+
+    private async Task ThawAsync()
+    {
+        if (!File.Exists(FreezeMark))
+        {
+            return;
+        }
+
+        try
+        {
+            using var limit = new CancellationTokenSource(Patience);
+            await hypervisor.VirshAsync(limit.Token, "domfsthaw", guest.Name);
+        }
+        catch (Exception e) when (e is ResourceActionException or OperationCanceledException)
+        {
+            var cannotFreeze = e is ResourceActionException refusal
+                && (AgentWatch.IsAbsent(refusal) || e.Message.Contains("disabled", StringComparison.Ordinal));
+            if (!cannotFreeze)
+            {
+                return;
+            }
+        }
+
+        File.Delete(FreezeMark);
+    }
+
+    private void RequireRoom(long bytes)
+    {
+        if (new DriveInfo(qemu.Folder).AvailableFreeSpace < bytes + ReserveBytes)
+        {
+            throw new ResourceActionException(
+                $"{Path.GetDirectoryName(qemu.Folder)} has too little room for what the guest overwrites meanwhile");
+        }
+    }
+
+    private string ScratchOf(int disk) => $"{qemu.Folder}/backup-{disk}.qcow2";
+
+    private string Definition() => $"""
+        <domainbackup mode="pull">
+          <server transport="unix" socket="{Socket}"/>
+          <disks>{string.Concat(guest.Disks.Select((_, index) => DiskOf(index)))}</disks>
+        </domainbackup>
+        """;
+
+    private string DiskOf(int index) =>
+        $"<disk name='{DomainXml.TargetOf(index)}' type='file'><scratch file='{ScratchOf(index)}'/></disk>";
+}

@@ -1,0 +1,121 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Google.Protobuf.WellKnownTypes;
+using Microkernel.Drivers.Libvirt.Domains;
+using Microkernel.V1;
+
+namespace Microkernel.Drivers.Libvirt.Backups;
+
+/// <summary>The backups of one guest: a directory for each, named by its time. Any call can hang.</summary>
+internal sealed class BackupFolder(string directory, string cluster, string guest)
+{
+    private const string Manifest = "manifest.json", Partial = ".partial", TimeForm = "yyyyMMdd'T'HHmmss'Z'";
+    private const int DirectoriesMax = 100_000;
+
+    private readonly string _path = Path.Combine(directory, cluster, guest);
+
+    /// <summary>Returns the complete backups at a path or up to three levels below it, the oldest first.</summary>
+    public static List<GuestBackup> Find(string path)
+    {
+        var options = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 2 };
+        var folders = Directory.EnumerateDirectories(path, "*", options).Take(DirectoriesMax).ToList();
+        return folders.Count < DirectoriesMax
+            ? [.. folders.Append(path.TrimEnd('/')).Select(Read).OfType<GuestBackup>().OrderBy(one => one.Time)]
+            : throw new IOException($"{path} has more than {DirectoriesMax} directories");
+    }
+
+    /// <summary>A backup that was renamed is no longer the schedule's, which is how one is kept for good.</summary>
+    public List<GuestBackup> List() => Directory.Exists(_path)
+        ? Find(_path).FindAll(backup => backup.Path == PathOf(backup.Time.ToDateTimeOffset()))
+        : [];
+
+    /// <summary>Makes the directory for a new backup, in place of those that were never completed.</summary>
+    public string Begin(DateTimeOffset time)
+    {
+        if (!Directory.Exists(directory))
+        {
+            throw new IOException($"there is no directory {directory}");
+        }
+
+        Directory.CreateDirectory(_path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Array.ForEach(Directory.GetDirectories(_path, $"*{Partial}"), old => Directory.Delete(old, recursive: true));
+        return Directory.CreateDirectory(PathOf(time) + Partial).FullName;
+    }
+
+    /// <summary>Adds the manifest, with what follows from the cluster's name spelled out.</summary>
+    public void Describe(string partial, GuestSpec spec, DateTimeOffset time, bool isFrozen)
+    {
+        var given = spec.Parameters;
+        var parameters = given.Values.Where(one => one.Key != "user-data" && !given.IsSecret(one.Key)).ToDictionary();
+        parameters["instance-id"] = spec.InstanceId;
+        parameters["mac-addresses"] = string.Join(',', spec.Bridges.Select((_, card) => spec.MacAddressOf(card)));
+        var labels = new JsonObject { ["backup-time"] = NameOf(time), ["backup-frozen"] = isFrozen ? "true" : "false" };
+        var manifest = new JsonObject
+        {
+            ["kind"] = "Resource",
+            ["metadata"] = new JsonObject { ["name"] = guest, ["labels"] = labels },
+            ["spec"] = new JsonObject
+            {
+                ["agent"] = LibvirtCatalogue.Domain.Name,
+                ["parameters"] = new JsonObject(parameters.Where(one => one.Value.Length > 0)
+                    .Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value))),
+            },
+        };
+        File.WriteAllText(Path.Combine(partial, Manifest), $"{manifest}\n");
+    }
+
+    public string Complete(string partial, DateTimeOffset time)
+    {
+        Directory.Move(partial, PathOf(time));
+        return PathOf(time);
+    }
+
+    /// <summary>Removes the oldest backups, but never the one that was just made, whatever the clocks say.</summary>
+    public void Prune(int keep, string newest)
+    {
+        foreach (var old in List().Where(backup => backup.Path != newest).SkipLast(keep - 1))
+        {
+            Directory.Move(old.Path, old.Path + Partial);
+            Directory.Delete(old.Path + Partial, recursive: true);
+        }
+    }
+
+    private static string NameOf(DateTimeOffset time) =>
+        time.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture);
+
+    private static GuestBackup? Read(string path)
+    {
+        var file = new FileInfo(Path.Combine(path, Manifest));
+        if (path.EndsWith(Partial, StringComparison.Ordinal) || file is not { Exists: true, Length: < 1 << 20 })
+        {
+            return null;
+        }
+
+        try
+        {
+            using var document = JsonDocument.Parse(File.ReadAllText(file.FullName));
+            var metadata = document.RootElement.GetProperty("metadata");
+            var labels = metadata.GetProperty("labels");
+            var parameters = document.RootElement.GetProperty("spec").GetProperty("parameters").EnumerateObject();
+            return new GuestBackup
+            {
+                Path = path,
+                Guest = $"{metadata.GetProperty("name")}",
+                Time = Timestamp.FromDateTimeOffset(DateTimeOffset.ParseExact(
+                    $"{labels.GetProperty("backup-time")}", TimeForm, null, DateTimeStyles.AssumeUniversal)),
+                Frozen = $"{labels.GetProperty("backup-frozen")}" == "true",
+                Parameters = { parameters.ToDictionary(one => one.Name, one => $"{one.Value}") },
+                SizeBytes = file.Directory!.GetFiles().Sum(one => one.Length),
+            };
+        }
+        catch (Exception e) when (
+            e is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        {
+            // Another program's file.
+            return null;
+        }
+    }
+
+    private string PathOf(DateTimeOffset time) => Path.Combine(_path, NameOf(time));
+}

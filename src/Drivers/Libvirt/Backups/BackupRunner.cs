@@ -1,0 +1,214 @@
+using System.Collections.Concurrent;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Domains;
+
+namespace Microkernel.Drivers.Libvirt.Backups;
+
+/// <summary>
+/// Runs the backups of this host's guests in the background. The attribute "backup:GUEST" reports the last one as
+/// "ID running PERCENT", "ID done PATH" or "ID failed REASON". The calls for one guest come one at a time.
+/// </summary>
+internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, DriverSetup setup)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(15);
+
+    private readonly ConcurrentDictionary<string, Standing> _guests = [];
+
+    /// <summary>Whether a backup may have the guest's disks, which then cannot be resized.</summary>
+    public bool IsExporting(GuestSpec guest) => ExportOf(guest) is { IsOpen: true };
+
+    public DateTimeOffset? NewestOf(string guest) => _guests.GetValueOrDefault(guest)?.Newest;
+
+    /// <summary>Starts a backup if one is due, and returns the problem of one that was missed.</summary>
+    public ResourceProblem? Follow(GuestSpec guest)
+    {
+        var (standing, now) = (StandingOf(guest), setup.Time.GetUtcNow());
+        if (standing.Work.IsCompleted && ExportOf(guest) is { IsOpen: true } left)
+        {
+            Launch(standing, _ => left.EndAsync());
+        }
+
+        if (standing.Schedule != guest.Backups)
+        {
+            if (standing.Schedule is not null && standing.Schedule.Directory != guest.Backups?.Directory)
+            {
+                standing.Cancel?.Invoke();
+            }
+
+            standing.Reschedule(guest.Backups, now);
+        }
+
+        if (guest.Backups is not { } schedule)
+        {
+            return null;
+        }
+
+        if (standing.Work.IsCompleted && now >= standing.NextTry)
+        {
+            Start(guest, standing, schedule.Directory, isRequested: false);
+        }
+
+        var reason = standing.Failure ?? (schedule.IsMissed(standing.Due, now) ? "it has not ended in time" : null);
+        return reason is null ? null : new(
+            "MK-GUEST-BACKUP", $"{guest.Name} has missed its backup to {schedule.Directory}: {reason.TrimEnd('.')}.",
+            $"Fix that, and try it: mkctl vm backup {guest.Name}");
+    }
+
+    /// <summary>Starts a backup for an administrator, and returns its id.</summary>
+    public string Request(GuestSpec guest, string? directory)
+    {
+        var standing = StandingOf(guest);
+        directory ??= guest.Backups?.Directory
+            ?? throw new ResourceActionException($"{guest.Name} has no backup-directory, and none was given");
+        if (!directory.StartsWith('/'))
+        {
+            throw new AgentArgumentException("meta[\"directory\"]", "expected an absolute path");
+        }
+
+        return standing.Work.IsCompleted
+            ? Start(guest, standing, directory, isRequested: true)
+            : throw new ResourceActionException($"a backup of {guest.Name} is under way");
+    }
+
+    /// <summary>Ends what a stop or a migration would collide with; returns whether that is done.</summary>
+    public async Task<bool> CancelAsync(GuestSpec guest, TimeSpan patience)
+    {
+        var standing = StandingOf(guest);
+        standing.Cancel?.Invoke();
+        if (standing.Work.IsCompleted && ExportOf(guest) is { IsOpen: true } left)
+        {
+            Launch(standing, _ => left.EndAsync());
+        }
+
+        await Task.WhenAny(standing.Work, Task.Delay(patience));
+        standing.Reschedule(null, default);
+        return standing.Work.IsCompleted && ExportOf(guest) is not { IsOpen: true };
+    }
+
+    private Standing StandingOf(GuestSpec guest) => _guests.GetOrAdd(guest.Name, _ =>
+    {
+        // Whoever waits for the backup of an earlier driver learns that it has ended.
+        Publish(guest, "- idle");
+        return new();
+    });
+
+    private BackupExport? ExportOf(GuestSpec guest) =>
+        QemuProcess.Find(guest.Process) is { } qemu ? new(guest, qemu, files, hypervisor) : null;
+
+    private string Start(GuestSpec guest, Standing standing, string directory, bool isRequested)
+    {
+        var id = $"{Guid.NewGuid():N}"[..8];
+        var schedule = guest.Backups?.Directory.TrimEnd('/') == directory.TrimEnd('/') ? guest.Backups : null;
+        Publish(guest, $"{id} running 0");
+        Launch(standing, async ended =>
+        {
+            try
+            {
+                var backup = await BackUpAsync(guest, id, directory, schedule, isRequested, ended);
+                standing.Succeed(schedule, backup.Time.ToDateTimeOffset());
+                Publish(guest, $"{id} done {backup.Path}");
+            }
+            catch (Exception e) when (e is not OutOfMemoryException)
+            {
+                Publish(guest, $"{id} failed {(ended.IsCancellationRequested ? "it was interrupted" : e.Message)}");
+                if (!ended.IsCancellationRequested)
+                {
+                    standing.Fail(schedule, e.Message, setup.Time.GetUtcNow());
+                }
+            }
+        });
+        return id;
+    }
+
+    private async Task<V1.GuestBackup> BackUpAsync(
+        GuestSpec guest, string id, string directory, BackupSchedule? schedule, bool isRequested,
+        CancellationToken ended)
+    {
+        var export = ExportOf(guest) ?? throw new ResourceActionException("only a running KVM guest can be backed up");
+        var target = BackupTarget.Of(directory);
+        var folder = new BackupFolder(directory, setup.Session.Cluster, guest.Name);
+        var now = setup.Time.GetUtcNow();
+        // The directory knows of the backups that the other host has made.
+        var newest = (await target.CallAsync(folder.List, ended)).FindLast(one => one.Time.ToDateTimeOffset() <= now);
+        if (!isRequested && newest is not null && schedule!.NextAfter(newest.Time.ToDateTimeOffset()) > now)
+        {
+            return newest;
+        }
+
+        await target.Turn.WaitAsync(ended);
+        try
+        {
+            var path = await new BackupRun(guest, export, folder, files.PrivateOf(guest.Name, "backup-progress"))
+                .RunAsync(target, setup.Time, percent => Publish(guest, $"{id} running {percent}"), ended);
+            await target.CallAsync(() => folder.Prune(schedule?.Keep ?? int.MaxValue, path), ended);
+            return await target.CallAsync(() => BackupFolder.Find(path).Single(), ended);
+        }
+        finally
+        {
+            target.Turn.Release();
+        }
+    }
+
+    private void Launch(Standing standing, Func<CancellationToken, Task> work)
+    {
+        // It has no timer to free, and may be cancelled after the work has ended.
+        var ended = new CancellationTokenSource();
+        standing.Cancel = ended.Cancel;
+        // Its tools must not count as those of the operation that happened to look.
+        using var detached = ExecutionContext.SuppressFlow();
+        standing.Work = Task.Run(async () =>
+        {
+            setup.Session.Deactivated += ended.Cancel;
+            await Task.WhenAny(work(ended.Token));
+            setup.Session.Deactivated -= ended.Cancel;
+        });
+    }
+
+    private void Publish(GuestSpec guest, string value) =>
+        setup.State.Publish(new AttributeChange { Name = $"backup:{guest.Name}", Value = value });
+
+    /// <summary>The state of one guest's schedule. A result counts only for the schedule it began with.</summary>
+    private sealed class Standing
+    {
+        public Task Work { get; set; } = Task.CompletedTask;
+
+        public Action? Cancel { get; set; }
+
+        public BackupSchedule? Schedule { get; private set; }
+
+        public DateTimeOffset? Newest { get; private set; }
+
+        public DateTimeOffset Due { get; private set; }
+
+        public DateTimeOffset NextTry { get; private set; }
+
+        public string? Failure { get; private set; }
+
+        public void Reschedule(BackupSchedule? schedule, DateTimeOffset now)
+        {
+            Schedule = schedule;
+            Due = NextTry = now;
+            Newest = null;
+            Failure = null;
+        }
+
+        public void Succeed(BackupSchedule? schedule, DateTimeOffset time)
+        {
+            if (schedule is not null && schedule == Schedule)
+            {
+                Reschedule(schedule, schedule.NextAfter(time));
+                Newest = time;
+            }
+        }
+
+        public void Fail(BackupSchedule? schedule, string reason, DateTimeOffset now)
+        {
+            if (schedule is not null && schedule == Schedule && now >= Due)
+            {
+                Failure = reason;
+                NextTry = now + (schedule.Interval < RetryInterval ? schedule.Interval : RetryInterval);
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using System.Collections.Concurrent;
+using Microkernel.Driver;
+
+namespace Microkernel.Drivers.Libvirt.Domains;
+
+/// <summary>Finds guests that hang, by asking QEMU's guest agent.</summary>
+internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, Task> virsh, TimeProvider time)
+{
+    /// <summary>A guest under load can miss a question.</summary>
+    private static readonly TimeSpan ReportedAfter = TimeSpan.FromMinutes(1);
+
+    private readonly ConcurrentDictionary<string, long> _silentSince = [];
+
+    /// <summary>Whether libvirt's answer means that the guest has no agent running.</summary>
+    public static bool IsAbsent(ResourceActionException refusal) =>
+        refusal.Message.Contains("agent is not connected", StringComparison.Ordinal)
+        || refusal.Message.Contains("agent is not configured", StringComparison.Ordinal);
+
+    public static ResourceProblem? ProblemOf(string guest, TimeSpan silence) => silence < ReportedAfter ? null : new(
+        "MK-GUEST-HUNG", $"The guest agent of {guest} does not answer, so the guest may hang.",
+        $"Look at its screen or at 'mkctl vm console {guest}'. Or: mkctl restart {guest}")
+    { IsCritical = true };
+
+    /// <summary>Asks a running guest, and returns for how long its agent has not answered.</summary>
+    public async Task<TimeSpan> SilenceAsync(GuestSpec guest, TimeSpan patience)
+    {
+        using var limit = new CancellationTokenSource(patience);
+        try
+        {
+            await virsh(limit.Token, ["domtime", guest.Name]);
+        }
+        catch (ResourceActionException e) when (IsAbsent(e) ? guest.RestartsWhenSilentFor is not null : IsTimeout(e))
+        {
+            return time.GetElapsedTime(_silentSince.GetOrAdd(guest.Name, time.GetTimestamp()));
+        }
+        catch (Exception e) when (e is ResourceActionException or OperationCanceledException)
+        {
+            // libvirt is slow, or the agent refuses the question. Neither says that the guest hangs.
+        }
+
+        Forget(guest.Name);
+        return TimeSpan.Zero;
+    }
+
+    public void Forget(string guest) => _silentSince.TryRemove(guest, out _);
+
+    private static bool IsTimeout(ResourceActionException refusal) =>
+        refusal.Message.Contains("agent is not responding", StringComparison.Ordinal)
+        || refusal.Message.Contains("agent command timed out", StringComparison.Ordinal);
+}

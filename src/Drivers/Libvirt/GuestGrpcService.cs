@@ -1,0 +1,83 @@
+using System.Net.Sockets;
+using Google.Protobuf;
+using Grpc.Core;
+using Microkernel.Driver;
+using Microkernel.Drivers.Libvirt.Backups;
+using Microkernel.Drivers.Libvirt.Domains;
+using Microkernel.V1;
+
+namespace Microkernel.Drivers.Libvirt;
+
+/// <summary>Answers the calls that the core passes on for administrators.</summary>
+internal sealed class GuestGrpcService(GuestFiles files, GuestCheck check, Hypervisor hypervisor)
+    : GuestService.GuestServiceBase
+{
+    private readonly Screens _screens = new();
+
+    public override Task<DescribeGuestHostResponse> DescribeGuestHost(
+        DescribeGuestHostRequest request, ServerCallContext context) => AnswerAsync(async () =>
+    {
+        var guest = new GuestSpec("", request.Guest, new(request.Parameters, AgentParameters.None.Values));
+        var host = await check.LookAsync(guest, context.CancellationToken);
+        var obstacle = host.Against(guest) ?? CdDrives.Against(guest, await CdDrives.ReachableAsync(guest, hypervisor));
+        return new DescribeGuestHostResponse
+        {
+            Obstacle = obstacle ?? (host is { IsXen: false, Capabilities: null } ? "libvirt does not respond" : ""),
+            Machines = { host.Capabilities?.Machines ?? [] },
+            CpuModels = { host.Capabilities?.CpuModels ?? [] },
+            CpuFeatures = { host.Capabilities?.CpuFeatures ?? [] },
+        };
+    });
+
+    public override Task<ListGuestBackupsResponse> ListGuestBackups(
+        ListGuestBackupsRequest request, ServerCallContext context) => AnswerAsync(async () =>
+    {
+        var path = request.Directory.StartsWith('/')
+            ? request.Directory
+            : throw new AgentArgumentException("directory", "expected an absolute path");
+        var backups = await BackupTarget.Of(path)
+            .CallAsync(() => Directory.Exists(path) ? BackupFolder.Find(path) : [], context.CancellationToken);
+        return new ListGuestBackupsResponse { Backups = { backups } };
+    });
+
+    public override Task<OpenScreenResponse> OpenScreen(OpenScreenRequest request, ServerCallContext context) =>
+        AnswerAsync(async () =>
+        {
+            if (!File.Exists(files.SeedOf(GuestSpec.CheckName("guest", request.Guest))))
+            {
+                throw new ResourceActionException($"{request.Guest} does not run on this host");
+            }
+
+            var display = await hypervisor.VirshAsync(context.CancellationToken, "domdisplay", request.Guest);
+            return new OpenScreenResponse { Connection = await _screens.OpenAsync(display, context.CancellationToken) };
+        });
+
+    public override Task ReadScreen(
+        ReadScreenRequest request, IServerStreamWriter<ReadScreenResponse> responseStream, ServerCallContext context) =>
+        _screens.ReadAsync(
+            request.Connection, data => responseStream.WriteAsync(new() { Data = ByteString.CopyFrom(data.Span) }),
+            context.CancellationToken);
+
+    public override async Task<WriteScreenResponse> WriteScreen(WriteScreenRequest request, ServerCallContext context)
+    {
+        await _screens.WriteAsync(request.Connection, request.Data.Memory, context.CancellationToken);
+        return new();
+    }
+
+    private static async Task<T> AnswerAsync<T>(Func<Task<T>> answer)
+    {
+        try
+        {
+            return await answer();
+        }
+        catch (AgentArgumentException e)
+        {
+            throw new RpcException(new(StatusCode.InvalidArgument, e.Message));
+        }
+        catch (Exception e) when (
+            e is ResourceActionException or IOException or UnauthorizedAccessException or SocketException)
+        {
+            throw new RpcException(new(StatusCode.FailedPrecondition, e.Message));
+        }
+    }
+}

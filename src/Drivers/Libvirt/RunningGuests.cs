@@ -1,0 +1,93 @@
+using System.Collections.Concurrent;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Backups;
+using Microkernel.Drivers.Libvirt.Domains;
+
+namespace Microkernel.Drivers.Libvirt;
+
+/// <summary>Looks after the guests that run here: their disks' sizes, CDs, state, agents and backups.</summary>
+internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, DriverSetup setup)
+{
+    private readonly ConcurrentDictionary<string, GuestSpec> _guests = [];
+
+    /// <summary>The size of each volume that its guest has been told.</summary>
+    private readonly ConcurrentDictionary<string, long> _knownBytes = [];
+
+    private readonly CdDrives _drives = new(files, hypervisor);
+    private readonly AgentWatch _agents = new(hypervisor.VirshAsync, setup.Time);
+
+    public MachineState States { get; } = new(files);
+
+    public BackupRunner Backups { get; } = new(files, hypervisor, setup);
+
+    public IEnumerable<GuestSpec> All => _guests.Values;
+
+    /// <summary>Does what is due, and judges the guest.</summary>
+    /// <param name="guest">Its process exists.</param>
+    /// <param name="state">From libvirt; null if that does not answer.</param>
+    /// <param name="operation">Has used up to half of its time.</param>
+    public async Task<ResourceResult> TendAsync(GuestSpec guest, string? state, ResourceOperation operation)
+    {
+        _guests[guest.Name] = guest;
+        var unsaved = FollowState(guest);
+        var missedBackup = Backups.Follow(guest);
+        var judged = DomainAgent.Judge(guest.Name, state);
+        if (state?.StartsWith("running", StringComparison.Ordinal) != true)
+        {
+            _agents.Forget(guest.Name);
+            return judged;
+        }
+
+        var patience = operation.Timeout / 4;
+        var hasChannel = QemuProcess.Find(guest.Process) is { HasAgentChannel: true };
+        var asksAgent = hasChannel && operation.Action == ResourceAction.Monitor;
+        var silence = asksAgent ? _agents.SilenceAsync(guest, patience) : Task.FromResult(TimeSpan.Zero);
+        var cd = _drives.ChangeAsync(guest, operation.Action == ResourceAction.Reload, patience);
+        if (!Backups.IsExporting(guest))
+        {
+            await AnnounceSizesAsync(guest, patience / guest.Disks.Count);
+        }
+
+        if (await silence >= guest.RestartsWhenSilentFor)
+        {
+            return new(Outcome.Failed, ResourceState.Failed, $"the guest agent of {guest.Name} does not answer");
+        }
+
+        var setting = await cd ?? guest.Mistake ?? (unsaved is null ? null : $"its state is not saved: {unsaved}")
+            ?? (hasChannel || guest.RestartsWhenSilentFor is null ? null : "its profile has no guest agent to ask");
+        var problem = AgentWatch.ProblemOf(guest.Name, await silence) ?? missedBackup ?? (setting is null ? null : new(
+            "MK-GUEST-SETTING", $"{guest.Name} does not run as declared: {setting}.", "Fix that; it keeps running."));
+        return judged with { Attributes = [ResourceProblem.Attribute(guest.Name, problem)] };
+    }
+
+    /// <summary>Returns why the last save of its state has failed.</summary>
+    public string? FollowState(GuestSpec guest) =>
+        guest.StateVolume is { } volume ? States.Follow(guest.Process, volume, setup.Session) : null;
+
+    /// <summary>Comes after the end of a guest's process, and before its volumes are closed.</summary>
+    public void Forget(GuestSpec guest)
+    {
+        States.Finish(guest.Process);
+        _guests.TryRemove(guest.Name, out _);
+        _drives.Forget(guest.Name);
+        _agents.Forget(guest.Name);
+        foreach (var volume in guest.Disks)
+        {
+            _knownBytes.TryRemove(volume, out _);
+        }
+    }
+
+    private async Task AnnounceSizesAsync(GuestSpec guest, TimeSpan patience)
+    {
+        foreach (var volume in guest.Disks)
+        {
+            var bytes = VolumeHooks.BytesOf(volume);
+            if (bytes > _knownBytes.GetValueOrDefault(volume)
+                && await hypervisor.TryAnnounceSizeAsync(guest.Name, VolumeHooks.DeviceOf(volume), bytes, patience))
+            {
+                _knownBytes[volume] = bytes;
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using Microkernel.Model;
+using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Workflows.Recipes;
+
+/// <summary>The recipe for a guest whose volumes are filled from a backup.</summary>
+internal static class RestoredGuest
+{
+    /// <summary>What a copy must not share with its original.</summary>
+    private static readonly string[] Identity =
+        ["bridges", "mac-addresses", "instance-id", "backup-directory", "backup-interval", "backup-at", "backup-keep"];
+
+    /// <summary>What depends on the hosts.</summary>
+    private static readonly string[] OfHosts = ["machine", "cpu-model", "iso", "drivers-iso", "host"];
+
+    public static async Task<List<V1.Object>> ExpandAsync(
+        RestoredGuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
+    {
+        var pool = storage.PoolNamed(recipe.Pool);
+        storage.RequireDriver("libvirt", pool.Nodes);
+        var (node, backup) = await FindAsync(recipe.Backup, pool, cluster, cancellation);
+        var name = Storage.CheckName(recipe.Name.Length > 0 ? recipe.Name : backup.Guest);
+        var parameters = ParametersOf(recipe, backup, name);
+        var volumes = GuestObjects.VolumesOf(parameters);
+        if (storage.All.Any(one => one.Resource is not null && one.Name() == name)
+            || storage.Pools.Any(one => one.Stored.Intersect(volumes).Any()))
+        {
+            throw Mistakes.Refused(
+                "name", $"{name} or its data still exists, and a restore overwrites nothing",
+                "Restore a copy with --name, or first run 'mkctl vm delete' and 'mkctl volume destroy'.");
+        }
+
+        await GuestHardware.FixAsync(name, parameters, pool.Nodes, cluster, cancellation, backup.Parameters);
+        var objects = GuestObjects.Guest(name, parameters).Concat(GuestObjects.Hosts(storage.All, pool.Nodes)).ToList();
+        var images = new HostImages(cluster, pool);
+        foreach (var (volume, saved) in volumes.Zip(GuestObjects.VolumesOf(backup.Parameters)))
+        {
+            var image = $"{backup.Path}/{Path.GetFileName(saved)}.qcow2";
+            objects.AddRange(await images.VolumeFromAsync(volume, "backup", node, image, cancellation));
+        }
+
+        storage.RequireNew(objects, mayReuse: false);
+        storage.RequireRoom(objects, "pool");
+        return objects;
+    }
+
+    private static Dictionary<string, string> ParametersOf(RestoredGuestRecipe recipe, GuestBackup backup, string name)
+    {
+        var isCopy = name != backup.Guest;
+        var network = GuestObjects.Network(recipe.Network);
+        if (!isCopy && network.Values.Any(value => value.Length > 0))
+        {
+            throw Mistakes.Invalid("name", name, "a new name, since cloud-init sets up the network only of a copy");
+        }
+
+        var parameters = backup.Parameters.ExceptBy(isCopy ? [.. OfHosts, .. Identity] : OfHosts, one => one.Key)
+            .ToDictionary();
+        foreach (var (key, value) in isCopy ? network : [])
+        {
+            parameters[key] = value;
+        }
+
+        if (recipe.Bridges.Count > 0)
+        {
+            parameters["bridges"] = string.Join(',', recipe.Bridges);
+        }
+
+        var disks = parameters.GetValueOrDefault("volumes", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+        parameters["volumes"] = string.Join(',', disks.Select((_, index) => $"{name}-disk{index}"));
+        parameters["state-volume"] = parameters.ContainsKey("state-volume") ? $"{name}-state" : "";
+        return parameters.Where(one => one.Value.Length > 0).ToDictionary();
+    }
+
+    private static async Task<(string Node, GuestBackup Backup)> FindAsync(
+        string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
+    {
+        if (!path.StartsWith('/'))
+        {
+            throw Mistakes.Invalid("backup", path, "an absolute path");
+        }
+
+        var found = await GuestBackups.ListAsync(path, pool.Nodes, cluster, cancellation);
+        return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
+        {
+            [] => throw Mistakes.NotFound(
+                "backup", $"No host of {pool.Name} has a complete backup in {path}", "See 'mkctl vm backups'."),
+            [_] when found.DistinctBy(one => one.Backup.Guest).Count() == 1 => found[^1],
+            var several => throw Mistakes.Refused(
+                "backup", $"{path} has the backups of several guests", "Name one guest's directory.", several),
+        };
+    }
+}

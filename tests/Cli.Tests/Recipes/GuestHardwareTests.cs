@@ -1,0 +1,84 @@
+using Grpc.Core;
+using Microkernel.V1;
+using Microkernel.Workflows;
+using Microkernel.Workflows.Recipes;
+
+namespace Microkernel.Cli.Tests.Recipes;
+
+/// <summary>Guests on hosts that differ, and from backups.</summary>
+public sealed class GuestHardwareTests : IClusterReader
+{
+    private readonly Site _site = new();
+
+    [Theory]
+    [InlineData("", "pc-i440fx-7.2", null)]
+    [InlineData("windows", "pc-q35-7.2", "web-state")]
+    public async Task NewGuest_GetsTheNewestMachineAndCpuOfBothHosts(string profile, string machine, string? state)
+    {
+        var disk = new GuestRecipe.Types.Disk { Pool = "fast", Size = "8M" };
+
+        var guest = await ExpandAsync(
+            new() { Guest = new() { Name = "web", Memory = "1G", Disks = { disk }, Profile = profile } });
+
+        Assert.Equal((machine, "Haswell-noTSX,+md-clear"), (guest["machine"], guest["cpu-model"]));
+        Assert.Equal(state, guest.GetValueOrDefault("state-volume"));
+    }
+
+    [Theory]
+    [InlineData("", "address backup-directory bridges cpu-model instance-id machine memory volumes")]
+    [InlineData("copy", "cpu-model machine memory volumes")]
+    public async Task RestoredGuest_KeepsItsHardware_AndItsIdentityOnlyUnderItsOwnName(string name, string parameters)
+    {
+        var guest = await ExpandAsync(new() { RestoredGuest = new() { Backup = "/b", Pool = "fast", Name = name } });
+
+        Assert.Equal(parameters, string.Join(' ', guest.Keys.Order()));
+        Assert.Equal("pc-i440fx-2.12", guest["machine"]);
+    }
+
+    Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>
+        _site.ListAsync(cancellation);
+
+    Task<GetStatusResponse> IClusterReader.GetStatusAsync(CancellationToken cancellation) =>
+        _site.GetStatusAsync(cancellation);
+
+    Task<InstructResourceResponse> IClusterReader.InstructAsync(
+        InstructResourceRequest request, CancellationToken cancellation) =>
+        Task.FromResult(new InstructResourceResponse { Succeeded = true, Reason = "8" });
+
+    async Task<T?> IClusterReader.AskGuestHostAsync<T>(
+        Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
+        where T : class => await ask(new Hosts(), default);
+
+    private async Task<IReadOnlyDictionary<string, string>> ExpandAsync(ExpandRequest request)
+    {
+        var answer = await RecipeBook.ExpandAsync(request, this, TestContext.Current.CancellationToken);
+        Assert.Empty(answer.Mistakes);
+        return answer.Objects[0].Resource.Parameters;
+    }
+
+    /// <summary>vapp1 is the newer one.</summary>
+    private sealed class Hosts : GuestService.GuestServiceClient
+    {
+        public override AsyncUnaryCall<DescribeGuestHostResponse> DescribeGuestHostAsync(
+            DescribeGuestHostRequest request, CallOptions options) => Answer(new DescribeGuestHostResponse
+            {
+                Machines = { "pc-i440fx-2.12", "pc-i440fx-7.2", "pc-q35-7.2", Own(request, "pc-i440fx-10.0") },
+                CpuModels = { "Westmere", "Haswell", "Haswell-noTSX", Own(request, "Skylake-Server") },
+                CpuFeatures = { "md-clear", "vmx", Own(request, "ssbd") },
+            });
+
+        public override AsyncUnaryCall<ListGuestBackupsResponse> ListGuestBackupsAsync(
+            ListGuestBackupsRequest request, CallOptions options) =>
+            Answer(ListGuestBackupsResponse.Parser.ParseJson("""
+            { "backups": [{ "path": "/b/1", "guest": "web", "time": "2027-01-01T02:00:00Z", "parameters": {
+              "memory": "1G", "volumes": "web-disk0", "machine": "pc-i440fx-2.12", "iso": "/cd.iso", "bridges": "br0",
+              "address": "10.1.4.20/24", "instance-id": "first", "backup-directory": "/b" } }] }
+            """));
+
+        private static string[] Own(DescribeGuestHostRequest request, string what) =>
+            request.Node == "vapp1" ? [what] : [];
+
+        private static AsyncUnaryCall<T> Answer<T>(T answer) =>
+            new(Task.FromResult(answer), null!, null!, null!, null!);
+    }
+}

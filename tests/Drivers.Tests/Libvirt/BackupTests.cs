@@ -1,0 +1,60 @@
+using Microkernel.Drivers.Libvirt.Backups;
+
+namespace Microkernel.Drivers.Libvirt.Tests;
+
+public sealed class BackupTests : IDisposable
+{
+    private static readonly DateTimeOffset Midnight = new(2027, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private readonly TestFolder _target = new();
+
+    private BackupFolder Folder => new(_target.Path, "lab", "web");
+
+    public void Dispose() => _target.Dispose();
+
+    [Theory]
+    [InlineData(24, 1, 2)]
+    [InlineData(24, 2, 26)]
+    [InlineData(24, 15, 26)]
+    [InlineData(6, 9, 14)]
+    public void Schedule_AfterALateOrManualBackup_KeepsItsTimesOfDay(int hours, int last, int next) => Assert.Equal(
+        Midnight.AddHours(next),
+        new BackupSchedule("/b", TimeSpan.FromHours(hours), new(2, 0), 7).NextAfter(Midnight.AddHours(last)));
+
+    [Fact]
+    public void Retention_RemovesTheOldest_ButNeitherTheNewOneNorOneThatWasRenamed()
+    {
+        Directory.Move(BackUp(day: 1), $"{_target.Path}/lab/web/before-upgrade");
+        BackUp(day: 8);
+        BackUp(day: 9);
+
+        Folder.Prune(keep: 2, BackUp(day: 2));
+
+        Assert.Equal([1, 2, 9], BackupFolder.Find(_target.Path).Select(backup => backup.Time.ToDateTime().Day));
+    }
+
+    [Fact]
+    public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
+    {
+        var partial = Folder.Begin(Midnight);
+        Folder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, isFrozen: true);
+        Assert.Empty(BackupFolder.Find(_target.Path));
+
+        BackUp(day: 2);
+
+        Assert.False(Directory.Exists(partial));
+    }
+
+    [Fact]
+    public void Manifest_HasTheGuestsIdentityAndNoUserData() => Assert.Equal(
+        ["bridges", "instance-id", "mac-addresses", "memory", "volumes"],
+        BackupFolder.Find(BackUp(day: 1)).Single().Parameters.Keys.Order());
+
+    private string BackUp(int day)
+    {
+        var time = Midnight.AddDays(day - 1);
+        var partial = Folder.Begin(time);
+        Folder.Describe(partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, isFrozen: true);
+        return Folder.Complete(partial, time);
+    }
+}
