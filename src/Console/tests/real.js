@@ -16,7 +16,7 @@ before(async () => {
 });
 after(() => browser.close());
 
-export async function pageOf(token, node = "witness") {
+export async function pageOf(token, node = "witness" in ports ? "witness" : Object.keys(ports)[0]) {
   const opened = await openPage(browser, `https://127.0.0.1:${ports[node]}/`);
   if (token) {
     await signIn(opened, token);

@@ -1,6 +1,7 @@
 // Every page, by the first part of its address.
 import type { DescMethod } from "@bufbuild/protobuf";
 import type { ComponentChildren } from "preact";
+import { GuestService } from "../../generated/microkernel/v1/guest_pb.js";
 import { IdentityService } from "../../generated/microkernel/v1/identity_pb.js";
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { FormPage } from "../change/FormPage";
@@ -23,6 +24,7 @@ import { WhatIfPage } from "../plan/WhatIfPage";
 import { RunbookPage } from "../problems/RunbookPage";
 import { ResourcePage } from "../resource/ResourcePage";
 import { ResourcesPage } from "../resource/ResourcesPage";
+import { ScreenPage } from "../screen/ScreenPage";
 import { StoragePage } from "../storage/StoragePage";
 import { WizardPage } from "../wizard/WizardPage";
 import { YamlPage } from "../yaml/YamlPage";
@@ -62,6 +64,7 @@ export const pages: ReadonlyMap<string, PageEntry> = new Map(
     node: { show: (name) => <NodePage name={name} /> },
     resource: { show: (name) => <ResourcePage name={name} /> },
     group: { show: (name) => <ResourcePage name={name} /> },
+    screen: { needs: GuestService.method.openScreen, show: (name) => <ScreenPage name={name} /> },
     runbook: { show: (code) => <RunbookPage code={code} /> },
     "add-node": { title: "Add nodes", needs: IdentityService.method.createToken, show: () => <AddNodePage /> },
     add: { title: "Add a resource", needs: apply, show: (name) => <WizardPage name={name} /> },

@@ -1,6 +1,8 @@
+import { GuestService } from "../../generated/microkernel/v1/guest_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { RunState } from "../../generated/microkernel/v1/status_pb.js";
 import { specOf } from "../api/objects";
+import { may } from "../api/session";
 import { head, nodes } from "../api/status";
 import { to } from "../app/route";
 import { NodeLinks } from "../node/NodeLinks";
@@ -41,6 +43,11 @@ function Guest({ guest }: { guest: ResourceStatus }) {
     <tr>
       <th scope="row">
         <a href={to("resource", guest.name)}>{guest.name}</a>
+        {guest.agent === "libvirt:domain" && may(GuestService.method.openScreen) && (
+          <p>
+            <a href={to("screen", guest.name)}>Screen</a>
+          </p>
+        )}
       </th>
       <td>
         <StateBadge displayState={ofResource(guest)} />

@@ -10,9 +10,12 @@ function wholeNumber(label: string, text = ""): number {
   return Number(text);
 }
 
+const networkOf = ({ "network.address": address, "network.gateway": gateway, "network.dns": dns }: Values) =>
+  address || gateway || dns ? { address, gateway, dns: dns ? [dns] : [] } : undefined;
+
 export const vm: Recipe = {
   title: "A new virtual machine",
-  summary: "A KVM or Xen guest from a cloud image, on a volume in a pool. It migrates live.",
+  summary: "A KVM or Xen guest from a cloud image or a CD, on a volume in a pool. It migrates live.",
   fields: [
     nameField("Name of the guest, and its host name."),
     { name: "memory", label: "Memory", help: "", initial: () => "2G" },
@@ -22,10 +25,39 @@ export const vm: Recipe = {
     {
       name: "image",
       label: "Image",
-      help: "A raw or qcow2 file on one of the pool's hosts, which is copied to the disk.",
+      help: "A raw, qcow2, VMDK or VHDX file on one of the pool's hosts, which is copied to the disk.",
       placeholder: "/root/debian.qcow2",
+      optional: true,
+    },
+    { name: "iso", label: "Installation CD", help: "A file on both hosts, such as one in /var/lib/libvirt/images.", optional: true },
+    {
+      name: "system",
+      label: "System",
+      help: "",
+      initial: () => "bios",
+      options: () => [
+        ["bios", "Linux with a BIOS"],
+        ["uefi", "Linux with UEFI"],
+        ["windows", "Windows, with UEFI and a TPM"],
+      ],
+    },
+    {
+      name: "drivers_iso",
+      label: "Driver CD",
+      help: "The virtio drivers for Windows.",
+      when: ({ system }) => system === "windows",
+      optional: true,
     },
     { name: "bridges", label: "Bridge", help: "The guest gets a network card on it.", placeholder: "br0", optional: true },
+    {
+      name: "network.address",
+      label: "Address",
+      help: "For cloud-init. Without one it uses DHCP.",
+      placeholder: "10.1.4.20/24",
+      optional: true,
+    },
+    { name: "network.gateway", label: "Gateway", help: "", optional: true },
+    { name: "network.dns", label: "DNS server", help: "", optional: true },
     {
       name: "ssh_keys",
       label: "Public ssh key",
@@ -43,7 +75,7 @@ export const vm: Recipe = {
       ],
     },
   ],
-  request: ({ name, memory, cpus, pool, "disks[0].size": size, image, bridges, ssh_keys: sshKeys, accelerator }) => ({
+  request: ({ name, memory, cpus, pool, "disks[0].size": size, image, bridges, ssh_keys: sshKeys, accelerator, system, ...rest }) => ({
     case: "guest",
     value: {
       name,
@@ -54,6 +86,11 @@ export const vm: Recipe = {
       bridges: bridges ? [bridges] : [],
       sshKeys,
       emulate: accelerator === "tcg",
+      iso: rest.iso,
+      driversIso: rest.drivers_iso,
+      profile: system === "windows" ? system : "",
+      firmware: system === "uefi" ? system : "",
+      network: networkOf(rest),
     },
   }),
   needs: (values) => [

@@ -1,0 +1,8 @@
+// What the console uses of noVNC, which comes without types.
+declare module "@novnc/novnc" {
+  export default class RFB extends EventTarget {
+    constructor(target: HTMLElement, channel: object);
+    scaleViewport: boolean;
+    sendCtrlAltDel(): void;
+  }
+}
