@@ -222,7 +222,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
                 break;
             // DRBD takes only as much as both copies have, and each has erased that.
             case VolumeTask.GrowDevice when peer.IsErasing(poolName):
-                await DrbdParts.Drbdadm.RunAsync(ended, "resize", "--assume-clean", name);
+                await DrbdParts.Drbdadm.RunAsync(ended, "--", "--assume-clean", "resize", name);
                 break;
             case VolumeTask.GrowDevice:
                 await DrbdParts.Drbdadm.RunAsync(ended, "resize", name);
