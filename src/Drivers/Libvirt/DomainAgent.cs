@@ -148,8 +148,27 @@ internal sealed class DomainAgent : IResourceAgent
             await _running.States.LoadAsync(guest.Process, volume, deadline);
         }
 
-        await _hypervisor.VirshAsync(deadline, "create", definition);
+        while (!await TryCreateAsync(definition, deadline))
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), deadline);
+        }
+
         _running.FollowState(guest);
+    }
+
+    /// <summary>Returns false while libvirt is still cleaning up after the guest's last process.</summary>
+    private async Task<bool> TryCreateAsync(string definition, CancellationToken deadline)
+    {
+        try
+        {
+            await _hypervisor.VirshAsync(deadline, "create", definition);
+            return true;
+        }
+        catch (ResourceActionException e) when (e.Message.Contains("is already being removed", StringComparison.Ordinal)
+            || e.Message.Contains("is already active", StringComparison.Ordinal))
+        {
+            return false;
+        }
     }
 
     private async Task StopAsync(GuestSpec guest, TimeSpan timeout, CancellationToken deadline)

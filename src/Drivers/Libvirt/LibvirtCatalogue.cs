@@ -84,6 +84,7 @@ internal static class LibvirtCatalogue
             Live("backup-interval", "Time between two backups. Default: 1d."),
             Live("backup-at", "Time of day, in UTC, from which the intervals count. Default: 02:00."),
             Live("backup-keep", "How many backups are kept. Default: 7."),
+            Live("backup-series", "Retention leaves the backups that were made with another value."),
             new Parameter(Live("next.X", $"Replaces X from the next start on: {string.Join(", ", NextStart.Names)}."))
             {
                 Family = true,

@@ -56,7 +56,8 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
 
         var setting = await cd ?? guest.Mistake ?? (unsaved is null ? null : $"its state is not saved: {unsaved}")
             ?? (hasChannel || guest.RestartsWhenSilentFor is null ? null : "its profile has no guest agent to ask");
-        var problem = AgentWatch.ProblemOf(guest.Name, await silence) ?? missedBackup ?? (setting is null ? null : new(
+        var hung = Backups.ProblemOfFreeze(guest) ?? AgentWatch.ProblemOf(guest.Name, await silence);
+        var problem = hung ?? missedBackup ?? (setting is null ? null : new(
             "MK-GUEST-SETTING", $"{guest.Name} does not run as declared: {setting}.", "Fix that; it keeps running."));
         return judged with { Attributes = [ResourceProblem.Attribute(guest.Name, problem)] };
     }

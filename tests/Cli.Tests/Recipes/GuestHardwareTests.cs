@@ -25,8 +25,8 @@ public sealed class GuestHardwareTests : IClusterReader
     }
 
     [Theory]
-    [InlineData("", "address backup-directory bridges cpu-model instance-id machine memory volumes")]
-    [InlineData("copy", "cpu-model machine memory volumes")]
+    [InlineData("", "address backup-directory backup-series bridges cpu-model instance-id machine memory volumes")]
+    [InlineData("copy", "backup-series cpu-model machine memory volumes")]
     public async Task RestoredGuest_KeepsItsHardware_AndItsIdentityOnlyUnderItsOwnName(string name, string parameters)
     {
         var guest = await ExpandAsync(new() { RestoredGuest = new() { Backup = "/b", Pool = "fast", Name = name } });

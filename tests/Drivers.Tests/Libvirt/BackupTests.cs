@@ -34,6 +34,16 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public void Retention_OfARestoredGuest_LeavesTheEarlierBackups()
+    {
+        BackUp(day: 1);
+
+        new BackupFolder(_target.Path, "lab", "web", series: "restored").Prune(keep: 1, BackUp(day: 2));
+
+        Assert.Equal(2, BackupFolder.Find(_target.Path).Count);
+    }
+
+    [Fact]
     public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
     {
         var partial = Folder.Begin(Midnight);

@@ -16,13 +16,14 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
     private static readonly HostTool Fallocate = new("fallocate", "util-linux", Patience);
 
     private readonly long[] _allocated = new long[guest.Disks.Count];
+    private Task _thawing = Task.CompletedTask;
+
+    public GuestFreeze Freeze { get; } = new(guest.Name, files.PrivateOf(guest.Name, "frozen"), hypervisor.VirshAsync);
 
     /// <summary>Whether <see cref="EndAsync"/> has work, which an earlier driver may have left.</summary>
-    public bool IsOpen => File.Exists(JobMark) || File.Exists(FreezeMark);
+    public bool IsOpen => File.Exists(JobMark) || Freeze.MayBeFrozen;
 
     private string JobMark => files.PrivateOf(guest.Name, "backup.xml");
-
-    private string FreezeMark => files.PrivateOf(guest.Name, "frozen");
 
     private string Socket => $"{qemu.Folder}/backup.sock";
 
@@ -33,23 +34,16 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
     {
         RequireRoom(guest.Disks.Sum(disk => Math.Min(ReserveBytes, VolumeHooks.BytesOf(disk))));
         await File.WriteAllTextAsync(JobMark, Definition());
-        var isFrozen = false;
-        if (qemu.HasAgentChannel)
-        {
-            await File.WriteAllTextAsync(FreezeMark, "");
-            isFrozen = await hypervisor.TryVirshAsync(Patience, "domfsfreeze", guest.Name) is not null;
-        }
-
+        var isFrozen = qemu.HasAgentChannel && await Freeze.FreezeAsync();
         using var limit = new CancellationTokenSource(Patience);
         await hypervisor.VirshAsync(limit.Token, "backup-begin", guest.Name, JobMark);
-        await ReserveAsync();
-        await ThawAsync();
+        await TendAsync();
         return isFrozen;
     }
 
-    /// <summary>Keeps space allocated ahead of QEMU, so that nobody else can take it.</summary>
+    /// <summary>Keeps space allocated ahead of QEMU, so that nobody else takes it, and thaws the guest.</summary>
     /// <exception cref="ResourceActionException">It runs short, and the export must end at once.</exception>
-    public async Task ReserveAsync()
+    public async Task TendAsync()
     {
         RequireRoom(0);
         foreach (var (index, disk) in guest.Disks.Index())
@@ -63,6 +57,11 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
                 _allocated[index] = wanted;
             }
         }
+
+        if (_thawing.IsCompleted)
+        {
+            _thawing = Freeze.ThawAsync();
+        }
     }
 
     /// <summary>Makes one attempt to end the job and thaw the guest.</summary>
@@ -74,34 +73,10 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
             File.Delete(JobMark);
         }
 
-        await ThawAsync();
+        await _thawing;
+        await Freeze.ThawAsync();
 
         static bool IsIdle(string job) => job.Contains("None", StringComparison.Ordinal);
-    }
-
-    private async Task ThawAsync()
-    {
-        if (!File.Exists(FreezeMark))
-        {
-            return;
-        }
-
-        try
-        {
-            using var limit = new CancellationTokenSource(Patience);
-            await hypervisor.VirshAsync(limit.Token, "domfsthaw", guest.Name);
-        }
-        catch (Exception e) when (e is ResourceActionException or OperationCanceledException)
-        {
-            var cannotFreeze = e is ResourceActionException refusal
-                && (AgentWatch.IsAbsent(refusal) || e.Message.Contains("disabled", StringComparison.Ordinal));
-            if (!cannotFreeze)
-            {
-                return;
-            }
-        }
-
-        File.Delete(FreezeMark);
     }
 
     private void RequireRoom(long bytes)

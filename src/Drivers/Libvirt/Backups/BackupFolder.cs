@@ -8,7 +8,7 @@ using Microkernel.V1;
 namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>The backups of one guest: a directory for each, named by its time. Any call can hang.</summary>
-internal sealed class BackupFolder(string directory, string cluster, string guest)
+internal sealed class BackupFolder(string directory, string cluster, string guest, string? series = null)
 {
     private const string Manifest = "manifest.json", Partial = ".partial", TimeForm = "yyyyMMdd'T'HHmmss'Z'";
     private const int DirectoriesMax = 100_000;
@@ -25,9 +25,10 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
             : throw new IOException($"{path} has more than {DirectoriesMax} directories");
     }
 
-    /// <summary>A backup that was renamed is no longer the schedule's, which is how one is kept for good.</summary>
+    /// <summary>Returns the schedule's own. One that was renamed, or is of another series, is kept for good.</summary>
     public List<GuestBackup> List() => Directory.Exists(_path)
-        ? Find(_path).FindAll(backup => backup.Path == PathOf(backup.Time.ToDateTimeOffset()))
+        ? Find(_path).FindAll(backup => backup.Path == PathOf(backup.Time.ToDateTimeOffset())
+            && backup.Parameters.GetValueOrDefault("backup-series") == series)
         : [];
 
     /// <summary>Makes the directory for a new backup, in place of those that were never completed.</summary>

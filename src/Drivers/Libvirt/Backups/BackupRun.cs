@@ -78,7 +78,7 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
         for (var (percent, since) = (-1, 0L); await Task.WhenAny(copy, Task.Delay(LookInterval, ended)) != copy;)
         {
             ended.ThrowIfCancellationRequested();
-            await export.ReserveAsync();
+            await export.TendAsync();
             if (ReadPercent() is var now && now != percent)
             {
                 (percent, since) = (now, Stopwatch.GetTimestamp());

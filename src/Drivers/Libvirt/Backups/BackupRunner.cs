@@ -18,6 +18,9 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     /// <summary>Whether a backup may have the guest's disks, which then cannot be resized.</summary>
     public bool IsExporting(GuestSpec guest) => ExportOf(guest) is { IsOpen: true };
 
+    public ResourceProblem? ProblemOfFreeze(GuestSpec guest) =>
+        ExportOf(guest)?.Freeze.ProblemAt(setup.Time.GetUtcNow());
+
     public DateTimeOffset? NewestOf(string guest) => _guests.GetValueOrDefault(guest)?.Newest;
 
     /// <summary>Starts a backup if one is due, and returns the problem of one that was missed.</summary>
@@ -127,7 +130,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     {
         var export = ExportOf(guest) ?? throw new ResourceActionException("only a running KVM guest can be backed up");
         var target = BackupTarget.Of(directory);
-        var folder = new BackupFolder(directory, setup.Session.Cluster, guest.Name);
+        var folder = new BackupFolder(directory, setup.Session.Cluster, guest.Name, guest.BackupSeries);
         var now = setup.Time.GetUtcNow();
         // The directory knows of the backups that the other host has made.
         var newest = (await target.CallAsync(folder.List, ended)).FindLast(one => one.Time.ToDateTimeOffset() <= now);

@@ -12,7 +12,7 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
     private readonly ConcurrentDictionary<string, long> _silentSince = [];
 
     /// <summary>Whether libvirt's answer means that the guest has no agent running.</summary>
-    public static bool IsAbsent(ResourceActionException refusal) =>
+    private static bool IsAbsent(ResourceActionException refusal) =>
         refusal.Message.Contains("agent is not connected", StringComparison.Ordinal)
         || refusal.Message.Contains("agent is not configured", StringComparison.Ordinal);
 
@@ -33,9 +33,14 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
         {
             return time.GetElapsedTime(_silentSince.GetOrAdd(guest.Name, time.GetTimestamp()));
         }
-        catch (Exception e) when (e is ResourceActionException or OperationCanceledException)
+        catch (OperationCanceledException)
         {
-            // libvirt is slow, or the agent refuses the question. Neither says that the guest hangs.
+            // libvirt is slow, which says neither that the guest hangs nor that it has recovered.
+            return TimeSpan.Zero;
+        }
+        catch (ResourceActionException)
+        {
+            // libvirt is down, or the agent refuses the question.
         }
 
         Forget(guest.Name);

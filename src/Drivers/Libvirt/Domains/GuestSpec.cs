@@ -53,6 +53,7 @@ internal sealed partial class GuestSpec
         InstanceId = CheckName("parameters[\"instance-id\"]", reader.Text("instance-id") ?? $"{Id}");
         RestartsWhenSilentFor = reader.Duration("agent-timeout", TimeSpan.FromMinutes(1), TimeSpan.FromDays(1));
         Backups = BackupSchedule.Read(reader);
+        BackupSeries = reader.Text("backup-series");
         MigrationRateMiB = reader.Text("migration-rate") is { } rate
             ? AgentSize.ParseMiB(rate) ?? throw reader.Wrong("migration-rate", AgentSize.Expected)
             : null;
@@ -106,6 +107,8 @@ internal sealed partial class GuestSpec
     public TimeSpan? RestartsWhenSilentFor { get; }
 
     public BackupSchedule? Backups { get; }
+
+    public string? BackupSeries { get; }
 
     /// <summary>Per second; null for no limit.</summary>
     public long? MigrationRateMiB { get; }

@@ -67,7 +67,10 @@ internal abstract class Hypervisor(string driver) : IHypervisor
     {
         var begun = Stopwatch.GetTimestamp();
         var step = TimeSpan.FromTicks(Math.Min(ButtonInterval.Ticks, timeout.Ticks / 6));
-        while (await HasAsync(process, deadline) && Stopwatch.GetElapsedTime(begun) + step <= timeout * 2 / 3)
+        var canShutDown = await HasAsync(process, deadline)
+            && (await StateAsync(process, step, deadline))?.StartsWith("crashed", StringComparison.Ordinal) != true;
+        while (canShutDown && await HasAsync(process, deadline)
+            && Stopwatch.GetElapsedTime(begun) + step <= timeout * 2 / 3)
         {
             await Task.WhenAll(
                 TryVirshAsync(step, "shutdown", $"{process.Id}"), WaitForEndAsync(process, step, deadline));

@@ -66,6 +66,8 @@ internal static class RestoredGuest
             parameters["bridges"] = string.Join(',', recipe.Bridges);
         }
 
+        // Its retention must not remove the backup that it came from, which may be the last good one.
+        parameters["backup-series"] = $"from-{backup.Time.ToDateTime():s}Z";
         var disks = parameters.GetValueOrDefault("volumes", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         parameters["volumes"] = string.Join(',', disks.Select((_, index) => $"{name}-disk{index}"));
         parameters["state-volume"] = parameters.ContainsKey("state-volume") ? $"{name}-state" : "";

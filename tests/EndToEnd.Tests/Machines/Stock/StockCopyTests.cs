@@ -32,7 +32,8 @@ public sealed class StockCopyTests(KeptCluster kept) : StockTest(kept)
         await CutPowerAsync(N2);
 
         await ReportsAsync("MK-DRBD-DISCONNECTED", "lags: n1 is not promoted until it has met n2");
-        await N1.RunAsync("ip rule delete priority 10; ip rule delete priority 10; ! drbdsetup status | grep Primary");
+        await N1.RunAsync("ip rule delete priority 10; ip rule delete priority 10");
+        await N1.RunAsync("! drbdadm role differs lags | grep ^Primary");
         await BootAsync(N2);
         await InSyncAsync("lags");
         await OnBothAsync("head -c 12 /dev/mk_fast/lags | grep acknowledged");

@@ -12,6 +12,9 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
 {
     private const string Cd = "/var/lib/libvirt/images/cd.iso";
 
+    /// <summary>QEMU 7.2, which emulates the hosts, aborts when UEFI firmware runs under their KVM.</summary>
+    private const string Emulate = "--emulate";
+
     [Fact(Explicit = true)]
     public async Task Guest_IsCheckedAgainstBothHosts_AndChangedWithoutARestart()
     {
@@ -47,7 +50,7 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
     public async Task UefiGuest_AfterAMigrationAndAPowerCut_BootsWithItsVariablesAndItsTpm()
     {
         await MkctlAsync(
-            $"create vm efi --memory 128M --disk fast:8M --image {Images}/uefi.qcow2 --firmware uefi --tpm");
+            $"create vm efi --memory 128M --disk fast:8M --image {Images}/uefi.qcow2 --firmware uefi --tpm {Emulate}");
         var first = await HostOfAsync("efi");
         var resets = (await PrintsAsync(first, "boots=1 resets=[1-9]"))[^1] - '0';
         await PlaceAsync("efi", Cluster.Beside(first));
@@ -71,7 +74,8 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
         await OnBothAsync($"genisoimage -quiet -o {Cd}.1 /etc/hosts; cp {Cd}.1 {Cd}.2");
 
         await MkctlAsync(
-            $"create vm win --memory 128M --disk fast:64G --profile windows --iso {Cd}.1 --drivers-iso {Cd}.2");
+            $"create vm win --memory 128M --disk fast:64G --profile windows --iso {Cd}.1 --drivers-iso {Cd}.2"
+            + $" {Emulate}");
 
         var definition = await (await HostOfAsync("win")).RunAsync("virsh dumpxml win");
         string[] expected = ["secure='yes'", "tpm-crb", $"{Cd}.1", $"{Cd}.2", "localtime", "<hyperv", "tablet"];
