@@ -33,6 +33,7 @@ internal static class ApiSurface
         ["JobService.StartJob"] = "a job only makes other calls; the scenarios of Jobs play each kind",
         ["JobService.CancelJob"] = "it changes only a job; a scenario plays it",
         ["NodeDriverService.InstructResource"] = "it is work by hand, which is drawn on the hosts",
+        ["GuestService.OpenScreen"] = "it reaches only the inside of a guest",
         ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
         ["ObjectMeta.generation"] = Stamped,
         ["ObjectMeta.created"] = Stamped,
