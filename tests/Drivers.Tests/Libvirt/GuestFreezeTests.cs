@@ -12,8 +12,8 @@ public sealed class GuestFreezeTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("domtime", Absent, false)]
-    [InlineData("domtime", "Guest agent not available for now", false)]
+    [InlineData("qemu-agent-command", Absent, false)]
+    [InlineData("qemu-agent-command", "Guest agent not available for now", false)]
     [InlineData("domfsfreeze", "Command guest-fsfreeze-freeze has been disabled", false)]
     [InlineData("domfsfreeze", "Disconnected from qemu:///system due to end of file", true)]
     public async Task Freeze_ThatFails_NeedsAThawUnlessItCannotHaveHappened(string call, string refusal, bool needsThaw)

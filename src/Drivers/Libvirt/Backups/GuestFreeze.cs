@@ -1,4 +1,5 @@
 using Microkernel.Driver;
+using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt.Backups;
 
@@ -19,13 +20,13 @@ internal sealed class GuestFreeze(string guest, string mark, Func<CancellationTo
     public async Task<bool> FreezeAsync()
     {
         // An agent that hangs could not confirm a thaw either.
-        if (MayBeFrozen || await FailureOfAsync("domtime") is not null)
+        if (MayBeFrozen || await FailureOfAsync(AgentWatch.PingOf(guest)) is not null)
         {
             return false;
         }
 
         await File.WriteAllTextAsync(mark, "");
-        var failure = await FailureOfAsync("domfsfreeze");
+        var failure = await FailureOfAsync("domfsfreeze", guest);
         if (failure?.Message.Contains("disabled", StringComparison.Ordinal) == true)
         {
             File.Delete(mark);
@@ -37,18 +38,18 @@ internal sealed class GuestFreeze(string guest, string mark, Func<CancellationTo
     /// <summary>Makes one attempt. No refusal proves anything: a restarted libvirt calls the agent absent.</summary>
     public async Task ThawAsync()
     {
-        if (MayBeFrozen && await FailureOfAsync("domfsthaw") is null)
+        if (MayBeFrozen && await FailureOfAsync("domfsthaw", guest) is null)
         {
             File.Delete(mark);
         }
     }
 
-    private async Task<Exception?> FailureOfAsync(string command)
+    private async Task<Exception?> FailureOfAsync(params string[] command)
     {
         using var limit = new CancellationTokenSource(Patience);
         try
         {
-            await virsh(limit.Token, [command, guest]);
+            await virsh(limit.Token, command);
             return null;
         }
         catch (Exception e) when (e is ResourceActionException or OperationCanceledException)

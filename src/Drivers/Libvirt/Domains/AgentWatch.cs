@@ -11,10 +11,9 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
 
     private readonly ConcurrentDictionary<string, long> _silentSince = [];
 
-    /// <summary>Whether libvirt's answer means that the guest has no agent running.</summary>
-    private static bool IsAbsent(ResourceActionException refusal) =>
-        refusal.Message.Contains("agent is not connected", StringComparison.Ordinal)
-        || refusal.Message.Contains("agent is not configured", StringComparison.Ordinal);
+    /// <summary>libvirt's own questions, such as domtime, wait for ever for an agent that has answered once.</summary>
+    public static string[] PingOf(string guest) =>
+        ["qemu-agent-command", "--timeout=5", guest, """{"execute":"guest-ping"}"""];
 
     public static ResourceProblem? ProblemOf(string guest, TimeSpan silence) => silence < ReportedAfter ? null : new(
         "MK-GUEST-HUNG", $"The guest agent of {guest} does not answer, so the guest may hang.",
@@ -27,7 +26,7 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
         using var limit = new CancellationTokenSource(patience);
         try
         {
-            await virsh(limit.Token, ["domtime", guest.Name]);
+            await virsh(limit.Token, PingOf(guest.Name));
         }
         catch (ResourceActionException e) when (IsAbsent(e) ? guest.RestartsWhenSilentFor is not null : IsTimeout(e))
         {
@@ -48,6 +47,11 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
     }
 
     public void Forget(string guest) => _silentSince.TryRemove(guest, out _);
+
+    /// <summary>Whether libvirt's answer means that the guest has no agent running.</summary>
+    private static bool IsAbsent(ResourceActionException refusal) =>
+        refusal.Message.Contains("agent is not connected", StringComparison.Ordinal)
+        || refusal.Message.Contains("agent is not configured", StringComparison.Ordinal);
 
     private static bool IsTimeout(ResourceActionException refusal) =>
         refusal.Message.Contains("agent is not responding", StringComparison.Ordinal)

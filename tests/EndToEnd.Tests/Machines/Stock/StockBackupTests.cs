@@ -71,10 +71,11 @@ public sealed class StockBackupTests(KeptCluster kept) : StockTest(kept)
         await DeleteGuestsAsync("debian");
     }
 
-    private Task<string> SshAsync(string address, string command)
+    private async Task<string> SshAsync(string address, string command)
     {
         Say($"ssh {address} {command}");
-        return Cluster.Admin.ShellAsync($"""
+        await Cluster.Admin.ShellAsync($"until ping -c 1 {address}; do sleep 5; done");
+        return await Cluster.Admin.ShellAsync($"""
             ssh="ssh -F none -i key -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null"
             until $ssh root@{address} '{command}'; do [ $? = 255 ]; sleep 5; done
             """);
