@@ -35,7 +35,9 @@ public sealed class AttributeTests : InstancesTest
             s => Find(s, "big-1").Nodes.Concat(Find(s, "big-2").Nodes).Order().SequenceEqual(["vapp1", "vapp2"]),
             "one on each node");
 
-        (await running.Observer.MkctlAsync("standby", "vapp1")).EnsureSuccess();
+        var refused = await running.Observer.MkctlAsync("standby", "vapp1");
+        Assert.Contains("vapp2 has no room", refused.Error, StringComparison.Ordinal);
+        (await running.Observer.MkctlAsync("standby", "vapp1", "--force")).EnsureSuccess();
 
         var left = await running.WaitForAsync(
             s => Scenario.ActiveNode(s) == "vapp2"
