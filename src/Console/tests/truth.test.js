@@ -81,7 +81,7 @@ test("fencing the node that the quorum needs: the question says so", () => {
 const at = Date.now() - 1_800_000;
 
 for (const [name, incident, tone] of [
-  ["all ran again", reported(at), "good"],
+  ["all ran again", reported(at), "good over"],
   ["the node is still away", { ...reported(at), state: NotificationState.OPEN }, "uneasy"],
   ["a resource found no other node", reported(at, "payroll"), "bad"],
 ]) {
