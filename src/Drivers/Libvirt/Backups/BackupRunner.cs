@@ -91,7 +91,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
 
     private Standing StandingOf(GuestSpec guest) => _guests.GetOrAdd(guest.Name, _ =>
     {
-        // Whoever waits for the backup of an earlier driver learns that it has ended.
+        // Clears the report of a backup that an earlier driver did not finish.
         Publish(guest, "- idle");
         return new();
     });

@@ -48,8 +48,7 @@ internal sealed class VmBackupCommand : ClusterCommand
         var storage = await StorageCalls.ReadAsync(session, cancellation);
         var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var name = guest.Name();
-        var node = storage.Status.Of([name]).SelectMany(MoveGoal.PlacesOf).FirstOrDefault()
-            ?? throw new CommandFailure(ExitCodes.Refused, $"{name} is not running.", $"See 'mkctl why {name}'.");
+        var node = StorageCalls.NodeOf(storage, name);
         var request = new InstructResourceRequest { Node = node, Resource = name, Command = "admin-backup" };
         if (LocalFiles.PathOf(session, _to) is { } directory)
         {

@@ -4,7 +4,6 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
-using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.Rpc;
 using Microkernel.V1;
@@ -39,8 +38,7 @@ internal sealed class VmConsoleCommand : ClusterCommand
         var storage = await StorageCalls.ReadAsync(session, cancellation);
         var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var name = guest.Name();
-        var node = storage.Status.Of([name]).SelectMany(MoveGoal.PlacesOf).FirstOrDefault()
-            ?? throw new CommandFailure(ExitCodes.Refused, $"{name} is not running.", $"See 'mkctl why {name}'.");
+        var node = StorageCalls.NodeOf(storage, name);
         using var tunnel = new Tunnel();
         var request = new InstructResourceRequest { Node = node, Resource = name, Command = "admin-console" };
         request.Arguments["fingerprint"] = tunnel.Fingerprint;

@@ -50,4 +50,9 @@ internal static class StorageCalls
         await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation);
         return answer;
     }
+
+    /// <summary>Returns where a resource runs, and refuses the command if it does not.</summary>
+    public static string NodeOf(Storage storage, string name) =>
+        storage.Status.Of([name]).SelectMany(MoveGoal.PlacesOf).FirstOrDefault()
+        ?? throw new CommandFailure(ExitCodes.Refused, $"{name} is not running.", $"See 'mkctl why {name}'.");
 }
