@@ -91,12 +91,22 @@ public class RefusalTests
     [Theory]
     [InlineData("standby a")]
     [InlineData("node down a")]
-    [InlineData("ban mail a")]
-    public async Task Wait_AServiceThatRanRunsNowhere_Fails(string command)
+    public async Task Wait_AServiceIsTiedToTheDrainedNode_SucceedsAndNamesIt(string command)
     {
         await using var cluster = await Office.AfterAsync("ban mail b");
 
         var run = await cluster.RunAsync($"{command} --wait");
+
+        Assert.Equal(ExitCodes.Ok, run.ExitCode);
+        Assert.Contains("warning: mail runs nowhere: ", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Wait_AServiceThatRanRunsNowhere_Fails()
+    {
+        await using var cluster = await Office.AfterAsync("ban mail b");
+
+        var run = await cluster.RunAsync("ban mail a --wait");
 
         Assert.Equal(ExitCodes.Failed, run.ExitCode);
         Assert.Contains("has ended, but mail runs nowhere: ", run.Error, StringComparison.Ordinal);
