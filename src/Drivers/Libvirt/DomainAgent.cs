@@ -195,7 +195,7 @@ internal sealed class DomainAgent : IResourceAgent
         }
 
         // Only one host may write the state volume, and the destination begins when the guest has arrived.
-        _running.States.Finish(guest.Process);
+        _running.States.Finish(guest);
         using var destination = new Destination(operation.PeerNode, guest, _setup.Session);
         var migration = new OutgoingMigration(guest, _files, _volumes, _hypervisor, _setup.Time).RunAsync(
             operation.PeerNode, () => destination.ConnectAsync(operation.Timeout, deadline), operation.Timeout,

@@ -14,6 +14,9 @@ internal sealed class GuestFiles(string folder)
 
     public string ConsoleOf(string guest) => Path.Combine(folder, $"{guest}.tty");
 
+    /// <summary>Exists while this host's files of UEFI and the TPM may be newer than the state volume.</summary>
+    public string StateMarkOf(string guest) => Path.Combine(folder, $"{guest}.state");
+
     /// <summary>Exists while a resource of libvirt:host is started.</summary>
     public string MarkOf(string host) => Path.Combine(folder, $"{host}.started");
 

@@ -40,7 +40,8 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
         }
 
         var patience = operation.Timeout / 4;
-        var hasChannel = QemuProcess.Find(guest.Process) is { HasAgentChannel: true };
+        var qemu = QemuProcess.Find(guest.Process);
+        var hasChannel = qemu is { HasAgentChannel: true };
         var asksAgent = hasChannel && operation.Action == ResourceAction.Monitor;
         var silence = asksAgent ? _agents.SilenceAsync(guest, patience) : Task.FromResult(TimeSpan.Zero);
         var cd = _drives.ChangeAsync(guest, operation.Action == ResourceAction.Reload, patience);
@@ -55,6 +56,7 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
         }
 
         var setting = await cd ?? guest.Mistake ?? (unsaved is null ? null : $"its state is not saved: {unsaved}")
+            ?? (qemu?.HasLostItsTpm() == true ? "its TPM has ended, and returns only with a restart" : null)
             ?? (hasChannel || guest.RestartsWhenSilentFor is null ? null : "its profile has no guest agent to ask");
         var hung = Backups.ProblemOfFreeze(guest) ?? AgentWatch.ProblemOf(guest.Name, await silence);
         var problem = hung ?? missedBackup ?? (setting is null ? null : new(
@@ -69,7 +71,7 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
     /// <summary>Comes after the end of a guest's process, and before its volumes are closed.</summary>
     public void Forget(GuestSpec guest)
     {
-        States.Finish(guest.Process);
+        States.Finish(guest);
         _guests.TryRemove(guest.Name, out _);
         _drives.Forget(guest.Name);
         _agents.Forget(guest.Name);

@@ -22,12 +22,14 @@ public sealed class GuestHardwareTests : IClusterReader
 
         Assert.Equal((machine, "Haswell-noTSX,+md-clear"), (guest["machine"], guest["cpu-model"]));
         Assert.Equal(state, guest.GetValueOrDefault("state-volume"));
+        Assert.Contains("backup-series", guest);
     }
 
     [Theory]
     [InlineData("", "address backup-directory backup-series bridges cpu-model instance-id machine memory volumes")]
     [InlineData("copy", "backup-series cpu-model machine memory volumes")]
-    public async Task RestoredGuest_KeepsItsHardware_AndItsIdentityOnlyUnderItsOwnName(string name, string parameters)
+    [InlineData("web", "backup-series cpu-model machine memory volumes")]
+    public async Task RestoredGuest_KeepsItsHardware_AndItsIdentityOnlyIfNoNameIsGiven(string name, string parameters)
     {
         var guest = await ExpandAsync(new() { RestoredGuest = new() { Backup = "/b", Pool = "fast", Name = name } });
 

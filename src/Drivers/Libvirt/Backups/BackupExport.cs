@@ -14,6 +14,7 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly HostTool Fallocate = new("fallocate", "util-linux", Patience);
+    private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromDays(30));
 
     private readonly long[] _allocated = new long[guest.Disks.Count];
     private Task _thawing = Task.CompletedTask;
@@ -28,6 +29,17 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
     private string Socket => $"{qemu.Folder}/backup.sock";
 
     public string AddressOf(int disk) => $"nbd+unix:///{DomainXml.TargetOf(disk)}?socket={Socket}";
+
+    /// <summary>Runs a process that ends the export if this driver ends, since nobody would tend it then.</summary>
+    public Task GuardAsync(CancellationToken ended)
+    {
+        const string Script = """
+            exec >/dev/null 2>&1
+            tail --pid="$1" --follow /dev/null || exit
+            [ ! -e "$2" ] || virsh --connect qemu:///system "domjobabort $0; domfsthaw $0"
+            """;
+        return Shell.TryRunAsync(ended, "-c", Script, guest.Name, $"{Environment.ProcessId}", JobMark);
+    }
 
     /// <summary>Returns whether the guest's file systems were frozen at that moment.</summary>
     public async Task<bool> BeginAsync()

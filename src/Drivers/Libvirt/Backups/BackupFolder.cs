@@ -75,10 +75,27 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
     /// <summary>Removes the oldest backups, but never the one that was just made, whatever the clocks say.</summary>
     public void Prune(int keep, string newest)
     {
-        foreach (var old in List().Where(backup => backup.Path != newest).SkipLast(keep - 1))
+        var expired = List().Where(backup => backup.Path != newest).SkipLast(keep - 1);
+        foreach (var old in expired.Where(backup => !Directory.GetFiles(backup.Path, "*.qcow2").Any(IsInUse)))
         {
             Directory.Move(old.Path, old.Path + Partial);
             Directory.Delete(old.Path + Partial, recursive: true);
+        }
+    }
+
+    /// <summary>QEMU locks some bytes of each image that it has open, as for a restore.</summary>
+    private static bool IsInUse(string image)
+    {
+        const int Locked = 11; // EAGAIN
+        try
+        {
+            using var file = new FileStream(image, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+            file.Lock(position: 0, length: 256);
+            return false;
+        }
+        catch (IOException e)
+        {
+            return e.HResult == Locked;
         }
     }
 

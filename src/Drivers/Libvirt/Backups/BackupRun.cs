@@ -41,6 +41,8 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
         string partial, TimeProvider time, Action<int> progress, CancellationToken ended)
     {
         using var copying = CancellationTokenSource.CreateLinkedTokenSource(ended);
+        using var guarded = new CancellationTokenSource();
+        _ = export.GuardAsync(guarded.Token);
         try
         {
             var isFrozen = await export.BeginAsync();
@@ -67,6 +69,7 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
         {
             await copying.CancelAsync();
             await export.EndAsync();
+            await guarded.CancelAsync();
         }
     }
 

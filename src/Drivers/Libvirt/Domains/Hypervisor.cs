@@ -69,13 +69,18 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         var step = TimeSpan.FromTicks(Math.Min(ButtonInterval.Ticks, timeout.Ticks / 6));
         var canShutDown = await HasAsync(process, deadline)
             && (await StateAsync(process, step, deadline))?.StartsWith("crashed", StringComparison.Ordinal) != true;
+        using var pressing = CancellationTokenSource.CreateLinkedTokenSource(deadline);
+        var button = Task.CompletedTask;
         while (canShutDown && await HasAsync(process, deadline)
             && Stopwatch.GetElapsedTime(begun) + step <= timeout * 2 / 3)
         {
-            await Task.WhenAll(
-                TryVirshAsync(step, "shutdown", $"{process.Id}"), WaitForEndAsync(process, step, deadline));
+            // On a busy host, a press that was always begun anew would never arrive.
+            button = button.IsCompleted ? VirshAsync(pressing.Token, "shutdown", $"{process.Id}") : button;
+            await WaitForEndAsync(process, step, deadline);
         }
 
+        await pressing.CancelAsync();
+        await button.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await PowerOffAsync(process, step, deadline);
     }
 

@@ -48,18 +48,26 @@ internal sealed class MachineState(GuestFiles files)
         var copy = new Copy(guest, volume);
         if (_copies.TryAdd(guest.Name, copy))
         {
+            files.Write(files.StateMarkOf(guest.Name), []);
             _ = Task.Run(() => WatchAsync(copy, session));
         }
 
         return _copies.GetValueOrDefault(guest.Name)?.Failure;
     }
 
-    /// <summary>Saves the last changes of a guest that is followed, and ends the following.</summary>
-    public void Finish(GuestProcess guest)
+    /// <summary>Saves the last changes of a guest that this driver or an earlier one has followed.</summary>
+    public void Finish(GuestSpec guest)
     {
-        if (_copies.TryRemove(guest.Name, out var copy))
+        _copies.TryRemove(guest.Name, out var copy);
+        copy?.Save(isLast: true);
+        if (File.Exists(files.StateMarkOf(guest.Name)))
         {
-            copy.Save(isLast: true);
+            if (copy is null && guest.StateVolume is { } volume)
+            {
+                new Copy(guest.Process, volume).Save(isLast: true);
+            }
+
+            File.Delete(files.StateMarkOf(guest.Name));
         }
     }
 

@@ -42,6 +42,10 @@ internal sealed partial record QemuProcess(int Id, string CommandLine)
         }
     }
 
+    /// <summary>libvirt does not notice the end of swtpm, which takes its socket with it.</summary>
+    public bool HasLostItsTpm() => TpmSocket().Match(CommandLine) is { Success: true } socket
+        && !File.ReadAllText("/proc/net/unix").Contains(socket.Value, StringComparison.Ordinal);
+
     private long NumberOf(Regex option) => long.TryParse(option.Match(CommandLine).Groups[1].Value, out var n) ? n : 0;
 
     [GeneratedRegex(@"\0-m\0size=([0-9]+)k")]
@@ -52,6 +56,9 @@ internal sealed partial record QemuProcess(int Id, string CommandLine)
 
     [GeneratedRegex(@"\0-smp\0([0-9]+)")]
     private static partial Regex CpuCount();
+
+    [GeneratedRegex(@"/[^\0=]+-swtpm\.sock")]
+    private static partial Regex TpmSocket();
 
     [GeneratedRegex("""(/[^\0"=]+)/master-key\.aes""")]
     private static partial Regex MasterKey();

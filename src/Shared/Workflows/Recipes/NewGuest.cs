@@ -43,6 +43,7 @@ internal static class NewGuest
         if (await GuestHardware.FixAsync(recipe.Name, parameters, nodes, cluster, cancellation))
         {
             parameters.TryAdd("profile", "linux");
+            GuestBackups.BeginSeries(parameters, storage.Status);
             objects[0].Resource.Parameters.MergeFrom(parameters);
         }
 

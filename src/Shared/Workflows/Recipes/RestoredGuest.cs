@@ -22,6 +22,7 @@ internal static class RestoredGuest
         var (node, backup) = await FindAsync(recipe.Backup, pool, cluster, cancellation);
         var name = Storage.CheckName(recipe.Name.Length > 0 ? recipe.Name : backup.Guest);
         var parameters = ParametersOf(recipe, backup, name);
+        GuestBackups.BeginSeries(parameters, storage.Status);
         var volumes = GuestObjects.VolumesOf(parameters);
         if (storage.All.Any(one => one.Resource is not null && one.Name() == name)
             || storage.Pools.Any(one => one.Stored.Intersect(volumes).Any()))
@@ -47,7 +48,7 @@ internal static class RestoredGuest
 
     private static Dictionary<string, string> ParametersOf(RestoredGuestRecipe recipe, GuestBackup backup, string name)
     {
-        var isCopy = name != backup.Guest;
+        var isCopy = recipe.Name.Length > 0;
         var network = GuestObjects.Network(recipe.Network);
         if (!isCopy && network.Values.Any(value => value.Length > 0))
         {
@@ -66,8 +67,6 @@ internal static class RestoredGuest
             parameters["bridges"] = string.Join(',', recipe.Bridges);
         }
 
-        // Its retention must not remove the backup that it came from, which may be the last good one.
-        parameters["backup-series"] = $"from-{backup.Time.ToDateTime():s}Z";
         var disks = parameters.GetValueOrDefault("volumes", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         parameters["volumes"] = string.Join(',', disks.Select((_, index) => $"{name}-disk{index}"));
         parameters["state-volume"] = parameters.ContainsKey("state-volume") ? $"{name}-state" : "";

@@ -10,15 +10,29 @@ public static class GuestBackups
         string directory, IEnumerable<string> nodes, IClusterReader cluster, CancellationToken cancellation)
     {
         var found = new List<(string Node, GuestBackup Backup)>();
-        foreach (var node in nodes)
+        await foreach (var answer in Task.WhenEach(nodes.Select(ListOnAsync)))
+        {
+            found.AddRange(await answer);
+            if (found.Exists(one => one.Backup.Path == directory.TrimEnd('/')))
+            {
+                // No host can have a newer one, so a mount that hangs on another need not be waited for.
+                break;
+            }
+        }
+
+        return [.. found.OrderBy(one => one.Backup.Time).ThenBy(one => one.Node).DistinctBy(one => one.Backup.Path)];
+
+        async Task<IEnumerable<(string, GuestBackup)>> ListOnAsync(string node)
         {
             var request = new ListGuestBackupsRequest { Node = node, Directory = directory };
             var answer = await cluster.AskGuestHostAsync(
                 (driver, options) => driver.ListGuestBackupsAsync(request, options), cancellation)
                 ?? throw Mistakes.Refused("", $"The libvirt driver of {node} knows no backups", "Upgrade it.");
-            found.AddRange(answer.Backups.Select(backup => (node, backup)));
+            return answer.Backups.Select(backup => (node, backup));
         }
-
-        return [.. found.DistinctBy(one => one.Backup.Path).OrderBy(one => one.Backup.Time)];
     }
+
+    /// <summary>Keeps a new guest's retention away from the backups of an earlier guest of its name.</summary>
+    public static void BeginSeries(Dictionary<string, string> parameters, GetStatusResponse now) =>
+        parameters["backup-series"] = $"since-{now.Time?.ToDateTime():s}Z";
 }
