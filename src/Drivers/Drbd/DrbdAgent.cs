@@ -134,8 +134,10 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     /// </summary>
     private async Task AdoptAsync(DrbdResource resource, DrbdLocalNode local, CancellationToken cancellationToken)
     {
+        // drbdadm would attach a disk that DRBD has dropped for its errors.
         if (!_rights.IsActive || _configured.ContainsKey(resource.Name)
-            || await _parts.Module.LookAsync(resource.Spec.Name, cancellationToken) is null)
+            || await _parts.Module.LookAsync(resource.Spec.Name, cancellationToken) is not { } state
+            || state.Disks.Any(disk => disk.IsLost))
         {
             return;
         }

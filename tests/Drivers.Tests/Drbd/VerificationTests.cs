@@ -64,6 +64,22 @@ public sealed class VerificationTests : IDisposable
         Finding.Promoted, await FollowAsync(Start(), Differing, State("Primary", "Off"), State("Primary")));
 
     [Theory]
+    [InlineData("Primary", "Established", "Diskless", true)]
+    [InlineData("Secondary", "SyncSource", "Inconsistent", true)]
+    [InlineData("Secondary", "Established", "Diskless", false)]
+    public async Task SuspectCopy_WhenTheTrustedDiskFails_HasTakenOverOnceItIsRead(
+        string peerRole, string link, string peerDisk, bool hasTakenOver)
+    {
+        var alone = State("Secondary") with
+        {
+            Connections = [new(0, "Connected", peerRole)],
+            Replications = [new(0, 0, link, peerDisk, 0, 1024)],
+        };
+
+        Assert.Equal(hasTakenOver ? Finding.Promoted : Finding.Suspect, await FollowAsync(Start(), Differing, alone));
+    }
+
+    [Theory]
     [InlineData("", "Off", false, false)]
     [InlineData("take-over", "Established", true, false)]
     [InlineData("take-over", "Off", true, false)]

@@ -22,6 +22,13 @@ internal sealed class LocalPool(string name, IStatePublisher state)
     public async Task<PoolContents?> ReadAsync(CancellationToken deadline)
     {
         var group = await Lvm.ListAsync("vgs", "vg_size,vg_free", Group, deadline);
+        if (group.Contains('\n', StringComparison.Ordinal))
+        {
+            var disks = await Lvm.ListAsync("pvs", "pv_name", Group, deadline);
+            var names = string.Join(" and ", disks.Split('\n', StringSplitOptions.TrimEntries));
+            throw new ResourceActionException($"{names} each have a group {Group}: remove the disk that was replaced");
+        }
+
         var contents = group.Length == 0
             ? null
             : PoolContents.Read(group, await Lvm.ListAsync("lvs", "lv_name,lv_size,lv_tags", Group, deadline));
@@ -64,9 +71,12 @@ internal sealed class LocalPool(string name, IStatePublisher state)
     }
 
     /// <summary>Makes a volume's copy ready for DRBD; returns whether it is a new one.</summary>
-    public Task<bool> ProvideAsync(string volume, long sizeMiB, int minor, CancellationToken deadline) => ChangeAsync(
+    /// <remarks>Without a size, only a copy that exists is taken.</remarks>
+    public Task<bool> ProvideAsync(string volume, long? newMiB, int minor, CancellationToken deadline) => ChangeAsync(
         async contents =>
         {
+            var sizeMiB = newMiB ?? contents.Parts.GetValueOrDefault(volume)?.SizeMiB
+                ?? throw new ResourceActionException($"a new copy of {volume} needs the pool on the other host");
             var steps = CopySteps.Missing(contents, volume, sizeMiB);
             if (contents.Parts.Keys.Any(part => !File.Exists(PathOf(name, part))))
             {

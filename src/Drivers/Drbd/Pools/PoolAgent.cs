@@ -15,6 +15,8 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
     /// <summary>What the store has for each running pool and declared path, so that monitors need not ask.</summary>
     private readonly ConcurrentDictionary<(string Pool, string Path), DiskRecord> _records = [];
 
+    private readonly MissingCopies _missing = new();
+
     public string Name => PoolCatalogue.Pool.Name;
 
     public bool ChecksItself => true;
@@ -101,9 +103,11 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         try
         {
             // LVM cannot be killed while it waits for a dying disk, so the wait ends without it.
-            if (await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline) is not null)
+            if (await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline) is { } contents)
             {
-                return await WrongDiskAsync(pool, operation, deadline).WaitAsync(operation.Timeout / 4, deadline);
+                var peer = PoolSpec.Read(name, operation.Parameters).Hosts.First(host => host.Node != operation.Node);
+                return await WrongDiskAsync(pool, operation, deadline).WaitAsync(operation.Timeout / 4, deadline)
+                    ?? _missing.ProblemOf(name, contents, new(operation.Nodes, peer.Node));
             }
 
             trouble = _records.GetValueOrDefault((name, DeclaredDisk(operation))) is { Disk: [_, ..] disk }

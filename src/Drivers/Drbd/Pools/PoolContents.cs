@@ -47,6 +47,11 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
             .Select(part => part.Replace(MetadataSuffix, "", StringComparison.Ordinal)).Distinct()
             .Order(StringComparer.Ordinal).Select(volume => $" {volume}={SizeOf(volume)}"));
 
+    /// <summary>Reads the sizes of the allocated volumes from that attribute.</summary>
+    public static Dictionary<string, long> VolumesIn(string attribute) => Words(attribute)
+        .Select(word => word.Split('=')).Where(pair => pair is [_, not "0"])
+        .ToDictionary(pair => pair[0], pair => long.Parse(pair[1], CultureInfo.InvariantCulture));
+
     private static bool IsGrowth(string part) => part.EndsWith(GrowthSuffix, StringComparison.Ordinal);
 
     private static string[] Words(string line) => line.Split([' ', ',', '\n'], StringSplitOptions.RemoveEmptyEntries);

@@ -17,7 +17,7 @@ internal static class FindingPolicy
     {
         Finding.None when state.CopiesDiffer => state.IsPrimary ? Finding.Trusted : Finding.Suspect,
         Finding.Trusted when state.IsInSync => Finding.None,
-        Finding.Suspect when state.IsPrimary => Finding.Promoted,
+        Finding.Suspect when state.IsPrimary || StandsInForAPeer(state) => Finding.Promoted,
         Finding.Suspect when state.IsInSync && isRechecked => Finding.None,
         _ => known,
     };
@@ -60,5 +60,14 @@ internal static class FindingPolicy
                 $"Check both disks, then name the copy that is right: {repair} NODE")
             { IsCritical = true },
         };
+    }
+
+    /// <summary>Whether this copy serves a primary that has lost its disk, or is copied over the trusted one.</summary>
+    private static bool StandsInForAPeer(DrbdState state)
+    {
+        var servesPrimary = state.Connections.Any(peer => peer.PeerRole == "Primary")
+            && state.Replications.Any(peer => peer is { PeerDisk: "Diskless" or "Failed", IsClient: false });
+        var isSource = state.Replications.Any(peer => peer.State == "SyncSource");
+        return state.IsUpToDate && !state.Replications.Any(peer => peer.IsCurrent) && (servesPrimary || isSource);
     }
 }

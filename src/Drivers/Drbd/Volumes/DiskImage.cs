@@ -11,9 +11,16 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
 {
     private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", TimeSpan.FromDays(1));
 
-    public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline) => File.Exists(path)
-        ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
-        : throw new ResourceActionException($"there is no file {path}");
+    public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline)
+    {
+        var image = File.Exists(path)
+            ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
+            : throw new ResourceActionException($"there is no file {path}");
+        // What is missing from the end of a file would be copied as zeros. Code 3 only means wasted space.
+        return image.Format == "qcow2" && (await QemuImg.TryRunAsync(deadline, "check", path)).ExitCode is not (0 or 3)
+            ? throw new ResourceActionException($"{path} is damaged or cut short: see 'qemu-img check'")
+            : image;
+    }
 
     private static bool HasOnlyExtentsIn(string path, JsonElement info) =>
         info.TryGetProperty("format-specific", out var more) && more.GetProperty("data").GetProperty("extents")

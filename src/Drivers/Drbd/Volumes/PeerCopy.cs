@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Pools;
 
 namespace Microkernel.Drivers.Drbd.Volumes;
 
@@ -22,8 +23,20 @@ internal sealed class PeerCopy(IEnumerable<NodeFacts> nodes, string peer)
         }
     }
 
+    /// <summary>Returns the size for a new copy. Space beyond the peer's would be neither erased nor copied.</summary>
+    /// <returns>Null if the peer does not report its pool.</returns>
+    public long? SizeOfNewCopy(VolumeSpec volume) =>
+        DeviceMiB(volume.Name) ?? StoredIn(volume.Pool)?.GetValueOrDefault(volume.Name, volume.SizeMiB);
+
+    /// <summary>Returns the volumes that the peer stores and does not run, which nothing would copy.</summary>
+    public IEnumerable<string> StoppedIn(string pool) =>
+        StoredIn(pool)?.Keys.Where(volume => DeviceMiB(volume) is null) ?? [];
+
+    private Dictionary<string, long>? StoredIn(string pool) =>
+        Reported($"pool:{pool}") is [_, ..] text ? PoolContents.VolumesIn(text) : null;
+
     /// <summary>Returns the size of the volume's device; null where it does not run.</summary>
-    public long? DeviceMiB(string volume) =>
+    private long? DeviceMiB(string volume) =>
         long.TryParse(Reported($"volume:{volume}")?.Split(' ')[0], out var size) && size > 0 ? size : null;
 
     private string? Reported(string attribute) =>

@@ -204,7 +204,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
                 break;
             // A copy that DRBD has dropped for its errors is not attached again.
             case VolumeTask.Refill
-                when await pool.ProvideAsync(name, peer.DeviceMiB(name) ?? sizeMiB, MinorOf(resource), ended):
+                when await pool.ProvideAsync(name, peer.SizeOfNewCopy(tasks.Volume), MinorOf(resource), ended):
                 _copyMiB = 0;
                 await Creation.ForgetErasingAsync(ended);
                 await DrbdParts.Drbdadm.RunAsync(ended, "attach", name);

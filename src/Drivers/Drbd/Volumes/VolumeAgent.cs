@@ -130,13 +130,12 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         var number = await _numbers.TakeAsync(name, deadline);
         var creation = new VolumeCreation(name, parts, setup.Session);
         await creation.PrepareAsync(deadline);
-        // Space beyond the peer's device would be neither erased nor copied.
         var peer = new PeerCopy(start.Nodes, pool.Hosts.First(host => host.Node != node).Node);
-        sizeMiB = peer.DeviceMiB(name) ?? sizeMiB;
+        var newMiB = peer.SizeOfNewCopy(volume) ?? (creation.IsPending ? sizeMiB : null);
         if (await new LocalPool(poolName, setup.State)
-            .ProvideAsync(name, sizeMiB, VolumeSpec.FirstMinor + number, deadline))
+            .ProvideAsync(name, newMiB, VolumeSpec.FirstMinor + number, deadline) && newMiB is { } allocatedMiB)
         {
-            await creation.TryEraseAsync(volume.Disk, sizeMiB, start.Timeout / 4, deadline);
+            await creation.TryEraseAsync(volume.Disk, allocatedMiB, start.Timeout / 4, deadline);
         }
 
         var hostName = await File.ReadAllTextAsync("/proc/sys/kernel/hostname", deadline);

@@ -68,6 +68,7 @@ public static class Headlines
         ["MK-PATHS-MISSING"] = "% has lost a path",
         ["MK-PATRONI-MEMBER"] = "A member of % cannot be the primary",
         ["MK-PLANNER"] = "The planner fails",
+        ["MK-POOL-COPIES"] = "Pool % has a stopped volume with only one copy",
         ["MK-POOL-DISK"] = "A host does not have pool % on the declared disk",
         ["MK-POOL-SECTORS"] = "The disks of pool % have different sector sizes",
         ["MK-QUORUM-LOST"] = "The quorum is lost",

@@ -1,0 +1,32 @@
+using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Pools;
+using Microkernel.Drivers.Drbd.Volumes;
+
+namespace Microkernel.Drivers.Drbd.Tests;
+
+/// <summary>What a host with a new disk learns from the other host.</summary>
+public sealed class PeerCopyTests
+{
+    [Theory]
+    [InlineData("500 400 data=64", "32 Primary complete", 32L)]
+    [InlineData("500 400 data=64", "", 64L)]
+    [InlineData("500 500", "", 128L)]
+    [InlineData("", "", null)]
+    public void NewCopy_OfAVolumeThatHasYetToGrow_IsNoLargerThanThePeers(string pool, string volume, long? size) =>
+        Assert.Equal(size, Peer(pool, volume).SizeOfNewCopy(new("data", "fast", 128)));
+
+    [Theory]
+    [InlineData("", "Only the other host of fast has a copy of data.")]
+    [InlineData("64 Primary complete", null)]
+    public void Volume_ThatOnlyThePeerHas_IsReportedIfItStaysStopped(string volume, string? message)
+    {
+        var missing = new MissingCopies();
+        var (empty, peer) = (PoolContents.Read("0 0", ""), Peer("500 400 data=64", volume));
+
+        Assert.Null(missing.ProblemOf("fast", empty, peer));
+        Assert.Equal(message, missing.ProblemOf("fast", empty, peer)?.Message);
+    }
+
+    private static PeerCopy Peer(string pool, string volume) =>
+        new([new NodeFacts { Name = "n1", Attributes = { ["pool:fast"] = pool, ["volume:data"] = volume } }], "n1");
+}
