@@ -21,9 +21,9 @@ public sealed class StockBackupTests(KeptCluster kept) : StockTest(kept)
         await MkctlAsync("vm backup debian --to /var/backups");
 
         Assert.Matches("debian .* frozen", await MkctlAsync("vm backups /var/backups"));
+        await HangsAsync(host);
         await MkctlAsync(
             "vm restore /var/backups/office/debian --pool fast --name copy --bridge br0 --address 10.1.4.21/24");
-        await HangsAsync(host);
         var log = await SshAsync("10.1.4.21", "test -s file1 && dmesg | grep EXT4");
         Assert.DoesNotMatch("recover|orphan|error", log);
         await DeleteGuestsAsync("copy");
@@ -47,9 +47,16 @@ public sealed class StockBackupTests(KeptCluster kept) : StockTest(kept)
         await MkctlAsync("vm backup saved");
         await MkctlAsync("vm backup saved");
         Assert.Equal("2", await host.ShellAsync("ls /backup/office/saved | wc -l", Cancellation));
-        var metrics = await host.RunAsync("curl --silent localhost:7480/metrics");
-        string[] names = ["guest_cpu_seconds_total", "guest_last_backup_timestamp_seconds", "pool_free_bytes"];
-        Assert.All(names, name => Assert.Matches($"(?m)^microkernel_{name}{{.*}} [1-9]", metrics));
+        await host.RunAsync(
+            "systemd-run -p Type=forking qemu-nbd --fork -rk /run/read $(ls /backup/*/*/*/*.qcow2 | head -1)");
+        await MkctlAsync("vm backup saved");
+        Assert.Equal("3", await host.ShellAsync("ls /backup/office/saved | wc -l", Cancellation));
+        // A scrape leaves out a driver that needs more than a second, as an emulated one often does.
+        await host.RunAsync("""
+            for name in guest_cpu_seconds_total guest_last_backup_timestamp_seconds pool_free_bytes; do
+                until curl --silent localhost:7480/metrics | grep "^microkernel_$name{.*} [1-9]"; do sleep 2; done
+            done
+            """);
 
         var frozen = host.RunAsync("until ls -d /backup/*/*/*.partial; do :; done; fsfreeze --freeze /backup");
         var interrupted = RefusedAsync("vm backup saved", "interrupted");
@@ -61,6 +68,22 @@ public sealed class StockBackupTests(KeptCluster kept) : StockTest(kept)
         await host.RunAsync("fsfreeze --unfreeze /backup");
         Assert.Equal(1, await BootsAsync("saved", host));
         await DeleteGuestsAsync("saved");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Driver_StoppedDuringABackup_LeavesNoExportToFillTheHost()
+    {
+        await CreateGuestAsync("long", size: "100G");
+        var host = await HostOfAsync("long");
+        await MkctlAsync("set long backup-directory=/var/backups");
+        await host.RunAsync("until pgrep qemu-img; do sleep 2; done; virsh domjobinfo long | grep Backup");
+
+        await host.RunAsync($"systemctl stop {ClusterPrograms.LibvirtDriver}");
+
+        await host.RunAsync("until virsh domjobinfo long | grep None; do sleep 2; done");
+        await host.RunAsync($"systemctl start {ClusterPrograms.LibvirtDriver}");
+        Assert.Equal(1, await BootsAsync("long", host));
+        await DeleteGuestsAsync("long");
     }
 
     private async Task HangsAsync(SystemdHost host)

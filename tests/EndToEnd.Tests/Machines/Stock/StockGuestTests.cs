@@ -61,8 +61,8 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
 
         await HostOfAsync("efi", notOn: Cluster.Beside(first));
         Assert.Equal($"boots=2 resets={resets + 1}", await PrintsAsync(first, "boots=. resets=."));
-        await DeleteGuestsAsync("efi");
         await BootAsync(Cluster.Beside(first));
+        await DeleteGuestsAsync("efi");
 
         static async Task<string> PrintsAsync(SystemdHost host, string pattern) => (await host.ShellAsync(
             $"socat -u UNIX:/run/microkernel-guests/efi.tty - | grep -aom1 '{pattern}'", Cancellation)).Trim();

@@ -40,10 +40,7 @@ public sealed class StockHostTests(KeptCluster kept) : StockTest(kept)
             await CreateGuestAsync(guest, "--no-wait");
             await Cluster.Admin.ApplyAsync(
                 $"kind: Location\nmetadata: {{ name: {guest} }}\nspec: {{ resource: {guest}, node: n2, score: 50 }}");
-        }
-
-        foreach (var guest in guests)
-        {
+            // One at a time: an emulated processor cannot start four guests within their timeout.
             await PlaceAsync(guest, N2);
         }
 
