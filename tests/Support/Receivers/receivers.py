@@ -3,8 +3,10 @@
 usage: receivers.py ADDRESS FOLDER STARTTLS_PORT IMPLICIT_TLS_PORT PLAIN_PORT HTTP_PORT HTTPS_PORT
 
 FOLDER has server.pem with certificate and key, and gets received.jsonl once all ports are open. Mail over TLS needs the login
-ha / s3cret-word, nobody@ is refused, and later@ deferred. HTTP answers 200, or the status that the path ends in.
+ha / s3cret-word, nobody@ is refused, and later@ deferred. A mail to scanned@ is confirmed when the next one arrives.
+HTTP answers 200, or the status that the path ends in.
 """
+import asyncio
 import email
 import email.policy
 import http.server
@@ -33,6 +35,9 @@ def keep(**received):
 
 
 class Mail:
+    def __init__(self):
+        self.next_mail = asyncio.Event()
+
     async def handle_RCPT(self, server, session, envelope, recipient, options):
         if recipient.startswith("nobody@"):
             return "550 no such user"
@@ -45,6 +50,10 @@ class Mail:
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
         keep(by="mail", to=",".join(envelope.rcpt_tos), subject=mail["subject"], text=mail.get_content(),
              helo=session.host_name, id=mail["message-id"], headers=",".join(mail.keys()))
+        if envelope.rcpt_tos[0].startswith("scanned@"):
+            self.next_mail.clear()
+            await self.next_mail.wait()
+        self.next_mail.set()
         return "250 queued"
 
 

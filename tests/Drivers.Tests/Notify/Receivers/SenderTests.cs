@@ -37,6 +37,23 @@ public sealed class SenderTests(RealReceivers receivers) : IClassFixture<RealRec
         Assert.Equal((_message.Summary, "ops@example.org"), (Assert.Single(Mails)["subject"], Mails[0]["to"]));
     }
 
+    [Fact]
+    public async Task Mail_WhoseServerScansItForMinutes_IsNotGivenUp()
+    {
+        var (mail, time) = (Mail(receivers.Plain), new ManualTime());
+        (mail.Tls, mail.To[0]) = (MailTls.None, "scanned@example.org");
+        var sent = Senders.SendAsync(
+            new Receiver { Spec = new() { Mail = mail } }, _message, time, TestContext.Current.CancellationToken);
+        await Eventually.TrueAsync(() => Mails.Count == 1, "the mail");
+
+        time.Advance(TimeSpan.FromMinutes(9));
+        mail = Mail(receivers.Plain);
+        mail.Tls = MailTls.None;
+        await SendAsync(new AlertSpec { Mail = mail });
+
+        Assert.True((await sent).IsDelivered);
+    }
+
     [Theory]
     [InlineData("password", "refuses the login of ha")]
     [InlineData("authority", "certificate is not trusted")]
