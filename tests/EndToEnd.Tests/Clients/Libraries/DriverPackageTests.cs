@@ -14,7 +14,7 @@ public sealed class DriverPackageTests : IDisposable
     [Fact]
     public async Task Driver_BuiltFromTheNuGetPackage_PassesVerify()
     {
-        var driver = await BuiltLibraries.CompileAsync(
+        var driver = await BuiltLibraries.Current.CompileAsync(
             _folder.Path, "microkernel-driver-process", "Microkernel.Driver", $"{Samples}/csharp");
 
         await AssertVerifiedAsync(driver, "--pid-dir", _folder.File("pids"));
@@ -25,7 +25,7 @@ public sealed class DriverPackageTests : IDisposable
     {
         await Shell.RunAsync(_folder.Path, $"""
             /usr/bin/python3 -m venv --system-site-packages --without-pip env
-            env/bin/python -m pip install --no-index {await BuiltLibraries.FileAsync("python")}
+            env/bin/python -m pip install --no-index {await BuiltLibraries.Current.FileAsync("python")}
             cp {Samples}/python/*_driver.py .
             """);
 

@@ -14,21 +14,22 @@ internal sealed record Sample(IReadOnlyList<string> Command, IReadOnlyDictionary
         Repository.Root, "tests", "EndToEnd.Tests", "Clients", "Libraries", "python-current");
 
     /// <summary>Returns the folder of a client's source.</summary>
-    public static string Source(string language) => Path.Combine(Repository.Root, "samples", "clients", language);
+    public static string Source(string language) => BuiltLibraries.Current.SampleOf(language);
 
-    public static async Task<Sample> MakeAsync(string language, string folder)
+    public static async Task<Sample> MakeAsync(string language, string folder, BuiltLibraries? libraries = null)
     {
-        var source = Source(language);
+        libraries ??= BuiltLibraries.Current;
+        var source = libraries.SampleOf(language);
         switch (language)
         {
             case "python":
                 Require("/usr/lib/python3/dist-packages/grpc");
-                return await InstallAsync("/usr/bin/python3", folder);
+                return await InstallAsync("/usr/bin/python3", folder, libraries);
             case "python-current":
-                return await InstallAsync(CurrentPython, folder);
+                return await InstallAsync(CurrentPython, folder, libraries);
             case "python-current-pure":
                 // As where protobuf has no machine code.
-                return await InstallAsync(CurrentPython, folder) with
+                return await InstallAsync(CurrentPython, folder, libraries) with
                 {
                     Variables =
                         new Dictionary<string, string> { ["PROTOCOL_BUFFERS_PYTHON_IMPLEMENTATION"] = "python" },
@@ -37,7 +38,7 @@ internal sealed record Sample(IReadOnlyList<string> Command, IReadOnlyDictionary
                 Require("/usr/bin/npm");
                 await Shell.RunAsync(folder, $"""
                     cp {source}/*.json {source}/*.ts .
-                    npm install --no-audit --no-fund {await BuiltLibraries.FileAsync("npm")}
+                    npm install --no-audit --no-fund {await libraries.FileAsync("npm")}
                     npm run build
                     """);
                 return new Sample(["/usr/bin/node", Path.Combine(folder, "build", "client.js")], Nothing);
@@ -49,7 +50,7 @@ internal sealed record Sample(IReadOnlyList<string> Command, IReadOnlyDictionary
                 return new Sample([Path.Combine(folder, "client")], Nothing);
             default:
                 return new Sample(
-                    [await BuiltLibraries.CompileAsync(folder, "client", "Microkernel.Client", source)], Nothing);
+                    [await libraries.CompileAsync(folder, "client", "Microkernel.Client", source)], Nothing);
         }
     }
 
@@ -80,12 +81,12 @@ internal sealed record Sample(IReadOnlyList<string> Command, IReadOnlyDictionary
     /// <summary>
     /// Without an index, pip fails unless the package accepts the grpcio and protobuf that this Python has.
     /// </summary>
-    private static async Task<Sample> InstallAsync(string python, string folder)
+    private static async Task<Sample> InstallAsync(string python, string folder, BuiltLibraries libraries)
     {
         await Shell.RunAsync(folder, $"""
             {python} -m venv --system-site-packages --without-pip env
-            env/bin/python -m pip install --no-index {await BuiltLibraries.FileAsync("python")}
-            cp {Source("python")}/client.py .
+            env/bin/python -m pip install --no-index {await libraries.FileAsync("python")}
+            cp {libraries.SampleOf("python")}/client.py .
             """);
         return new Sample([Path.Combine(folder, "env", "bin", "python"), Path.Combine(folder, "client.py")], Nothing);
     }

@@ -1,3 +1,5 @@
+using Microkernel.Clients.Tests.Libraries;
+
 namespace Microkernel.Clients.Tests.Samples;
 
 /// <summary>The clients of docs/api/clients.md, with the built packages, against a real core.</summary>
@@ -11,10 +13,26 @@ public sealed class SampleTests(ClusterOfOne cluster)
     [InlineData("typescript")]
     [InlineData("go")]
     [InlineData("csharp")]
-    public async Task Client_WithCertificateAndWithToken_ListsStopsAndFollows(string language)
+    public Task Client_WithCertificateAndWithToken_ListsStopsAndFollows(string language) =>
+        PlayAsync(language, BuiltLibraries.Current, resource: language);
+
+    [Theory]
+    [InlineData("python")]
+    [InlineData("typescript")]
+    [InlineData("go")]
+    [InlineData("csharp")]
+    public async Task ReleasedClient_WithTheLibraryOfItsRelease_ListsStopsAndFollows(string language)
+    {
+        using var checkout = new TestFolder();
+        await Shell.RunAsync(Repository.Root, $"git archive f2092095 | tar --extract --directory {checkout.Path}");
+
+        await PlayAsync(language, new(checkout.Path), resource: $"{language}-released");
+    }
+
+    private async Task PlayAsync(string language, BuiltLibraries libraries, string resource)
     {
         var folder = Directory.CreateTempSubdirectory("client-");
-        var sample = await Sample.MakeAsync(language, folder.FullName);
+        var sample = await Sample.MakeAsync(language, folder.FullName, libraries);
         var server = new Dictionary<string, string>
         {
             ["MICROKERNEL_SERVER"] = cluster.Node.Address,
@@ -27,19 +45,19 @@ public sealed class SampleTests(ClusterOfOne cluster)
             ["MICROKERNEL_CERT"] = cluster.Node.Pki.AdminCertificate,
             ["MICROKERNEL_KEY"] = cluster.Node.Pki.AdminKey,
         };
-        await cluster.DeclareAsync(language);
+        await cluster.DeclareAsync(resource);
 
         var refused = await sample.RunAsync(server, "list");
         var before = (await sample.RunAsync(certificate, "list")).Succeeded().Output;
-        (await sample.RunAsync(token, "stop", language)).Succeeded();
+        (await sample.RunAsync(token, "stop", resource)).Succeeded();
         var after = (await sample.RunAsync(token, "list")).Succeeded().Output;
         var events = await sample.FirstLineAsync(certificate, Path.Combine(folder.FullName, "events"), "events");
 
         Assert.NotEqual(0, refused.ExitCode);
         Assert.Contains(
             "this call needs a certificate or a token of the cluster", refused.Error, StringComparison.Ordinal);
-        Assert.Contains($"{language} ocf:heartbeat:Dummy started\n", before, StringComparison.Ordinal);
-        Assert.Contains($"{language} ocf:heartbeat:Dummy stopped\n", after, StringComparison.Ordinal);
+        Assert.Contains($"{resource} ocf:heartbeat:Dummy started\n", before, StringComparison.Ordinal);
+        Assert.Contains($"{resource} ocf:heartbeat:Dummy stopped\n", after, StringComparison.Ordinal);
         Assert.Matches(@"^\d+ [A-Z]\w+ ", events);
         if (language != "go")
         {

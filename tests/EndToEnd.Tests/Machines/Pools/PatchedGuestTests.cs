@@ -10,7 +10,7 @@ public sealed class PatchedGuestTests : GuestTest
     [Fact(Explicit = true)]
     public async Task PythonSample_CreatesAGuestAndPatchesBothHosts_WhileTheGuestKeepsRunning()
     {
-        var library = LabPaths.OnHost(await BuiltLibraries.FileAsync("python"));
+        var library = LabPaths.OnHost(await BuiltLibraries.Current.FileAsync("python"));
         await FormAsync(ClusterPrograms.LibvirtDriver);
         await StartLibvirtAsync();
         await MkctlAsync(CreatePool);
