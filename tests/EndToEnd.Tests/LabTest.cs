@@ -19,8 +19,7 @@ public abstract class LabTest
     {
         var missing = await LabRequirements.MissingAsync();
         Assert.SkipWhen(missing is not null, missing ?? "");
-        return await Lab.StartAsync(
-            new LabOptions { Topology = topology ?? LabTopology.Demo }, Cancellation);
+        return await TestLab.StartAsync(topology ?? LabTopology.Demo);
     }
 
     /// <summary>Cuts the power of hosts at once, and turns them on again.</summary>

@@ -27,7 +27,7 @@ public sealed class Lab : IAsyncDisposable
     {
         (Directory, Topology, _site, _launcher, KeepDirectory) = (directory, topology, site, launcher, keepDirectory);
         // By way of /proc, as a socket's path may have 107 bytes and the directory's may have more.
-        Bmc = new BmcClient($"/proc/{site.Launcher}/cwd/{SiteDaemon.BmcSocket}");
+        Bmc = new BmcClient($"/proc/{site.Launcher}/cwd/{SiteDaemon.BmcSocket}", Faults);
         AgentSocket = $"/proc/{site.Launcher}/cwd/{SiteDaemon.AgentSocket}";
         RelaySocket = $"/proc/{site.Launcher}/cwd/{SiteDaemon.RelaySocket}";
         Links = new LinkFaults(this);
@@ -36,6 +36,9 @@ public sealed class Lab : IAsyncDisposable
             h => h.HasSystemd ? new SystemdHost(this, h) : h.Machine is null ? new Host(this, h)
                 : new VirtualMachine(this, h));
     }
+
+    /// <summary>Raised before the hosts are ended, while their logs are still there.</summary>
+    public event EventHandler? Ending;
 
     /// <summary>Gets the folder of the lab: disks, logs, sockets.</summary>
     public string Directory { get; }
@@ -54,6 +57,9 @@ public sealed class Lab : IAsyncDisposable
 
     /// <summary>Gets the means to cut networks.</summary>
     public LinkFaults Links { get; }
+
+    /// <summary>Gets what was done to it from this process.</summary>
+    public InjectedFaults Faults { get; } = new();
 
     /// <summary>Gets or sets whether the folder is kept when the lab ends, for its logs.</summary>
     public bool KeepDirectory { get; set; }
@@ -124,6 +130,7 @@ public sealed class Lab : IAsyncDisposable
     /// <summary>Ends every process of the lab, waits until they are gone, and removes its folder.</summary>
     public async ValueTask DisposeAsync()
     {
+        Ending?.Invoke(this, EventArgs.Empty);
         await _site.EndAsync();
         _launcher?.Dispose();
         Links.Dispose();

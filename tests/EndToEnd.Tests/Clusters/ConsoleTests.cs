@@ -27,9 +27,11 @@ public sealed class ConsoleTests : InstancesTest
     }
 
     [Fact]
+    [Expects(Harm.Fencing)]
     public Task DailyTasks_OfTheManual_AreDoneWithoutYamlOrShell() => PlayOnClusterAsync("daily");
 
     [Fact]
+    [Expects(Harm.Fencing)]
     public Task Tasks_MovesAndAFailover_AreDoneInTheBrowser() =>
         PlayOnClusterAsync("tasks", "migration.yaml", "promotable.yaml");
 

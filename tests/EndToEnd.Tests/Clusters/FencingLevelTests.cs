@@ -4,6 +4,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 /// <summary>Levels, redundant power, and devices that let nodes in.</summary>
+[Expects(Harm.Fencing)]
 public sealed class FencingLevelTests : ClusterTest
 {
     private const string BrokenSocket = "parameters: { socket: /nowhere }";

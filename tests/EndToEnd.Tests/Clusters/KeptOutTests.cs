@@ -6,6 +6,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 /// <summary>What keeps a running host out, or out of a network, is named on the other nodes.</summary>
+[Expects(Harm.Fencing)]
 public sealed class KeptOutTests : ClusterTest
 {
     [Fact]

@@ -3,6 +3,7 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
+[Expects(Harm.Fencing)]
 public sealed class OperatorFencingTests : ClusterTest
 {
     [Fact]

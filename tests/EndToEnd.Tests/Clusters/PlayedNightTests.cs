@@ -12,6 +12,7 @@ namespace Microkernel.EndToEnd.Tests.Clusters;
 /// Many failures over three hosts, the last of them a loss of all power. Somebody who was asleep finds the cause of
 /// each with mkctl alone. There are ten, and twenty in <c>make night</c>.
 /// </summary>
+[Expects(Harm.Fencing)]
 public sealed class PlayedNightTests : ClusterTest
 {
     private const string Witness = CoreConfiguration.Witness;

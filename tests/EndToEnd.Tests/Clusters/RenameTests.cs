@@ -8,6 +8,7 @@ namespace Microkernel.EndToEnd.Tests.Clusters;
 public sealed class RenameTests : ClusterTest
 {
     [Fact]
+    [Expects(Harm.Fencing)]
     public async Task ResourcesAndANode_Renamed_TheServiceRunsOnAndTheNodeIsFencedByItsOldPlug()
     {
         await using var running = await StartClusterAsync();

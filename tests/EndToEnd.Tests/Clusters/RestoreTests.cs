@@ -8,6 +8,7 @@ namespace Microkernel.EndToEnd.Tests.Clusters;
 /// <summary>
 /// The disaster of docs/operator-guide/backup.md: every node has lost its log, and there is a backup.
 /// </summary>
+[Expects(Harm.Fencing)]
 public sealed class RestoreTests : ClusterTest
 {
     private const string Backup = "/run/lab/vmcluster.mkb";

@@ -5,6 +5,7 @@ using Microkernel.EndToEnd.MachineTests;
 namespace Microkernel.EndToEnd.Tests.Diskless;
 
 /// <summary>Hosts of namespaces with one settings file; <c>NetworkBootTests</c> has the same on machines.</summary>
+[Expects(Harm.Fencing)]
 public sealed class BootTokenTests : LabTest
 {
     private const string Stateless = DisklessCluster.Stateless;

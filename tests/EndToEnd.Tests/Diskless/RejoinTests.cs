@@ -7,6 +7,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Diskless;
 
 /// <summary>Nodes that come back with their keys and an empty data directory, as after a new disk.</summary>
+[Expects(Harm.Fencing)]
 public sealed class RejoinTests : ClusterTest
 {
     [Fact]

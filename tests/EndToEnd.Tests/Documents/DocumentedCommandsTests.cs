@@ -10,6 +10,7 @@ namespace Microkernel.EndToEnd.Tests.Documents;
 /// What the documents tell an operator to type is typed, on a node of the demonstration's cluster, in the order of the
 /// documents.
 /// </summary>
+[Expects(Harm.Fencing)]
 public sealed class DocumentedCommandsTests : ClusterTest
 {
     // Programs that are there on a real node; files that a reader would have; folders of the machine that stay as they

@@ -11,6 +11,7 @@ namespace Microkernel.EndToEnd.Tests.Documents;
 /// Follows the manual's main procedures on hosts with systemd. Shell blocks are read from the pages, and the steps that
 /// a page gives in prose are written out here.
 /// </summary>
+[Expects(Harm.Fencing)]
 public sealed class ManualTests : LabTest, IAsyncLifetime
 {
     private const string SaveBackup = "tar -cPf /srv/shared/backup.tar /var/backups/vmcluster.mkb /root/passphrase";

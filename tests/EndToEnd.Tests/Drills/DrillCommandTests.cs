@@ -100,6 +100,7 @@ public sealed class DrillCommandTests : LabTest
     }
 
     [Fact]
+    [Expects(Harm.Fencing)]
     public async Task RealDrill_ProbeByHttps_TrustsTheAuthoritiesOfTheHost()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
@@ -124,6 +125,7 @@ public sealed class DrillCommandTests : LabTest
     }
 
     [Fact]
+    [Expects(Harm.Fencing)]
     public async Task RealDrill_ThenThreePowerCuts_MeasuresTheOutageAndQuarantinesUntilReleased()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);

@@ -53,7 +53,7 @@ public abstract class MachineTest
             ?? MachineRequirements.Missing(topology.Hosts.Count(h => h.Machine is not null));
         Assert.SkipWhen(missing is not null, missing ?? "");
         await MachineImage.PrepareAsync(Cancellation);
-        return await Lab.StartAsync(new LabOptions { Topology = topology }, Cancellation);
+        return await Tests.TestLab.StartAsync(topology);
     }
 
     /// <summary>Waits until a condition holds.</summary>

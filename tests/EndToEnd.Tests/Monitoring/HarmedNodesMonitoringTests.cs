@@ -8,6 +8,7 @@ namespace Microkernel.EndToEnd.Tests.Monitoring;
 /// <summary>
 /// Alerts on the real Prometheus, of faults that take nodes with clocks, disks and drivers of their own.
 /// </summary>
+[Expects(Harm.Fencing)]
 public sealed class HarmedNodesMonitoringTests : LabTest
 {
     private const string BrokenScript = """

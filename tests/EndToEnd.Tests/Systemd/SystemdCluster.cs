@@ -72,8 +72,7 @@ public sealed class SystemdCluster : IAsyncDisposable
         Assert.SkipWhen(missing is not null, missing ?? "");
         var topology = LabTopology.ThreeAlike with { Hosts = [.. nodes, LabTopology.ThreeAlike.Host("client")] };
         await SystemdImage.PrepareAsync(topology, Cancellation);
-        var cluster = new SystemdCluster(
-            await Lab.StartAsync(new LabOptions { Topology = topology }, Cancellation), stack);
+        var cluster = new SystemdCluster(await TestLab.StartAsync(topology), stack);
         return await cluster.OrEndAsync(() => cluster._lab.TurnOnAsync(Cancellation));
     }
 

@@ -7,6 +7,7 @@ namespace Microkernel.EndToEnd.Tests.Systemd;
 public sealed class SystemdHostTests : LabTest
 {
     [Fact]
+    [Expects(Harm.Fencing)]
     public async Task Fence_OfTheServingHost_CutsItsPowerAndLosesWhatTheServiceHadCounted()
     {
         await using var cluster = await SystemdCluster.StartAsync(new UnitStack());

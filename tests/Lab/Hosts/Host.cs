@@ -55,6 +55,7 @@ public class Host
     /// <returns>When the signal was sent, by the monotonic clock.</returns>
     public virtual async Task<long> KillAsync(CancellationToken cancellationToken = default)
     {
+        _lab.Faults.NotePowerCut(Name);
         using var first = Process.GetProcessById(await FirstProcessAsync(cancellationToken));
         if (Spec.Machine is null)
         {

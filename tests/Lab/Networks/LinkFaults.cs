@@ -51,6 +51,7 @@ public sealed class LinkFaults : IDisposable
     /// <param name="networks">The networks; all when none is named.</param>
     public async Task SlowAsync(string host, int kilobitsPerSecond, params string[] networks)
     {
+        _lab.Faults.NoteNetworkFault();
         foreach (var port in Ports(host, networks))
         {
             string[] limit = ["rate", FormattableString.Invariant($"{kilobitsPerSecond}kbit"), "burst", "2kb"];
@@ -111,6 +112,7 @@ public sealed class LinkFaults : IDisposable
 
     private async Task ChangeAsync(IEnumerable<string> more)
     {
+        _lab.Faults.NoteNetworkFault();
         await _turn.WaitAsync();
         try
         {
@@ -133,6 +135,7 @@ public sealed class LinkFaults : IDisposable
 
     private async Task PlugAsync(string host, string network, bool isIn)
     {
+        _lab.Faults.NoteNetworkFault();
         var port = _lab.Topology.Host(host).PortOn(network);
         (await _lab.ExecuteAsync(["ip", "link", "set", port, isIn ? "up" : "down"])).EnsureSuccess();
         if (_lab[host] is VirtualMachine machine)

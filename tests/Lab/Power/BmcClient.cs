@@ -4,7 +4,8 @@ namespace Microkernel.EndToEnd.Power;
 
 /// <summary>Asks the lab's <see cref="BmcServer"/> from outside of the lab.</summary>
 /// <param name="socket">Path of its socket.</param>
-public sealed class BmcClient(string socket)
+/// <param name="faults">Is told of each power cut.</param>
+public sealed class BmcClient(string socket, InjectedFaults? faults = null)
 {
     /// <summary>Returns whether any process of the host lives.</summary>
     public async Task<bool> IsOnAsync(string host, CancellationToken cancellationToken = default) =>
@@ -26,6 +27,11 @@ public sealed class BmcClient(string socket)
     /// <exception cref="InvalidOperationException">The BMC refused or failed.</exception>
     public async Task<string> AskAsync(string request, CancellationToken cancellationToken = default)
     {
+        if (request.Split(' ') is ["off" or "reboot", var host])
+        {
+            faults?.NotePowerCut(host);
+        }
+
         using var connection = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         await connection.ConnectAsync(new UnixDomainSocketEndPoint(socket), cancellationToken);
         await using var stream = new NetworkStream(connection);

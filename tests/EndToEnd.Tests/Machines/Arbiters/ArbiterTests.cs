@@ -1,10 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
 using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Tests;
 
 namespace Microkernel.EndToEnd.MachineTests.Arbiters;
 
 /// <summary>Two hosts without a third. The number on their shared disk is never written by both.</summary>
+[Expects(Harm.Fencing)]
 public sealed class ArbiterTests : MachineTest
 {
     private static readonly int Cuts = int.Parse(

@@ -1,10 +1,12 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
 
 /// <summary>With Xen, libvirt does not recover from a lost connection on either host.</summary>
+[Expects(Harm.Fencing)]
 public sealed class BrokenXenMigrationTests : GuestTest
 {
     [Fact(Explicit = true)]

@@ -1,9 +1,11 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
+using Microkernel.EndToEnd.Tests;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
 
 /// <summary>The other ways to get a KVM guest, and what happens to it later.</summary>
+[Expects(Harm.Fencing)]
 public sealed class GuestChangeTests : GuestTest
 {
     [Fact(Explicit = true)]
