@@ -73,6 +73,9 @@ test: deps-runner ## The quick tier: checks, unit tests, scenarios, some seeds a
 test-full: deps-runner ## All other tests, for hours; continues an interrupted run. PARTS="fencing etcd" runs only these.
 	@tests/run $(or $(PARTS),--all) $(if $(BASE),--base $(BASE)) $(if $(WITHIN),--within $(WITHIN))
 
+release-check: deps-runner ## Test each guarantee and driver once, with the programs of the packages; PARTS="..." repeats some.
+	@tests/run --release $(PARTS)
+
 test-report: deps-runner ## Show which parts this commit has passed; BASE=COMMIT includes results since that commit.
 	@tests/run --report $(if $(BASE),--base $(BASE))
 

@@ -33,6 +33,8 @@ class Part:
     needs: list = field(default_factory=list)
     variables: dict = field(default_factory=dict)
     round: int = 0
+    # Names of tests to run in the place of its own; see release.py.
+    only: list = field(default_factory=list)
 
 
 @dataclass
@@ -52,12 +54,16 @@ class Skip:
 class Table:
     parts: dict
     skips: list
+    preparations: dict
 
     def part_of(self, test):
         """`test` is PROJECT.NAMESPACE.CLASS.METHOD. The name that reaches furthest into it counts; without one it is quick."""
         claims = [(reach(name, test), len(name), part.name) for part in self.parts.values() for name in part.tests]
         furthest, _, part = max(claims, default=(0, 0, QUICK))
         return part if furthest else QUICK
+
+    def is_chosen(self, test, part):
+        return any(reach(name, test) for name in part.only) if part.only else self.part_of(test) == part.name
 
     def is_expected_skip(self, reason):
         return any(skip.excuses(reason) for skip in self.skips)
@@ -101,4 +107,4 @@ def parse(text):
                 fields[key] = fields.get(key, []) + value if isinstance(value, list) else value
         fields["needs"] = [preparations[need] for need in fields.get("needs", [])]
         parts[name] = Part(name, **fields)
-    return Table(parts, [Skip(**skip) for skip in table.get("skips", [])])
+    return Table(parts, [Skip(**skip) for skip in table.get("skips", [])], preparations)

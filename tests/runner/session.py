@@ -20,9 +20,11 @@ SLOWEST = 5
 
 
 class Session:
-    def __init__(self, table, within_minutes=None, results=None):
+    def __init__(self, table, within_minutes=None, results=None, release_check=None):
         self.table = table
         self.results = results
+        self.release_check = release_check
+        self.played_seconds = 0
         self.began = time.monotonic()
         self.deadline = self.began + 60 * within_minutes if within_minutes else math.inf
         self.total = Outcome()
@@ -46,7 +48,8 @@ class Session:
             for part in further:
                 if not self.fits(part) or not self.run_part(part, self.deadline):
                     left.append(part.name)
-        print(f"== all: {steps.duration(time.monotonic() - self.began)}", *self.summary, sep="\n")
+        print(f"== all: {steps.duration(time.monotonic() - self.began)}, of which tests: {steps.duration(self.played_seconds)}",
+              *self.summary, sep="\n")
         for reason, count in Counter(self.total.skips).items():
             print(f"{count} skipped as expected: {reason}")
         if left:
@@ -84,7 +87,9 @@ class Session:
     def check_table(self):
         """Each test that a program lists is in one part, by `part_of`. So all is run if every program lists its tests."""
         faults = [f"{project} lists no tests: is it in Microkernel.sln?" for project, methods in self.methods.items() if not methods]
-        faults += self.table.faults([f"{project}.{method}" for project, methods in self.methods.items() for method in methods])
+        tests = [f"{project}.{method}" for project, methods in self.methods.items() for method in methods]
+        faults += self.table.faults(tests)
+        faults += self.release_check.faults(tests) if self.release_check else []
         self.table_faults = faults
         self.total.add(Outcome(failures=[f"parts.toml: {fault}" for fault in faults], passed=0 if faults else 1))
 
@@ -97,6 +102,7 @@ class Session:
         if not outcome.failures and not outcome.is_cut:
             outcome = self.play(part, min(deadline, limit))
         seconds = time.monotonic() - began
+        self.played_seconds += seconds
         is_left = outcome.is_cut and time.monotonic() >= deadline
         if outcome.is_cut and not is_left:
             outcome.failures.append(f"{part.name} hangs: see {(LOGS / part.name).relative_to(ROOT)}")
@@ -147,7 +153,7 @@ class Session:
 
     def tests(self, part, project, deadline, variables):
         methods = self.methods[project]
-        chosen = [method for method in methods if self.table.part_of(f"{project}.{method}") == part.name]
+        chosen = [method for method in methods if self.table.is_chosen(f"{project}.{method}", part)]
         if not chosen:
             return Outcome()
         ended, outcome = programs.run(self.table, part, project, chosen, methods, deadline, variables)

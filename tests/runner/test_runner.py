@@ -9,12 +9,13 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from . import changes, parts, programs, results, session
+from . import changes, parts, programs, release, results, session
 
 TABLE = """
 skips = [{ reason = "OLD_CASES", unless_variable = "OLD_CASES" }]
 kinds.cluster = { paths = ["src/Core/*"] }
 preparations.image = { command = "true", minutes = 5 }
+preparations.machine-code = { command = "true", minutes = 5 }
 [parts]
 quick = { about = "", minutes = 3, tests = ["PowerTests.Host_Killed"] }
 machines = { about = "", minutes = 9, kinds = ["cluster"], tests = ["Machines"], needs = ["image"], round = 2 }
@@ -39,6 +40,14 @@ class PartsTests(unittest.TestCase):
     def test_a_name_that_no_test_has_is_a_fault(self):
         faults = list(self.table.faults(["Whole.Tests.Our.PowerTests.Host_Killed_IsGone"]))
         self.assertEqual(["part machines names 'Machines', and there is no such test"], faults)
+
+    def test_the_release_check_runs_the_named_tests_with_the_packaged_programs(self):
+        check = release.parse('parts = { power = [], machines = ["DiskTests.Mirror"] }', self.table)
+        tests = ["A.PowerTests.Host_Off", "A.Machines.DiskTests.Mirror_Fails", "A.Machines.DiskTests.Array_Fails"]
+
+        self.assertEqual([tests[:1], tests[1:2]], [[one for one in tests if self.table.is_chosen(one, part)] for part in check.parts])
+        self.assertEqual(["machine-code", "image"], [need.name for need in check.parts[1].needs])
+        self.assertEqual((0, 1), (len(check.faults(tests)), len(check.faults(tests[:1]))))
 
     def test_touched_parts_come_by_weight_and_machines_last(self):
         def touched(weights):
