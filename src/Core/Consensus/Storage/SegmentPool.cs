@@ -17,13 +17,7 @@ internal sealed class SegmentPool(IFileSystem files, string directory, WriteAhea
     /// <summary>Takes a file of at least so many bytes.</summary>
     public (string Path, IStorageFile File) Take(int bytes)
     {
-        Task? preparing;
-        lock (_lock)
-        {
-            preparing = _preparing;
-        }
-
-        preparing?.Wait();
+        WaitForSpare(Timeout.InfiniteTimeSpan);
         lock (_lock)
         {
             if (_isSpareReady)
@@ -41,6 +35,18 @@ internal sealed class SegmentPool(IFileSystem files, string directory, WriteAhea
 
         Make(_draft, Math.Max(bytes, options.SegmentBytes));
         return (_draft, files.Open(_draft));
+    }
+
+    /// <summary>Waits until nothing is being written in the background.</summary>
+    public void WaitForSpare(TimeSpan patience)
+    {
+        Task? preparing;
+        lock (_lock)
+        {
+            preparing = _preparing;
+        }
+
+        preparing?.Wait(patience);
     }
 
     /// <summary>Begins to make the next spare.</summary>

@@ -139,7 +139,12 @@ internal sealed class WriteAheadLog : IDisposable
         }
     }
 
-    public void Dispose() => _file?.Dispose();
+    /// <summary>Leaves the directory quiet for its next owner, unless the disk hangs.</summary>
+    public void Dispose()
+    {
+        _pool.WaitForSpare(TimeSpan.FromSeconds(5));
+        _file?.Dispose();
+    }
 
     private static LogFrame Widened(LogFrame frame, HardState hardState)
     {
