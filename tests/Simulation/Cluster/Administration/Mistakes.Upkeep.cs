@@ -78,4 +78,14 @@ internal sealed partial class Mistakes
 
         script.Within(30, () => site.Places == "x@n2" && Reports(site.Second, "MK-NODE-UNHEALTHY"));
     }
+
+    /// <summary>An agent may give its promotion score only in a monitor.</summary>
+    [Scenario(2)]
+    public static void Monitor_WithALongInterval_FollowsTheStartAtOnce(Script script)
+    {
+        var stage = new Stage(script)
+            .Then("Resource a = clone: { promotable: {} }, operations: [{ operation: Monitor, interval: 10m }]");
+
+        Expect(stage.Calls.Any(call => AgentPrograms.Recurs(call.Request)));
+    }
 }

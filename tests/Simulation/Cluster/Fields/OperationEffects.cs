@@ -29,11 +29,6 @@ internal static class OperationEffects
                 s.Lead("n2").Bench.Milliseconds = request => request.Action == ResourceAction.Stop ? 3000 : null },
         new("Resource.operations.interval", "Resource a = operations: [{ operation: Monitor, interval: $ }]", s =>
             $"{Monitors(s).Count()}", ("~", "2"), ("2s", "10")),
-        // An agent may give its promotion score only in a monitor.
-        new(
-            "Resource.operations.interval",
-            "Resource a = clone: { max: 1, promotable: {} }, operations: [{ operation: Monitor, interval: $ }]",
-            s => s.Calls.Any(call => AgentPrograms.Recurs(call.Request)) ? "at once" : "later", ("2m", "at once")),
         new("Resource.operations.enabled", "Resource a = operations: [{ operation: Monitor, enabled: $ }]", s => s.Kill(
             "a", "n1").Places, ("~", "a@n1"), ("false", "nothing")),
         new("Resource.operations.depth", "Resource a = operations: [{ operation: Monitor, depth: $ }]",
