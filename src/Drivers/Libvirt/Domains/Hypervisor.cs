@@ -74,7 +74,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         while (canShutDown && await HasAsync(process, deadline)
             && Stopwatch.GetElapsedTime(begun) + step <= timeout * 2 / 3)
         {
-            // On a busy host, a press that was always begun anew would never arrive.
+            // A slow virsh is left to finish: on a busy host, a new one would be no quicker.
             button = button.IsCompleted ? VirshAsync(pressing.Token, "shutdown", $"{process.Id}") : button;
             await WaitForEndAsync(process, step, deadline);
         }
