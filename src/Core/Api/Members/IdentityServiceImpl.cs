@@ -72,10 +72,21 @@ internal sealed class IdentityServiceImpl(
             () => removal.ReplaceAsync(request, context.CancellationToken),
             (leader, options) => leader.ReplaceNodeAsync(request, options), context);
 
-    public override Task<RemoveNodeResponse> RemoveNode(RemoveNodeRequest request, ServerCallContext context) =>
-        OnLeaderAsync(
-            () => removals.RemoveAsync(request, context.CancellationToken),
-            (leader, options) => leader.RemoveNodeAsync(request, options), context);
+    public override async Task<RemoveNodeResponse> RemoveNode(RemoveNodeRequest request, ServerCallContext context)
+    {
+        try
+        {
+            return await OnLeaderAsync(
+                () => removals.RemoveAsync(request, context.CancellationToken),
+                (leader, options) => leader.RemoveNodeAsync(request, options), context);
+        }
+        catch (RpcException e) when (
+            e.StatusCode == StatusCode.Unauthenticated && request.Node == self.Node && removals.HasBegun(self.Node))
+        {
+            // The write that completes a removal revokes this node's certificate, which can cut off the answer.
+            return new RemoveNodeResponse();
+        }
+    }
 
     public override Task<RotateDataKeyResponse> RotateDataKey(
         RotateDataKeyRequest request, ServerCallContext context) =>
@@ -120,7 +131,7 @@ internal sealed class IdentityServiceImpl(
         RotateAuthorityRequest request, ServerCallContext context) =>
         certificates.RotateAsync(request.Finish, Caller.Of(context), context.CancellationToken);
 
-    /// <summary>Handed on once at most: two nodes that believe in each other must not play on.</summary>
+    /// <summary>Forwards at most once, so that two nodes that each take the other for the leader cannot loop.</summary>
     private async Task<T> OnLeaderAsync<T>(
         Func<Task<T>> here, Func<IdentityService.IdentityServiceClient, CallOptions, AsyncUnaryCall<T>> there,
         ServerCallContext context)

@@ -46,6 +46,13 @@ internal sealed class RemovalRequests(
         return admission.AdmitAsync(snapshot, [Tables.Removals.Put(node, record)], request.Force, ct);
     }
 
+    /// <summary>Whether the node has been drained, and the leader has started to take it out.</summary>
+    public bool HasBegun(string node)
+    {
+        var (record, _) = tracker.Current.Removals.GetValueOrDefault(node);
+        return record is { Begun: true };
+    }
+
     public async Task<RemoveNodeResponse> RemoveAsync(RemoveNodeRequest request, CancellationToken ct)
     {
         var snapshot = tracker.Current;
