@@ -15,12 +15,8 @@ public abstract class LabTest
     protected static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Builds a lab, or skips the test.</summary>
-    protected static async Task<Lab> StartLabAsync(LabTopology? topology = null)
-    {
-        var missing = await LabRequirements.MissingAsync();
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        return await TestLab.StartAsync(topology ?? LabTopology.Demo);
-    }
+    protected static Task<Lab> StartLabAsync(LabTopology? topology = null) =>
+        TestLab.StartAsync(topology ?? LabTopology.Demo);
 
     /// <summary>Cuts the power of hosts at once, and turns them on again.</summary>
     protected static async Task BlackOutAsync(IReadOnlyList<Host> hosts)

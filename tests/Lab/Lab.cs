@@ -22,6 +22,7 @@ public sealed class Lab : IAsyncDisposable
     private readonly Dictionary<string, Host> _hosts;
     private readonly SiteProcess _site;
     private readonly Process? _launcher;
+    private bool _hasEnded;
 
     private Lab(string directory, LabTopology topology, SiteProcess site, Process? launcher, bool keepDirectory)
     {
@@ -130,6 +131,12 @@ public sealed class Lab : IAsyncDisposable
     /// <summary>Ends every process of the lab, waits until they are gone, and removes its folder.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (_hasEnded)
+        {
+            return;
+        }
+
+        _hasEnded = true;
         Ending?.Invoke(this, EventArgs.Empty);
         await _site.EndAsync();
         _launcher?.Dispose();

@@ -15,12 +15,7 @@ public sealed class ClusterOfOne : IAsyncLifetime, ICollectionFixture<ClusterOfO
 
     public async ValueTask InitializeAsync()
     {
-        var node = _cluster.Add("n1");
-        (await _cluster.MkctlAsync(["init", "Main_Office", .. node.Options])).Succeeded();
-        node.Start();
-        await Eventually.TrueAsync(
-            async () => (await AsAdminAsync("cert", "list")).Output.Contains("issues", StringComparison.Ordinal),
-            "an authority");
+        await _cluster.FoundAsync();
         Token = (await AsAdminAsync(
             "token", "create", "--role", "admin", "--name", "robot", "--lifetime", "1h", "-o", "name"))
             .Succeeded().Output.Trim();

@@ -17,71 +17,55 @@ public sealed class Arm64Tests : ClusterTest
     public async Task ActiveHost_LosesPower_TheWitnessKeepsTheQuorumForTheFailover()
     {
         await using var lab = await StartLabAsync();
-        var cluster = Cluster.Install(lab, Scenario.ClusterName);
+        var cluster = Cluster.Install(lab, new(), Cancellation);
         var witness = cluster[CoreConfiguration.Witness];
         var mkctl = InstallArm64(witness);
-        try
-        {
-            await lab.TurnOnAsync(Cancellation);
-            await cluster.WaitUntilFormedAsync(witness.Name, Patience);
-            var active = await Scenario.ImportAsync(cluster, new Narrator(new TestOutput()), "vapp1");
-            (await cluster[active].MkctlAsync("set", "cluster", "heartbeatTimeout=3s")).EnsureSuccess();
-            await BlackOutAsync([witness.Host]);
-            await cluster.WaitUntilFormedAsync(witness.Name, Patience);
-            // Otherwise the host is turned on again, and the pair would have a quorum of its own.
-            await lab.Links.IsolateAsync(active);
+        await cluster.FormAsync();
+        var active = await Scenario.ImportAsync(cluster, new Narrator(new TestOutput()));
+        (await cluster[active].MkctlAsync("set", "cluster", "heartbeatTimeout=3s")).EnsureSuccess();
+        await BlackOutAsync([witness.Host]);
+        await cluster.WaitUntilFormedAsync(witness.Name, Patience);
+        // Otherwise the host is turned on again, and the pair would have a quorum of its own.
+        await lab.Links.IsolateAsync(active);
 
-            await lab[active].KillAsync(Cancellation);
+        await lab[active].KillAsync(Cancellation);
 
-            var status = await cluster.WaitForAsync(
-                witness.Name, seen => Scenario.ActiveNode(seen) is { } node && node != active, "a failover", Patience);
-            await AnswersAsync(lab, Scenario.ActiveNode(status));
-            Assert.True(status is { Quorate: true, Voters: 3 });
-            Assert.Equal(NodeState.Online, status.Nodes.Single(node => node.Witness).State);
-            var shown = await witness.Host.ExecuteAsync([.. mkctl, "status"], Patience, Cancellation);
-            TestContext.Current.TestOutputHelper?.WriteLine(shown.Output);
-            Assert.Contains("2 of 3 nodes online", shown.Output, StringComparison.Ordinal);
-        }
-        finally
-        {
-            await LogsOfAsync(lab);
-        }
+        var status = await cluster.WaitForAsync(
+            witness.Name, seen => Scenario.ActiveNode(seen) is { } node && node != active, "a failover", Patience);
+        await AnswersAsync(lab, Scenario.ActiveNode(status));
+        Assert.True(status is { Quorate: true, Voters: 3 });
+        Assert.Equal(NodeState.Online, status.Nodes.Single(node => node.Witness).State);
+        var shown = await witness.Host.ExecuteAsync([.. mkctl, "status"], Patience, Cancellation);
+        TestContext.Current.TestOutputHelper?.WriteLine(shown.Output);
+        Assert.Contains("2 of 3 nodes online", shown.Output, StringComparison.Ordinal);
     }
 
     [Fact(Explicit = true)]
     public async Task ActiveHost_LosesPower_TheArbiterLetsTheOtherContinue()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        var cluster = Cluster.Install(lab, Scenario.ClusterName);
+        var cluster = Cluster.Install(lab, new() { CoreSettings = "watchdog: /run/host/watchdog" }, Cancellation);
         var server = Arm64Packages.Install(lab["client"], ClusterPrograms.Arbiter, "/usr/sbin/microkernel-arbiter");
         new HostService(lab["client"], "arbiter").Install(server);
         cluster.Nodes.Values.ToList().ForEach(PrepareForArbiter);
-        try
-        {
-            await lab.TurnOnAsync(Cancellation);
-            await cluster.WaitUntilFormedAsync("vapp1", Patience);
-            var active = await Scenario.ImportAsync(cluster, new Narrator(new TestOutput()), "vapp1");
-            var other = cluster.Nodes.Keys.Single(node => node != active);
-            var said = await lab["client"].RunAsync($"{string.Join(' ', server)} add {Scenario.ClusterName}");
-            await lab[other].RunAsync($"""
-                PATH=$PATH:{Path.GetDirectoryName(ClusterPrograms.OnHost(ClusterPrograms.Client))}
-                mkctl set cluster heartbeatTimeout=3s
-                mkctl delete FencingLevel vapp1-1 vapp2-1
-                echo '{Regex.Match(said, "key: (.*)").Groups[1]}' | mkctl create fence-device tiebreaker arbiter \
-                    --node vapp1 --node vapp2 --secret key server=10.1.4.100 {Regex.Match(said, "fingerprint=.*")}
-                """);
-            await cluster.WaitForAsync(
-                other, status => status.Problems.All(one => one.Code != "MK-ARBITER"), "the arbiter in use", Patience);
+        await cluster.FormAsync();
+        var active = await Scenario.ImportAsync(cluster, new Narrator(new TestOutput()));
+        var other = cluster.Nodes.Keys.Single(node => node != active);
+        var said = await lab["client"].RunAsync($"{string.Join(' ', server)} add {Scenario.ClusterName}");
+        await lab[other].RunAsync($"""
+            PATH=$PATH:{Path.GetDirectoryName(ClusterPrograms.OnHost(ClusterPrograms.Client))}
+            mkctl set cluster heartbeatTimeout=3s
+            mkctl delete FencingLevel vapp1-1 vapp2-1
+            echo '{Regex.Match(said, "key: (.*)").Groups[1]}' | mkctl create fence-device tiebreaker arbiter \
+                --node vapp1 --node vapp2 --secret key server=10.1.4.100 {Regex.Match(said, "fingerprint=.*")}
+            """);
+        await cluster.WaitForAsync(
+            other, status => status.Problems.All(one => one.Code != "MK-ARBITER"), "the arbiter in use", Patience);
 
-            await lab[active].KillAsync(Cancellation);
+        await lab[active].KillAsync(Cancellation);
 
-            await cluster.WaitForAsync(other, status => Scenario.ActiveNode(status) == other, "a failover", Patience);
-            await AnswersAsync(lab, other);
-        }
-        finally
-        {
-            await LogsOfAsync(lab);
-        }
+        await cluster.WaitForAsync(other, status => Scenario.ActiveNode(status) == other, "a failover", Patience);
+        await AnswersAsync(lab, other);
     }
 
     private static async Task AnswersAsync(Lab lab, string? host)
@@ -96,7 +80,6 @@ public sealed class Arm64Tests : ClusterTest
         var home = node.Host.Home;
         Subprocess.Run("cc", "-shared", "-fPIC", "-o", $"{home}/watchdog.so", LabPaths.Asset("watchdog.c")).Succeeded();
         File.WriteAllText($"{home}/watchdog", "");
-        File.AppendAllText($"{home}/microkerneld.yaml", "watchdog: /run/host/watchdog\n");
         node.Core.Install(
         [
             "env", LastingDisk, "LD_PRELOAD=/run/host/watchdog.so", ClusterPrograms.OnHost(ClusterPrograms.Core),

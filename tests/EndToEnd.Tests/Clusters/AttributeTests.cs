@@ -16,7 +16,7 @@ public sealed class AttributeTests : InstancesTest
             s => RunsOn(s, "reach", "vapp1", "vapp2") && Scenario.ActiveNode(s) is not null
                 && s.Nodes.Where(n => !n.Witness).All(n => n.Attributes.GetValueOrDefault("pingd") == "1000"),
             "both nodes reach the clients");
-        var active = Scenario.ActiveNode(await running.Cluster.StatusAsync(Scenario.Observer))!;
+        var active = Scenario.ActiveNode(await running.StatusAsync(Scenario.Observer))!;
 
         await running.Lab.Links.CutAsync(active, "client", LabTopology.Service);
 

@@ -3,7 +3,7 @@ using Microkernel.EndToEnd.Demo;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 [Collection(nameof(UndisturbedCluster))]
-public sealed class BadInputTests(SharedCluster cluster) : ClusterTest
+public sealed class BadInputTests(KeptCluster cluster) : ClusterTest
 {
     private static readonly (string Name, string Manifest, string[] Told)[] Cases =
     [
@@ -97,7 +97,7 @@ public sealed class BadInputTests(SharedCluster cluster) : ClusterTest
     }
 
     private static async Task<Processes.CommandResult> ApplyAsync(
-        RunningCluster running, string manifest, params string[] options)
+        TestCluster<WebStack> running, string manifest, params string[] options)
     {
         var file = Path.Combine(running.Observer.Host.Home, "bad.yaml");
         await File.WriteAllTextAsync(file, manifest, Cancellation);
@@ -105,7 +105,7 @@ public sealed class BadInputTests(SharedCluster cluster) : ClusterTest
     }
 
     // Every declared object with its revision.
-    private static async Task<string> StateAsync(RunningCluster running)
+    private static async Task<string> StateAsync(TestCluster<WebStack> running)
     {
         var state = (await running.Observer.MkctlAsync("get", "all", "-o", "yaml")).EnsureSuccess().Output;
         Assert.Contains(Scenario.Service, state, StringComparison.Ordinal);

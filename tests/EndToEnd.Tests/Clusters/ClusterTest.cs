@@ -1,49 +1,21 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Probing;
+using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
+
+/// <summary>Tests that leave the cluster as they found it, and so can share one.</summary>
+[CollectionDefinition(nameof(UndisturbedCluster))]
+public sealed class UndisturbedCluster : ICollectionFixture<KeptCluster>;
 
 /// <summary>Base of tests on the demonstration: real daemons on three hosts, the imported service running.</summary>
 public abstract class ClusterTest : LabTest
 {
     /// <summary>Builds the cluster with its service, or skips the test.</summary>
-    protected static async Task<RunningCluster> StartClusterAsync(ClusterStore store = ClusterStore.Embedded)
-    {
-        var missing = ClusterPrograms.Missing();
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        var lab = await StartLabAsync();
-        var narrator = new Narrator(new TestOutput());
-        try
-        {
-            var cluster = await Scenario.FormAsync(lab, narrator, Cancellation, store: store);
-            var active = await Scenario.ImportAsync(cluster, narrator);
-            await LeaveFencedHostsOffAsync(cluster);
-            return new RunningCluster(cluster, active);
-        }
-        catch (Exception e)
-        {
-            await LogsOfAsync(lab);
-            await lab.DisposeAsync();
-            throw new InvalidOperationException($"The cluster did not come up: {e.Message}", e);
-        }
-    }
-
-    // The imported cluster turns a host on again once it has seen it off, as the old one did. Tests look at it, and
-    // turn it on.
-    private static async Task LeaveFencedHostsOffAsync(Cluster cluster)
-    {
-        var observer = cluster[Scenario.Observer];
-        var levels = ((string[])["vapp1", "vapp2"]).Select(host => $$"""
-            kind: FencingLevel
-            metadata: { name: {{host}}-1 }
-            spec: { node: {{host}}, level: 1, devices: [{ device: manual }] }
-            """);
-        await File.WriteAllTextAsync(
-            Path.Combine(observer.Host.Home, "levels.yaml"), string.Join("\n---\n", levels), Cancellation);
-        (await observer.MkctlAsync("apply", "-f", "/run/host/levels.yaml")).EnsureSuccess();
-    }
+    protected static Task<TestCluster<WebStack>> StartClusterAsync(ClusterStore store = ClusterStore.Embedded) =>
+        TestCluster.StartAsync(LabTopology.Demo, new WebStack { Store = store, LeavesFencedHostsOff = true });
 
     /// <summary>Returns when an event happened; null when it did not.</summary>
     protected static DateTimeOffset? TimeOf(IEnumerable<Event> events, Func<Event, bool> fits) =>
@@ -59,15 +31,4 @@ public abstract class ClusterTest : LabTest
 
     /// <summary>Starts a client so patient that a service that is gone fails it, and a busy machine does not.</summary>
     protected static Task<HttpProbe> StartPatientClientAsync(Lab lab) => Scenario.StartClientAsync(lab, Patience);
-
-    /// <summary>Shows the ends of all logs of a lab.</summary>
-    protected static async Task LogsOfAsync(Lab lab)
-    {
-        foreach (var log in Directory.EnumerateFiles(lab.Directory, "*.log", SearchOption.AllDirectories))
-        {
-            var lines = await File.ReadAllLinesAsync(log, Cancellation);
-            TestContext.Current.TestOutputHelper?.WriteLine($"{log}:");
-            TestContext.Current.TestOutputHelper?.WriteLine(string.Join('\n', lines.TakeLast(20)));
-        }
-    }
 }

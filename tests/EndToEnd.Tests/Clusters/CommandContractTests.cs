@@ -6,7 +6,7 @@ namespace Microkernel.EndToEnd.Tests.Clusters;
 /// What every command promises, with real cores and agents. What is so is read from the hosts, where the agents keep
 /// it.
 /// </summary>
-public sealed class CommandContractTests(SharedCluster cluster) : InstancesTest, IClassFixture<SharedCluster>
+public sealed class CommandContractTests(KeptCluster cluster) : InstancesTest, IClassFixture<KeptCluster>
 {
     /// <summary>The constraints of samples/instances/postgres.yaml, with light agents.</summary>
     private const string Database = """
@@ -74,15 +74,15 @@ public sealed class CommandContractTests(SharedCluster cluster) : InstancesTest,
         await SucceedAsync(running, "delete resource slow --wait");
     }
 
-    private static async Task SucceedAsync(RunningCluster running, string command) =>
+    private static async Task SucceedAsync(TestCluster<WebStack> running, string command) =>
         (await running.Observer.MkctlAsync(command.Split(' '))).EnsureSuccess();
 
-    private static async Task<string> StateAsync(RunningCluster running, string node) =>
+    private static async Task<string> StateAsync(TestCluster<WebStack> running, string node) =>
         (await running.Lab[node].ExecuteAsync(
             ["sh", "-c", "echo $(cat /run/db.state 2>/dev/null; [ -e /run/db-ip.state ] && echo address)"], null,
             Cancellation)).Output.Trim();
 
-    private async Task<(RunningCluster Running, string Primary, string Replica)> DatabaseAsync()
+    private async Task<(TestCluster<WebStack> Running, string Primary, string Replica)> DatabaseAsync()
     {
         var running = await cluster.GetAsync(() => StartClusterAsync());
         await DeclareAsync(running, Database);

@@ -40,13 +40,13 @@ public sealed class ConsoleTests : InstancesTest
     {
         await BuildAsync();
         await using var running = await StartClusterAsync();
-        foreach (var node in running.Cluster.Nodes.Values)
+        foreach (var node in running.Nodes.Values)
         {
             await node.InstallDriver(ClusterPrograms.Jobs).StartAsync(Cancellation);
-            await node.InstallDrill().StartAsync(Cancellation);
+            await node.InstallDriver(ClusterPrograms.Drill).StartAsync(Cancellation);
         }
 
-        await running.Cluster.WaitForAsync(
+        await running.WaitForAsync(
             Scenario.Observer,
             status => status.Nodes.All(node =>
                 node.Drivers.Count(one => one is { Name: "jobs" or "drill", State: V1.DriverState.Active }) == 2),
@@ -113,9 +113,9 @@ public sealed class ConsoleTests : InstancesTest
     {
         await BuildAsync();
         await using var running = await StartClusterAsync();
-        foreach (var node in running.Cluster.Nodes.Values)
+        foreach (var node in running.Nodes.Values)
         {
-            await Notifications.NotifiedCluster.StartSidecarAsync(node.Host);
+            await Notifications.Receivers.StartSidecarAsync(node.Host);
         }
 
         foreach (var sample in samples)
@@ -126,14 +126,14 @@ public sealed class ConsoleTests : InstancesTest
         await PlayOnAsync(running, file);
     }
 
-    private static async Task PlayOnAsync(RunningCluster running, string file)
+    private static async Task PlayOnAsync(TestCluster<WebStack> running, string file)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var network = running.Lab.Topology.Network(LabTopology.Service);
-        var ports = running.Cluster.Nodes.Keys.ToDictionary(node => node, _ => TestPorts.Reserve());
+        var ports = running.Nodes.Keys.ToDictionary(node => node, _ => TestPorts.Reserve());
         var proxies = Task.WhenAll(ports.Select(port => new Proxy(running.Lab.RelaySocket).ServeAsync(
             port.Value,
-            IPEndPoint.Parse($"{network.AddressOf(running.Cluster[port.Key].Host.Spec)}:{CoreConfiguration.ApiPort}"),
+            IPEndPoint.Parse($"{network.AddressOf(running[port.Key].Host.Spec)}:{CoreConfiguration.ApiPort}"),
             end.Token)));
 
         await PlayAsync(
@@ -156,7 +156,7 @@ public sealed class ConsoleTests : InstancesTest
         Assert.True(played.ExitCode == 0, played.Output);
     }
 
-    private static async Task<string> TokenAsync(RunningCluster running, string role) =>
+    private static async Task<string> TokenAsync(TestCluster<WebStack> running, string role) =>
         (await running.Observer.MkctlAsync("token", "create", "--role", role, "--name", $"{role}s", "--output", "name"))
         .EnsureSuccess().Output.Trim();
 }

@@ -50,7 +50,7 @@ public sealed class CutNetworkTests : ClusterTest
         AssertNeverBoth(loser, winner);
     }
 
-    private static async Task<ServiceWatch> WatchAsync(RunningCluster running, string node) =>
+    private static async Task<ServiceWatch> WatchAsync(TestCluster<WebStack> running, string node) =>
         await ServiceWatch.StartAsync(running.Lab[node], Scenario.Url);
 
     private static void AssertNeverBoth(ServiceWatch loser, ServiceWatch winner)

@@ -1,5 +1,4 @@
 using Microkernel.EndToEnd.Clusters;
-using Microkernel.EndToEnd.Demo;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
@@ -44,7 +43,7 @@ public sealed class DriverSwapTests : ClusterTest
         Assert.All(client.Seen(), a => Assert.True(a.IsGood, a.ToLine()));
     }
 
-    private static async Task<string> InstanceAsync(RunningCluster running, string driver)
+    private static async Task<string> InstanceAsync(TestCluster<WebStack> running, string driver)
     {
         var status = await running.WaitForAsync(s => Find(s, running.Active, driver) is not null, $"{driver} acts");
         return Find(status, running.Active, driver)!.InstanceId;

@@ -30,7 +30,7 @@ public sealed class EtcdGatewayTests : InstancesTest
         await using var running = await StartClusterAsync();
         var host = running.Lab["vapp2"];
         var sidecar = await StartGatewaysAsync(running);
-        var second = await running.Cluster.Nodes["vapp1"].MkctlAsync(
+        var second = await running.Nodes["vapp1"].MkctlAsync(
             "create", "resource", "second", "etcd:gateway", "user=a", "password=b", "prefix=/a/", "--dry-run");
         Assert.Contains("store listens on port 2379", second.Output + second.Error, StringComparison.Ordinal);
         var token = "";
@@ -127,7 +127,7 @@ public sealed class EtcdGatewayTests : InstancesTest
         (await running.Observer.MkctlAsync("backup", Backup)).EnsureSuccess();
         await LeadAsync("vapp2");
 
-        await Restoration.RunAsync(running.Cluster, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
+        await Restoration.RunAsync(running, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
 
         Assert.Null(await ReadLeaderAsync());
         await running.WaitForAsync(s => s.Problems.Any(problem => problem.Code == "MK-GATEWAY-HELD"), "the hold");
@@ -164,7 +164,7 @@ public sealed class EtcdGatewayTests : InstancesTest
         await running.WaitForAsync(s => Find(s, "store").Nodes is ["vapp1"], "no gateway on vapp2");
         (await running.Observer.MkctlAsync("backup", Backup)).EnsureSuccess();
 
-        await Restoration.RunAsync(running.Cluster, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
+        await Restoration.RunAsync(running, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
 
         await running.WaitForAsync(
             s => s.Transition is null && s.Nodes.Count(node => node.Attributes.ContainsKey("last-leader:store")) == 2,
@@ -174,7 +174,7 @@ public sealed class EtcdGatewayTests : InstancesTest
     }
 
     /// <summary>Returns the sidecar of vapp2.</summary>
-    private static async Task<HostService> StartGatewaysAsync(RunningCluster running)
+    private static async Task<HostService> StartGatewaysAsync(TestCluster<WebStack> running)
     {
         await StartSidecarAsync(running.Lab["vapp1"]);
         var sidecar = await StartSidecarAsync(running.Lab["vapp2"]);

@@ -45,7 +45,7 @@ public sealed class EtcdStoreTests : ClusterTest
         for (int i = 0; cut.Elapsed < TimeSpan.FromSeconds(10); i++)
         {
             await Eventually.TrueAsync(
-                async () => (await running.Cluster[running.Active].MkctlAsync(
+                async () => (await running[running.Active].MkctlAsync(
                     i % 2 == 0 ? "standby" : "unstandby", running.Passive))
                     .ExitCode == 0,
                 "a change to be taken");
@@ -53,7 +53,7 @@ public sealed class EtcdStoreTests : ClusterTest
 
         Assert.DoesNotContain(await running.EventsAsync(), one => one.Code == "QuorumLost");
         Assert.Equal(server, await running.WebServerAsync(running.Active));
-        Assert.Equal(running.Active, Scenario.ActiveNode(await running.Cluster.StatusAsync(running.Active)));
+        Assert.Equal(running.Active, Scenario.ActiveNode(await running.StatusAsync(running.Active)));
     }
 
     [Fact]
@@ -64,14 +64,14 @@ public sealed class EtcdStoreTests : ClusterTest
             .EnsureSuccess();
         await using var watch = await ServiceWatch.StartAsync(running.Lab[running.Active], Scenario.Url);
         await watch.WaitForAsync(sample => sample.RunsAnything, Scenario.Patience);
-        string[] hosts = [.. running.Cluster.Nodes.Keys];
+        string[] hosts = [.. running.Nodes.Keys];
 
         foreach (string host in hosts)
         {
             await SignalEtcdAsync(running, host, "STOP");
         }
 
-        await running.Cluster.WaitForAsync(
+        await running.WaitForAsync(
             running.Active, status => !status.Quorate, "no quorum without etcd", Scenario.Patience);
         await watch.WaitForAsync(sample => sample.At > watch.FirstRan() && !sample.RunsAnything, Scenario.Patience);
         foreach (string host in hosts)
@@ -81,7 +81,7 @@ public sealed class EtcdStoreTests : ClusterTest
 
         await running.WaitForAsync(status => Scenario.ActiveNode(status) is not null, "the service to run again");
         await using var client = await StartPatientClientAsync(running.Lab);
-        Assert.True((await running.Cluster.StatusAsync(running.Active)).Quorate);
+        Assert.True((await running.StatusAsync(running.Active)).Quorate);
     }
 
     [Theory]
@@ -90,7 +90,7 @@ public sealed class EtcdStoreTests : ClusterTest
     public async Task Etcd_Restored_ServiceStaysWhereItHasMovedSince(bool isCleanedByHand)
     {
         await using var running = await StartClusterAsync(ClusterStore.Etcd);
-        var nodes = running.Cluster.Nodes.Values;
+        var nodes = running.Nodes.Values;
         await EtcdctlAsync(running.Observer.Host, "etcdctl snapshot save /run/host/etcd.db");
         File.Move($"{running.Observer.Host.Home}/etcd.db", $"{running.Lab.Directory}/shared/etcd.db");
         (await running.Observer.MkctlAsync("move", "VirtualHTTP", running.Passive, "--wait")).EnsureSuccess();
@@ -132,10 +132,10 @@ public sealed class EtcdStoreTests : ClusterTest
         (await host.ExecuteAsync(["env", "ETCDCTL_API=3", "sh", "-ec", script], Patience, Cancellation))
             .EnsureSuccess();
 
-    private static async Task NftAsync(RunningCluster running, string host, string rules) =>
+    private static async Task NftAsync(TestCluster<WebStack> running, string host, string rules) =>
         (await running.Lab[host].ExecuteAsync(["nft", rules])).EnsureSuccess();
 
-    private static async Task SignalEtcdAsync(RunningCluster running, string host, string signal)
+    private static async Task SignalEtcdAsync(TestCluster<WebStack> running, string host, string signal)
     {
         int? process = await new HostService(running.Lab[host], "etcd").ProcessIdAsync(Cancellation);
         (await running.Lab[host].ExecuteAsync(["kill", $"-{signal}", $"{process}"])).EnsureSuccess();

@@ -3,13 +3,13 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 [Collection(nameof(UndisturbedCluster))]
-public sealed class FencingConfirmationTests(SharedCluster cluster) : ClusterTest
+public sealed class FencingConfirmationTests(KeptCluster cluster) : ClusterTest
 {
     [Fact]
     public async Task Confirm_OfANodeThatIsHeard_IsRefusedOnEveryNode()
     {
         var running = await cluster.GetAsync(() => StartClusterAsync());
-        foreach (var asked in running.Cluster.Nodes.Values)
+        foreach (var asked in running.Nodes.Values)
         {
             var confirmed = await asked.MkctlAsync("fence", "confirm", running.Active, "--i-know-it-is-off");
             Assert.Equal(4, confirmed.ExitCode);

@@ -1,4 +1,3 @@
-using Microkernel.EndToEnd.Demo;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
@@ -85,9 +84,8 @@ public sealed class FencingLevelTests : ClusterTest
             s => s.Nodes.Single(n => n.Name == node).State == NodeState.Online, $"{node} let in");
     }
 
-    private static async Task ApplyAsync(RunningCluster running, string manifest)
+    private static async Task ApplyAsync(TestCluster<WebStack> running, string manifest)
     {
-        await File.WriteAllTextAsync(Path.Combine(running.Observer.Host.Home, "fencing.yaml"), manifest, Cancellation);
-        (await running.Observer.MkctlAsync("apply", "-f", "/run/host/fencing.yaml")).EnsureSuccess();
+        await running.Observer.ApplyAsync(manifest);
     }
 }

@@ -42,7 +42,7 @@ public sealed class FileTests : InstancesTest
             && OnDisk(running, "vapp2", Key) is null, "the key gone from both");
     }
 
-    private static async Task DeclareOverAFileThatWasThereAsync(RunningCluster running)
+    private static async Task DeclareOverAFileThatWasThereAsync(TestCluster<WebStack> running)
     {
         await ShellAsync(running, "vapp2", $"mkdir /etc/microkernel/site; printf mine >{Config}");
 
@@ -59,7 +59,7 @@ public sealed class FileTests : InstancesTest
         Assert.Null(OnDisk(running, Scenario.Observer, Config));
     }
 
-    private static async Task FailOverToAHostThatWasOffAsync(RunningCluster running)
+    private static async Task FailOverToAHostThatWasOffAsync(TestCluster<WebStack> running)
     {
         await PowerOffAsync(running, "vapp2");
         await ShellAsync(running, Scenario.Observer, "printf two >/run/guest.conf");
@@ -85,7 +85,7 @@ public sealed class FileTests : InstancesTest
             && e.Message.Contains("outside", StringComparison.Ordinal));
     }
 
-    private static async Task ComeBackUnableToWriteAsync(RunningCluster running)
+    private static async Task ComeBackUnableToWriteAsync(TestCluster<WebStack> running)
     {
         var obstacle = PathOf(running, "vapp1", Config);
         File.Delete(obstacle);
@@ -114,7 +114,7 @@ public sealed class FileTests : InstancesTest
         Assert.Equal(["monitor two", "start two"], TakeActions(running, "vapp1").Distinct());
     }
 
-    private static async Task ChangeByHandAsync(RunningCluster running)
+    private static async Task ChangeByHandAsync(TestCluster<WebStack> running)
     {
         await ShellAsync(running, "vapp1", $"printf edited >{Config}");
 
@@ -126,13 +126,13 @@ public sealed class FileTests : InstancesTest
         Assert.Equal("edited", await ShellAsync(running, "vapp1", $"cat /var/lib/microkernel-files/saved{Config}/*"));
     }
 
-    private static async Task RestoreAsync(RunningCluster running)
+    private static async Task RestoreAsync(TestCluster<WebStack> running)
     {
         await MkctlAsync(running, "backup", Backup);
         await MkctlAsync(running, "set", "file/guest", "spec.text=three");
         await Eventually.TrueAsync(() => OnDisk(running, "vapp2", Config) == "three", "the change after the backup");
 
-        await Restoration.RunAsync(running.Cluster, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
+        await Restoration.RunAsync(running, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
 
         await running.WaitForAsync(s => s.Quorate && s.Nodes.All(n => n.State == NodeState.Online), "all nodes online");
         await Eventually.TrueAsync(
@@ -140,7 +140,7 @@ public sealed class FileTests : InstancesTest
             "the content of the backup on both");
     }
 
-    private static async Task PowerOffAsync(RunningCluster running, string node)
+    private static async Task PowerOffAsync(TestCluster<WebStack> running, string node)
     {
         await running.Lab[node].KillAsync(Cancellation);
         await running.WaitForAsync(s => s.Quorate && StateOf(s, node) == NodeState.Offline, $"{node} known to be off");
@@ -149,10 +149,10 @@ public sealed class FileTests : InstancesTest
     private static NodeState StateOf(GetStatusResponse status, string node) =>
         status.Nodes.Single(n => n.Name == node).State;
 
-    private static string PathOf(RunningCluster running, string host, string path) =>
+    private static string PathOf(TestCluster<WebStack> running, string host, string path) =>
         Path.Combine(running.Lab[host].Home, "etc", Path.GetRelativePath("/etc/microkernel", path));
 
-    private static string? OnDisk(RunningCluster running, string host, string path)
+    private static string? OnDisk(TestCluster<WebStack> running, string host, string path)
     {
         try
         {
@@ -165,7 +165,7 @@ public sealed class FileTests : InstancesTest
     }
 
     /// <summary>The agent's actions since the last call, each with what it has read.</summary>
-    private static string[] TakeActions(RunningCluster running, string host)
+    private static string[] TakeActions(TestCluster<WebStack> running, string host)
     {
         var log = Path.Combine(running.Lab[host].Home, "configured.log");
         var actions = File.Exists(log) ? File.ReadAllLines(log) : [];
@@ -173,9 +173,9 @@ public sealed class FileTests : InstancesTest
         return actions;
     }
 
-    private static async Task<string> MkctlAsync(RunningCluster running, params string[] arguments) =>
+    private static async Task<string> MkctlAsync(TestCluster<WebStack> running, params string[] arguments) =>
         (await running.Observer.MkctlAsync(arguments)).EnsureSuccess().Error;
 
-    private static async Task<string> ShellAsync(RunningCluster running, string host, string script) =>
+    private static async Task<string> ShellAsync(TestCluster<WebStack> running, string host, string script) =>
         (await running.Lab[host].ExecuteAsync(["sh", "-ec", script])).EnsureSuccess().Output;
 }

@@ -45,7 +45,7 @@ public sealed class FloatingAddressTests : LabTest
     public async Task Address_CreatedOrImported_FollowsTheProxyAndTheLink(bool isImported)
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        await FormAsync(lab, "rings-of-two.yaml", isImported ? Import : Create);
+        await FormAsync(lab, isImported ? Import : Create);
 
         await lab[First].RunAsync("/etc/init.d/httpd stop");
         await IsOnAsync(lab, Second);
@@ -63,7 +63,7 @@ public sealed class FloatingAddressTests : LabTest
     public async Task Host_IsCutOff_TheOtherTakesTheAddressOnlyAfterAConfirmation(bool hasWitness)
     {
         await using var lab = await StartLabAsync(hasWitness ? LabTopology.Demo : LabTopology.TwoNodes);
-        var cluster = await FormAsync(lab, hasWitness ? "rings.yaml" : "rings-of-two.yaml", Create);
+        var cluster = await FormAsync(lab, Create);
 
         await lab.Links.IsolateAsync(First);
         await cluster.WaitForAsync(
@@ -86,7 +86,7 @@ public sealed class FloatingAddressTests : LabTest
     public async Task Check_EditedSoThatItFailsEverywhere_IsReportedAndTheAddressStays()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        var cluster = await FormAsync(lab, "rings-of-two.yaml", Create);
+        var cluster = await FormAsync(lab, Create);
 
         await TypeAsync(lab, "mkctl set front-check command=false");
 
@@ -105,15 +105,11 @@ public sealed class FloatingAddressTests : LabTest
         await IsOnAsync(lab, Second);
     }
 
-    private static async Task<Cluster> FormAsync(Lab lab, string rings, string declare)
+    private static async Task<Cluster> FormAsync(Lab lab, string declare)
     {
-        var cluster = await Scenario.FormAsync(lab, new Narrator(new TestOutput()), Cancellation, Second);
+        var cluster = await TestCluster.StartAsync(lab, new ClusterStack());
         await Task.WhenAll(new[] { First, Second }.Select(host => lab[host].RunAsync("/etc/init.d/httpd start")));
-        await TypeAsync(lab, $"""
-            mkctl set cluster heartbeatTimeout=3s
-            mkctl apply -f {Scenario.Sample($"demo/{rings}")}
-            {declare}
-            """);
+        await TypeAsync(lab, declare);
         await IsOnAsync(lab, First);
         await cluster.WaitForAsync(
             Second, status => status.Resources.All(one => one.State == RunState.Started), "all started", Patience);

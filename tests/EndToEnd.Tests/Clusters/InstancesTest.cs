@@ -7,14 +7,13 @@ namespace Microkernel.EndToEnd.Tests.Clusters;
 public abstract class InstancesTest : ClusterTest
 {
     /// <summary>Declares one of <c>samples/instances</c>.</summary>
-    protected static async Task ApplyAsync(RunningCluster running, string sample) =>
+    protected static async Task ApplyAsync(TestCluster<WebStack> running, string sample) =>
         (await running.Observer.MkctlAsync("apply", "-f", Scenario.Sample($"instances/{sample}"))).EnsureSuccess();
 
     /// <summary>Declares what a manifest says.</summary>
-    protected static async Task DeclareAsync(RunningCluster running, string manifest)
+    protected static async Task DeclareAsync(TestCluster<WebStack> running, string manifest)
     {
-        await File.WriteAllTextAsync(Path.Combine(running.Observer.Host.Home, "declared.yaml"), manifest, Cancellation);
-        (await running.Observer.MkctlAsync("apply", "-f", "/run/host/declared.yaml")).EnsureSuccess();
+        await running.Observer.ApplyAsync(manifest);
     }
 
     /// <summary>Returns the node of the one promoted instance; null when there is none, or another one acts.</summary>

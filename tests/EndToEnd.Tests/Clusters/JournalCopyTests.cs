@@ -13,8 +13,8 @@ public sealed class JournalCopyTests : ClusterTest
     {
         await using var running = await StartClusterAsync();
         using var core = await CoreSocket.OpenAsync(running.Observer.Host);
-        var (lost, journal) = (running.Active, running.Cluster[running.Active].Drivers[ClusterPrograms.Journal]);
-        foreach (var keeper in running.Cluster.Nodes.Keys)
+        var (lost, journal) = (running.Active, running[running.Active].Drivers[ClusterPrograms.Journal]);
+        foreach (var keeper in running.Nodes.Keys)
         {
             await Eventually.TrueAsync(() => HasStartAsync(core, keeper, lost), $"{keeper} has records of {lost}");
         }
@@ -22,7 +22,7 @@ public sealed class JournalCopyTests : ClusterTest
         await journal.StopAsync(Cancellation);
         Directory.Delete(Path.Combine(running.Lab[lost].Home, "journal"), recursive: true);
         // The core keeps the record of this change, and gives it to the new journal first.
-        (await running.Cluster[lost].MkctlAsync("standby", lost)).EnsureSuccess();
+        (await running[lost].MkctlAsync("standby", lost)).EnsureSuccess();
         await journal.StartAsync(Cancellation);
 
         await Eventually.TrueAsync(() => HasStartAsync(core, lost, lost), $"{lost} has its records back");

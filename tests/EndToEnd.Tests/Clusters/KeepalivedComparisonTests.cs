@@ -1,5 +1,4 @@
 using Microkernel.EndToEnd.Clusters;
-using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.MachineTests;
 using Microkernel.EndToEnd.Topology;
 
@@ -29,7 +28,7 @@ public sealed class KeepalivedComparisonTests : LabTest
     public async Task Check_FlapsFailsAndRecovers_BothMoveAndNotifyAlike(int weight, string onFirst, string last)
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        await Scenario.FormAsync(lab, new Narrator(new TestOutput()), Cancellation, Second);
+        await TestCluster.StartAsync(lab, new ClusterStack());
         foreach (var host in (string[])[First, Second])
         {
             await lab[host].RunAsync($"{Scripts}\n{Conf(First, 100, weight, onFirst)}\n{Conf(Second, 90, weight, "")}");
@@ -48,7 +47,6 @@ public sealed class KeepalivedComparisonTests : LabTest
         var mkctl = ClusterPrograms.OnHost(ClusterPrograms.Client);
         await lab[Second].RunAsync($"""
             {mkctl} set cluster heartbeatTimeout=3s
-            {mkctl} apply -f {Scenario.Sample("demo/rings-of-two.yaml")}
             {mkctl} import /run/site --apply
             """);
 

@@ -13,7 +13,7 @@ public sealed class KeptOutTests : ClusterTest
     public async Task Core_CannotOpenItsLog_IsNamedUntilItJoins()
     {
         await using var running = await StartClusterAsync();
-        var node = running.Cluster[running.Passive];
+        var node = running[running.Passive];
         await node.Core.StopAsync(Cancellation);
         await RunAsync(node.Host, "mount --bind -o ro /var/lib/microkernel/raft /var/lib/microkernel/raft");
 
@@ -42,14 +42,14 @@ public sealed class KeptOutTests : ClusterTest
 
         await NamesAsync(running, "MK-CANNOT-JOIN", "clone");
         await original.TurnOnAsync(Cancellation);
-        await running.Cluster.WaitUntilFormedAsync(original.Name, Scenario.Patience);
+        await running.WaitUntilFormedAsync(original.Name, Scenario.Patience);
     }
 
     [Fact]
     public async Task Ring_DropsLargeFrames_IsNamedAndLeft()
     {
         await using var running = await StartClusterAsync();
-        foreach (var node in running.Cluster.Nodes.Values)
+        foreach (var node in running.Nodes.Values)
         {
             await RunAsync(node.Host, """
                 nft 'add table inet mtu; add chain inet mtu in { type filter hook input priority 0; }
@@ -66,7 +66,7 @@ public sealed class KeptOutTests : ClusterTest
     private static async Task RunAsync(Host host, string script) =>
         (await host.ExecuteAsync(["sh", "-ec", script], null, Cancellation)).EnsureSuccess();
 
-    private static Task<GetStatusResponse> NamesAsync(RunningCluster running, string code, string cause) =>
+    private static Task<GetStatusResponse> NamesAsync(TestCluster<WebStack> running, string code, string cause) =>
         running.WaitForAsync(
             status => status.Problems.Any(one => one.Code == code && one.Message.Contains(cause)), $"{code}: {cause}");
 }

@@ -5,7 +5,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 [Collection(nameof(UndisturbedCluster))]
-public sealed class KilledDaemonTests(SharedCluster cluster) : ClusterTest
+public sealed class KilledDaemonTests(KeptCluster cluster) : ClusterTest
 {
     [Theory]
     [InlineData(ClusterPrograms.OcfDriver, "ocf")]
@@ -16,7 +16,7 @@ public sealed class KilledDaemonTests(SharedCluster cluster) : ClusterTest
         var running = await cluster.GetAsync(() => StartClusterAsync());
         await using var client = await StartPatientClientAsync(running.Lab);
         var webServer = await running.WebServerAsync(running.Active);
-        var service = running.Cluster[running.Active].Drivers[program];
+        var service = running[running.Active].Drivers[program];
         var before = await DriverAsync(running, driver);
 
         var killed = TimeProvider.System.GetUtcNow();
@@ -37,14 +37,14 @@ public sealed class KilledDaemonTests(SharedCluster cluster) : ClusterTest
         var running = await cluster.GetAsync(() => StartClusterAsync());
         await using var client = await StartPatientClientAsync(running.Lab);
         var webServer = await running.WebServerAsync(running.Active);
-        var core = running.Cluster[running.Active].Core;
+        var core = running[running.Active].Core;
 
         var killed = TimeProvider.System.GetUtcNow();
         await core.KillAsync(Cancellation);
         await core.StartAsync(Cancellation);
 
         // Asked of the restarted core itself.
-        await running.Cluster.WaitForAsync(
+        await running.WaitForAsync(
             running.Active,
             s => s.Quorate && s.Nodes.All(n => n.State == NodeState.Online) && Scenario.ActiveNode(s) == running.Active,
             "the state as it was",
@@ -59,14 +59,14 @@ public sealed class KilledDaemonTests(SharedCluster cluster) : ClusterTest
         status.Nodes.FirstOrDefault(n => n.Name == node)?.Drivers
             .FirstOrDefault(d => d.Name == driver && d.State == DriverState.Active);
 
-    private static async Task<DriverStatus> DriverAsync(RunningCluster running, string driver)
+    private static async Task<DriverStatus> DriverAsync(TestCluster<WebStack> running, string driver)
     {
         var status = await running.WaitForAsync(
             s => ActiveDriver(s, running.Active, driver) is not null, $"{driver} active");
         return ActiveDriver(status, running.Active, driver)!;
     }
 
-    private static async Task AssertUndisturbedAsync(RunningCluster running, DateTimeOffset since)
+    private static async Task AssertUndisturbedAsync(TestCluster<WebStack> running, DateTimeOffset since)
     {
         var status = await running.WaitForAsync(
             s => Scenario.ActiveNode(s) == running.Active, $"the service on {running.Active} as before");

@@ -1,5 +1,3 @@
-using Microkernel.EndToEnd.Demo;
-
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 public sealed class LiveMigrationTests : InstancesTest
@@ -26,7 +24,7 @@ public sealed class LiveMigrationTests : InstancesTest
     }
 
     /// <summary>Returns what the counter on a node calls itself, and how far it has counted.</summary>
-    private static async Task<(string Name, int Count)> CounterAsync(RunningCluster running, string node)
+    private static async Task<(string Name, int Count)> CounterAsync(TestCluster<WebStack> running, string node)
     {
         var told = (await running.Lab[node].ExecuteAsync(["cat", "/run/counter-counter"]))
             .EnsureSuccess().Output.Split();

@@ -85,8 +85,8 @@ public sealed class MembershipTests : ClusterTest
     {
         await using var running = await StartClusterAsync();
         await ApplyAsync(running, Cluster("waitForAll: true, postJoinDelay: 1s"));
-        await Task.WhenAll(running.Cluster.Nodes.Keys.Select(node => running.Lab[node].KillAsync(Cancellation)));
-        foreach (var node in running.Cluster.Nodes.Keys)
+        await Task.WhenAll(running.Nodes.Keys.Select(node => running.Lab[node].KillAsync(Cancellation)));
+        foreach (var node in running.Nodes.Keys)
         {
             await Eventually.TrueAsync(async () => !await running.Lab[node].IsOnAsync(Cancellation), $"{node} off");
         }
@@ -97,7 +97,7 @@ public sealed class MembershipTests : ClusterTest
             s => s.Quorate && s.Problems.Any(p => p.Code == "MK-WAITING-FOR-ALL")
                 && StateOf(s, running.Passive) == NodeState.Online,
             "a quorum that waits for the other member");
-        Assert.Null(Scenario.ActiveNode(await running.Cluster.StatusAsync(Scenario.Observer)));
+        Assert.Null(Scenario.ActiveNode(await running.StatusAsync(Scenario.Observer)));
 
         await running.Lab[running.Active].TurnOnAsync(Cancellation);
         await running.WaitForAsync(s => Scenario.ActiveNode(s) is not null, "the service");
@@ -114,7 +114,7 @@ public sealed class MembershipTests : ClusterTest
 
         await running.Lab[Scenario.Observer].KillAsync(Cancellation);
 
-        var status = await running.Cluster.WaitForAsync(
+        var status = await running.WaitForAsync(
             running.Active,
             s => s.Quorate && s.Leader is "vapp1" or "vapp2" && StateOf(s, Scenario.Observer) == NodeState.Offline,
             "a quorum without the witness", Scenario.Patience);
@@ -122,7 +122,7 @@ public sealed class MembershipTests : ClusterTest
         Assert.Contains(status.Problems, problem => problem.Code == "MK-WITNESS-LOST");
         Assert.Equal(webServer, await running.WebServerAsync(running.Active));
         Assert.DoesNotContain(
-            await running.Cluster.EventsAsync(running.Active), e => e.Code is "FencingStarted" or "NodeLost");
+            await running.EventsAsync(running.Active), e => e.Code is "FencingStarted" or "NodeLost");
         Assert.All(client.Seen(), a => Assert.True(a.IsGood, a.ToLine()));
     }
 
@@ -134,10 +134,10 @@ public sealed class MembershipTests : ClusterTest
     public async Task NodeFile_EditedByHand_ChangesNothingInARunningCluster()
     {
         await using var running = await StartClusterAsync();
-        var core = running.Cluster[running.Passive].Core;
+        var core = running[running.Passive].Core;
         var file = Path.Combine(running.Lab[running.Passive].Home, "microkerneld.yaml");
         var lines = await File.ReadAllLinesAsync(file, Cancellation);
-        var id = lines.Single(line => line.StartsWith($"  - {running.Passive}=", StringComparison.Ordinal))
+        var id = lines.Single(line => line.StartsWith($"  - '{running.Passive}=", StringComparison.Ordinal))
             .Split('=')[1].Split('@')[0];
 
         // A list without the witness, as from before it was added.
@@ -145,7 +145,7 @@ public sealed class MembershipTests : ClusterTest
         await File.WriteAllLinesAsync(
             file, lines.Where(line => !line.Contains("witness", StringComparison.Ordinal)), Cancellation);
         await core.StartAsync(Cancellation);
-        await running.Cluster.WaitForAsync(
+        await running.WaitForAsync(
             running.Passive, s => s.Quorate && s.Voters == 3 && s.Nodes.All(n => n.State == NodeState.Online),
             "three voters, all online", Scenario.Patience);
 
@@ -180,26 +180,26 @@ public sealed class MembershipTests : ClusterTest
     private static string Cluster(string fields) =>
         $"kind: Cluster\nmetadata: {{ name: cluster }}\nspec: {{ {fields} }}\n";
 
-    private static async Task ApplyAsync(RunningCluster running, string manifest) =>
+    private static async Task ApplyAsync(TestCluster<WebStack> running, string manifest) =>
         (await running.Observer.MkctlAsync("apply", "-f", await WriteAsync(running, manifest))).EnsureSuccess();
 
-    private static async Task<string> WriteAsync(RunningCluster running, string manifest)
+    private static async Task<string> WriteAsync(TestCluster<WebStack> running, string manifest)
     {
         await File.WriteAllTextAsync(Path.Combine(running.Observer.Host.Home, "m.yaml"), manifest, Cancellation);
         return "/run/host/m.yaml";
     }
 
-    private static async Task AllHeardEverywhereAsync(RunningCluster running, string after)
+    private static async Task AllHeardEverywhereAsync(TestCluster<WebStack> running, string after)
     {
-        foreach (var node in running.Cluster.Nodes.Keys)
+        foreach (var node in running.Nodes.Keys)
         {
-            await running.Cluster.WaitForAsync(
+            await running.WaitForAsync(
                 node, s => s.Rings.Count > 0 && s.Rings.All(ring => ring.Peers.All(peer => peer.Heard && !peer.Deaf)),
                 $"after '{after}': each peer heard on each ring", Scenario.Patience);
         }
     }
 
-    private static async Task AssertNobodyWasLostAsync(RunningCluster running)
+    private static async Task AssertNobodyWasLostAsync(TestCluster<WebStack> running)
     {
         var events = await running.EventsAsync();
         Assert.DoesNotContain(events, e => e.Code is "NodeLost" or "NodeSilent" or "FencingStarted");

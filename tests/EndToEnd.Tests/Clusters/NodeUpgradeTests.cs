@@ -5,7 +5,7 @@ namespace Microkernel.EndToEnd.Tests.Clusters;
 
 /// <summary>The core of every node is replaced, one after the other, while the service runs.</summary>
 [Collection(nameof(UndisturbedCluster))]
-public sealed class NodeUpgradeTests(SharedCluster cluster) : ClusterTest
+public sealed class NodeUpgradeTests(KeptCluster cluster) : ClusterTest
 {
     [Fact]
     public async Task Cores_ReplacedOneAfterTheOther_ServiceAndDriversRunOnInTheSameProcesses()
@@ -28,7 +28,7 @@ public sealed class NodeUpgradeTests(SharedCluster cluster) : ClusterTest
         TestContext.Current.TestOutputHelper?.WriteLine(upgraded.Output + upgraded.Error);
         upgraded.EnsureSuccess();
 
-        var after = await running.Cluster.StatusAsync(running.Active);
+        var after = await running.StatusAsync(running.Active);
         Assert.All(before.Nodes, node =>
             Assert.True(after.Nodes.Single(n => n.Name == node.Name).CoreEpoch > node.CoreEpoch,
                 $"{node.Name} has its old core"));
@@ -46,18 +46,18 @@ public sealed class NodeUpgradeTests(SharedCluster cluster) : ClusterTest
     public async Task Core_ReplacedByWhatIsNoCore_NothingChanges()
     {
         var running = await cluster.GetAsync(() => StartClusterAsync());
-        var before = await running.Cluster.StatusAsync(running.Active);
+        var before = await running.StatusAsync(running.Active);
         var refused = await running.Observer.MkctlAsync("node", "upgrade", running.Passive, "--program", "/bin/true");
         Assert.NotEqual(0, refused.ExitCode);
         Assert.Contains("/bin/true does not take this core's settings", refused.Error, StringComparison.Ordinal);
-        var after = await running.Cluster.StatusAsync(running.Active);
+        var after = await running.StatusAsync(running.Active);
         Assert.Equal(before.Nodes.Select(n => n.CoreEpoch), after.Nodes.Select(n => n.CoreEpoch));
     }
 
-    private static async Task<List<int?>> ProcessesAsync(RunningCluster running)
+    private static async Task<List<int?>> ProcessesAsync(TestCluster<WebStack> running)
     {
         var processes = new List<int?>();
-        foreach (var node in running.Cluster.Nodes.Values.OrderBy(node => node.Name))
+        foreach (var node in running.Nodes.Values.OrderBy(node => node.Name))
         {
             processes.Add(await node.Core.ProcessIdAsync(Cancellation));
         }

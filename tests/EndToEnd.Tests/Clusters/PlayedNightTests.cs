@@ -70,7 +70,7 @@ public sealed class PlayedNightTests : ClusterTest
     }
 
     /// <summary>Five things fail at once, each on a host of its own or beside the others.</summary>
-    private async Task PlayRoundAsync(RunningCluster running)
+    private async Task PlayRoundAsync(TestCluster<WebStack> running)
     {
         var (active, passive) = (await ActiveAsync(running), running.Passive);
         passive = active == running.Active ? passive : running.Active;
@@ -79,21 +79,21 @@ public sealed class PlayedNightTests : ClusterTest
         Note("ring hb0 cut", "does not hear .* on ring hb0");
         await running.Lab.Links.IsolateAsync(passive, LabTopology.FirstRing);
         Note("driver ocf dead", $"Driver ocf on {passive}");
-        await running.Cluster[passive].Drivers[ClusterPrograms.OcfDriver].KillAsync(Cancellation);
+        await running[passive].Drivers[ClusterPrograms.OcfDriver].KillAsync(Cancellation);
         Note("driver fencing dead", $"Driver fencing on {Witness}");
-        await running.Cluster[Witness].Drivers[ClusterPrograms.FencingDriver].KillAsync(Cancellation);
+        await running[Witness].Drivers[ClusterPrograms.FencingDriver].KillAsync(Cancellation);
         Note("core killed", $"the core of {active} started");
-        await running.Cluster[active].Core.KillAsync(Cancellation);
-        await running.Cluster[active].Core.StartAsync(Cancellation);
+        await running[active].Core.KillAsync(Cancellation);
+        await running[active].Core.StartAsync(Cancellation);
 
         await Task.Delay(Lasting, Cancellation);
         await running.Lab.Links.HealAsync();
-        await running.Cluster[passive].Drivers[ClusterPrograms.OcfDriver].StartAsync(Cancellation);
-        await running.Cluster[Witness].Drivers[ClusterPrograms.FencingDriver].StartAsync(Cancellation);
+        await running[passive].Drivers[ClusterPrograms.OcfDriver].StartAsync(Cancellation);
+        await running[Witness].Drivers[ClusterPrograms.FencingDriver].StartAsync(Cancellation);
         await ActiveAsync(running);
     }
 
-    private async Task LosePowerAsync(RunningCluster running, string node)
+    private async Task LosePowerAsync(TestCluster<WebStack> running, string node)
     {
         Note($"power of {node} lost", $"{node} is lost and may still run anything");
         await running.Lab[node].KillAsync(Cancellation);
@@ -103,7 +103,7 @@ public sealed class PlayedNightTests : ClusterTest
         await ActiveAsync(running);
     }
 
-    private async Task MisconfigureAsync(RunningCluster running)
+    private async Task MisconfigureAsync(TestCluster<WebStack> running)
     {
         Note("wrong interface declared", "parameters.nic: - -> nosuch0");
         (await running.Observer.MkctlAsync("set", "ip-10.1.4.150", "nic=nosuch0", "--force")).EnsureSuccess();
@@ -113,7 +113,7 @@ public sealed class PlayedNightTests : ClusterTest
         await ActiveAsync(running);
     }
 
-    private async Task DisableAsync(RunningCluster running)
+    private async Task DisableAsync(TestCluster<WebStack> running)
     {
         Note("service disabled", "targetRole: - -> Stopped");
         (await running.Observer.MkctlAsync("disable", "http")).EnsureSuccess();
@@ -123,7 +123,7 @@ public sealed class PlayedNightTests : ClusterTest
         await ActiveAsync(running);
     }
 
-    private async Task LoseAllPowerAsync(RunningCluster running)
+    private async Task LoseAllPowerAsync(TestCluster<WebStack> running)
     {
         string[] all = ["vapp1", "vapp2", Witness];
         Note("all power lost", $"the core of {Witness} started");
@@ -136,19 +136,19 @@ public sealed class PlayedNightTests : ClusterTest
     /// <summary>
     /// Waits until all is well. On a busy machine a failure may last until its host is fenced: it is turned on again.
     /// </summary>
-    private static async Task<string> ActiveAsync(RunningCluster running)
+    private static async Task<string> ActiveAsync(TestCluster<WebStack> running)
     {
         string? active = null;
         await Eventually.TrueAsync(async () =>
         {
-            foreach (var node in running.Cluster.Nodes.Values)
+            foreach (var node in running.Nodes.Values)
             {
                 await node.Host.TurnOnAsync(Cancellation);
             }
 
             try
             {
-                var status = await running.Cluster.StatusAsync(Witness);
+                var status = await running.StatusAsync(Witness);
                 active = status.Quorate && status.Nodes.All(n => n.State == NodeState.Online)
                     ? Scenario.ActiveNode(status)
                     : null;
@@ -162,7 +162,7 @@ public sealed class PlayedNightTests : ClusterTest
         return active!;
     }
 
-    private static async Task<string> AskAsync(RunningCluster running, params string[] question) =>
+    private static async Task<string> AskAsync(TestCluster<WebStack> running, params string[] question) =>
         (await running.Observer.MkctlAsync(question)).EnsureSuccess().Output;
 
     private static string Text(DateTimeOffset time) =>

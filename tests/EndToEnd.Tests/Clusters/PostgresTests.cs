@@ -84,7 +84,8 @@ public sealed class PostgresTests : InstancesTest
     }
 
     /// <summary>Starts the sample, and writes 100 rows when the replica is in sync.</summary>
-    private static async Task<(string Primary, string Replica)> StartPairAsync(RunningCluster running, string version)
+    private static async Task<(string Primary, string Replica)> StartPairAsync(
+        TestCluster<WebStack> running, string version)
     {
         await MakeDatabasesAsync(running, version);
         var sample = await File.ReadAllTextAsync(
@@ -100,7 +101,7 @@ public sealed class PostgresTests : InstancesTest
         return (primary, replica);
     }
 
-    private static async Task MakeDatabasesAsync(RunningCluster running, string version)
+    private static async Task MakeDatabasesAsync(TestCluster<WebStack> running, string version)
     {
         await RunAsync(running, "vapp1", MountFolders + $"""
             pg_createcluster --port 5432 --start-conf manual --logfile /var/lib/postgresql/main.log {version} main
@@ -113,15 +114,15 @@ public sealed class PostgresTests : InstancesTest
     }
 
     /// <summary>The primary waits for the replica's copy of each row, and its agent has noted that.</summary>
-    private static Task<GetStatusResponse> ReplicatesAsync(RunningCluster running, string replica) =>
+    private static Task<GetStatusResponse> ReplicatesAsync(TestCluster<WebStack> running, string replica) =>
         running.WaitForAsync(
             s => s.Nodes.Any(node => node.Name == replica
                 && node.Attributes.GetValueOrDefault("postgres-data-status") == "STREAMING|SYNC"),
             $"a replica on {replica} that may be promoted");
 
-    private static async Task<string> QueryAsync(RunningCluster running, string node, string query) =>
+    private static async Task<string> QueryAsync(TestCluster<WebStack> running, string node, string query) =>
         await RunAsync(running, node, $"cd / && runuser -u postgres -- psql -h /var/run/postgresql -Atc \"{query}\"");
 
-    private static async Task<string> RunAsync(RunningCluster running, string node, string script) =>
+    private static async Task<string> RunAsync(TestCluster<WebStack> running, string node, string script) =>
         (await running.Lab[node].ExecuteAsync(["sh", "-c", script], null, Cancellation)).EnsureSuccess().Output.Trim();
 }

@@ -13,10 +13,10 @@ public sealed class RenameTests : ClusterTest
     {
         await using var running = await StartClusterAsync();
         await using var client = await StartPatientClientAsync(running.Lab);
-        var (observer, host) = (running.Observer, running.Cluster[running.Passive]);
+        var (observer, host) = (running.Observer, running[running.Passive]);
         var webServer = await running.WebServerAsync(running.Active);
 
-        foreach (var resource in (await running.Cluster.StatusAsync(Scenario.Observer)).Resources)
+        foreach (var resource in (await running.StatusAsync(Scenario.Observer)).Resources)
         {
             (await observer.MkctlAsync("rename", resource.Name, $"new-{resource.Name}")).EnsureSuccess();
         }
@@ -49,7 +49,7 @@ public sealed class RenameTests : ClusterTest
     public async Task Node_RenumberedOnEveryNetwork_StaysAMemberAndTakesWork()
     {
         await using var running = await StartClusterAsync();
-        var (observer, host) = (running.Observer, running.Cluster[running.Passive]);
+        var (observer, host) = (running.Observer, running[running.Passive]);
         var number = host.Name[^1];
 
         foreach (var (device, network) in new[] { ("hb0", "10.20.1"), ("hb1", "10.20.2"), ("service", "10.1.4") })
@@ -59,10 +59,9 @@ public sealed class RenameTests : ClusterTest
                 ["sh", "-c", $"ip address del {old}/24 dev {device} && ip address add {next}/24 dev {device}"],
                 cancellationToken: Cancellation)).EnsureSuccess();
             var rings = (await observer.MkctlAsync("get", "rings", "-o", "yaml")).EnsureSuccess().Output;
-            await File.WriteAllTextAsync(Path.Combine(observer.Host.Home, "rings.yaml"), rings.Replace(
-                $"{old}\n", $"{next}\n", StringComparison.Ordinal), Cancellation);
-            (await observer.MkctlAsync("apply", "-f", "/run/host/rings.yaml")).EnsureSuccess();
-            await running.Cluster.WaitForAsync(
+            await observer.ApplyAsync(rings.Replace(
+                $"{old}\n", $"{next}\n", StringComparison.Ordinal));
+            await running.WaitForAsync(
                 host.Name,
                 s => s.Quorate && s.Rings.Count == 2
                     && s.Rings.All(ring => ring.Peers.All(peer => peer.Heard && !peer.Deaf)),
@@ -73,7 +72,7 @@ public sealed class RenameTests : ClusterTest
         Assert.DoesNotContain(await running.EventsAsync(), e => e.Code is "FencingStarted");
     }
 
-    private static async Task MoveServiceAsync(RunningCluster running)
+    private static async Task MoveServiceAsync(TestCluster<WebStack> running)
     {
         (await running.Observer.MkctlAsync("standby", running.Active)).EnsureSuccess();
         await Eventually.TrueAsync(

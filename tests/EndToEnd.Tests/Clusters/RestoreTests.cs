@@ -22,7 +22,7 @@ public sealed class RestoreTests : ClusterTest
         Assert.Contains("checked", made.Output, StringComparison.Ordinal);
         (await observer.MkctlAsync("standby", running.Passive)).EnsureSuccess();
 
-        await Restoration.RunAsync(running.Cluster, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
+        await Restoration.RunAsync(running, Backup, ClusterPrograms.OnHost(ClusterPrograms.Core), Cancellation);
 
         // What was done after the backup is gone; what it holds is there, and the service with it.
         var status = await running.WaitForAsync(
@@ -36,8 +36,8 @@ public sealed class RestoreTests : ClusterTest
     public async Task OldMajority_BootsAfterItWasRemoved_StartsAndFencesNothing()
     {
         await using var running = await StartClusterAsync();
-        var survivor = running.Cluster[running.Active];
-        ClusterNode[] lost = [running.Cluster[running.Passive], running.Observer];
+        var survivor = running[running.Active];
+        ClusterNode[] lost = [running[running.Passive], running.Observer];
         var server = await running.WebServerAsync(survivor.Name);
         await MkctlAsync("backup", Backup);
         await Task.WhenAll(lost.Select(node => node.Host.KillAsync(Cancellation)));
@@ -73,7 +73,7 @@ public sealed class RestoreTests : ClusterTest
         async Task MkctlAsync(params string[] arguments) => (await survivor.MkctlAsync(arguments)).EnsureSuccess();
 
         Task WaitForAsync(Func<GetStatusResponse, bool> fits, string expected) =>
-            running.Cluster.WaitForAsync(survivor.Name, fits, expected, Patience);
+            running.WaitForAsync(survivor.Name, fits, expected, Patience);
     }
 
     [Fact]
@@ -89,14 +89,14 @@ public sealed class RestoreTests : ClusterTest
             "every node has a certificate from the new CA");
 
         var refusal = await Assert.ThrowsAsync<CommandFailedException>(
-            () => Restoration.RunAsync(running.Cluster, Backup, core, Cancellation));
+            () => Restoration.RunAsync(running, Backup, core, Cancellation));
         Assert.Contains("a CA that the backup does not trust", refusal.Message, StringComparison.Ordinal);
 
         await OnEachNodeAsync("cp -a /run/host/pki.saved/. /run/host/pki");
-        await Restoration.RestoreAndStartAsync(running.Cluster, Backup, core, Cancellation);
-        await running.Cluster.WaitUntilFormedAsync(Scenario.Observer, Patience);
+        await Restoration.RestoreAndStartAsync(running, Backup, core, Cancellation);
+        await running.WaitUntilFormedAsync(Scenario.Observer, Patience);
 
-        Task OnEachNodeAsync(string command) => Task.WhenAll(running.Cluster.Nodes.Values.Select(async node =>
+        Task OnEachNodeAsync(string command) => Task.WhenAll(running.Nodes.Values.Select(async node =>
             (await node.Host.ExecuteAsync(command.Split(' '), null, Cancellation)).EnsureSuccess()));
     }
 }

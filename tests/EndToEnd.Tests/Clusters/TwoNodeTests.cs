@@ -1,5 +1,4 @@
 using System.Globalization;
-using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
@@ -14,8 +13,8 @@ public sealed class TwoNodeTests : ClusterTest
     [Fact]
     public async Task OneOfTwo_LosesItsPower_TheOtherFencesItAndGoesOnAndTakesItBack()
     {
-        await using var lab = await StartPairAsync();
-        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        await using var cluster = await TestCluster.StartAsync(LabTopology.TwoNodes, new WebStack());
+        var (lab, active) = (cluster.Lab, cluster.Active);
         var survivor = Other(active);
         await WaitUntilReadyToTakeOverAsync(lab, active, logged: 0);
 
@@ -47,8 +46,8 @@ public sealed class TwoNodeTests : ClusterTest
     [Fact]
     public async Task OneOfTwo_ItsBmcAnswersOnlyLater_TheOtherTakesOverThen()
     {
-        await using var lab = await StartPairAsync();
-        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        await using var cluster = await TestCluster.StartAsync(LabTopology.TwoNodes, new WebStack());
+        var (lab, active) = (cluster.Lab, cluster.Active);
         var survivor = Other(active);
         var bmc = Path.Combine(lab.Directory, "shared", "bmc.sock");
         File.Move(bmc, bmc + ".away");
@@ -67,8 +66,8 @@ public sealed class TwoNodeTests : ClusterTest
     [Fact]
     public async Task Survivor_RestartsItsCoreBeforeItCouldFence_WaitsUntilAnOperatorRecoversIt()
     {
-        await using var lab = await StartPairAsync();
-        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        await using var cluster = await TestCluster.StartAsync(LabTopology.TwoNodes, new WebStack());
+        var (lab, active) = (cluster.Lab, cluster.Active);
         var survivor = cluster[Other(active)];
         File.Delete(Path.Combine(lab.Directory, "shared", "bmc.sock"));
         await lab[active].KillAsync(Cancellation);
@@ -87,8 +86,9 @@ public sealed class TwoNodeTests : ClusterTest
     [Fact]
     public async Task OneOfTwo_CannotBeVerifiedOff_TheOtherWaitsForAnOperator()
     {
-        await using var lab = await StartPairAsync();
-        var (cluster, active) = await FormAsync(lab, "null");
+        await using var cluster = await TestCluster.StartAsync(
+            LabTopology.TwoNodes, new WebStack { FenceAgent = "null" });
+        var (lab, active) = (cluster.Lab, cluster.Active);
         var survivor = Other(active);
 
         await lab[active].KillAsync(Cancellation);
@@ -116,8 +116,8 @@ public sealed class TwoNodeTests : ClusterTest
     {
         var cuts = int.Parse(
             Environment.GetEnvironmentVariable("MICROKERNEL_CUTS") ?? "2", CultureInfo.InvariantCulture);
-        await using var lab = await StartPairAsync();
-        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        await using var cluster = await TestCluster.StartAsync(LabTopology.TwoNodes, new WebStack());
+        var (lab, active) = (cluster.Lab, cluster.Active);
         (await cluster[active].MkctlAsync("apply", "-f", Scenario.Sample("demo/pair.yaml"))).EnsureSuccess();
         for (var cut = 1; cut <= cuts; cut++)
         {
@@ -152,8 +152,8 @@ public sealed class TwoNodeTests : ClusterTest
     [Fact]
     public async Task Both_ShutDownAtTheSameTime_NeitherWaitsForTheOtherAndTheServiceComesBack()
     {
-        await using var lab = await StartPairAsync();
-        var (cluster, active) = await FormAsync(lab, "fence_lab");
+        await using var cluster = await TestCluster.StartAsync(LabTopology.TwoNodes, new WebStack());
+        var (lab, active) = (cluster.Lab, cluster.Active);
 
         // What the service manager does when hosts shut down.
         await Task.WhenAll(new[] { active, Other(active) }.Select(async node =>
@@ -187,26 +187,4 @@ public sealed class TwoNodeTests : ClusterTest
                     new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
                 return log.ReadToEnd();
             }));
-
-    private static Task<Lab> StartPairAsync()
-    {
-        var missing = ClusterPrograms.Missing();
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        return StartLabAsync(LabTopology.TwoNodes);
-    }
-
-    private static async Task<(Cluster Cluster, string Active)> FormAsync(Lab lab, string fenceAgent)
-    {
-        var narrator = new Narrator(new TestOutput());
-        try
-        {
-            var cluster = await Scenario.FormAsync(lab, narrator, Cancellation, "vapp1");
-            return (cluster, await Scenario.ImportAsync(cluster, narrator, "vapp1", fenceAgent));
-        }
-        catch (TimeoutException)
-        {
-            await LogsOfAsync(lab);
-            throw;
-        }
-    }
 }

@@ -1,5 +1,4 @@
 using Microkernel.EndToEnd.Clusters;
-using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Tests.Clusters;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
@@ -15,7 +14,7 @@ public sealed class RejoinTests : ClusterTest
     {
         await using var running = await StartClusterAsync();
         await using var client = await StartPatientClientAsync(running.Lab);
-        var node = running.Cluster[running.Passive];
+        var node = running[running.Passive];
         var (disk, old) = (Path.Combine(node.Host.Home, "disk"), Path.Combine(node.Host.Home, "old"));
         (await running.Observer.MkctlAsync("set", "cluster", "fencingEnabled=false")).EnsureSuccess();
 
@@ -29,7 +28,7 @@ public sealed class RejoinTests : ClusterTest
         Assert.Null(MemberOf(node));
         await running.WaitForAsync(status => StateOf(status, node) == NodeState.Unclean, "the former self lost");
         (await running.Observer.MkctlAsync("fence", "confirm", node.Name, "--i-know-it-is-off")).EnsureSuccess();
-        await VotesAsync(running.Cluster, node, rejoins: 1, voters: 3);
+        await VotesAsync(running, node, rejoins: 1, voters: 3);
 
         (await running.Observer.MkctlAsync("set", "cluster", "fencingEnabled=true")).EnsureSuccess();
         await WhileOffAsync(node, () =>
@@ -38,7 +37,7 @@ public sealed class RejoinTests : ClusterTest
             Directory.Move(old, disk);
         }, () => running.WaitForAsync(status => StateOf(status, node) == NodeState.Offline, "the node fenced"));
 
-        await VotesAsync(running.Cluster, node, rejoins: 2, voters: 3);
+        await VotesAsync(running, node, rejoins: 2, voters: 3);
         Assert.True(Directory.Exists(Path.Combine(disk, "raft.replaced")));
         Assert.All(client.Seen(), answer => Assert.True(answer.IsGood, answer.ToLine()));
     }
@@ -47,11 +46,8 @@ public sealed class RejoinTests : ClusterTest
     [Fact]
     public async Task OneOfTwo_InstalledAgainWithItsKeys_RejoinsUnlessBothWereOff()
     {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        var narrator = new Narrator(new TestOutput());
-        var cluster = await Scenario.FormAsync(lab, narrator, Cancellation, observer: "vapp1");
-        await Scenario.ImportAsync(cluster, narrator, observer: "vapp1");
+        var cluster = await TestCluster.StartAsync(lab, new WebStack());
         var node = cluster["vapp2"];
 
         // The fence device turns it on again.

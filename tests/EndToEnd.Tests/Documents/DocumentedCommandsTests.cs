@@ -74,7 +74,7 @@ public sealed class DocumentedCommandsTests : ClusterTest
             }
 
             await RunAsync(host, "sh /run/services/service start microkerneld");
-            await running.Cluster.WaitForAsync(
+            await running.WaitForAsync(
                 host.Name, s => s.Quorate && s.Transition is null, $"a cluster at rest after {block.Place}",
                 Scenario.Patience);
         }

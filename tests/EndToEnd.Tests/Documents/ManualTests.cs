@@ -17,26 +17,19 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     private const string SaveBackup = "tar -cPf /srv/shared/backup.tar /var/backups/vmcluster.mkb /root/passphrase";
     private const string FetchBackup = "tar -xPf /srv/shared/backup.tar";
 
-    private TutorialSite _site = null!;
+    private readonly TutorialStack _site = new();
 
     private SystemdHost First => _site.First;
 
     private SystemdHost Second => _site.Second;
 
-    public async ValueTask InitializeAsync()
-    {
-        var missing = ClusterPrograms.Missing() ?? SystemdImage.Missing();
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        await SystemdImage.PrepareAsync(TutorialSite.Topology, Cancellation);
-        _site = new TutorialSite(await StartLabAsync(TutorialSite.Topology));
-    }
+    public async ValueTask InitializeAsync() => await TestCluster.StartAsync(TutorialStack.Topology, _site);
 
-    public ValueTask DisposeAsync() => _site?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public ValueTask DisposeAsync() => _site.Cluster?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     [Fact]
     public async Task GettingStarted_AsWritten_FailsOverBothWaysAndUninstalls()
     {
-        await _site.SetUpAsync();
         var page = _site.Tutorial;
         await page.RunAsync(First, "mkctl drill");
         await GuidePage.TypeAsync(First, "mkctl status");
@@ -64,7 +57,6 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Backup_RestoredAsWritten_UndoesALaterChangeAndKeepsTheServiceRunning()
     {
-        await _site.SetUpAsync();
         var page = new GuidePage("backup.md");
         var server = await _site.AssertServesAsync(First);
         await page.RunAsync(First, "mkctl backup ");
@@ -89,7 +81,6 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Backup_RestoredOnReinstalledHosts_StartsTheServiceOnlyOnceResumed()
     {
-        await _site.SetUpAsync();
         var page = new GuidePage("backup.md");
         await page.RunAsync(First, "mkctl backup ");
         await First.ShellAsync(SaveBackup, Cancellation);
@@ -115,7 +106,6 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Upgrade_AsWritten_KeepsTheServiceRunningAndFencesNobody()
     {
-        await _site.SetUpAsync();
         var page = new GuidePage("upgrade.md");
         var server = await _site.AssertServesAsync(First);
         var before = await _site.WaitForNodesAsync(2);
@@ -148,7 +138,6 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task TwoNodes_AsWritten_RecoverFromABlackoutAndGainEachKindOfTieBreaker()
     {
-        await _site.SetUpAsync();
         var page = new GuidePage("two-nodes.md");
 
         await Task.WhenAll(First.KillAsync(Cancellation), Second.KillAsync(Cancellation));
@@ -181,7 +170,6 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Disasters_HandledAsWritten_BringTheServiceBack()
     {
-        await _site.SetUpAsync();
         var page = new GuidePage("disasters.md");
         await page.RunAsync(First, "mkctl report");
 
@@ -193,7 +181,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await _site.AssertServesAsync(First);
 
         await GuidePage.TypeAsync(First, "mkctl move site --to vapp2 --wait");
-        var bmc = IpmiSimulator.AddressOf(Second.Spec, TutorialSite.Topology);
+        var bmc = IpmiSimulator.AddressOf(Second.Spec, TutorialStack.Topology);
         await First.ShellAsync($"ip route add unreachable {bmc}", Cancellation);
         await Second.KillAsync(Cancellation);
         await _site.WaitForAsync(status => Has(status, "MK-TWO-NODES"), "vapp1 waiting for a proof");

@@ -1,7 +1,7 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
-using static Microkernel.EndToEnd.Tests.Drills.DrilledCluster;
+using static Microkernel.EndToEnd.Tests.Drills.DrillStack;
 
 namespace Microkernel.EndToEnd.Tests.Drills;
 
@@ -16,14 +16,14 @@ public sealed class BlockedFailoverTests : LabTest
     public async Task Drill_FaultsOfTwoNodes_NamesEachAndAPowerCutLeavesTheServiceDown()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        var cluster = await FormAsync(lab, "--fence-limit", "0");
-        await cluster.ApplyAsync("vapp1", Service + Object("FenceDevice", "operator", "agent: manual"));
-        await cluster.WaitUntilWholeAsync();
+        var cluster = await TestCluster.StartAsync(lab, new DrillStack("--fence-limit", "0"));
+        await cluster["vapp1"].ApplyAsync(Service + Object("FenceDevice", "operator", "agent: manual"));
+        await cluster.WaitUntilSoundAsync();
         var (active, standby) = await cluster.ServesAsync("vapp1", "web") ? ("vapp1", "vapp2") : ("vapp2", "vapp1");
         (string Named, Func<Task> Plant, Func<Task> Repair)[] faults =
         [
             ("no host 'outlet-9'", () => Declare(
-                Device($"hostMap: {{ {active}: outlet-9 }}")), () => Declare(cluster.Fencing)),
+                Device($"hostMap: {{ {active}: outlet-9 }}")), () => Declare(cluster.Stack.Fencing)),
             ("/run/host/bmc", () => Shell("mv /run/host/bmc /run/host/cut"), () => Shell(
                 "mv /run/host/cut /run/host/bmc")),
             ("fence_lab", () => Shell("mount --bind /dev/null /run/lab/agents/fence_lab"), () => Shell(
@@ -31,7 +31,7 @@ public sealed class BlockedFailoverTests : LabTest
             ("no fencing driver acts", () => StopAsync(ClusterPrograms.FencingDriver), () => StartAsync(
                 ClusterPrograms.FencingDriver)),
             ("would wait for an operator to confirm", () => Declare(
-                Level(active, 1, "operator")), () => Declare(cluster.Fencing)),
+                Level(active, 1, "operator")), () => Declare(cluster.Stack.Fencing)),
             ("maintenance holds the fencing back", () => Mkctl("maintenance", "on"), () => Mkctl("maintenance", "off")),
             ("is in standby", () => Mkctl("standby", standby), () => Mkctl("unstandby", standby)),
             ("runs ocf:lab:site", () => StopAsync(ClusterPrograms.OcfDriver), () =>
@@ -63,7 +63,7 @@ public sealed class BlockedFailoverTests : LabTest
             await Eventually.TrueAsync(
                 () => cluster.ServesAsync(standby, "web"), $"the service once '{named}' is repaired");
             await lab[active].TurnOnAsync(Cancellation);
-            await cluster.WaitUntilWholeAsync();
+            await cluster.WaitUntilSoundAsync();
             (active, standby) = (standby, active);
         }
 
@@ -71,17 +71,17 @@ public sealed class BlockedFailoverTests : LabTest
         await cluster.CutPowerAsync(active);
         await Eventually.TrueAsync(() => cluster.ServesAsync(standby, "web"), "a failover of the sound cluster");
 
-        Task Declare(string manifest) => cluster.ApplyAsync(standby, manifest);
+        Task Declare(string manifest) => cluster[standby].ApplyAsync(manifest);
 
-        Task Shell(string script) => cluster.ShellAsync(standby, script);
+        Task Shell(string script) => cluster[standby].ShellAsync(script);
 
-        async Task Mkctl(params string[] line) => (await cluster.Cluster[standby].MkctlAsync(line)).EnsureSuccess();
+        async Task Mkctl(params string[] line) => (await cluster[standby].MkctlAsync(line)).EnsureSuccess();
 
-        Task StartAsync(string driver) => cluster.Cluster[standby].Drivers[driver].StartAsync(Cancellation);
+        Task StartAsync(string driver) => cluster[standby].Drivers[driver].StartAsync(Cancellation);
 
         async Task StopAsync(string driver)
         {
-            await cluster.Cluster[standby].Drivers[driver].StopAsync(Cancellation);
+            await cluster[standby].Drivers[driver].StopAsync(Cancellation);
             await cluster.WaitForAsync(
                 standby, status => status.Nodes.Single(node => node.Name == standby).Drivers.Count(
                     one => one.State == DriverState.Active) == 4, $"no {driver}");
@@ -92,28 +92,28 @@ public sealed class BlockedFailoverTests : LabTest
     public async Task Drill_FaultsOfThreeNodes_TellsThoseThatAPowerCutSurvivesFromTheOthers()
     {
         await using var lab = await StartLabAsync(LabTopology.ThreeAlike);
-        var cluster = await FormAsync(lab, "--fence-limit", "0");
-        foreach (var node in cluster.Cluster.Nodes.Keys)
+        var cluster = await TestCluster.StartAsync(lab, new DrillStack("--fence-limit", "0"));
+        foreach (var node in cluster.Nodes.Keys)
         {
-            await cluster.ShellAsync(node, "echo current >/etc/microkernel/web.conf");
+            await cluster[node].ShellAsync("echo current >/etc/microkernel/web.conf");
         }
 
-        await cluster.ApplyAsync("n1", Object("Cluster", "cluster", "quorumLossTimeout: 5s")
+        await cluster["n1"].ApplyAsync(Object("Cluster", "cluster", "quorumLossTimeout: 5s")
             + Object(
                 "Resource", "web",
                 "agent: 'ocf:lab:site', parameters: { config: /etc/microkernel/web.conf }, stickiness: 1000")
             + Object("Location", "first", "resource: web, node: n1, score: 20")
             + Object("Location", "second", "resource: web, node: n2, score: 10"));
-        await cluster.WaitUntilWholeAsync();
+        await cluster.WaitUntilSoundAsync();
         await cluster.AssertSoundAsync("n1");
 
         // A first level that is broken, and a first choice that lacks a file: both have a fallback.
-        await cluster.ApplyAsync(
-            "n1", Object("FenceDevice", "pdu", "agent: fence_lab, parameters: { socket: /nowhere }")
+        await cluster["n1"].ApplyAsync(
+            Object("FenceDevice", "pdu", "agent: fence_lab, parameters: { socket: /nowhere }")
             + Level("n1", 1, "pdu") + Level("n1", 2, "bmc"));
         AssertVerdict(
             await cluster.DrillAsync("n1"), "n1", DrillVerdict.Survives, "pdu does not give the status of n1");
-        await cluster.ShellAsync("n2", "rm /etc/microkernel/web.conf");
+        await cluster["n2"].ShellAsync("rm /etc/microkernel/web.conf");
         AssertVerdict(
             await cluster.DrillAsync("n1"), "n1", DrillVerdict.Survives, "is missing; it would go to n3 instead");
         await cluster.CutPowerAsync("n1");
@@ -135,10 +135,10 @@ public sealed class BlockedFailoverTests : LabTest
         await lab["n1"].TurnOnAsync(Cancellation);
 
         // The two followers cannot talk, which shows only when the leader is lost.
-        await cluster.ShellAsync("n2", "echo current >/etc/microkernel/web.conf");
-        await cluster.WaitUntilWholeAsync();
-        var leader = (await cluster.Cluster.StatusAsync("n1")).Leader;
-        var followers = cluster.Cluster.Nodes.Keys.Where(node => node != leader).ToList();
+        await cluster["n2"].ShellAsync("echo current >/etc/microkernel/web.conf");
+        await cluster.WaitUntilSoundAsync();
+        var leader = (await cluster.StatusAsync("n1")).Leader;
+        var followers = cluster.Nodes.Keys.Where(node => node != leader).ToList();
         await lab.Links.CutAsync(followers[0], followers[1]);
         AssertVerdict(await cluster.DrillAsync(leader), leader, DrillVerdict.Fails, "do not reach each other");
         await cluster.CutPowerAsync(leader);

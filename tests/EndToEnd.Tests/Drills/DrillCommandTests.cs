@@ -2,7 +2,7 @@ using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
-using static Microkernel.EndToEnd.Tests.Drills.DrilledCluster;
+using static Microkernel.EndToEnd.Tests.Drills.DrillStack;
 
 namespace Microkernel.EndToEnd.Tests.Drills;
 
@@ -26,56 +26,56 @@ public sealed class DrillCommandTests : LabTest
         await cluster.WaitForAsync(
             "vapp2", status => status.Drill?.Verdict == DrillVerdict.Survives, "a drill that nobody asked for");
         Assert.Matches(
-            @"Drill +no obstacle found for the loss of any host, checked \d+ s ago", (await cluster.MkctlAsync(
-            "vapp2", "status")).EnsureSuccess().Output);
+            @"Drill +no obstacle found for the loss of any host, checked \d+ s ago", (await cluster["vapp2"].MkctlAsync(
+            "status")).EnsureSuccess().Output);
         Assert.Contains(
             "microkernel_drill_survives{node=\"vapp1\"} 1", await MetricsAsync(cluster), StringComparison.Ordinal);
 
         const string Warning = "warning: with this change the cluster would not survive the loss of vapp1";
         var ban = Object("Location", "never", "resource: web, node: vapp2, score: -INFINITY");
-        Assert.DoesNotContain("surviv", (await cluster.ApplyAsync(
-            "vapp2", Object("Resource", "more", "agent: 'ocf:lab:site'"))).Error, StringComparison.Ordinal);
-        Says(await cluster.ApplyAsync("vapp2", ban, "--dry-run"), Warning);
-        Says(await cluster.MkctlAsync(
-            "vapp2", "delete", "fencinglevel", "vapp1-1", "--dry-run"), Warning + ": no FencingLevel");
+        Assert.DoesNotContain("surviv", (await cluster["vapp2"].ApplyAsync(
+            Object("Resource", "more", "agent: 'ocf:lab:site'"))).Error, StringComparison.Ordinal);
+        Says(await cluster["vapp2"].ApplyAsync(ban, "--dry-run"), Warning);
+        Says(await cluster["vapp2"].MkctlAsync(
+            "delete", "fencinglevel", "vapp1-1", "--dry-run"), Warning + ": no FencingLevel");
         await lab["client"].Bmc.TurnOffAsync("client", Cancellation);
-        Says(await cluster.ApplyAsync(
-            "vapp2", Device("hostMap: { vapp1: client }")), Warning + ": bmc reports that vapp1 is off while it runs");
-        await cluster.ApplyAsync("vapp2", cluster.Fencing);
+        Says(await cluster["vapp2"].ApplyAsync(
+            Device("hostMap: { vapp1: client }")), Warning + ": bmc reports that vapp1 is off while it runs");
+        await cluster["vapp2"].ApplyAsync(cluster.Stack.Fencing);
         await cluster.WaitForAsync(
             "vapp2", status => status.Drill.Verdict == DrillVerdict.Survives, "a sound cluster again");
 
         // Nothing in the store changes: only the next regular drill can find it.
-        await cluster.ShellAsync("vapp2", "mv /etc/init.d/httpd /run/httpd");
+        await cluster["vapp2"].ShellAsync("mv /etc/init.d/httpd /run/httpd");
         var rotten = await cluster.WaitForAsync(
             "vapp1", status => status.Drill.Verdict == DrillVerdict.Fails, "the missing script found");
         Assert.Equal("Resource/httpd", rotten.Problems.Where(one => one.Code == "MK-DRILL")
             .Select(one => $"{one.About.Kind}/{one.About.Name}").Single());
-        Assert.Equal(10, (await cluster.MkctlAsync("vapp1", "status")).ExitCode);
+        Assert.Equal(10, (await cluster["vapp1"].MkctlAsync("status")).ExitCode);
         Assert.Contains(
             "microkernel_drill_survives{node=\"vapp1\"} 0", await MetricsAsync(cluster), StringComparison.Ordinal);
-        Says(await cluster.MkctlAsync(
-            "vapp2", "drill", "--real", "vapp1", "--yes"), "would not survive the loss of vapp1; nothing was done");
-        await cluster.ShellAsync("vapp2", "mv /run/httpd /etc/init.d/httpd");
+        Says(await cluster["vapp2"].MkctlAsync(
+            "drill", "--real", "vapp1", "--yes"), "would not survive the loss of vapp1; nothing was done");
+        await cluster["vapp2"].ShellAsync("mv /run/httpd /etc/init.d/httpd");
         await cluster.WaitForAsync("vapp1", status => status.Problems.Count == 0, "the problem gone");
 
         // The leader's own check of the device asks it for its description; nobody else may run it at all.
-        var leader = (await cluster.Cluster.StatusAsync("vapp1")).Leader;
-        await cluster.ShellAsync(leader, """
+        var leader = (await cluster.StatusAsync("vapp1")).Leader;
+        await cluster[leader].ShellAsync("""
             printf '#!/bin/sh\necho $(hostname) $(cat) >>/run/lab/site-calls\n' >/run/lab/agents/fence_site; chmod +x /run/lab/agents/fence_site
             """);
-        await cluster.ApplyAsync(leader, Object("FenceDevice", "bmc", "agent: fence_site, monitorInterval: 1h"));
+        await cluster[leader].ApplyAsync(Object("FenceDevice", "bmc", "agent: fence_site, monitorInterval: 1h"));
         await cluster.DrillAsync(leader);
         Assert.True(await cluster.HoldsAsync(
             leader, $"! grep -v ^{leader} /run/lab/site-calls"), "A device's new agent was run on the other host.");
-        await cluster.ApplyAsync(leader, Object(
+        await cluster[leader].ApplyAsync(Object(
             "FenceDevice", "site", "agent: fence_site, parameters: { machine: vapp }, monitorInterval: 1h")
             + Level("vapp1", 1, "site") + Level("vapp2", 1, "site")
                 .Replace("site }", "site, parameters: { machine: other } }", StringComparison.Ordinal));
         await cluster.WaitForAsync(leader, status =>
             status.Problems.Any(one => one is { Code: "MK-FENCE-DEVICE", About.Name: "site" }), "the leader's check");
-        await cluster.ShellAsync(leader, "! grep machine= /run/lab/site-calls; rm /run/lab/site-calls");
-        var drill = await cluster.MkctlAsync(leader, "drill");
+        await cluster[leader].ShellAsync("! grep machine= /run/lab/site-calls; rm /run/lab/site-calls");
+        var drill = await cluster[leader].MkctlAsync("drill");
         Assert.Equal(10, drill.ExitCode);
         Assert.Contains(
             "so the cluster may not survive the loss\n         of vapp1 or vapp2",
@@ -92,9 +92,9 @@ public sealed class DrillCommandTests : LabTest
         var cluster = await StartWebAsync(lab);
         await cluster.AssertSoundAsync("vapp1");
 
-        Says(await cluster.MkctlAsync("vapp1", "maintenance", "on"), "would not survive the loss of vapp1");
-        var supposed = await cluster.MkctlAsync("vapp1", "maintenance", "off", "--dry-run");
-        var ended = await cluster.MkctlAsync("vapp1", "maintenance", "off");
+        Says(await cluster["vapp1"].MkctlAsync("maintenance", "on"), "would not survive the loss of vapp1");
+        var supposed = await cluster["vapp1"].MkctlAsync("maintenance", "off", "--dry-run");
+        var ended = await cluster["vapp1"].MkctlAsync("maintenance", "off");
 
         Assert.DoesNotContain("would not survive", supposed.Error + ended.Error, StringComparison.Ordinal);
     }
@@ -130,40 +130,41 @@ public sealed class DrillCommandTests : LabTest
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
         var cluster = await StartWebAsync(lab);
-        await cluster.ApplyAsync("vapp2", Level("vapp1", 1, "bmc", powerOn: true));
+        await cluster["vapp2"].ApplyAsync(Level("vapp1", 1, "bmc", powerOn: true));
 
-        Says(await cluster.MkctlAsync(
-            "vapp1", "drill", "--real", "vapp1", "--yes"), "would go down with it; nothing was done");
-        Says(await cluster.MkctlAsync("vapp2", "drill", "--real", "vapp1"), "--yes: missing");
-        Says(await cluster.MkctlAsync(
-            "vapp2", "drill", "--real", "vapp1", "--yes", "--probe", "tcp://10.1.4.150:81"), "nothing was done");
+        Says(await cluster["vapp1"].MkctlAsync(
+            "drill", "--real", "vapp1", "--yes"), "would go down with it; nothing was done");
+        Says(await cluster["vapp2"].MkctlAsync("drill", "--real", "vapp1"), "--yes: missing");
+        Says(await cluster["vapp2"].MkctlAsync(
+            "drill", "--real", "vapp1", "--yes", "--probe", "tcp://10.1.4.150:81"), "nothing was done");
         var boot = await BootAsync(lab, "vapp1");
-        var real = (await cluster.FromDeskAsync("drill", "--real", "vapp1", "--yes", "--probe", "http://10.1.4.150/"))
+        var real = (await cluster.Workstation.MkctlAsync(
+            "drill", "--real", "vapp1", "--yes", "--probe", "http://10.1.4.150/"))
             .EnsureSuccess();
         Assert.Matches(
             @"survived the loss of vapp1[\s\S]*Client +\d+\.\d\d s without a good answer[\s\S]*httpd +vapp2 +\d+\.\d\d s",
             real.Output);
-        await cluster.WaitUntilWholeAsync();
+        await cluster.WaitUntilSoundAsync();
         Assert.NotEqual(boot, await BootAsync(lab, "vapp1"));
 
         for (var count = 1; count <= 3; count++)
         {
-            Assert.DoesNotContain((await cluster.Cluster.StatusAsync("vapp2")).Nodes, node => node.Standby);
+            Assert.DoesNotContain((await cluster.StatusAsync("vapp2")).Nodes, node => node.Standby);
             await cluster.CutPowerAsync("vapp1");
             await Eventually.TrueAsync(() => lab["vapp1"].IsOnAsync(Cancellation), "vapp1 fenced and powered on");
-            await cluster.WaitUntilWholeAsync();
+            await cluster.WaitUntilSoundAsync();
         }
 
         await cluster.WaitForAsync(
             "vapp2", status => status.Problems.Any(one => one.Code == "MK-NODE-QUARANTINED"), "vapp1 in quarantine");
-        await cluster.MkctlAsync("vapp2", "status");
-        Says(await cluster.MkctlAsync("vapp2", "move", "web", "vapp1"), "vapp1 is in standby");
-        (await cluster.MkctlAsync("vapp2", "unstandby", "vapp1")).EnsureSuccess();
+        await cluster["vapp2"].MkctlAsync("status");
+        Says(await cluster["vapp2"].MkctlAsync("move", "web", "vapp1"), "vapp1 is in standby");
+        (await cluster["vapp2"].MkctlAsync("unstandby", "vapp1")).EnsureSuccess();
         await Eventually.TrueAsync(
-            async () => (await cluster.Cluster["vapp2"].MkctlAsync(
+            async () => (await cluster["vapp2"].MkctlAsync(
                 "get", "node", "vapp1", "-o", "yaml")).Output.Contains("drill/released", StringComparison.Ordinal),
             "the release noted");
-        (await cluster.MkctlAsync("vapp2", "move", "web", "vapp1", "--wait")).EnsureSuccess();
+        (await cluster["vapp2"].MkctlAsync("move", "web", "vapp1", "--wait")).EnsureSuccess();
         Assert.True(await cluster.HoldsAsync("vapp1", "test -s /run/httpd.pid"));
     }
 
@@ -174,36 +175,36 @@ public sealed class DrillCommandTests : LabTest
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
         var cluster = await StartWebAsync(lab);
-        await cluster.ApplyAsync("vapp1", Object(
+        await cluster["vapp1"].ApplyAsync(Object(
             "Resource", "db",
             "agent: 'ocf:lab:replica', operations: [{ operation: monitor, interval: 2s }], clone: { promotable: {} }"));
         await cluster.WaitForAsync(
             "vapp1", status => status.Resources.SelectMany(one => one.Instances).Any(one => one.Promoted), "a primary");
-        foreach (var node in cluster.Cluster.Nodes.Values.Where(_ => hasJobsSidecar))
+        foreach (var node in cluster.Nodes.Values.Where(_ => hasJobsSidecar))
         {
             await node.InstallDriver(ClusterPrograms.Jobs).StartAsync(Cancellation);
-            cluster.DriversOfEach = 6;
+            cluster.Stack.DriversOfEach = 6;
         }
 
-        await cluster.WaitUntilWholeAsync();
+        await cluster.WaitUntilSoundAsync();
         const string Resync = "[ $(hostname) = vapp1 ] || touch /run/host/resync";
         string[] patch = ["node", "patch", "--yes", "--reboot-command", Reboot, "--", "sh", "-c"];
         const string Note = "! test -s /run/httpd.pid && hostname | tee -a /run/lab/patched";
 
-        await cluster.ShellAsync("vapp2", "mv /etc/init.d/httpd /run/httpd");
-        Says(await cluster.FromDeskAsync([.. patch, Note]), "The drill has doubts");
-        await cluster.ShellAsync("vapp2", "mv /run/httpd /etc/init.d/httpd");
+        await cluster["vapp2"].ShellAsync("mv /etc/init.d/httpd /run/httpd");
+        Says(await cluster.Workstation.MkctlAsync([.. patch, Note]), "The drill has doubts");
+        await cluster["vapp2"].ShellAsync("mv /run/httpd /etc/init.d/httpd");
 
-        var failed = await cluster.FromDeskAsync([.. patch, "echo no space left; exit 100"]);
+        var failed = await cluster.Workstation.MkctlAsync([.. patch, "echo no space left; exit 100"]);
         Says(failed, "vapp2 | no space left");
         Assert.Equal(hasJobsSidecar, !failed.Error.Contains("microkernel-jobs", StringComparison.Ordinal));
         Says(failed, "The command exited with 100 on vapp2");
-        (await cluster.Cluster["vapp1"].MkctlAsync("node", "up", "vapp2", "--wait")).EnsureSuccess();
-        await cluster.WaitUntilWholeAsync();
+        (await cluster["vapp1"].MkctlAsync("node", "up", "vapp2", "--wait")).EnsureSuccess();
+        await cluster.WaitUntilSoundAsync();
 
         string[] boots = [await BootAsync(lab, "vapp1"), await BootAsync(lab, "vapp2")];
         // As an upgrade of its package does, the command restarts the sidecar that runs it.
-        var patching = cluster.FromDeskAsync(
+        var patching = cluster.Workstation.MkctlAsync(
             [
                 .. patch,
                 $"for action in stop start; do sh /run/services/service $action microkernel-drill; done; {Note}; {Resync}",
@@ -214,26 +215,26 @@ public sealed class DrillCommandTests : LabTest
             && status.Drill.Verdict != DrillVerdict.Unknown, "a drill, seconds later");
         Assert.True(await cluster.HoldsAsync(
             "vapp1", "test -s /run/httpd.pid && ! grep vapp1 /run/lab/patched"), "It has not waited for the resync.");
-        await cluster.ShellAsync("vapp2", "rm /run/host/resync");
+        await cluster["vapp2"].ShellAsync("rm /run/host/resync");
         (await patching).EnsureSuccess();
         Assert.Equal("vapp2\nvapp1\n", (await lab["client"].ExecuteAsync(
             ["cat", "/run/lab/patched"], null, Cancellation)).Output);
         Assert.Empty(boots.Intersect([await BootAsync(lab, "vapp1"), await BootAsync(lab, "vapp2")]));
         Assert.True(await cluster.HoldsAsync("vapp2", "test -s /run/httpd.pid"));
         Assert.DoesNotContain(
-            await cluster.Cluster.EventsAsync("vapp1"), happened => happened.Code == "FencingStarted");
+            await cluster.EventsAsync("vapp1"), happened => happened.Code == "FencingStarted");
 
-        var harmful = await cluster.MkctlAsync(
-            "vapp2", "node", "patch", "--yes", "--no-reboot", "--", "rm", "/etc/init.d/httpd");
+        var harmful = await cluster["vapp2"].MkctlAsync(
+            "node", "patch", "--yes", "--no-reboot", "--", "rm", "/etc/init.d/httpd");
         Says(harmful, "vapp1 is patched and back in service. Not patched: vapp2");
         Assert.True(await cluster.HoldsAsync("vapp2", "test -s /run/httpd.pid -a -x /etc/init.d/httpd"));
     }
 
-    private static async Task<DrilledCluster> StartWebAsync(Lab lab, params string[] drillOptions)
+    private static async Task<TestCluster<DrillStack>> StartWebAsync(Lab lab, params string[] drillOptions)
     {
-        var cluster = await FormAsync(lab, drillOptions);
-        await cluster.ApplyAsync("vapp1", Web);
-        await cluster.WaitUntilWholeAsync();
+        var cluster = await TestCluster.StartAsync(lab, new DrillStack(drillOptions));
+        await cluster["vapp1"].ApplyAsync(Web);
+        await cluster.WaitUntilSoundAsync();
         return cluster;
     }
 
@@ -245,7 +246,8 @@ public sealed class DrillCommandTests : LabTest
         (await lab[host].ExecuteAsync(["cat", "/proc/sys/kernel/random/boot_id"], null, Cancellation))
             .EnsureSuccess().Output;
 
-    private static async Task<string> MetricsAsync(DrilledCluster cluster) => (await cluster.Lab["vapp2"].ExecuteAsync(
+    private static async Task<string> MetricsAsync(TestCluster<DrillStack> cluster) =>
+        (await cluster.Lab["vapp2"].ExecuteAsync(
         [
             "python3", "-c",
             "import urllib.request as r; print(r.urlopen('http://127.0.0.1:7480/metrics').read().decode())",

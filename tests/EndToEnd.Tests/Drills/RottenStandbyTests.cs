@@ -1,6 +1,6 @@
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
-using static Microkernel.EndToEnd.Tests.Drills.DrilledCluster;
+using static Microkernel.EndToEnd.Tests.Drills.DrillStack;
 
 namespace Microkernel.EndToEnd.Tests.Drills;
 
@@ -110,13 +110,13 @@ public sealed class RottenStandbyTests : LabTest
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a host users of its own");
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
-        var cluster = await FormAsync(lab);
-        await Task.WhenAll(cluster.ShellAsync(Active, Provision), cluster.ShellAsync(Standby, Provision));
-        await cluster.ApplyAsync(Active, Manifest);
-        await cluster.WaitUntilWholeAsync();
+        var cluster = await TestCluster.StartAsync(lab, new DrillStack());
+        await Task.WhenAll(cluster[Active].ShellAsync(Provision), cluster[Standby].ShellAsync(Provision));
+        await cluster[Active].ApplyAsync(Manifest);
+        await cluster.WaitUntilSoundAsync();
         await cluster.WaitForAsync(
             Active, status => Instances(status, "behind").Count(one => one.HasPromotionScore) == 2, "two replicas");
-        (await cluster.Cluster[Active].MkctlAsync("move", "behind", Active, "--wait")).EnsureSuccess();
+        (await cluster[Active].MkctlAsync("move", "behind", Active, "--wait")).EnsureSuccess();
         await cluster.AssertSoundAsync(Active);
 
         var named = new HashSet<string>();
@@ -133,7 +133,7 @@ public sealed class RottenStandbyTests : LabTest
             Assert.Equal([DrillVerdict.Fails, DrillVerdict.Survives], report.Losses.Select(loss => loss.Verdict));
         }
 
-        Assert.Equal(11, (await cluster.MkctlAsync(Active, "drill")).ExitCode);
+        Assert.Equal(11, (await cluster[Active].MkctlAsync("drill")).ExitCode);
         Assert.Empty(await BrokenAsync(cluster, Active));
         await cluster.CutPowerAsync(Active);
         await cluster.WaitForAsync(
@@ -146,12 +146,12 @@ public sealed class RottenStandbyTests : LabTest
         Assert.Equal(Faults.Select(fault => fault.Resource), await BrokenAsync(cluster, Standby));
 
         // Nothing but the faults has kept them down.
-        await cluster.ShellAsync(Standby, Provision);
+        await cluster[Standby].ShellAsync(Provision);
         await lab.Links.PlugAsync(Standby, LabTopology.Service);
-        await cluster.ApplyAsync(Standby, Manifest);
+        await cluster[Standby].ApplyAsync(Manifest);
         foreach (var line in (string[])["unban banned", "manage unmanaged", "cleanup", "restart old-config"])
         {
-            (await cluster.Cluster[Standby].MkctlAsync(line.Split(' '))).EnsureSuccess();
+            (await cluster[Standby].MkctlAsync(line.Split(' '))).EnsureSuccess();
         }
 
         List<string> broken = [];
@@ -159,7 +159,7 @@ public sealed class RottenStandbyTests : LabTest
             $"{string.Join(", ", broken)} to work", 60);
     }
 
-    private static async Task<List<string>> BrokenAsync(DrilledCluster cluster, string host)
+    private static async Task<List<string>> BrokenAsync(TestCluster<DrillStack> cluster, string host)
     {
         var broken = new List<string>();
         foreach (var fault in Faults)
@@ -173,25 +173,25 @@ public sealed class RottenStandbyTests : LabTest
         return broken;
     }
 
-    private static async Task FallBehindAsync(DrilledCluster cluster)
+    private static async Task FallBehindAsync(TestCluster<DrillStack> cluster)
     {
-        await cluster.ShellAsync(Standby, "touch /run/lagging");
+        await cluster[Standby].ShellAsync("touch /run/lagging");
         await cluster.WaitForAsync(Active, status => Instances(status, "behind")
             .Count(one => one.HasPromotionScore) == 1, "a replica without a score");
     }
 
     /// <summary>A start failed there long ago; the cause was fixed, and nobody cleaned up.</summary>
-    private static async Task FailOnceAsync(DrilledCluster cluster)
+    private static async Task FailOnceAsync(TestCluster<DrillStack> cluster)
     {
-        await cluster.ShellAsync(Standby, "rm /etc/site/once.conf");
-        (await cluster.Cluster[Active].MkctlAsync("move", "failed-once", Standby)).EnsureSuccess();
+        await cluster[Standby].ShellAsync("rm /etc/site/once.conf");
+        (await cluster[Active].MkctlAsync("move", "failed-once", Standby)).EnsureSuccess();
         await cluster.WaitForAsync(
             Active,
             status => status.Transition is null && status.Resources.Single(
                 one => one.Name == "failed-once") is { Failures.Count: 1, State: RunState.Started, Nodes: [Active] },
             "a failed start");
-        (await cluster.Cluster[Active].MkctlAsync("cancel", "failed-once")).EnsureSuccess();
-        await cluster.ShellAsync(Standby, "echo current >/etc/site/once.conf");
+        (await cluster[Active].MkctlAsync("cancel", "failed-once")).EnsureSuccess();
+        await cluster[Standby].ShellAsync("echo current >/etc/site/once.conf");
     }
 
     private static IEnumerable<InstanceStatus> Instances(GetStatusResponse status, string resource) =>
@@ -203,21 +203,21 @@ public sealed class RottenStandbyTests : LabTest
         $"agent: 'ocf:heartbeat:IPaddr2', parameters: {{ cidr_netmask: '24', ip: {parameters} }}";
 
     private static Fault OnHost(string resource, string spec, string script, string named) =>
-        new(resource, spec, cluster => cluster.ShellAsync(Standby, script), named);
+        new(resource, spec, cluster => cluster[Standby].ShellAsync(script), named);
 
     private static Fault ByCommand(string resource, string spec, string line, string named) =>
-        new(resource, spec, async cluster => (await cluster.Cluster[Active].MkctlAsync(line.Split(' ')))
+        new(resource, spec, async cluster => (await cluster[Active].MkctlAsync(line.Split(' ')))
             .EnsureSuccess(), named);
 
     /// <param name="Resource">The one resource that it concerns.</param>
     /// <param name="Spec">How that is declared.</param>
     /// <param name="Plant">Plants it.</param>
     /// <param name="Named">What the drill must say.</param>
-    private sealed record Fault(string Resource, string Spec, Func<DrilledCluster, Task> Plant, string Named)
+    private sealed record Fault(string Resource, string Spec, Func<TestCluster<DrillStack>, Task> Plant, string Named)
     {
         /// <summary>
         /// Gets how to see on a host that the resource works; by default it serves its current content.
         /// </summary>
-        public Func<DrilledCluster, string, Task<bool>>? Works { get; init; }
+        public Func<TestCluster<DrillStack>, string, Task<bool>>? Works { get; init; }
     }
 }

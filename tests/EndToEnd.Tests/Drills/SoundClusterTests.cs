@@ -1,6 +1,6 @@
 using Microkernel.EndToEnd.Demo;
 using Microkernel.V1;
-using static Microkernel.EndToEnd.Tests.Drills.DrilledCluster;
+using static Microkernel.EndToEnd.Tests.Drills.DrillStack;
 
 namespace Microkernel.EndToEnd.Tests.Drills;
 
@@ -12,12 +12,12 @@ public sealed class SoundClusterTests : LabTest
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a host an /etc of its own");
         await using var lab = await StartLabAsync();
-        var cluster = await FormAsync(lab);
-        await cluster.ShellAsync(
-            "vapp1", "mkdir -p /run/lab/san/db; echo current | tee /run/lab/san/app.conf >/run/lab/san/db/data");
+        var cluster = await TestCluster.StartAsync(lab, new DrillStack());
+        await cluster["vapp1"].ShellAsync(
+            "mkdir -p /run/lab/san/db; echo current | tee /run/lab/san/app.conf >/run/lab/san/db/data");
         foreach (var host in (string[])["vapp1", "vapp2"])
         {
-            await cluster.ShellAsync(host, "mkdir /var/lib/shared; hostname >/etc/identity");
+            await cluster[host].ShellAsync("mkdir /var/lib/shared; hostname >/etc/identity");
         }
 
         (string Name, string Spec)[] members =
@@ -29,20 +29,20 @@ public sealed class SoundClusterTests : LabTest
             ("httpd", "agent: 'lsb:httpd'"),
             ("state", "agent: 'ocf:heartbeat:Dummy', parameters: { state: /var/lib/dummy.state }"),
         ];
-        await cluster.ApplyAsync("vapp1", string.Concat(members.Select(one => Object("Resource", one.Name, one.Spec)))
+        await cluster["vapp1"].ApplyAsync(string.Concat(members.Select(one => Object("Resource", one.Name, one.Spec)))
             + Object("Group", "shop", $"members: [{string.Join(", ", members.Select(one => one.Name))}]")
             + Object("Location", "home", "resource: shop, node: vapp1, score: 10")
             + Object("Resource", "everywhere", "agent: 'ocf:pacemaker:Dummy', clone: {}")
             + Annotated("own", "config", "agent: 'ocf:lab:site', parameters: { config: /etc/identity }")
             + Annotated("pinned", "all", "agent: 'ocf:lab:site'")
             + Object("Location", "pin", "resource: pinned, node: vapp2, score: -INFINITY"));
-        (await cluster.Cluster["vapp1"].MkctlAsync("apply", "-f", Scenario.Sample("instances/promotable.yaml")))
+        (await cluster["vapp1"].MkctlAsync("apply", "-f", Scenario.Sample("instances/promotable.yaml")))
             .EnsureSuccess();
         await cluster.WaitForAsync(
             "vapp1", status => status.Resources.SelectMany(one => one.Instances).Any(one => one.Promoted), "a primary");
-        await cluster.WaitUntilWholeAsync();
+        await cluster.WaitUntilSoundAsync();
 
-        Assert.Equal(0, (await cluster.MkctlAsync("witness", "drill")).ExitCode);
+        Assert.Equal(0, (await cluster["witness"].MkctlAsync("drill")).ExitCode);
 
         await cluster.CutPowerAsync("vapp1");
         await Eventually.TrueAsync(() => cluster.ServesAsync("vapp2", "app"), "the service on the other host");

@@ -1,3 +1,6 @@
+using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Machines;
+using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Tests;
@@ -10,15 +13,36 @@ internal static class TestLab
 
     public static async Task<Lab> StartAsync(LabTopology topology)
     {
-        var lab = await Lab.StartAsync(new LabOptions { Topology = topology }, TestContext.Current.CancellationToken);
-        var log = new HarmLog(topology.Hosts.Select(host => Path.Combine(lab[host.Name].Home, "log")), lab.Faults);
-        Running.Add(log);
-        lab.Ending += (_, _) =>
+        var cancellation = TestContext.Current.CancellationToken;
+        var machines = topology.Hosts.Count(host => host.Machine is not null);
+        var hasSystemd = topology.Hosts.Any(host => host.HasSystemd);
+        var missing = await LabRequirements.MissingAsync()
+            ?? (hasSystemd ? ClusterPrograms.Missing() ?? SystemdImage.Missing() : null)
+            ?? (machines > 0 ? MachineRequirements.Missing(machines) : null);
+        Assert.SkipWhen(missing is not null, missing ?? "");
+        if (hasSystemd)
         {
-            Running.Remove(log);
-            OfEnded.AddRange(log.ReadNew());
-        };
+            await SystemdImage.PrepareAsync(topology, cancellation);
+        }
+        else if (machines > 0)
+        {
+            await MachineImage.PrepareAsync(cancellation);
+        }
+
+        var lab = await Lab.StartAsync(new LabOptions { Topology = topology }, cancellation);
+        var log = new HarmLog(topology.Hosts.Select(host => Path.Combine(lab[host.Name].Home, "log")), lab.Faults);
+        Watch(log);
+        lab.Ending += (_, _) => Finish(log);
         return lab;
+    }
+
+    public static void Watch(HarmLog log) => Running.Add(log);
+
+    /// <summary>Reads a log for the last time, before its files are removed.</summary>
+    public static void Finish(HarmLog log)
+    {
+        Running.Remove(log);
+        OfEnded.AddRange(log.ReadNew());
     }
 
     /// <summary>Returns the harms that have been logged since the last call.</summary>

@@ -11,7 +11,7 @@ public sealed class DataDirectoryTests : ClusterTest
     {
         await using var running = await StartClusterAsync();
         await using var client = await StartPatientClientAsync(running.Lab);
-        var core = running.Cluster[running.Passive].Core;
+        var core = running[running.Passive].Core;
         var directory = Path.Combine(running.Lab[running.Passive].Home, "disk", "raft");
         var (copy, away) = (directory + ".copy", directory + ".away");
 

@@ -1,6 +1,5 @@
-using System.Diagnostics;
 using Microkernel.EndToEnd.Clusters;
-using Microkernel.EndToEnd.Machines;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests;
@@ -33,7 +32,7 @@ public abstract class MachineTest
     /// <summary>Builds a lab and switches all of it on, or skips the test.</summary>
     protected static async Task<Lab> StartLabAsync(LabTopology topology)
     {
-        var lab = await BuildLabAsync(topology);
+        var lab = await TestLab.StartAsync(topology);
         try
         {
             await lab.TurnOnAsync(Cancellation);
@@ -44,16 +43,6 @@ public abstract class MachineTest
             await lab.DisposeAsync();
             throw;
         }
-    }
-
-    /// <summary>Builds a lab whose hosts are off, so that services can be installed; or skips the test.</summary>
-    protected static async Task<Lab> BuildLabAsync(LabTopology topology)
-    {
-        var missing = await LabRequirements.MissingAsync()
-            ?? MachineRequirements.Missing(topology.Hosts.Count(h => h.Machine is not null));
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        await MachineImage.PrepareAsync(Cancellation);
-        return await Tests.TestLab.StartAsync(topology);
     }
 
     /// <summary>Waits until a condition holds.</summary>

@@ -116,12 +116,11 @@ public sealed class HarmedNodesMonitoringTests : LabTest
 
         async Task ApplyAsync(string role)
         {
-            await File.WriteAllTextAsync(Path.Combine(node.Host.Home, "stuck.yaml"), $$"""
+            await node.ApplyAsync($$"""
                 kind: Resource
                 metadata: { name: stuck }
                 spec: { agent: "lsb:stuck", targetRole: {{role}}, operations: [{ operation: Stop, onFail: Block }] }
-                """, Cancellation);
-            (await node.MkctlAsync("apply", "-f", "/run/host/stuck.yaml")).EnsureSuccess();
+                """);
         }
     }
 }

@@ -12,7 +12,7 @@ public sealed class LiveMonitoringTests : ClusterTest
     public async Task Panels_OfARunningCluster_AllHaveData()
     {
         await using var running = await StartClusterAsync();
-        using var prometheus = await PrometheusServer.StartAsync(running.Cluster);
+        using var prometheus = await PrometheusServer.StartAsync(running);
         var empty = ((string[])["overview", "node", "store", "rings-and-fencing"]).SelectMany(Panel.Read)
             // The lines of resources that were down.
             .Where(panel => !panel.Query.Contains("topk(", StringComparison.Ordinal)).ToList();
@@ -37,7 +37,7 @@ public sealed class LiveMonitoringTests : ClusterTest
     public async Task Alerts_WhenTheirFaultIsMadeToHappen_Fire()
     {
         await using var running = await StartClusterAsync();
-        using var prometheus = await PrometheusServer.StartAsync(running.Cluster);
+        using var prometheus = await PrometheusServer.StartAsync(running);
         var (lab, node) = (running.Lab, running.Observer);
         await Eventually.TrueAsync(async () => await prometheus.CountAsync("up == 1") == 3, "every core is looked at");
         // Rules are judged before the first look too, when no core has been seen yet.
@@ -67,7 +67,7 @@ public sealed class LiveMonitoringTests : ClusterTest
         // A program that is no driver: the old one continues.
         Assert.NotEqual(0, (await node.MkctlAsync("driver", "swap", "vapp1", "ocf", "--to", "/bin/false")).ExitCode);
         await prometheus.FiresAsync("SwapFailed");
-        var ocf = running.Cluster[running.Passive].Drivers[ClusterPrograms.OcfDriver];
+        var ocf = running[running.Passive].Drivers[ClusterPrograms.OcfDriver];
         await ocf.KillAsync(Cancellation);
         await prometheus.FiresAsync("DriverUnreachable");
         await ocf.StartAsync(Cancellation);
@@ -87,8 +87,7 @@ public sealed class LiveMonitoringTests : ClusterTest
 
         async Task ApplyAsync(string manifest)
         {
-            await File.WriteAllTextAsync(Path.Combine(node.Host.Home, "m.yaml"), manifest, Cancellation);
-            (await node.MkctlAsync("apply", "-f", "/run/host/m.yaml")).EnsureSuccess();
+            await node.ApplyAsync(manifest);
         }
     }
 }

@@ -20,7 +20,7 @@ public sealed class OverviewTruthTests : ClusterTest
         await using var running = await StartClusterAsync();
         var (lab, active, passive) = (running.Lab, running.Active, running.Passive);
         var started = await DeclareAsync(running);
-        using var prometheus = await PrometheusServer.StartAsync(running.Cluster, secondsBetween: 2);
+        using var prometheus = await PrometheusServer.StartAsync(running, secondsBetween: 2);
         await ShowsAsync(prometheus, "a sound cluster", new()
         {
             ["Health"] = "0",
@@ -102,16 +102,14 @@ public sealed class OverviewTruthTests : ClusterTest
     /// <summary>
     /// Declares many resources, some disabled and some that only the active host may run; returns how many run in all.
     /// </summary>
-    private static async Task<int> DeclareAsync(RunningCluster running)
+    private static async Task<int> DeclareAsync(TestCluster<WebStack> running)
     {
-        var service = (await running.Cluster.StatusAsync(Scenario.Observer)).Resources.Count;
+        var service = (await running.StatusAsync(Scenario.Observer)).Resources.Count;
         var manifests = Enumerable.Range(0, Extra).Select(number => number < Pinned
             ? $"{Resource($"pinned{number}", "Started")}\n---\nkind: Location\nmetadata: {{ name: pin{number} }}\n"
                 + $"spec: {{ resource: pinned{number}, node: {running.Passive}, score: -INFINITY }}"
             : Resource($"free{number}", number < Pinned + Disabled ? "Stopped" : "Started"));
-        await File.WriteAllTextAsync(
-            Path.Combine(running.Observer.Host.Home, "m.yaml"), string.Join("\n---\n", manifests), Cancellation);
-        (await running.Observer.MkctlAsync("apply", "-f", "/run/host/m.yaml")).EnsureSuccess();
+        await running.Observer.ApplyAsync(string.Join("\n---\n", manifests));
         var started = service + Extra - Disabled;
         await running.WaitForAsync(
             s => s.Transition is null && s.Resources.Count(r => r.State == RunState.Started) == started, "all started");
@@ -129,7 +127,8 @@ public sealed class OverviewTruthTests : ClusterTest
     }
 
     /// <summary>What hosts run, by the agents' files on them; the service is where its web server is.</summary>
-    private static async Task<List<string>> CountOnHostsAsync(RunningCluster running, int all, params string[] nodes)
+    private static async Task<List<string>> CountOnHostsAsync(
+        TestCluster<WebStack> running, int all, params string[] nodes)
     {
         var found = new List<(string Node, int Files, bool Serves)>();
         foreach (var node in nodes)

@@ -14,12 +14,12 @@ public sealed partial class NotificationTests : ClusterTest
     public async Task OneOfTwo_LosesItsPower_OneMailTellsTheOutageThatTheClientSaw_AndOneThatItIsOver()
     {
         await using var lab = await StartLabAsync(LabTopology.TwoNodes);
+        var cluster = await TestCluster.StartAsync(lab, new WebStack());
+        var active = cluster.Active;
         var narrator = new Narrator(new TestOutput());
-        var cluster = await Scenario.FormAsync(lab, narrator, Cancellation, "vapp1");
-        var active = await Scenario.ImportAsync(cluster, narrator, "vapp1");
         var survivor = active == "vapp1" ? "vapp2" : "vapp1";
-        var notified = await NotifiedCluster.StartAsync(cluster);
-        await notified.ApplyAsync(
+        var receivers = await Receivers.StartAsync(cluster);
+        await cluster.Admin.ApplyAsync(
             $"kind: FencingLevel\nmetadata: {{ name: {active}-1 }}\nspec: {{ node: {active}, level: 1, devices: [{{ device: manual }}] }}");
         var agent = Path.Combine(lab.Directory, "shared", "agents", "fence_slow");
         await File.WriteAllTextAsync(agent, """
@@ -31,7 +31,7 @@ public sealed partial class NotificationTests : ClusterTest
         File.SetUnixFileMode(agent, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         (await cluster[survivor].MkctlAsync("set", "fencedevice/manual", "spec.agent=fence_slow")).EnsureSuccess();
         narrator.Show((await cluster[survivor].MkctlAsync("notify", "test")).EnsureSuccess().Output);
-        Assert.Equal((2, 2), (notified.Folder.Received("mail").Count, notified.Folder.Received("webhook").Count));
+        Assert.Equal((2, 2), (receivers.Folder.Received("mail").Count, receivers.Folder.Received("webhook").Count));
 
         var cut = DateTimeOffset.UtcNow;
         await lab[active].KillAsync(Cancellation);
@@ -41,7 +41,7 @@ public sealed partial class NotificationTests : ClusterTest
         await using (await StartClientAsync(lab))
         {
             var seen = (DateTimeOffset.UtcNow - cut).TotalSeconds;
-            var text = await notified.MailAsync(1);
+            var text = await receivers.MailAsync(1);
             Assert.Matches(
                 $"(?s)CRITICAL: {active} was fenced.*Cause.*does not respond on any ring.*started on {survivor}.*Next.*power it on",
                 text);
@@ -53,8 +53,8 @@ public sealed partial class NotificationTests : ClusterTest
 
         await lab[active].TurnOnAsync(Cancellation);
         Assert.StartsWith(
-            $"[VMCluster] OVER: {active} was fenced", await notified.MailAsync(2), StringComparison.Ordinal);
-        Assert.Equal(2, notified.Subjects.Count);
+            $"[VMCluster] OVER: {active} was fenced", await receivers.MailAsync(2), StringComparison.Ordinal);
+        Assert.Equal(2, receivers.Subjects.Count);
         var script = await File.ReadAllTextAsync(Path.Combine(lab[survivor].Home, "alerts.txt"), Cancellation);
         narrator.Show(script);
         Assert.Matches(
@@ -66,23 +66,23 @@ public sealed partial class NotificationTests : ClusterTest
     public async Task Leader_DiesThenTheMajority_EachIsOneMailAndOneWhenItIsOver()
     {
         await using var running = await StartClusterAsync();
-        var (cluster, lab) = (running.Cluster, running.Lab);
-        var notified = await NotifiedCluster.StartAsync(cluster);
-        await notified.ApplyAsync("kind: Cluster\nmetadata: { name: cluster }\nspec: { quorumLossTimeout: 15s }");
+        var (cluster, lab) = (running, running.Lab);
+        var receivers = await Receivers.StartAsync(cluster);
+        await cluster.Admin.ApplyAsync("kind: Cluster\nmetadata: { name: cluster }\nspec: { quorumLossTimeout: 15s }");
         var leader = (await running.WaitForAsync(
             s => s.Leader is "vapp1" or "vapp2", "a leader that is no witness")).Leader;
         var other = leader == "vapp1" ? "vapp2" : "vapp1";
 
         // The node that has reported an incident dies, and another one reports its end.
         await lab.Links.CutAsync("vapp1", "vapp2", "hb1");
-        Assert.Contains($"reported by {leader}", await notified.MailAsync(1), StringComparison.Ordinal);
+        Assert.Contains($"reported by {leader}", await receivers.MailAsync(1), StringComparison.Ordinal);
         await lab[leader].KillAsync(Cancellation);
         await lab.Links.HealAsync();
-        await notified.MailAsync(3);
+        await receivers.MailAsync(3);
         await lab[leader].TurnOnAsync(Cancellation);
-        await notified.MailAsync(4);
+        await receivers.MailAsync(4);
         Assert.Collection(
-            notified.Subjects.Order(StringComparer.Ordinal),
+            receivers.Subjects.Order(StringComparer.Ordinal),
             Begins($"CRITICAL: {leader} was fenced"), Begins($"OVER: {leader} does not hear"),
             Begins($"OVER: {leader} was fenced"),
             Begins($"WARNING: {leader} does not hear"));
@@ -90,7 +90,7 @@ public sealed partial class NotificationTests : ClusterTest
         await Task.WhenAll(lab[leader].KillAsync(Cancellation), lab[Scenario.Observer].KillAsync(Cancellation));
         Assert.Matches(
             $"(?s)CRITICAL: .* silent, and the quorum is lost.*Everything on {other} (stops in|stops now|has stopped)",
-            await notified.MailAsync(5));
+            await receivers.MailAsync(5));
         await cluster.WaitForAsync(
             other, s => s.QuorumLossOutlook == $"Everything on {other} has stopped.", "that it has", Patience);
         Assert.NotEqual(0, (await lab[other].ExecuteAsync(["pgrep", "lighttpd"], null, Cancellation)).ExitCode);
@@ -99,13 +99,13 @@ public sealed partial class NotificationTests : ClusterTest
         TestContext.Current.TestOutputHelper?.WriteLine(
             nagios.Output + (await cluster.StatusAsync(other, "--no-color")).Output);
         await Task.WhenAll(lab[leader].TurnOnAsync(Cancellation), lab[Scenario.Observer].TurnOnAsync(Cancellation));
-        Assert.Matches(@"OVER: .*quorum is lost; \d resources back after", await notified.MailAsync(6));
+        Assert.Matches(@"OVER: .*quorum is lost; \d resources back after", await receivers.MailAsync(6));
 
         // A host that was still booting when the quorum returned has been fenced.
         await lab[leader].TurnOnAsync(Cancellation);
         await cluster.WaitUntilFormedAsync(other, Patience);
         await BlackOutAsync([.. cluster.Nodes.Keys.Select(node => lab[node])]);
-        Assert.Matches("CRITICAL.*(restarted|quorum is lost)", await notified.MailAsync(7));
+        Assert.Matches("CRITICAL.*(restarted|quorum is lost)", await receivers.MailAsync(7));
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed partial class NotificationTests : ClusterTest
     {
         await using var running = await StartClusterAsync();
         var (lab, mkctl) = (running.Lab, running.Observer);
-        var notified = await NotifiedCluster.StartAsync(running.Cluster);
+        var receivers = await Receivers.StartAsync(running);
         (await mkctl.MkctlAsync("apply", "-f", Scenario.Sample("instances/promotable.yaml"))).EnsureSuccess();
         // Each node's page of metrics stands in for the database.
         await File.WriteAllTextAsync(Path.Combine(lab["client"].Home, "haproxy.cfg"), $"""
@@ -130,7 +130,7 @@ public sealed partial class NotificationTests : ClusterTest
                 server vapp2 10.1.4.2:{CoreConfiguration.MetricsPort}
 
             """, Cancellation);
-        await NotifiedCluster.RunAsync(
+        await Receivers.RunAsync(
             lab["client"], "haproxy", "/usr/sbin/haproxy", "-db", "-n", "100", "-f", "/run/host/haproxy.cfg");
 
         var first = await PromotedAsync("");
@@ -142,15 +142,15 @@ public sealed partial class NotificationTests : ClusterTest
         (await mkctl.MkctlAsync("standby", first)).EnsureSuccess();
         await PromotedAsync(first);
 
-        await notified.ApplyAsync(
+        await running.Admin.ApplyAsync(
             "kind: Alert\nmetadata: { name: chat }\nspec: { webhook: { url: 'http://10.1.4.100/500' } }");
         var test = await mkctl.MkctlAsync("notify", "test", "chat");
         Assert.Equal(1, test.ExitCode);
         TestContext.Current.TestOutputHelper?.WriteLine(test.Output + test.Error);
         (await mkctl.MkctlAsync("maintenance", "on")).EnsureSuccess();
         // The first mail: promotions and a standby are planned work.
-        Assert.Contains("in maintenance", await notified.MailAsync(1), StringComparison.Ordinal);
-        Assert.Matches("Alert chat is not delivered.*answered 500", await notified.MailAsync(2));
+        Assert.Contains("in maintenance", await receivers.MailAsync(1), StringComparison.Ordinal);
+        Assert.Matches("Alert chat is not delivered.*answered 500", await receivers.MailAsync(2));
 
         async Task<string> PromotedAsync(string not)
         {

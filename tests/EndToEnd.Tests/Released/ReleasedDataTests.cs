@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Tests.Clusters;
+using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Released;
@@ -27,9 +28,8 @@ public sealed class ReleasedDataTests : ClusterTest
     [MemberData(nameof(Versions))]
     public async Task Disks_OfAReleasedVersion_AreReadWhole(string version, bool upgraded)
     {
-        var release = new ReleasedHosts(version);
-        var cluster = await StartAsync(release, upgraded);
-        await using var lab = cluster.Lab;
+        var release = new ReleasedStack(version, upgraded);
+        await using var cluster = await TestCluster.StartAsync(LabTopology.Demo, release);
 
         if (upgraded)
         {
@@ -43,9 +43,9 @@ public sealed class ReleasedDataTests : ClusterTest
     [MemberData(nameof(Versions))]
     public async Task Backup_OfAReleasedVersion_IsRestoredWhole(string version, bool upgraded)
     {
-        var release = new ReleasedHosts(version);
-        var cluster = await StartAsync(release, upgraded);
-        await using var lab = cluster.Lab;
+        var release = new ReleasedStack(version, upgraded);
+        await using var cluster = await TestCluster.StartAsync(LabTopology.Demo, release);
+        var lab = cluster.Lab;
         File.Move(Path.Combine(lab.Directory, "backup.mkb"), Path.Combine(lab.Directory, "shared", "backup.mkb"));
 
         await Restoration.RunAsync(
@@ -60,28 +60,8 @@ public sealed class ReleasedDataTests : ClusterTest
         await CheckAsync(release, cluster);
     }
 
-    private static async Task<Cluster> StartAsync(ReleasedHosts release, bool ownPrograms)
-    {
-        var missing = ClusterPrograms.Missing() ?? (ownPrograms ? release.MissingPrograms() : null);
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        var lab = await StartLabAsync();
-        try
-        {
-            var cluster = await release.InstallAsync(lab, ownPrograms, Cancellation);
-            await lab.TurnOnAsync(Cancellation);
-            await StaleLeaderRecord.WaitAsync(cluster, () => cluster.WaitUntilFormedAsync(Scenario.Observer, Patience));
-            return cluster;
-        }
-        catch
-        {
-            await LogsOfAsync(lab);
-            await lab.DisposeAsync();
-            throw;
-        }
-    }
-
     /// <summary>Replaces one core and lets both versions write for the other, then replaces the rest.</summary>
-    private static async Task UpgradeAsync(ReleasedHosts release, Cluster cluster)
+    private static async Task UpgradeAsync(ReleasedStack release, Cluster cluster)
     {
         // A restored status says what ran when the backup was made, until the nodes have looked.
         var restsSince = Stopwatch.StartNew();
@@ -101,11 +81,8 @@ public sealed class ReleasedDataTests : ClusterTest
         await ReplaceAsync("vapp1");
         foreach (var (writer, reader) in ((string, string)[])[("vapp1", "vapp2"), ("vapp2", "vapp1")])
         {
-            await File.WriteAllTextAsync(
-                Path.Combine(cluster[writer].Host.Home, "note.yaml"),
-                $"{{ kind: Secret, metadata: {{ name: by-{writer} }}, spec: {{ values: {{ note: {writer} }} }} }}",
-                Cancellation);
-            (await cluster[writer].MkctlAsync("apply", "-f", "/run/host/note.yaml")).EnsureSuccess();
+            await cluster[writer].ApplyAsync(
+                $"{{ kind: Secret, metadata: {{ name: by-{writer} }}, spec: {{ values: {{ note: {writer} }} }} }}");
             (await cluster[reader].MkctlAsync("delete", "secret", $"by-{writer}")).EnsureSuccess();
         }
 
@@ -128,7 +105,7 @@ public sealed class ReleasedDataTests : ClusterTest
             TimeSpan.FromMinutes(3), Cancellation)).EnsureSuccess();
     }
 
-    private static async Task CheckAsync(ReleasedHosts release, Cluster cluster)
+    private static async Task CheckAsync(ReleasedStack release, Cluster cluster)
     {
         var node = cluster[Scenario.Observer];
         await cluster.WaitForAsync(
@@ -151,7 +128,7 @@ public sealed class ReleasedDataTests : ClusterTest
     }
 
     /// <summary>The first release had only the events in the store; later ones also have journals.</summary>
-    private static async Task CheckHistoryAsync(ReleasedHosts release, Cluster cluster)
+    private static async Task CheckHistoryAsync(ReleasedStack release, Cluster cluster)
     {
         if (File.Exists(release.PathOf("events.json")))
         {

@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Tests.Clusters;
+using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Released;
@@ -15,7 +16,7 @@ public sealed class RollingUpgradeTests : ClusterTest
 {
     private const string Latest = "f2092095";
 
-    private ReleasedHosts _release = null!;
+    private ReleasedStack _release = null!;
 
     public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", "ac4a3868", Latest];
 
@@ -26,7 +27,7 @@ public sealed class RollingUpgradeTests : ClusterTest
         await using var running = await StartAsync(version);
         await using var client = await StartPatientClientAsync(running.Lab);
         var webServer = await running.WebServerAsync(running.Active);
-        var before = await running.Cluster.StatusAsync(Scenario.Observer);
+        var before = await running.StatusAsync(Scenario.Observer);
         var earlier = await running.EventsAsync();
 
         await UpgradeAsync(running, running.Passive);
@@ -78,7 +79,7 @@ public sealed class RollingUpgradeTests : ClusterTest
     public async Task ClientAndDrivers_WithTodaysCores_ConfigureMoveAndFailOver(string version)
     {
         await using var running = await StartAsync(version);
-        foreach (var node in running.Cluster.Nodes.Values)
+        foreach (var node in running.Nodes.Values)
         {
             await UpgradeCoreAsync(running, node);
         }
@@ -117,42 +118,32 @@ public sealed class RollingUpgradeTests : ClusterTest
         return (await node.Host.ExecuteAsync(line, Patience, Cancellation)).EnsureSuccess().Output;
     }
 
-    private async Task<RunningCluster> StartAsync(string version)
+    private async Task<TestCluster<WebStack>> StartAsync(string version)
     {
-        _release = new ReleasedHosts(version);
-        var missing = ClusterPrograms.Missing() ?? _release.MissingPrograms();
-        Assert.SkipWhen(missing is not null, missing ?? "");
-        var lab = await StartLabAsync();
-        try
+        _release = new ReleasedStack(version, ownPrograms: true);
+        var running = await TestCluster.StartAsync<WebStack>(LabTopology.Demo, _release);
+        await running.RunOrEndAsync(async () =>
         {
-            var cluster = await _release.InstallAsync(lab, ownPrograms: true, Cancellation);
-            await lab.TurnOnAsync(Cancellation);
             // Until the service answers, the status may be the stored one.
-            await using var client = await StaleLeaderRecord.WaitAsync(cluster, () => StartClientAsync(lab));
+            await using var client = await StaleLeaderRecord.WaitAsync(running, () => StartClientAsync(running.Lab));
             if (version == "6694fc33")
             {
                 // This resource can start nowhere, and its retries would keep the cluster from coming to rest.
-                await OldClientAsync(cluster[Scenario.Observer], "delete resource broken");
+                await OldClientAsync(running.Observer, "delete resource broken");
             }
 
-            var status = await cluster.WaitForAsync(Scenario.Observer, IsAtRest, "the cluster at rest", Patience);
-            var running = new RunningCluster(cluster, Scenario.ActiveNode(status)!);
+            var status = await running.WaitForAsync(IsAtRest, "the cluster at rest");
+            _release.Active = Scenario.ActiveNode(status)!;
             await ForgetUnfinishedFencingAsync(running, status.Leader);
-            return running;
-        }
-        catch
-        {
-            await LogsOfAsync(lab);
-            await lab.DisposeAsync();
-            throw;
-        }
+        });
+        return running;
     }
 
     /// <summary>
     /// The hosts of 6694fc33 lost their power while vapp1 was being fenced. If vapp1 then wins the first election, that
     /// version keeps the record, and the next leader makes vapp1's new core wait for minutes, as the manual says.
     /// </summary>
-    private static async Task ForgetUnfinishedFencingAsync(RunningCluster running, string leader)
+    private static async Task ForgetUnfinishedFencingAsync(TestCluster<WebStack> running, string leader)
     {
         using var channel = await CoreSocket.OpenAsync(running.Lab[leader]);
         await new KV.KVClient(channel).DeleteRangeAsync(
@@ -161,11 +152,11 @@ public sealed class RollingUpgradeTests : ClusterTest
     }
 
     /// <summary>Follows the manual: the new packages restart the drivers, and then the core is replaced.</summary>
-    private async Task UpgradeAsync(RunningCluster running, string name)
+    private async Task UpgradeAsync(TestCluster<WebStack> running, string name)
     {
-        var node = running.Cluster[name];
-        var old = DriversOf(await running.Cluster.StatusAsync(Scenario.Observer));
-        ReleasedHosts.InstallCurrentPrograms(node);
+        var node = running[name];
+        var old = DriversOf(await running.StatusAsync(Scenario.Observer));
+        ReleasedStack.InstallCurrentPrograms(node);
         foreach (var driver in node.Drivers.Values)
         {
             await driver.StopAsync(Cancellation);
@@ -181,7 +172,7 @@ public sealed class RollingUpgradeTests : ClusterTest
             status.Nodes.Single(one => one.Name == name).Drivers.Select(driver => driver.InstanceId);
     }
 
-    private async Task UpgradeCoreAsync(RunningCluster running, ClusterNode node)
+    private async Task UpgradeCoreAsync(TestCluster<WebStack> running, ClusterNode node)
     {
         var core = ClusterPrograms.OnHost(ClusterPrograms.Core);
         Assert.Equal(_release.ProgramOnHost(ClusterPrograms.Core), await RunningCoreAsync(node));
@@ -198,7 +189,7 @@ public sealed class RollingUpgradeTests : ClusterTest
         return line.EnsureSuccess().Output.Split('\0')[0];
     }
 
-    private static async Task MakeLeaderAsync(RunningCluster running, string name)
+    private static async Task MakeLeaderAsync(TestCluster<WebStack> running, string name)
     {
         var status = await running.WaitForAsync(IsAtRest, "the cluster at rest");
         using var channel = await CoreSocket.OpenAsync(running.Lab[status.Leader]);

@@ -1,22 +1,27 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Microkernel.EndToEnd;
+using Microkernel.EndToEnd.Tests;
 
 namespace Microkernel.Security.Tests.Cluster;
 
 /// <summary>
-/// A cluster as an operator makes it: <c>mkctl init</c>, and <c>mkctl join</c> for each further node.
+/// Cores on loopback addresses, without hosts or drivers, for tests of TLS and of clients that run outside of a lab.
 /// </summary>
 public sealed class SecureCluster : IAsyncLifetime
 {
     private readonly DirectoryInfo _directory = System.IO.Directory.CreateTempSubdirectory("secure");
     private readonly Dictionary<string, string> _variables;
+    private readonly InjectedFaults _faults = new();
+    private readonly HarmLog _harms;
 
-    public SecureCluster() => _variables = new Dictionary<string, string>
+    public SecureCluster()
     {
-        ["XDG_CONFIG_HOME"] = _directory.FullName,
-        ["NO_COLOR"] = "1",
-    };
+        _variables = new() { ["XDG_CONFIG_HOME"] = _directory.FullName, ["NO_COLOR"] = "1" };
+        _harms = new HarmLog(Nodes.Select(node => node.Directory), _faults);
+        TestLab.Watch(_harms);
+    }
 
     public string Directory => _directory.FullName;
 
@@ -59,6 +64,7 @@ public sealed class SecureCluster : IAsyncLifetime
 
     public ValueTask DisposeAsync()
     {
+        TestLab.Finish(_harms);
         Nodes.ForEach(node => node.Dispose());
         _directory.Delete(recursive: true);
         return ValueTask.CompletedTask;
@@ -81,6 +87,8 @@ public sealed class SecureCluster : IAsyncLifetime
             name, $"127.0.9.{Nodes.Count + 1}", TestPorts.Reserve(), directory)
         { Settings = SettingsOf(name), Variables = CoreVariables };
         Nodes.Add(node);
+        // Tests kill these cores freely, and there is no device that could fence one.
+        _faults.NotePowerCut(name);
         return node;
     }
 

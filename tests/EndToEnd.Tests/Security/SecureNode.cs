@@ -20,7 +20,7 @@ public sealed class SecureNode(string name, string address, int port, string dir
 
     public string Socket => Path.Combine(directory, "core.sock");
 
-    public string Log => Path.Combine(directory, "log");
+    public string Log => Path.Combine(directory, "core.log");
 
     public string Data => Path.Combine(directory, "data");
 

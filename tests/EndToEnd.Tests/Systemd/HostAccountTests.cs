@@ -13,8 +13,8 @@ public sealed class HostAccountTests(KeptCluster kept) : SharedClusterTest(kept,
     {
         var cluster = await TakeClusterAsync();
         var host = cluster.Hosts[0];
-        await cluster.Admin.WaitForAsync(
-            host,
+        await cluster.WaitForAsync(
+            host.Name,
             status => status.Nodes.Single(node => node.Name == host.Name).Drivers.Any(
                 driver => driver is { Name: "signin", State: DriverState.Active }),
             "its sidecar for signing in");
@@ -22,9 +22,9 @@ public sealed class HostAccountTests(KeptCluster kept) : SharedClusterTest(kept,
             "groupadd microkernel-admin; useradd -G microkernel-admin duty; echo 'duty:night shift' | chpasswd",
             Cancellation);
 
-        var refusal = await Assert.ThrowsAsync<RpcException>(() => cluster.Admin.SignInAsync(
+        var refusal = await Assert.ThrowsAsync<RpcException>(() => cluster.Workstation.SignInAsync(
             host, "duty", "day shift"));
-        await cluster.Admin.SignInAsync(host, "duty", "night shift");
+        await cluster.Workstation.SignInAsync(host, "duty", "night shift");
 
         Assert.Equal(StatusCode.Unauthenticated, refusal.StatusCode);
         Assert.Matches("duty.*admin|admin.*duty", await cluster.Admin.ShellAsync("mkctl token list"));

@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 
 namespace Microkernel.EndToEnd.Tests.Systemd;
@@ -10,9 +11,9 @@ public sealed class IdleDriverTests : LabTest
     [Fact]
     public async Task Driver_ThatNothingNeeds_IsIdleUntilAResourceIsDeclared_AndSystemdSeesNoEnd()
     {
-        await using var cluster = await SystemdCluster.BootAsync(new UnitStack(), hosts: 1);
+        await using var cluster = await TestCluster.BootAsync(new UnitStack(), hosts: 1);
         var host = cluster.Hosts[0];
-        await cluster.InstallAsync(host);
+        await cluster.Stack.InstallAsync(host);
         await cluster.EnterAsync(host, "mkctl init idle");
         var process = await ShowAsync("MainPID");
 

@@ -13,15 +13,15 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
     public async Task Remove_OfWhatTheHostServesWith_MovesTheServiceAndFencesNobody(string packages)
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var other = cluster.Beside(first);
 
         await first.ShellAsync($"apt-get remove --yes {packages}", Cancellation);
 
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
         await cluster.AssertRunsOnlyOnAsync(other);
-        await cluster.Admin.WaitForAsync(
-            other, status => status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT"),
+        await cluster.WaitForAsync(
+            other.Name, status => status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT"),
             $"{first.Name} has left in order");
         await first.ShellAsync(
             "apt-get install --yes --no-install-recommends microkernel; systemctl start microkernel-node",
@@ -34,7 +34,7 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
     public async Task Core_IsStopped_DrainsItsHostButNotWhenItIsRestarted()
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var other = cluster.Beside(first);
         await first.ShellAsync("systemctl restart microkerneld", Cancellation);
         await cluster.WaitUntilWholeAsync();
@@ -42,9 +42,9 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
 
         await first.ShellAsync("systemctl stop microkerneld", Cancellation);
 
-        await cluster.ServingAsync(other: first);
-        await cluster.Admin.WaitForAsync(
-            other, status => status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT"),
+        await cluster.Stack.ServingAsync(other: first);
+        await cluster.WaitForAsync(
+            other.Name, status => status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT"),
             $"{first.Name} has left in order");
         await first.ShellAsync("systemctl start microkerneld", Cancellation);
         await cluster.WaitUntilWholeAsync();
@@ -56,7 +56,7 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
     {
         const string List = "ls /usr/lib/microkernel";
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var programs = await first.ShellAsync(List, Cancellation);
         await cluster.Admin.ShellAsync($"mkctl standby {cluster.Beside(first).Name} --wait");
 
@@ -73,29 +73,29 @@ public sealed class PackageRemovalTests(KeptCluster kept) : SharedClusterTest(ke
     public async Task Core_IsDisabledAtBoot_IsFoundByTheDrill()
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var standby = cluster.Beside(first);
         await standby.ShellAsync("systemctl disable microkerneld", Cancellation);
 
-        var finding = Assert.Single((await cluster.Admin.DrillAsync(first)).Findings);
+        var finding = Assert.Single((await cluster.Workstation.DrillAsync(first)).Findings);
 
         Assert.Equal($"On {standby.Name}: systemctl enable microkerneld.service", finding.Remedy);
         await standby.ShellAsync("systemctl enable microkerneld", Cancellation);
-        Assert.Empty((await cluster.Admin.DrillAsync(first)).Findings);
+        Assert.Empty((await cluster.Workstation.DrillAsync(first)).Findings);
     }
 
     [Fact]
     public async Task Remove_OfADriverThatNoResourceUses_LeavesTheServiceWhereItIs()
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
 
         await first.ShellAsync("apt-get install --yes microkernel-driver-xen", Cancellation);
-        await cluster.Admin.WaitForAsync(first, HasXen, "the core has met the driver");
+        await cluster.WaitForAsync(first.Name, HasXen, "the core has met the driver");
 
         await first.ShellAsync("apt-get remove --yes microkernel-driver-xen", Cancellation);
 
-        await cluster.Admin.WaitForAsync(first, status => !HasXen(status), "the core has forgotten the driver");
+        await cluster.WaitForAsync(first.Name, status => !HasXen(status), "the core has forgotten the driver");
         await cluster.WaitUntilWholeAsync();
         await cluster.AssertRunsOnlyOnAsync(first);
         await cluster.AssertUnhurtAsync(first, IsProbeWithoutDriver);

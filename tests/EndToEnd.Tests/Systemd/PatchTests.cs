@@ -10,11 +10,11 @@ public sealed class PatchTests : LabTest
     [Fact]
     public async Task Patch_BegunOnAHostAfterItsUnitWasRepaired_RebootsBothAndFencesNobody()
     {
-        await using var cluster = await SystemdCluster.StartAsync(new UnitStack());
-        var serving = await cluster.ServingAsync();
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
+        var serving = await cluster.Stack.ServingAsync();
         var spare = cluster.Beside(serving);
-        await cluster.Admin.WaitForAsync(
-            serving, status => status.Drill?.Summary == "no obstacle found for the loss of any host",
+        await cluster.WaitForAsync(
+            serving.Name, status => status.Drill?.Summary == "no obstacle found for the loss of any host",
             "a drill without findings");
 
         await spare.ShellAsync("mv /usr/local/bin/counter /root", Cancellation);
@@ -42,7 +42,7 @@ public sealed class PatchTests : LabTest
             await host.ShellAsync("test -e /root/patched", Cancellation);
         }
 
-        await cluster.AssertUnhurtAsync(await cluster.ServingAsync());
+        await cluster.AssertUnhurtAsync(await cluster.Stack.ServingAsync());
 
         async Task<string> ObstacleAsync() =>
             Assert.Single(

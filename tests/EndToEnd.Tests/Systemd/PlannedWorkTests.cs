@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 using Microkernel.V1;
@@ -39,7 +40,7 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
         await first.RebootAsync(Cancellation);
 
         Assert.Equal(SystemdHost.Reboot, first.BootEnds[^1]);
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
     });
 
     [Fact(Explicit = true)]
@@ -48,7 +49,7 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
         await cluster.Admin.ShellAsync($"mkctl standby {first.Name} --wait");
 
         Assert.Empty(await cluster.Stack.LookAsync(first));
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
         await cluster.Admin.ShellAsync($"mkctl unstandby {first.Name}");
     });
 
@@ -58,7 +59,7 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
         await cluster.Admin.ShellAsync($"mkctl node down {first.Name} --wait");
 
         Assert.Empty(await cluster.Stack.LookAsync(first));
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
         await cluster.Admin.ShellAsync($"mkctl node up {first.Name}");
     });
 
@@ -71,7 +72,7 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
 
         Assert.Contains(await cluster.Stack.LookAsync(other), one => one.Promoted
             || one.Resource == cluster.Stack.Parts[^1].Resource);
-        Assert.Equal(other, await cluster.SettleAsync());
+        Assert.Equal(other, await cluster.Stack.SettleAsync());
     });
 
     [Fact(Explicit = true)]
@@ -81,7 +82,7 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
         await first.ShellAsync(cluster.Stack.RestartByHand, Cancellation);
         await cluster.Admin.ShellAsync("mkctl maintenance off");
 
-        Assert.Equal(first, await cluster.SettleAsync());
+        Assert.Equal(first, await cluster.Stack.SettleAsync());
     });
 
     [Fact(Explicit = true)]
@@ -91,8 +92,8 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
 
         await cluster.Admin.ShellAsync("mkctl delete -f manifests.yaml");
 
-        await cluster.Admin.WaitForAsync(
-            first, status => status is { Resources.Count: 0, Transition: null }, "no resources");
+        await cluster.WaitForAsync(
+            first.Name, status => status is { Resources.Count: 0, Transition: null }, "no resources");
         await cluster.AssertRunsOnlyOnAsync(null);
         await cluster.Admin.ApplyAsync(cluster.Stack.Manifests);
     });
@@ -101,10 +102,10 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
     public Task Replace_OfTheServingHost_GivesItsPlaceToANewMachine() => HurtsNothingAsync(async (cluster, first) =>
     {
         await first.PowerOffAsync(Cancellation);
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
         first.ReplaceDisks();
         await first.TurnOnAsync(Cancellation);
-        await cluster.InstallAsync(first);
+        await cluster.Stack.InstallAsync(first);
 
         await cluster.Admin.ShellAsync("rm -f join; mkfifo join");
         var replacing = cluster.Admin.ShellAsync($"mkctl node replace {first.Name} >join");
@@ -141,29 +142,30 @@ public abstract class PlannedWorkTests(KeptCluster kept, ServiceStack stack, int
             }
 
             await Task.WhenAll(others.Select(host => host.TurnOnAsync(Cancellation)));
-            await cluster.Admin.WaitForAsync(others[0], status => status.Quorate || others.Count == 1, "the others up");
+            await cluster.WaitForAsync(others[0].Name, status => status.Quorate || others.Count == 1, "the others up");
             await Task.Delay(LateBoot, Cancellation);
             await last.TurnOnAsync(Cancellation);
 
             Assert.All(cluster.Hosts, host => Assert.Equal(SystemdHost.PowerOff, host.BootEnds[^1]));
         });
 
-    private async Task HurtsNothingAsync(Func<SystemdCluster, SystemdHost, Task> work)
+    private async Task HurtsNothingAsync(Func<TestCluster<ServiceStack>, SystemdHost, Task> work)
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var began = Stopwatch.GetTimestamp();
 
         await work(cluster, first);
 
-        var serving = await cluster.SettleAsync();
+        var serving = await cluster.Stack.SettleAsync();
         await cluster.AssertRunsOnlyOnAsync(serving);
         await cluster.AssertUnhurtAsync(serving);
-        await cluster.Admin.WaitForAsync(
-            serving,
+        await cluster.WaitForAsync(
+            serving.Name,
             status => status.Resources.All(one => one.Failures.Count == 0)
                 && status.Problems.All(one => one.Severity != Severity.Critical),
             "no failure and no critical problem");
-        TestContext.Current.TestOutputHelper?.WriteLine($"outage: {cluster.OutageSince(began).TotalSeconds:0.0} s");
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"outage: {cluster.Stack.OutageSince(began).TotalSeconds:0.0} s");
     }
 }

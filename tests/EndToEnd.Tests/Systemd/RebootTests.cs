@@ -9,13 +9,14 @@ public sealed class RebootTests : LabTest
     [Fact]
     public async Task Reboot_OfTheHostThatRunsAUnit_FencesNobody()
     {
-        await using var cluster = await SystemdCluster.StartAsync(new UnitStack());
-        var first = await cluster.ServingAsync();
+        // It runs beside the other test programs, and a container's heartbeats get no real-time priority.
+        await using var cluster = await TestCluster.StartAsync(new UnitStack { Settings = "heartbeatTimeout=10s" });
+        var first = await cluster.Stack.ServingAsync();
 
         await first.RebootAsync(Cancellation);
 
         Assert.Equal([SystemdHost.Reboot], first.BootEnds);
         await cluster.WaitUntilWholeAsync();
-        await cluster.AssertUnhurtAsync(await cluster.ServingAsync());
+        await cluster.AssertUnhurtAsync(await cluster.Stack.ServingAsync());
     }
 }

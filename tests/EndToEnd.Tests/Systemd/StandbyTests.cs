@@ -68,7 +68,7 @@ public sealed class StandbyTests : LabTest
     {
         const string Prepare = "systemctl disable --now apache2; echo 'Listen 8080' >/etc/apache2/ports.conf";
         var stack = new UnitStack(Prepare) { Packages = ["apache2", "curl"] };
-        await using var cluster = await SystemdCluster.StartAsync(stack);
+        await using var cluster = await TestCluster.StartAsync(stack);
         await cluster.Admin.ShellAsync("""
             mkctl create resource web ocf:heartbeat:apache statusurl=http://127.0.0.1:8080/server-status
             mkctl enable web --wait
@@ -90,7 +90,7 @@ public sealed class StandbyTests : LabTest
 
         async Task<DrillTakeover> VerdictAsync()
         {
-            var report = await cluster.Admin.DrillAsync(cluster.Hosts[0]);
+            var report = await cluster.Workstation.DrillAsync(cluster.Hosts[0]);
             Show(string.Join('\n', report.Findings.Select(one => one.Message)));
             return report.Takeovers.Single(one => one.Resource == "web");
         }
@@ -99,10 +99,10 @@ public sealed class StandbyTests : LabTest
     [Fact]
     public async Task Drill_OfADriftingStandby_NamesWhatBreaksItAndProvesItInItsWindow()
     {
-        await using var cluster = await SystemdCluster.StartAsync(new ShopStack());
-        var active = await cluster.ServingAsync();
+        await using var cluster = await TestCluster.StartAsync(new ShopStack());
+        var active = await cluster.Stack.ServingAsync();
         var standby = cluster.Beside(active);
-        var sound = await cluster.Admin.DrillAsync(active);
+        var sound = await cluster.Workstation.DrillAsync(active);
         Assert.Empty(sound.Findings);
         Assert.Equal(DrillAssurance.NoObstacleFound, sound.Assurance);
         Assert.All(sound.Takeovers, one => Assert.Contains("a real start", one.NotChecked));
@@ -111,7 +111,7 @@ public sealed class StandbyTests : LabTest
         foreach (var fault in Faults)
         {
             await standby.ShellAsync(fault.Plant, Cancellation);
-            var report = await cluster.Admin.DrillAsync(active);
+            var report = await cluster.Workstation.DrillAsync(active);
             var found = string.Concat(report.Findings.Select(one => $"\n  {one.Weight}: {one.Message}"));
             var works = await WorksAsync(standby, active);
             Show($"{fault.Plant} (works: {works}){found}");
@@ -124,25 +124,26 @@ public sealed class StandbyTests : LabTest
         }
 
         await standby.ShellAsync(Harmless, Cancellation);
-        wrong.AddRange((await cluster.Admin.DrillAsync(active)).Findings.Select(one => one.Message));
+        wrong.AddRange((await cluster.Workstation.DrillAsync(active)).Findings.Select(one => one.Message));
         Assert.True(wrong.Count == 0, string.Join('\n', wrong));
         Assert.True(await WorksAsync(standby, active));
 
         await SwitchOverAsync(cluster, active);
     }
 
-    private static async Task SwitchOverAsync(SystemdCluster cluster, SystemdHost active)
+    private static async Task SwitchOverAsync(TestCluster<ServiceStack> cluster, SystemdHost active)
     {
         Show(await cluster.Admin.ShellAsync("mkctl drill"));
         var window = $"daily {DateTime.UtcNow:HH:mm}-{DateTime.UtcNow.AddHours(1):HH:mm}";
         await cluster.Admin.ApplyAsync(cluster.Stack.Manifests.Replace(
             "name: shop", $"name: shop, annotations: {{ drill/switchover: '{window}' }}", StringComparison.Ordinal));
 
-        var standby = await cluster.ServingAsync(other: active);
-        await cluster.ServingAsync(other: standby);
+        var standby = await cluster.Stack.ServingAsync(other: active);
+        await cluster.Stack.ServingAsync(other: standby);
 
-        await cluster.Admin.WaitForAsync(
-            active, status => status.Drill.Assurance == DrillAssurance.Proven && status.Pending.Count == 0, "a proof");
+        await cluster.WaitForAsync(
+            active.Name, status => status.Drill.Assurance == DrillAssurance.Proven && status.Pending.Count == 0,
+            "a proof");
         Show(await cluster.Admin.ShellAsync("mkctl drill"));
         Assert.Empty(await cluster.Admin.ShellAsync("mkctl get locations -o name"));
         await cluster.AssertRunsOnlyOnAsync(active);

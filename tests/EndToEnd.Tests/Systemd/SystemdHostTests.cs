@@ -10,22 +10,23 @@ public sealed class SystemdHostTests : LabTest
     [Expects(Harm.Fencing)]
     public async Task Fence_OfTheServingHost_CutsItsPowerAndLosesWhatTheServiceHadCounted()
     {
-        await using var cluster = await SystemdCluster.StartAsync(new UnitStack());
-        var first = await cluster.ServingAsync();
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
+        var first = await cluster.Stack.ServingAsync();
 
         await cluster.Beside(first).ShellAsync($"mkctl fence {first.Name} --yes", Cancellation);
 
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
         Assert.Equal([SystemdHost.PowerCut], first.BootEnds);
         await Eventually.TrueAsync(
-            () => cluster.Numbers.Distinct().Count() < cluster.Numbers.Count, "the client gets a number twice");
+            () => cluster.Stack.Numbers.Distinct().Count() < cluster.Stack.Numbers.Count,
+            "the client gets a number twice");
     }
 
     [Fact]
     public async Task Host_IsRootOnlyOfItsOwnNamespaces_AndLeavesNoControlGroup()
     {
         string group;
-        await using (var cluster = await SystemdCluster.BootAsync(new UnitStack(), hosts: 1))
+        await using (var cluster = await TestCluster.BootAsync(new UnitStack(), hosts: 1))
         {
             var host = cluster.Hosts[0];
             var systemd = await host.FirstProcessAsync(Cancellation);

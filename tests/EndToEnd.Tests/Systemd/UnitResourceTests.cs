@@ -12,7 +12,7 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     public async Task DaemonReexec_DuringMonitorsAndMoves_IsNoFailure()
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
 
         const string Reexecs = "while [ ! -e /srv/shared/enough ]; do systemctl daemon-reexec || true; sleep 0.5; done";
         var upgrades = Task.WhenAll(cluster.Hosts.Select(host => host.ShellAsync(Reexecs, Cancellation)));
@@ -21,16 +21,16 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
             Cancellation);
         await upgrades;
 
-        Assert.Equal(first, await cluster.ServingAsync());
+        Assert.Equal(first, await cluster.Stack.ServingAsync());
         await cluster.AssertUnhurtAsync(first);
     }
 
     [Fact]
     public async Task Crash_OfAUnitThatWasEditedToRestartAlways_IsRecoveredByTheCluster()
     {
-        await using var cluster = await SystemdCluster.StartAsync(
+        await using var cluster = await TestCluster.StartAsync(
             new UnitStack(Edit("counter.service", "[Service]\nRestart=always")));
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         // After the monitor that follows a start, only systemd's signal can tell of it.
         await first.ShellAsync("""
             mkctl set cluster monitorInterval=1h
@@ -40,8 +40,8 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
 
         await first.ShellAsync("systemctl kill --signal=KILL counter", Cancellation);
 
-        await cluster.Admin.WaitForAsync(
-            first,
+        await cluster.WaitForAsync(
+            first.Name,
             status =>
                 status.Resources.Any(one => one is { Name: "counter", Failures.Count: > 0, State: RunState.Started }),
             "the crash counted, and the unit started again");
@@ -57,16 +57,16 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     public async Task Unit_EnabledOnTheOtherNode_IsAProblemUntilItIsDisabled()
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var other = cluster.Beside(first);
 
         await other.ShellAsync("systemctl enable counter", Cancellation);
 
-        var reported = await cluster.Admin.WaitForAsync(first, status => status.Problems.Any(IsAtBoot), "a problem");
+        var reported = await cluster.WaitForAsync(first.Name, status => status.Problems.Any(IsAtBoot), "a problem");
         var problem = Assert.Single(reported.Problems, IsAtBoot);
         Assert.Equal($"On {other.Name}: systemctl disable counter.service", problem.Remedy);
         await other.ShellAsync("systemctl disable counter", Cancellation);
-        await cluster.Admin.WaitForAsync(first, status => !status.Problems.Any(IsAtBoot), "the problem gone");
+        await cluster.WaitForAsync(first.Name, status => !status.Problems.Any(IsAtBoot), "the problem gone");
 
         static bool IsAtBoot(Problem problem) => problem.Code == "MK-STARTS-AT-BOOT";
     }
@@ -74,29 +74,29 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     [Fact]
     public async Task Target_WhosePartStopsSlowly_StartsElsewhereOnlyAfterThat()
     {
-        await using var cluster = await SystemdCluster.StartAsync(new UnitStack(unit: "shop.target", prepare: $"""
+        await using var cluster = await TestCluster.StartAsync(new UnitStack(unit: "shop.target", prepare: $"""
             printf '[Unit]\nWants=counter.service\n' >/etc/systemd/system/shop.target
             {Edit("counter.service", "[Unit]\nPartOf=shop.target\n[Service]\nExecStop=sleep 5")}
             """));
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
 
         await first.ShellAsync("mkctl move site --wait", Cancellation);
-        await (await cluster.ServingAsync(other: first)).RebootAsync(Cancellation);
+        await (await cluster.Stack.ServingAsync(other: first)).RebootAsync(Cancellation);
 
-        Assert.Equal(first, await cluster.ServingAsync());
+        Assert.Equal(first, await cluster.Stack.ServingAsync());
         await cluster.AssertUnhurtAsync(first);
     }
 
     [Fact]
     public async Task Move_OfAUnitThatNeeds25SecondsToStop_WaitsAsLongAsTheUnitSays()
     {
-        await using var cluster = await SystemdCluster.StartAsync(
+        await using var cluster = await TestCluster.StartAsync(
             new UnitStack(Edit("counter.service", "[Service]\nExecStop=sleep 25")));
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
 
         await first.ShellAsync("mkctl move site --wait", Cancellation);
 
-        await cluster.AssertRunsOnlyOnAsync(await cluster.ServingAsync(other: first));
+        await cluster.AssertRunsOnlyOnAsync(await cluster.Stack.ServingAsync(other: first));
         await cluster.AssertUnhurtAsync(first);
     }
 
@@ -104,7 +104,7 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     public async Task Reboot_WhatAgentsSayTheyNeed_StopsAfterTheResources()
     {
         var cluster = await TakeClusterAsync();
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         const string Look =
             "[Service]\nExecStopPost=-sh -c 'systemctl is-active needed libpod-1.scope >/srv/shared/seen'";
         await first.ShellAsync(Edit("counter.service", Look, folder: "/run"), Cancellation);
@@ -119,7 +119,7 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
 
         await first.RebootAsync(Cancellation);
 
-        var next = await cluster.ServingAsync(other: first);
+        var next = await cluster.Stack.ServingAsync(other: first);
         Assert.Equal("active\nactive", await next.ShellAsync("cat /srv/shared/seen", Cancellation));
         Assert.Equal(SystemdHost.Reboot, first.BootEnds[^1]);
         await cluster.AssertUnhurtAsync(next);
@@ -128,21 +128,21 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     [Fact]
     public async Task Unit_WithATypo_FailsOnEachNodeAndFencesNobody()
     {
-        await using var cluster = await SystemdCluster.StartAsync(new UnitStack("""
+        await using var cluster = await TestCluster.StartAsync(new UnitStack("""
             printf '[Service]\nExecStrat=sleep infinity\n' >/etc/systemd/system/typo.service
             """));
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
 
         await cluster.Admin.ShellAsync("mkctl create resource typo systemd:typo");
 
-        await cluster.Admin.WaitForAsync(
-            first,
+        await cluster.WaitForAsync(
+            first.Name,
             status => status.Transition is null
                 && status.Resources.Any(one => one is { Name: "typo", Failures.Count: 2 }),
             "a failure on each node");
-        Assert.DoesNotContain(await cluster.Admin.EventsAsync(first), happened => happened.Code == "FencingStarted");
+        Assert.DoesNotContain(await cluster.EventsAsync(first.Name), happened => happened.Code == "FencingStarted");
         Assert.All(cluster.Hosts, host => Assert.Empty(host.BootEnds));
-        Assert.Equal(first, await cluster.ServingAsync());
+        Assert.Equal(first, await cluster.Stack.ServingAsync());
     }
 
     /// <summary>Returns commands that do what `systemctl edit` does.</summary>

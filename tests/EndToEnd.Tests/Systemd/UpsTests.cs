@@ -13,13 +13,13 @@ public sealed class UpsTests : LabTest
     [Fact]
     public async Task UpsOfEachHost_LosesMains_ServiceMovesOnlyToMainsAndStopsInOrderAtLowBattery()
     {
-        await using var cluster = await SystemdCluster.StartAsync(Stack);
+        await using var cluster = await TestCluster.StartAsync(Stack);
         await Task.WhenAll(cluster.Hosts.Select(host => StartNutAsync(host, Read("samples/ups/upsmon-own.conf"))));
         await cluster.Admin.ShellAsync(Read("docs/operator-guide/ups.md").Split('\n')
             .Single(line => line.StartsWith("mkctl set", StringComparison.Ordinal)));
         await cluster.Admin.ApplyAsync(Read("samples/ups/power.yaml"));
         await AllAreAsync(cluster, "green");
-        var first = await cluster.ServingAsync();
+        var first = await cluster.Stack.ServingAsync();
         var process = await ProcessAsync(first);
 
         await Task.WhenAll(cluster.Hosts.Select(host => SetAsync(host, Battery)));
@@ -27,7 +27,7 @@ public sealed class UpsTests : LabTest
         Assert.Equal(process, await ProcessAsync(first));
 
         await SetAsync(cluster.Beside(first), Mains);
-        await cluster.ServingAsync(other: first);
+        await cluster.Stack.ServingAsync(other: first);
 
         await Task.WhenAll(cluster.Hosts.Select(host => SetAsync(host, LowBattery)));
         await StopsAndComesBackAsync(cluster);
@@ -36,7 +36,7 @@ public sealed class UpsTests : LabTest
     [Fact]
     public async Task SharedUps_HasALowBattery_ClusterStopsInOrderAndStartsWithThePower()
     {
-        await using var cluster = await SystemdCluster.StartAsync(Stack);
+        await using var cluster = await TestCluster.StartAsync(Stack);
         var monitor = Read("samples/ups/upsmon-shared.conf");
         await StartNutAsync(cluster.Hosts[0], monitor);
         await StartNutAsync(cluster.Hosts[1], monitor.Replace("primary", "secondary", StringComparison.Ordinal));
@@ -74,21 +74,21 @@ public sealed class UpsTests : LabTest
     private static Task<string> SetAsync(SystemdHost host, string status) =>
         host.ShellAsync($"echo 'ups.status: {status}' >/run/ups.seq", Cancellation);
 
-    private static async Task AllAreAsync(SystemdCluster cluster, string health)
+    private static async Task AllAreAsync(TestCluster<ServiceStack> cluster, string health)
     {
-        await cluster.Admin.WaitForAsync(
-            cluster.Hosts[0],
+        await cluster.WaitForAsync(
+            cluster.Hosts[0].Name,
             status => status.Nodes.All(node => node.Attributes.GetValueOrDefault("#health-power") == health),
             $"all nodes {health}");
-        await cluster.SettleAsync();
+        await cluster.Stack.SettleAsync();
     }
 
-    private static async Task StopsAndComesBackAsync(SystemdCluster cluster)
+    private static async Task StopsAndComesBackAsync(TestCluster<ServiceStack> cluster)
     {
         await Eventually.TrueAsync(
             () => cluster.Hosts.All(host => host.BootEnds is [SystemdHost.PowerOff]), "all hosts to shut down",
             (int)cluster.Hosts[0].Patience.TotalSeconds);
         await Task.WhenAll(cluster.Hosts.Select(host => host.TurnOnAsync(Cancellation)));
-        await cluster.AssertUnhurtAsync(await cluster.SettleAsync());
+        await cluster.AssertUnhurtAsync(await cluster.Stack.SettleAsync());
     }
 }

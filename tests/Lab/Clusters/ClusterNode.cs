@@ -1,13 +1,10 @@
 using Microkernel.EndToEnd.Hosts;
-using Microkernel.EndToEnd.Processes;
 
 namespace Microkernel.EndToEnd.Clusters;
 
 /// <summary>A host of the lab with a core, its drivers and <c>mkctl</c> on it.</summary>
-public sealed class ClusterNode
+public sealed class ClusterNode : Terminal
 {
-    private static readonly TimeSpan ClientTimeout = TimeSpan.FromMinutes(2);
-
     /// <summary>
     /// Names the folder that <c>make console</c> makes; by a variable, which an earlier core passes over.
     /// </summary>
@@ -16,23 +13,18 @@ public sealed class ClusterNode
     /// <summary>A host's disk outlasts its power cuts, also where the lab's folder is on a tmpfs.</summary>
     private const string LastingDisk = "MICROKERNEL_DATA_DIR_IN_MEMORY=false";
 
-    private readonly string[] _launcher;
+    private readonly ClusterOptions _options;
+    private readonly Dictionary<string, HostService> _drivers = [];
 
-    internal ClusterNode(Host host, string configuration, string? launcher, IReadOnlyList<string> drivers)
+    internal ClusterNode(Host host, ClusterOptions options, TimeSpan patience, CancellationToken cancellation)
+        : base(host, patience, cancellation)
     {
-        Host = host;
-        var mkctl = $"MICROKERNEL_MKCTL={ClusterPrograms.OnHost(ClusterPrograms.Client)}";
-        // An emulated processor takes longer to start a driver than a call waits.
-        var idle = $"MICROKERNEL_DRIVER_IDLE={(host.Spec.Machine is null ? "30s" : "never")}";
-        string[] variables = [ConsoleDirectory, LastingDisk, mkctl, idle];
-        _launcher = ["env", .. variables, .. launcher is null ? Array.Empty<string>() : [launcher]];
-        File.WriteAllText(Path.Combine(host.Home, "microkerneld.yaml"), configuration);
-        Core = Install(ClusterPrograms.Core, "--config", "/run/host/microkerneld.yaml");
-        Drivers = drivers.ToDictionary(driver => driver, driver => InstallDriver(driver));
+        _options = options;
+        Core = new HostService(host, ClusterPrograms.Core);
     }
 
-    /// <summary>Gets the host.</summary>
-    public Host Host { get; }
+    /// <summary>Gets whether it votes and runs nothing.</summary>
+    public bool IsWitness { get; init; }
 
     /// <summary>Gets the name of the node.</summary>
     public string Name => Host.Name;
@@ -41,15 +33,18 @@ public sealed class ClusterNode
     public HostService Core { get; }
 
     /// <summary>Gets the drivers by the names of their programs.</summary>
-    public IReadOnlyDictionary<string, HostService> Drivers { get; }
+    public IReadOnlyDictionary<string, HostService> Drivers => _drivers;
 
-    /// <summary>Runs <c>mkctl</c> on the node.</summary>
-    public Task<CommandResult> MkctlAsync(params string[] arguments) =>
-        Host.ExecuteAsync([ClusterPrograms.OnHost(ClusterPrograms.Client), .. arguments], ClientTimeout);
-
-    /// <summary>Installs the drill sidecar, which starts when the host boots.</summary>
-    public HostService InstallDrill(params string[] options) =>
-        Install(ClusterPrograms.Drill, ["--driver-dir", CoreConfiguration.DriverDirectory, .. options]);
+    /// <summary>Installs the core and the usual drivers on a host without systemd.</summary>
+    internal void InstallServices()
+    {
+        Install(ClusterPrograms.Core, "--config", $"{_options.ConfigDirectory}/microkerneld.yaml");
+        var further = Host.Spec.Machine is null ? [ClusterPrograms.Journal] : _options.KernelDrivers;
+        foreach (var driver in ClusterPrograms.Drivers.Concat(further))
+        {
+            _drivers[driver] = InstallDriver(driver);
+        }
+    }
 
     /// <summary>Installs a driver or sidecar, which starts when the host boots.</summary>
     public HostService InstallDriver(string driver, params string[] more)
@@ -68,8 +63,12 @@ public sealed class ClusterNode
 
     private HostService Install(string program, params string[] arguments)
     {
+        var mkctl = $"MICROKERNEL_MKCTL={ClusterPrograms.OnHost(ClusterPrograms.Client)}";
+        // An emulated processor takes longer to start a driver than a call waits.
+        var idle = $"MICROKERNEL_DRIVER_IDLE={(Host.Spec.Machine is null ? "30s" : "never")}";
+        string[] launcher = ["env", ConsoleDirectory, LastingDisk, mkctl, idle, .. _options.Launcher];
         var service = new HostService(Host, program);
-        service.Install([.. _launcher, ClusterPrograms.OnHost(program), .. arguments]);
+        service.Install([.. launcher, ClusterPrograms.OnHost(program), .. arguments]);
         return service;
     }
 }

@@ -80,9 +80,9 @@ internal static class CompareCommand
     {
         await using var lab = await Lab.StartAsync(
             new LabOptions { Topology = LabTopology.ThreeAlike, KeepDirectory = true }, ct);
-        var cluster = new JoinedCluster(lab, isWholePackage: true);
-        await cluster.FormAsync(ct);
-        await cluster.ApplyAsync([await File.ReadAllTextAsync(LabPaths.Asset("load-cluster.yaml"), ct)], ct);
+        var cluster = Benchmarked.Install(lab, ct);
+        await cluster.FormAsync();
+        await cluster.ApplyAsync([await File.ReadAllTextAsync(LabPaths.Asset("load-cluster.yaml"), ct)]);
         var mkctl = ClusterPrograms.OnHost(ClusterPrograms.Client);
         var commands = new Commands(
             Status: $"{mkctl} status || [ $? -ge 10 ]",
@@ -91,7 +91,7 @@ internal static class CompareCommand
             Set: $"{mkctl} set web spec.stickiness=$number");
         var trial = new Trial(cluster.Hosts, commands);
         var figures = await trial.RunAsync(ct);
-        await cluster.DeclareAsync(Trial.ManyResources, "ocf:pacemaker:Dummy", ct);
+        await cluster.DeclareAsync(Trial.ManyResources, "ocf:pacemaker:Dummy");
         figures.AddRange(await trial.WithManyAsync(ct));
 
         lab.KeepDirectory = false;

@@ -21,10 +21,10 @@ public static class Scenario
 
     /// <summary>Boots the hosts and waits until their cores have formed a cluster.</summary>
     public static async Task<Cluster> FormAsync(
-        Lab lab, Narrator narrator, CancellationToken cancellationToken, string observer = Observer,
+        Lab lab, Narrator narrator, CancellationToken cancellationToken,
         ClusterStore store = ClusterStore.Embedded, Action<ClusterNode>? equip = null)
     {
-        var cluster = Cluster.Install(lab, ClusterName, store);
+        var cluster = Cluster.Install(lab, new() { Name = ClusterName, Store = store }, cancellationToken);
         foreach (var node in cluster.Nodes.Values)
         {
             equip?.Invoke(node);
@@ -32,21 +32,17 @@ public static class Scenario
 
         narrator.Say($"Booting {string.Join(", ", cluster.Nodes.Keys)}: on each the core and its drivers"
             + (store == ClusterStore.Etcd ? ", and an etcd that keeps their state." : "."));
-        await lab.TurnOnAsync(cancellationToken);
-        var status = await cluster.WaitUntilFormedAsync(observer, Patience);
+        await cluster.FormAsync();
+        var status = await cluster.StatusAsync(cluster.Observer.Name);
         narrator.Say($"The cluster is quorate; {status.Leader} leads.");
         return cluster;
     }
 
-    /// <summary>Declares the rings, imports the configuration, and waits until the service runs.</summary>
+    /// <summary>Imports the configuration, and waits until the service runs.</summary>
     /// <returns>The node that runs it.</returns>
-    public static async Task<string> ImportAsync(
-        Cluster cluster, Narrator narrator, string observer = Observer, string fenceAgent = "fence_lab")
+    public static async Task<string> ImportAsync(Cluster cluster, Narrator narrator, string fenceAgent = "fence_lab")
     {
-        var node = cluster[observer];
-        var rings = cluster.Nodes.ContainsKey(CoreConfiguration.Witness) ? "demo/rings.yaml" : "demo/rings-of-two.yaml";
-        narrator.Say($"mkctl apply -f samples/{rings}");
-        narrator.Show((await node.MkctlAsync("apply", "-f", Sample(rings))).EnsureSuccess().Output);
+        var node = cluster.Observer;
         narrator.Say("mkctl import samples/clusters/web-service/cluster.conf "
             + $"--fence-agent fence_manual={fenceAgent} --apply");
         var import = await node.MkctlAsync(
@@ -57,8 +53,7 @@ public static class Scenario
         narrator.Show(import.Error.TrimEnd().Split('\n')[^1]);
         narrator.Say("mkctl set cluster gracePeriod=     # our default instead of cman's");
         (await node.MkctlAsync("set", "cluster", "gracePeriod=")).EnsureSuccess();
-        var status = await cluster.WaitForAsync(
-            observer, s => ActiveNode(s) is not null, $"{Service} started on one node", Patience);
+        var status = await cluster.WaitForAsync(s => ActiveNode(s) is not null, $"{Service} started on one node");
         var active = ActiveNode(status)!;
         narrator.Say($"{Service} runs on {active}.");
         return active;

@@ -22,8 +22,13 @@ public sealed class HostService(Host host, string name)
     {
         var path = Path.Combine(host.Home, "services", name);
         File.WriteAllText(path, $"#!/bin/sh\nexec {string.Join(' ', line.Select(Quote))}\n");
-        File.SetUnixFileMode(path, File.GetUnixFileMode(path) | UnixFileMode.UserExecute);
+        SetEnabled(true);
     }
+
+    /// <summary>Sets whether the service may start, at boot or on request.</summary>
+    public void SetEnabled(bool isEnabled) => File.SetUnixFileMode(
+        Path.Combine(host.Home, "services", name),
+        UnixFileMode.UserRead | UnixFileMode.UserWrite | (isEnabled ? UnixFileMode.UserExecute : UnixFileMode.None));
 
     /// <summary>Starts the service unless it runs.</summary>
     public Task StartAsync(CancellationToken cancellationToken = default) => ActAsync("start", cancellationToken);

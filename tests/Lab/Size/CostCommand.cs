@@ -33,8 +33,8 @@ internal static class CostCommand
             Console.WriteLine("| ms | CPU time | the agents' part | elapsed |\n| --- | --- | --- | --- |");
             foreach (var (nodes, run) in parsed.GetValue(rows)!.Select(name => Trials[name]))
             {
-                await using var lab = await Lab.StartAsync(new() { Topology = JoinedCluster.Topology(nodes) }, ct);
-                using var trial = new CostTrial(new JoinedCluster(lab, isWholePackage: true), ct);
+                await using var lab = await Lab.StartAsync(new() { Topology = Benchmarked.Topology(nodes) }, ct);
+                using var trial = new CostTrial(Benchmarked.Install(lab, ct), ct);
                 await trial.FormAsync();
                 await run(trial);
             }

@@ -7,7 +7,7 @@ using Microkernel.EndToEnd.Load.Watching;
 namespace Microkernel.EndToEnd.Size;
 
 /// <summary>Measures what a piece of work adds to the processor time of a cluster at rest.</summary>
-internal sealed class CostTrial(JoinedCluster cluster, CancellationToken ct) : IDisposable
+internal sealed class CostTrial(Cluster cluster, CancellationToken ct) : IDisposable
 {
     public const string Drill = "mkctl drill || [ $? -ge 10 ]";
 
@@ -20,8 +20,8 @@ internal sealed class CostTrial(JoinedCluster cluster, CancellationToken ct) : I
 
     public async Task FormAsync()
     {
-        await cluster.FormAsync(ct);
-        await cluster.FenceByLabAsync(ct);
+        await cluster.FormAsync();
+        await cluster.FenceByLabAsync();
         foreach (var host in cluster.Hosts)
         {
             _on[host] = await host.FirstProcessAsync(ct);
@@ -41,11 +41,11 @@ internal sealed class CostTrial(JoinedCluster cluster, CancellationToken ct) : I
 
     public Task RestAsync() => Task.Delay(Rest, ct);
 
-    public Task ShellAsync(string script) => JoinedCluster.ShellAsync(cluster.Hosts[0], script, ct);
+    public Task ShellAsync(string script) => cluster.Admin.ShellAsync(script);
 
     public async Task StartAsync(int resources)
     {
-        await cluster.DeclareAsync(resources, "ocf:lab:light", ct);
+        await cluster.DeclareAsync(resources, "ocf:lab:light");
         await WaitAsync(() => _files.CountRunning(1) == resources);
     }
 
@@ -54,8 +54,7 @@ internal sealed class CostTrial(JoinedCluster cluster, CancellationToken ct) : I
     {
         await cluster.ApplyAsync(
             Enumerable.Range(1, resources).Select(number => $"kind: Resource\nmetadata: {{ name: p{number} }}\n"
-                + $"spec: {{ agent: 'ocf:lab:light', parameters: {{ state: /run/p{number} }}, targetRole: Stopped }}"),
-            ct);
+                + $"spec: {{ agent: 'ocf:lab:light', parameters: {{ state: /run/p{number} }}, targetRole: Stopped }}"));
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(SizeTrial.Patience);
         while ((await CoreSocket.StatusAsync(cluster.Hosts[0])).Nodes.Any(node => node.State != V1.NodeState.Online))

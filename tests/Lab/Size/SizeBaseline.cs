@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Comparison;
 
 namespace Microkernel.EndToEnd.Size;
@@ -12,11 +13,11 @@ internal sealed record SizeBaseline(TimeSpan AgentsAlone, double MemoryBytes)
 
     public static async Task<SizeBaseline> MeasureAsync(int nodes, int resources, string agent, CancellationToken ct)
     {
-        await using var lab = await Lab.StartAsync(new LabOptions { Topology = JoinedCluster.Topology(Nodes) }, ct);
-        var cluster = new JoinedCluster(lab, isWholePackage: true);
-        await cluster.FormAsync(ct);
-        await cluster.FenceByLabAsync(ct);
-        await cluster.DeclareAsync(resources * Nodes / nodes, agent, ct);
+        await using var lab = await Lab.StartAsync(new LabOptions { Topology = Benchmarked.Topology(Nodes) }, ct);
+        var cluster = Benchmarked.Install(lab, ct);
+        await cluster.FormAsync();
+        await cluster.FenceByLabAsync();
+        await cluster.DeclareAsync(resources * Nodes / nodes, agent);
         await Task.Delay(SizeTrial.Settling + SizeTrial.Rest, ct);
         var usage = HostUsage.Of(await Task.WhenAll(cluster.Hosts.Select(host => host.FirstProcessAsync(ct))));
 

@@ -41,8 +41,8 @@ internal static class SizeCommand
 
             var baseline = await SizeBaseline.MeasureAsync(hosts, count, parsed.GetValue(agent)!, cancellationToken);
             await using var lab = await Lab.StartAsync(
-                new LabOptions { Topology = JoinedCluster.Topology(hosts), KeepDirectory = true }, cancellationToken);
-            var cluster = new JoinedCluster(lab, isWholePackage: true);
+                new LabOptions { Topology = Benchmarked.Topology(hosts), KeepDirectory = true }, cancellationToken);
+            var cluster = Benchmarked.Install(lab, cancellationToken);
             using var trial = new SizeTrial(cluster, count, parsed.GetValue(agent)!, baseline);
             await trial.RunAsync(cancellationToken);
             lab.KeepDirectory = trial.Missed.Count > 0;

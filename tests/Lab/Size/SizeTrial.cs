@@ -9,7 +9,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Size;
 
 /// <summary>Measures a large cluster by what its hosts show, and prints each row as soon as it is known.</summary>
-internal sealed class SizeTrial(JoinedCluster cluster, int resources, string agent, SizeBaseline baseline)
+internal sealed class SizeTrial(Cluster cluster, int resources, string agent, SizeBaseline baseline)
     : IDisposable
 {
     public static readonly TimeSpan Settling = TimeSpan.FromSeconds(12), Rest = TimeSpan.FromSeconds(20);
@@ -42,7 +42,7 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
         }
 
         await Console.Error.WriteLineAsync(
-            await JoinedCluster.ShellAsync(_on.Keys.Last(), "mkctl status || [ $? -ge 10 ]", ct));
+            await cluster[_on.Keys.Last().Name].ShellAsync("mkctl status || [ $? -ge 10 ]"));
         Missed.AddRange(_files.Doubles.Select(twice => $"{twice} at once"));
     }
 
@@ -51,7 +51,7 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
     private async Task FormAsync(CancellationToken ct)
     {
         var took = Stopwatch.StartNew();
-        await cluster.FormAsync(ct);
+        await cluster.FormAsync();
         foreach (var host in cluster.Hosts)
         {
             _on[host] = await host.FirstProcessAsync(ct);
@@ -60,14 +60,14 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
 
         await SettleAsync(ct);
         Row("booted and joined, one after the other", $"{took.Elapsed.TotalSeconds:0} s");
-        await cluster.FenceByLabAsync(ct);
+        await cluster.FenceByLabAsync();
     }
 
     private async Task StartAsync(CancellationToken ct)
     {
         var took = Stopwatch.StartNew();
         var before = HostUsage.Of(_on.Values);
-        await cluster.DeclareAsync(resources, agent, ct);
+        await cluster.DeclareAsync(resources, agent);
         await WaitAsync(() => _files.CountRunning(1) == resources, "all resources run", Patience, ct);
         var ratio = took.Elapsed / baseline.AgentsAlone;
         Row("each resource probed on each node, and started", $"{took.Elapsed.TotalSeconds:0} s");
@@ -79,7 +79,7 @@ internal sealed class SizeTrial(JoinedCluster cluster, int resources, string age
     private async Task RestAsync(CancellationToken ct)
     {
         // The drill that follows the start belongs to that.
-        await JoinedCluster.ShellAsync(cluster.Hosts[0], CostTrial.Drill, ct);
+        await cluster.Admin.ShellAsync(CostTrial.Drill);
         await Task.Delay(Settling, ct);
         var (before, passed) = (HostUsage.Of(_on.Values), Stopwatch.StartNew());
         await Task.Delay(Rest, ct);

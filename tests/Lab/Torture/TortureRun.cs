@@ -17,12 +17,12 @@ public static class TortureRun
     public static async Task<TortureResult> RunAsync(
         Lab lab, TortureOptions options, Action<string> tell, CancellationToken cancellationToken)
     {
-        var cluster = Cluster.Install(lab, "torture");
+        var cluster = Cluster.Install(lab, new() { Name = "torture" }, cancellationToken);
+        await cluster.FormAsync();
         TortureMember[] members = [.. cluster.Nodes.Values
             .Select(node => new TortureMember(node, new EtcdEndpoint(lab, node.Host.Spec)))];
         try
         {
-            await lab.TurnOnAsync(cancellationToken);
             await WaitUntilServingAsync(members, cancellationToken);
             EtcdEndpoint[] endpoints = [.. members.Select(member => member.Endpoint)];
             var recorder = new HistoryRecorder();

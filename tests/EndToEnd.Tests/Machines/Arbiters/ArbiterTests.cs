@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Tests;
 
 namespace Microkernel.EndToEnd.MachineTests.Arbiters;
@@ -18,7 +17,8 @@ public sealed class ArbiterTests : MachineTest
     [InlineData(ArbiterPlace.Multipath)]
     public async Task Host_LosesPowerWithItsBoard_ServiceIsBackSoonAfterTheSlowestWatchdog(ArbiterPlace place)
     {
-        await using var pair = await StartAsync(place);
+        await using var cluster = await StartAsync(place);
+        var pair = cluster.Stack;
         await pair.AddDeadBoardsAsync();
         var first = await pair.CountsAsync();
         var other = pair.Beside(first);
@@ -29,8 +29,8 @@ public sealed class ArbiterTests : MachineTest
 
         TestContext.Current.TestOutputHelper?.WriteLine($"outage: {outage.Elapsed.TotalSeconds:0.0} s");
         Assert.InRange(
-            outage.Elapsed, 4 * ArbitratedPair.WatchdogTimeout,
-            (5 * ArbitratedPair.WatchdogTimeout) + TimeSpan.FromSeconds(15));
+            outage.Elapsed, 4 * ArbiterStack.WatchdogTimeout,
+            (5 * ArbiterStack.WatchdogTimeout) + TimeSpan.FromSeconds(15));
         AssertOneWriter(pair);
     }
 
@@ -42,7 +42,8 @@ public sealed class ArbiterTests : MachineTest
     [InlineData("softdog", 7)]
     public async Task Watchdog_OfAHostWhoseCoreHangsAndDies_ResetsItBeforeTheOtherWrites(string watchdog, int killAfter)
     {
-        await using var pair = await StartAsync(ArbiterPlace.Disks, watchdog);
+        await using var cluster = await StartAsync(ArbiterPlace.Disks, watchdog);
+        var pair = cluster.Stack;
         var first = await pair.CountsAsync();
         await first.RunAsync($"""
             core=$(cat /run/services/microkerneld.pid)
@@ -58,14 +59,15 @@ public sealed class ArbiterTests : MachineTest
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{watchdog}: the host wrote until {wrote.TotalSeconds:F1} s, "
             + $"the other from {(DateTime.UtcNow - hung).TotalSeconds:F1} s");
-        await EventuallyAsync(() => Task.FromResult(ArbitratedPair.Boots(first) == 2), "the host to have been reset");
+        await EventuallyAsync(() => Task.FromResult(ArbiterStack.Boots(first) == 2), "the host to have been reset");
         AssertOneWriter(pair);
     }
 
     [Fact(Explicit = true)]
     public async Task Both_LosePower_TheOneWithTheNewestStateStartsByItself()
     {
-        await using var pair = await StartAsync(ArbiterPlace.Disks);
+        await using var cluster = await StartAsync(ArbiterPlace.Disks);
+        var pair = cluster.Stack;
         var first = await pair.CountsAsync();
         var other = pair.Beside(first);
         await Task.WhenAll(first.KillAsync(Cancellation), other.KillAsync(Cancellation));
@@ -76,8 +78,8 @@ public sealed class ArbiterTests : MachineTest
 
         await other.KillAsync(Cancellation);
         await first.TurnOnAsync(Cancellation);
-        await pair.WaitForAsync(
-            first,
+        await cluster.WaitForAsync(
+            first.Name,
             status => status.Problems.Any(problem => problem.Message.Contains(
                 $"{other.Name} has continued alone", StringComparison.Ordinal)),
             "that it waits, and why");
@@ -87,12 +89,13 @@ public sealed class ArbiterTests : MachineTest
     [Fact(Explicit = true)]
     public async Task Core_IsStoppedForLongerThanTheWatchdogWaits_NobodyIsResetAndTheServiceCountsOn()
     {
-        await using var pair = await StartAsync(ArbiterPlace.Server);
+        await using var cluster = await StartAsync(ArbiterPlace.Server);
+        var pair = cluster.Stack;
         var serving = await pair.CountsAsync();
 
         await pair.CoreOf(serving).StopAsync(Cancellation);
         var stopped = Stopwatch.StartNew();
-        while (stopped.Elapsed < 2 * ArbitratedPair.WatchdogTimeout)
+        while (stopped.Elapsed < 2 * ArbiterStack.WatchdogTimeout)
         {
             await pair.CountsAsync(serving);
         }
@@ -100,7 +103,7 @@ public sealed class ArbiterTests : MachineTest
         await pair.CoreOf(serving).StartAsync(Cancellation);
 
         await pair.WholeAsync(serving);
-        Assert.Equal([1, 1], pair.Hosts.Select(ArbitratedPair.Boots));
+        Assert.Equal([1, 1], pair.Hosts.Select(ArbiterStack.Boots));
     }
 
     [Fact(Explicit = true)]
@@ -112,28 +115,29 @@ public sealed class ArbiterTests : MachineTest
     /// <summary>In every second cut the serving host loses the gateway too, and with it the service.</summary>
     private static async Task CutAgainAndAgainAsync(ArbiterPlace place)
     {
-        await using var pair = await StartAsync(place);
+        await using var cluster = await StartAsync(place);
+        var pair = cluster.Stack;
         var preferred = 0;
         for (var cut = 1; cut <= Cuts; cut++)
         {
             var serving = await pair.CountsAsync();
-            var boots = pair.Hosts.ToDictionary(host => host, ArbitratedPair.Boots);
+            var boots = pair.Hosts.ToDictionary(host => host, ArbiterStack.Boots);
             if (cut % 2 == 0)
             {
-                await pair.Lab.Links.CutAsync(serving.Name, ArbitratedPair.Gateway);
+                await pair.Lab.Links.CutAsync(serving.Name, ArbiterStack.Gateway);
             }
 
             await pair.Lab.Links.CutAsync("n1", "n2");
 
             await EventuallyAsync(() => Task.FromResult(
-                boots.Any(host => ArbitratedPair.Boots(host.Key) > host.Value)), "a host to be reset");
-            var survivor = Assert.Single(pair.Hosts, host => ArbitratedPair.Boots(host) == boots[host]);
-            await pair.WaitForAsync(survivor, status => status.Quorate, "that it continues alone");
+                boots.Any(host => ArbiterStack.Boots(host.Key) > host.Value)), "a host to be reset");
+            var survivor = Assert.Single(pair.Hosts, host => ArbiterStack.Boots(host) == boots[host]);
+            await cluster.WaitForAsync(survivor.Name, status => status.Quorate, "that it continues alone");
             await pair.CountsAsync(survivor);
             await pair.Lab.Links.HealAsync();
             await pair.WholeAsync(survivor);
 
-            Assert.Equal(boots.Values.Sum() + 1, pair.Hosts.Sum(ArbitratedPair.Boots));
+            Assert.Equal(boots.Values.Sum() + 1, pair.Hosts.Sum(ArbiterStack.Boots));
             AssertOneWriter(pair);
             preferred += survivor == (cut % 2 == 1 ? serving : pair.Beside(serving)) ? 1 : 0;
             TestContext.Current.TestOutputHelper?.WriteLine(
@@ -141,13 +145,10 @@ public sealed class ArbiterTests : MachineTest
         }
     }
 
-    private static async Task<ArbitratedPair> StartAsync(ArbiterPlace place, string watchdog = "i6300esb")
-    {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        return await ArbitratedPair.StartAsync(await BuildLabAsync(ArbitratedPair.TopologyWith(watchdog)), place);
-    }
+    private static Task<TestCluster<ArbiterStack>> StartAsync(ArbiterPlace place, string watchdog = "i6300esb") =>
+        TestCluster.StartAsync(ArbiterStack.TopologyWith(watchdog), new ArbiterStack(place));
 
-    private static void AssertOneWriter(ArbitratedPair pair)
+    private static void AssertOneWriter(ArbiterStack pair)
     {
         Assert.DoesNotContain("foreign", pair.Numbers);
         Assert.Distinct(pair.Numbers);

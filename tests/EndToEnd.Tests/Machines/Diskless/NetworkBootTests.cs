@@ -1,4 +1,4 @@
-using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Tests.Diskless;
 
 namespace Microkernel.EndToEnd.MachineTests.Diskless;
@@ -9,18 +9,17 @@ public sealed class NetworkBootTests : MachineTest
     [Fact(Explicit = true)]
     public async Task Machines_FromOneImage_FailTheServiceOverAndLoseNothingInABlackout()
     {
-        await using var lab = await BuildAsync(DisklessCluster.Nodes);
-        var cluster = new DisklessCluster(lab);
-        await cluster.FormAsync();
-        await cluster.ServeAsync(preferred: "n2");
+        await using var lab = await BuildAsync(DisklessStack.Nodes);
+        var cluster = await TestCluster.StartAsync(lab, new DisklessStack());
+        await cluster.Stack.ServeAsync(preferred: "n2");
 
         await lab["n2"].KillAsync(Cancellation);
 
-        await cluster.AnswersAsync(host => host != "n2");
-        await cluster.BlackOutAsync();
-        foreach (var voter in DisklessCluster.Voters)
+        await cluster.Stack.AnswersAsync(host => host != "n2");
+        await cluster.Stack.BlackOutAsync();
+        foreach (var voter in DisklessStack.Voters)
         {
-            Assert.Equal(0, await cluster.RejoinsAsync(voter));
+            Assert.Equal(0, await cluster.Stack.RejoinsAsync(voter));
         }
     }
 
@@ -28,18 +27,16 @@ public sealed class NetworkBootTests : MachineTest
     [Fact(Explicit = true)]
     public async Task StatelessMachine_PowerCycledTenTimes_TakesTheServiceEachTime()
     {
-        await using var lab = await BuildAsync(DisklessCluster.Stateless);
-        var cluster = new DisklessCluster(lab);
-        await cluster.FormAsync();
-        await cluster.ServeAsync(preferred: DisklessCluster.Stateless);
+        await using var lab = await BuildAsync(DisklessStack.Stateless);
+        var cluster = await TestCluster.StartAsync(lab, new DisklessStack());
+        await cluster.Stack.ServeAsync(preferred: DisklessStack.Stateless);
 
-        await cluster.PowerCycleAsync(times: 10);
+        await cluster.Stack.PowerCycleAsync(times: 10);
     }
 
     private static Task<Lab> BuildAsync(params string[] machines)
     {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "The boot server mounts the image, which needs root.");
-        return BuildLabAsync(DisklessCluster.Topology(machines));
+        return TestLab.StartAsync(DisklessStack.Topology(machines));
     }
 }

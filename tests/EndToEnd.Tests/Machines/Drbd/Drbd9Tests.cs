@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Machines;
+using Microkernel.EndToEnd.Tests;
 
 namespace Microkernel.EndToEnd.MachineTests.Drbd;
 
@@ -92,7 +93,7 @@ public sealed class Drbd9Tests : MachineTest
         var topology = third is null
             ? pair
             : pair with { Hosts = [.. pair.Hosts, pair.Hosts[0] with { Name = third, Number = 3 }] };
-        var hosts = new DrbdHosts(await BuildLabAsync(topology), Patience, parameters);
+        var hosts = new DrbdHosts(await TestLab.StartAsync(topology), Patience, parameters);
         await hosts.BootAsync();
         return hosts;
     }

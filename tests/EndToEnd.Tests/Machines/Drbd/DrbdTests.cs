@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Machines;
+using Microkernel.EndToEnd.Tests;
 
 namespace Microkernel.EndToEnd.MachineTests.Drbd;
 
@@ -142,7 +143,7 @@ public sealed class DrbdTests : MachineTest
     {
         var missing = ClusterPrograms.Missing();
         Assert.SkipWhen(missing is not null, missing ?? "");
-        var lab = await BuildLabAsync(Pair(DrbdHosts.Disks));
+        var lab = await TestLab.StartAsync(Pair(DrbdHosts.Disks));
         try
         {
             var pair = new DrbdHosts(lab, LongPatience, parameters);

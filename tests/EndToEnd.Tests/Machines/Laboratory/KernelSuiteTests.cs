@@ -1,3 +1,5 @@
+using Microkernel.EndToEnd.Tests;
+
 namespace Microkernel.EndToEnd.MachineTests.Laboratory;
 
 /// <summary>
@@ -30,7 +32,7 @@ public sealed class KernelSuiteTests : MachineTest
 
     private static async Task RunAsync(string program, string before, string options)
     {
-        await using var lab = await BuildLabAsync(
+        await using var lab = await TestLab.StartAsync(
             new([new("service", "10.1.4")], [new("n1", 1, ["service"]) { Machine = new() }]));
         await lab.TurnOnAsync(Cancellation);
 

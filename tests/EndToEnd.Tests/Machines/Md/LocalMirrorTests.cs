@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Tests;
 using static Microkernel.Driver.V1.ResourceAction;
 
 namespace Microkernel.EndToEnd.MachineTests.Md;
@@ -9,7 +10,7 @@ public sealed class LocalMirrorTests : MachineTest
     [Fact(Explicit = true)]
     public async Task Mirror_ThroughFailuresAndRestores_LosesNoWrite()
     {
-        await using var lab = await BuildLabAsync(LocalMirror.Topology);
+        await using var lab = await TestLab.StartAsync(LocalMirror.Topology);
         using var mirror = await LocalMirror.CreateAsync(lab);
 
         await DivergedLegIsKeptUntilWipedAsync(mirror);

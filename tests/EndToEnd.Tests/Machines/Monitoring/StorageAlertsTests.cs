@@ -1,5 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Tests.Monitoring;
 using Microkernel.EndToEnd.Topology;
 
@@ -86,23 +87,25 @@ public sealed class StorageAlertsTests : MachineTest
     {
         Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
         var pair = PairAndWitness(new DiskSpec("DATA", SizeMiB: 64), new DiskSpec("SPARE", SizeMiB: 64));
-        var lab = await BuildLabAsync(new LabTopology(
+        var lab = await TestLab.StartAsync(new LabTopology(
             [.. pair.Networks, new(First, "10.30.1"), new(Second, "10.30.2")],
             [.. pair.Hosts.Select(h => h.Name == "n1" ? h with { Networks = [.. h.Networks, First, Second] } : h)]));
-        await using var cluster = await MachineCluster.FormAsync(
-            lab, ClusterPrograms.DrbdDriver, ClusterPrograms.IscsiDriver, ClusterPrograms.MultipathDriver,
-            ClusterPrograms.BondingDriver);
+        await using var cluster = await TestCluster.StartAsync(
+            lab,
+            new MachineStack(
+                ClusterPrograms.DrbdDriver, ClusterPrograms.IscsiDriver, ClusterPrograms.MultipathDriver,
+                ClusterPrograms.BondingDriver));
         using var prometheus = await PrometheusServer.StartAsync(
-            cluster.Cluster, CoreConfiguration.Witness, secondsBetween: 5);
+            cluster, CoreConfiguration.Witness, secondsBetween: 5);
         await cluster.RunAsync("n2", "modprobe iscsi_tcp && iscsid && modprobe dm-multipath && multipathd");
-        await cluster.ApplyTextAsync(Storage);
+        await cluster.Admin.ApplyAsync(Storage);
         await cluster.WhereAsync("bond0");
         await cluster.WhereAsync("export");
-        await cluster.ApplyTextAsync(Login);
+        await cluster.Admin.ApplyAsync(Login);
         await cluster.WhereAsync("login");
         var wwid = await cluster.RunAsync(
             "n2", "udevadm settle; /lib/udev/scsi_id -g -u /dev/disk/by-path/*10.20.1.1*-lun-1");
-        await cluster.ApplyTextAsync(Map.Replace("WWID", wwid.Trim(), StringComparison.Ordinal));
+        await cluster.Admin.ApplyAsync(Map.Replace("WWID", wwid.Trim(), StringComparison.Ordinal));
         await cluster.WhereAsync("map");
         await cluster.WaitForAsync(
             s => s.Resources.Single(r =>
@@ -145,12 +148,12 @@ public sealed class StorageAlertsTests : MachineTest
     }
 
     /// <summary>Waits until the status lists these problems of resources, and no others.</summary>
-    private static async Task ProblemsAreAsync(MachineCluster cluster, params string[] codes)
+    private static async Task ProblemsAreAsync(Cluster cluster, params string[] codes)
     {
         await cluster.WaitForAsync(
             s => s.Problems.Where(p => p.About?.Kind == "Resource").Select(p => p.Code).Order().SequenceEqual(codes),
             $"the problems [{string.Join(", ", codes)}]");
-        var shown = await cluster.Cluster[CoreConfiguration.Witness].MkctlAsync("status");
+        var shown = await cluster[CoreConfiguration.Witness].MkctlAsync("status");
         TestContext.Current.TestOutputHelper?.WriteLine(shown.Output);
     }
 }

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Network;
@@ -29,7 +30,7 @@ public sealed class BondTests : MachineTest
     public async Task ActiveLink_PulledUnderTraffic_TheOtherTakesOver()
     {
         Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        await using var lab = await BuildLabAsync(Topology);
+        await using var lab = await TestLab.StartAsync(Topology);
         RemoteDriver.Install(lab["n1"], "bonding");
         await lab.TurnOnAsync(Cancellation);
         await lab["peer"].RunAsync($"""

@@ -20,8 +20,8 @@ public sealed class BrokenXenMigrationTests : GuestTest
         var source = await Cluster.WhereAsync("web");
 
         await StaysAfterACutAsync(source);
-        await MigratesAtTheNextAttemptAsync(MachineCluster.Other(source));
-        await StartsOnTheDestinationAsync(MachineCluster.Other(source));
+        await MigratesAtTheNextAttemptAsync(MachineStack.Other(source));
+        await StartsOnTheDestinationAsync(MachineStack.Other(source));
     }
 
     private async Task StaysAfterACutAsync(string source)
@@ -68,7 +68,7 @@ public sealed class BrokenXenMigrationTests : GuestTest
 
     private async Task BeginMigrationAsync(string source)
     {
-        await MkctlAsync($"move web {MachineCluster.Other(source)}");
+        await MkctlAsync($"move web {MachineStack.Other(source)}");
         await Cluster.RunAsync(source, "until pkill -STOP libxl-save; do sleep 0.5; done");
     }
 }

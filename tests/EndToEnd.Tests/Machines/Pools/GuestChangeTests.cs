@@ -26,7 +26,7 @@ public sealed class GuestChangeTests : GuestTest
     private async Task MigratesInARollingMaintenanceAsync()
     {
         var source = await Cluster.WhereAsync("web");
-        var destination = MachineCluster.Other(source);
+        var destination = MachineStack.Other(source);
         var boots = Last("boots");
         await Cluster.RunAsync(source, "virsh migrate-setspeed web 1000");
         await MkctlAsync($"standby {destination} --wait");
@@ -51,10 +51,10 @@ public sealed class GuestChangeTests : GuestTest
 
         var status = await Cluster.WaitForAsync(s => s.Nodes.Any(IsOff), "one host is fenced");
         var loser = status.Nodes.Single(IsOff).Name;
-        await Cluster.RunAsync(MachineCluster.Other(loser), "touch /run/survivor");
+        await Cluster.RunAsync(MachineStack.Other(loser), "touch /run/survivor");
         await Cluster.Lab[loser].TurnOnAsync(Cancellation);
         await InSyncAsync("web-disk0");
-        await Cluster.RunAsync(MachineCluster.Other(loser), "test -e /run/survivor");
+        await Cluster.RunAsync(MachineStack.Other(loser), "test -e /run/survivor");
         await OpenConsoleAsync("");
         await KeepsWritingAsync();
 
@@ -72,7 +72,7 @@ public sealed class GuestChangeTests : GuestTest
     {
         var source = await Cluster.WhereAsync("web");
         await Cluster.RunAsync(source, "virsh migrate-setspeed web 1");
-        await MkctlAsync($"move web {MachineCluster.Other(source)}");
+        await MkctlAsync($"move web {MachineStack.Other(source)}");
         await Cluster.RunAsync(source, "until virsh domjobinfo web | grep 'Memory processed'; do sleep 3; done");
         return source;
     }
@@ -134,7 +134,7 @@ public sealed class GuestChangeTests : GuestTest
 
     private async Task SurvivesABrokenMigrationAsync()
     {
-        var destination = MachineCluster.Other(await BeginSlowMigrationAsync());
+        var destination = MachineStack.Other(await BeginSlowMigrationAsync());
 
         await Cluster.Lab[destination].KillAsync(Cancellation);
 

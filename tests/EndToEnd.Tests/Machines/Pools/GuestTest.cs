@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.MachineTests.Stacks;
 using Microkernel.EndToEnd.Processes;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;

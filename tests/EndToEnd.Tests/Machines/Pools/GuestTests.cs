@@ -88,7 +88,7 @@ public sealed class GuestTests : GuestTest
     private async Task MigratesAndGrowsAsync()
     {
         var first = await Cluster.WhereAsync("web");
-        var second = MachineCluster.Other(first);
+        var second = MachineStack.Other(first);
 
         await MkctlAsync($"move web {second} --wait");
 
@@ -105,7 +105,7 @@ public sealed class GuestTests : GuestTest
     private async Task ReturnsToThatHostAsync()
     {
         var node = await Cluster.WhereAsync("web");
-        await Cluster.Lab[MachineCluster.Other(node)].TurnOnAsync(Cancellation);
+        await Cluster.Lab[MachineStack.Other(node)].TurnOnAsync(Cancellation);
         await InSyncAsync("web-disk0");
         await Cluster.OnBothAsync("libvirt");
 

@@ -14,12 +14,13 @@ public sealed class PatchedGuestTests : GuestTest
         await FormAsync(ClusterPrograms.LibvirtDriver);
         await StartLibvirtAsync();
         await MkctlAsync(CreatePool);
-        await Task.WhenAll(Cluster.Cluster.Nodes.Values.Select(node => node.InstallDrill().StartAsync(Cancellation)));
+        await Task.WhenAll(
+            Cluster.Nodes.Values.Select(node => node.InstallDriver(ClusterPrograms.Drill).StartAsync(Cancellation)));
         var token = (await MkctlAsync("token create --role admin --name sample --output name")).Trim();
 
         var sample = Cluster.Lab[CoreConfiguration.Witness].ExecuteAsync(
             ["/usr/bin/python3", "-B", "-c", Script(library, token)], Patience * 8, Cancellation);
-        await Task.WhenAll(MachineCluster.Both.Select(node => RebootOnRequestAsync(node, sample)));
+        await Task.WhenAll(MachineStack.Both.Select(node => RebootOnRequestAsync(node, sample)));
 
         TestContext.Current.TestOutputHelper?.WriteLine((await sample).EnsureSuccess().Output);
         await Cluster.RunOnBothAsync("[ -e /etc/patched ] && [ ! -e /run/patched ]");

@@ -1,6 +1,5 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
-using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
 
@@ -11,12 +10,12 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
 {
     protected static readonly DiskSpec Data = new("DATA", 512), Spare = new("SPARE", 512);
 
-    private MachineCluster? _cluster;
+    private Cluster? _cluster;
     private int _holds;
 
     protected static string CreatePool => $"create pool fast n1={Data.Path} n2={Data.Path}";
 
-    protected MachineCluster Cluster => _cluster!;
+    protected Cluster Cluster => _cluster!;
 
     public ValueTask DisposeAsync()
     {
@@ -30,11 +29,10 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
     {
         var topology = PairAndWitness();
         var hosts = topology.Hosts.Select(host => host.Machine is null ? host : host with { Machine = machine });
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        _cluster = await MachineCluster.FormAsync(
-            await BuildLabAsync(topology with { Hosts = [.. hosts] }), [ClusterPrograms.DrbdDriver, .. drivers]);
+        _cluster = await TestCluster.StartAsync(
+            topology with { Hosts = [.. hosts] }, new MachineStack([ClusterPrograms.DrbdDriver, .. drivers]));
         // Each check costs an emulated processor seconds.
-        foreach (var node in MachineCluster.Both)
+        foreach (var node in MachineStack.Both)
         {
             await MkctlAsync($"set fencedevice/ipmi-{node} spec.monitorInterval=1h spec.timeout=3m");
         }
@@ -48,12 +46,12 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
     }
 
     /// <summary>Runs a command that must succeed; returns its output.</summary>
-    protected async Task<string> MkctlAsync(string line) => (await TryAsync(line)).EnsureSuccess().Output;
+    protected Task<string> MkctlAsync(string line) => Cluster.Admin.DoAsync(line.Split(' '));
 
     /// <summary>Runs a command that must fail, with certain words.</summary>
     protected async Task RefusedAsync(string line, string words)
     {
-        var result = await TryAsync(line);
+        var result = await Cluster.Admin.MkctlAsync(line.Split(' '));
         Assert.True(
             result.ExitCode != 0 && result.Error.Contains(words, StringComparison.Ordinal), $"{line}: {result}");
     }
@@ -90,14 +88,5 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
             $"{ClusterPrograms.OnHost(ClusterPrograms.Client)} {command} >>/run/host/log/commands 2>&1 </dev/null &");
         await EventuallyAsync(
             () => Task.FromResult(Directory.Exists(Path.Combine(Cluster.Lab[node].Home, mark))), $"{tool} has run");
-    }
-
-    private async Task<CommandResult> TryAsync(string line)
-    {
-        TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:T} mkctl {line}");
-        var result = await Cluster.Lab[CoreConfiguration.Witness].ExecuteAsync(
-            [ClusterPrograms.OnHost(ClusterPrograms.Client), .. line.Split(' ')], Patience * 3, Cancellation);
-        TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:T} {result.ExitCode} {result.Error}");
-        return result;
     }
 }

@@ -13,7 +13,7 @@ public sealed class StorageJobTests : PoolTest
         await MkctlAsync(CreatePool);
         await MkctlAsync("create volume data fast:16M --directory /srv");
         var serving = await Cluster.WhereAsync("data-files");
-        var idle = MachineCluster.Other(serving);
+        var idle = MachineStack.Other(serving);
         await Cluster.RunAsync(idle, $"echo 1 >/sys/block/$(basename $(readlink {Data.Path}))/device/../remove");
         await Cluster.RunAsync(serving, "touch /srv/new; sync");
         await Cluster.WaitForAsync(s => s.Problems.Any(p => p.Code == "MK-DRBD-DISKLESS"), "the loss is reported");

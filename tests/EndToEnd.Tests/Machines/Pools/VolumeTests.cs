@@ -31,7 +31,7 @@ public sealed class VolumeTests : PoolTest
 
         await MkctlAsync($"standby {node} --wait");
 
-        await Cluster.RunAsync(MachineCluster.Other(node), "seq 100000 >/srv/numbers; sync");
+        await Cluster.RunAsync(MachineStack.Other(node), "seq 100000 >/srv/numbers; sync");
         Assert.DoesNotContain($"fencing {node}", await MkctlAsync("events"), StringComparison.Ordinal);
         await RefusedAsync($"pool replace fast {node}={LargeSectors}", "has sectors of 4096");
         await MkctlAsync($"pool replace fast {node}={Spare.Path}");
@@ -77,7 +77,7 @@ public sealed class VolumeTests : PoolTest
     private async Task DamagedCopyIsRepairedBeforeItIsUsedAsync()
     {
         var good = await Cluster.WhereAsync("data-files");
-        var bad = MachineCluster.Other(good);
+        var bad = MachineStack.Other(good);
         await Cluster.RunAsync(
             bad, "dd if=/dev/urandom of=/dev/mk_fast/data bs=128k count=1 oflag=direct conv=nocreat");
         await MkctlAsync("drbd verify data");
@@ -95,10 +95,10 @@ public sealed class VolumeTests : PoolTest
 
     private async Task<string> LoseIdleDiskAsync()
     {
-        var node = MachineCluster.Other(await Cluster.WhereAsync("data-files"));
+        var node = MachineStack.Other(await Cluster.WhereAsync("data-files"));
         await RefusedAsync($"pool replace fast {node}={Spare.Path}", "still has a disk");
         await Cluster.RunAsync(node, $"echo 1 >/sys/block/$(basename $(readlink {Data.Path}))/device/../remove");
-        await Cluster.RunAsync(MachineCluster.Other(node), "touch /srv/new; sync");
+        await Cluster.RunAsync(MachineStack.Other(node), "touch /srv/new; sync");
         await Cluster.WaitForAsync(s => s.Problems.Any(p => p.Code == "MK-DRBD-DISKLESS"), "the loss is reported");
         return node;
     }

@@ -1,5 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.SelfFencing;
@@ -15,12 +16,11 @@ public sealed class WatchdogTests : MachineTest
     [Fact(Explicit = true)]
     public async Task Core_HangsWhenTheWatchdogIsArmed_MachineIsReset()
     {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        await using var lab = await BuildLabAsync(Alone);
-        var node = Cluster.Install(lab, "alone")["n1"];
-        await File.AppendAllTextAsync(Path.Combine(node.Host.Home, "microkerneld.yaml"), Settings, Cancellation);
+        await using var lab = await TestLab.StartAsync(Alone);
+        var cluster = Cluster.Install(lab, new() { CoreSettings = Settings }, Cancellation);
+        var node = cluster["n1"];
         new HostService(node.Host, "a-softdog").Install(["modprobe", "softdog"]);
-        await lab.TurnOnAsync(Cancellation);
+        await cluster.FormAsync();
         await EventuallyAsync(
             async () => await ReadAsync(node.Host, "/sys/class/watchdog/watchdog0/state") == "active", "it is armed");
         var boot = await ReadAsync(node.Host, "/proc/sys/kernel/random/boot_id");
@@ -42,15 +42,14 @@ public sealed class WatchdogTests : MachineTest
     [Fact(Explicit = true)]
     public async Task Core_IsKilledAfterAnEarlierOneDisarmed_TheWatchdogKeepsRunning()
     {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        await using var lab = await BuildLabAsync(Alone);
-        var host = Cluster.Install(lab, "alone")["n1"].Host;
-        await File.AppendAllTextAsync(Path.Combine(host.Home, "microkerneld.yaml"), Settings, Cancellation);
+        await using var lab = await TestLab.StartAsync(Alone);
+        var cluster = Cluster.Install(lab, new() { CoreSettings = Settings }, Cancellation);
+        var host = cluster["n1"].Host;
         new HostService(host, "a-softdog").Install(["modprobe", "softdog"]);
         var core = new HostService(host, "microkerneld");
         Task BecomesAsync(string state) => EventuallyAsync(
             async () => await ReadAsync(host, "/sys/class/watchdog/watchdog0/state") == state, $"it is {state}");
-        await lab.TurnOnAsync(Cancellation);
+        await cluster.FormAsync();
         await BecomesAsync("active");
         await core.StopAsync(Cancellation);
         await BecomesAsync("inactive");

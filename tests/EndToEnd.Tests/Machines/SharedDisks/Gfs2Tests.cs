@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
-using static Microkernel.EndToEnd.MachineTests.Stacks.MachineCluster;
+using static Microkernel.EndToEnd.MachineTests.Stacks.MachineStack;
 
 namespace Microkernel.EndToEnd.MachineTests.SharedDisks;
 
@@ -46,7 +46,7 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
             until [ -e /run/held ]; do sleep 0.2; done
             """);
 
-        foreach (var driver in Both.Select(node => cluster.Cluster[node].Drivers[ClusterPrograms.DlmDriver]))
+        foreach (var driver in Both.Select(node => cluster[node].Drivers[ClusterPrograms.DlmDriver]))
         {
             await driver.KillAsync(Cancellation);
             await driver.StartAsync(Cancellation);
@@ -55,10 +55,10 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
 
         const string Recoveries = "dmesg | grep -c dlm_recover";
         var recoveries = await cluster.RunAsync("n1", Recoveries);
-        await cluster.MkctlAsync(
+        await cluster.Admin.DoAsync(
             "driver", "swap", "n1", "dlm", "--to", ClusterPrograms.OnHost(ClusterPrograms.DlmDriver));
         await AllWriteOnAsync(cluster, Both);
-        await cluster.MkctlAsync("node", "upgrade", "--program", ClusterPrograms.OnHost(ClusterPrograms.Core));
+        await cluster.Admin.DoAsync("node", "upgrade", "--program", ClusterPrograms.OnHost(ClusterPrograms.Core));
         await AllWriteOnAsync(cluster, Both);
         Assert.Equal(recoveries, await cluster.RunAsync("n1", Recoveries));
 
@@ -108,16 +108,16 @@ public sealed class Gfs2Tests(ITestOutputHelper output) : SharedDiskTest
     private static string Lock(string how, string then = "pass") =>
         $"""python3 -S -c "import fcntl, time; f = open('/srv/held', 'a'); fcntl.lockf(f, {how}); {then}" """;
 
-    private static async Task<MachineCluster> WriteOnBothAsync(string makeFileSystem)
+    private static async Task<Cluster> WriteOnBothAsync(string makeFileSystem)
     {
         var cluster = await PromoteOnBothAsync();
         await cluster.RunAsync("n1", makeFileSystem);
-        await cluster.ApplyAsync("gfs2.yaml");
+        await cluster.ApplySampleAsync("gfs2.yaml");
         await StartWritersAsync(cluster, Both);
         return cluster;
     }
 
-    private static async Task AssertCleanAsync(MachineCluster cluster)
+    private static async Task AssertCleanAsync(Cluster cluster)
     {
         await Task.WhenAll(Both.Select(node => AssertNothingLostAsync(cluster, node)));
         await StopAsync(cluster, "dlm", Both);

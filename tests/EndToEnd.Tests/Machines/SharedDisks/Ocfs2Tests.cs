@@ -1,4 +1,5 @@
-using static Microkernel.EndToEnd.MachineTests.Stacks.MachineCluster;
+using Microkernel.EndToEnd.MachineTests.Stacks;
+using static Microkernel.EndToEnd.MachineTests.Stacks.MachineStack;
 
 namespace Microkernel.EndToEnd.MachineTests.SharedDisks;
 
@@ -9,13 +10,13 @@ public sealed class Ocfs2Tests : SharedDiskTest
     public async Task Host_LosesPower_TheOtherWritesOnAndNothingAcknowledgedIsLost()
     {
         await using var cluster = await PromoteOnBothAsync();
-        await cluster.ApplyTextAsync((await ReadAsync("ocfs2.yaml")).Replace(
+        await cluster.Admin.ApplyAsync((await ReadAsync("ocfs2.yaml")).Replace(
             "  agent: ocf:heartbeat:Filesystem\n", "  agent: ocf:heartbeat:Filesystem\n  targetRole: Stopped\n",
             StringComparison.Ordinal));
         await cluster.OnBothAsync("ocfs2");
         await cluster.RunAsync(
             "n1", "mkfs.ocfs2 -q -F -N 2 -J size=4M --cluster-stack=pcmk --cluster-name=lab /dev/drbd0");
-        await cluster.MkctlAsync("enable", "files");
+        await cluster.Admin.DoAsync("enable", "files");
         await StartWritersAsync(cluster, Both);
 
         await cluster.Lab["n1"].KillAsync(Cancellation);

@@ -1,6 +1,6 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
-using static Microkernel.EndToEnd.MachineTests.Stacks.MachineCluster;
+using static Microkernel.EndToEnd.MachineTests.Stacks.MachineStack;
 
 namespace Microkernel.EndToEnd.MachineTests.SharedDisks;
 
@@ -19,13 +19,14 @@ public sealed class SharedVolumesTests : SharedDiskTest
     [Fact(Explicit = true)]
     public async Task GuestOnAVolume_WithItsFilesOnGfs2_MovesAliveAndSurvivesItsHost()
     {
-        await using var cluster = await FormAsync(
-            await BuildPairAsync(diskMiB: 96), ClusterPrograms.DrbdDriver, ClusterPrograms.DlmDriver);
+        await using var cluster = await TestCluster.StartAsync(
+            await BuildPairAsync(diskMiB: 96),
+            new MachineStack(ClusterPrograms.DrbdDriver, ClusterPrograms.DlmDriver));
         await ImportedStacksTests.ReplicateAsync(cluster, "dual-primary", "r0");
         await ImportedStacksTests.LeaveToDriverAsync(cluster);
         await cluster.RunOnBothAsync(ConfigureLvm);
         await cluster.ImportAsync("dual-primary");
-        await cluster.ApplyAsync("shared-volumes.yaml");
+        await cluster.ApplySampleAsync("shared-volumes.yaml");
         await cluster.OnBothAsync("lvmlockd");
         await cluster.RunAsync("n1", $"""
             vgcreate --shared guests /dev/drbd0
@@ -36,12 +37,12 @@ public sealed class SharedVolumesTests : SharedDiskTest
         await cluster.RunAsync(
             "n2", "vgchange --lock-start; lvchange -ay guests/guest 2>&1 | grep 'locked by other host'");
         await cluster.RunAsync("n1", "vgchange -an guests");
-        await cluster.MkctlAsync("enable", "volumes");
+        await cluster.Admin.DoAsync("enable", "volumes");
         await StartWritersAsync(cluster, Both);
         var guest = new LibvirtGuest(cluster, "/dev/guests/guest");
         await guest.InstallAsync("/srv/guest.xml");
-        await cluster.MkctlAsync("set", "guest", "force_stop=true");
-        await cluster.MkctlAsync("enable", "guest");
+        await cluster.Admin.DoAsync("set", "guest", "force_stop=true");
+        await cluster.Admin.DoAsync("enable", "guest");
 
         var lost = await guest.MovesAliveAsync();
         await guest.SurvivesAsync(lost);

@@ -51,7 +51,7 @@ public sealed class ThreeHostsTests : SharedDiskTest
     {
         await using var cluster = await FormAsync();
         await cluster.RunAsync("n1", $"{MakeGfs2} -j 3 {Disk}");
-        await cluster.ApplyTextAsync(Files);
+        await cluster.Admin.ApplyAsync(Files);
         await StartWritersAsync(cluster, All);
         Assert.Contains("[fd00::", await cluster.RunAsync(
             "n3", "ss -tn '( sport = 21064 or dport = 21064 )'"), StringComparison.Ordinal);
@@ -69,7 +69,7 @@ public sealed class ThreeHostsTests : SharedDiskTest
         await cluster.RunAsync("n3", $"fsck.gfs2 -n {Disk} >&2");
     }
 
-    private static async Task<MachineCluster> FormAsync()
+    private static async Task<Cluster> FormAsync()
     {
         var lab = await BuildPairAsync(withThird: true);
         foreach (var host in lab.Topology.Hosts)
@@ -82,11 +82,12 @@ public sealed class ThreeHostsTests : SharedDiskTest
             ]);
         }
 
-        var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.IscsiDriver, ClusterPrograms.DlmDriver);
+        var cluster = await TestCluster.StartAsync(
+            lab, new MachineStack(ClusterPrograms.IscsiDriver, ClusterPrograms.DlmDriver));
         await cluster.RunAsync(CoreConfiguration.Witness, SanHost.Start);
-        var fencing = (await MachineCluster.ReadAsync("third-side.yaml")).Split("---\n")[..2];
-        await cluster.ApplyTextAsync(string.Join("---\n", [.. fencing, Below]));
-        await cluster.MkctlAsync("set", "cluster", "spec.quorumLossTimeout=10m");
+        var fencing = (await MachineStack.ReadAsync("third-side.yaml")).Split("---\n")[..2];
+        await cluster.Admin.ApplyAsync(string.Join("---\n", [.. fencing, Below]));
+        await cluster.Admin.DoAsync("set", "cluster", "spec.quorumLossTimeout=10m");
         await cluster.WaitForAsync(
             s => s.Resources.Single().Nodes.Count == All.Length && s.Transition is null, "all logged in");
         await cluster.RunAsync("n1", $"until [ -b {Disk} ]; do sleep 1; done");

@@ -9,7 +9,7 @@ namespace Microkernel.EndToEnd.MachineTests.Stacks;
 /// What <c>mkctl create storage</c> makes of the empty disks of machines, with a client that writes numbered blocks,
 /// by NFS or iSCSI. Nothing is done on a machine after its boot, and mdadm's own rules for udev stay in force.
 /// </summary>
-internal sealed class Appliance(MachineCluster cluster, Host client, string[] nodes) : IAsyncDisposable
+internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : IAsyncDisposable
 {
     public const string Array = "files-array", Degraded = "MK-ARRAY-DEGRADED", Sysfs = "/sys/block/md_files/md";
 
@@ -53,7 +53,7 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 
-    public MachineCluster Cluster => cluster;
+    public Cluster Cluster => cluster;
 
     public int Acknowledged => NumberedBlocks.Acknowledged(client);
 
@@ -67,14 +67,15 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
             new HostService(lab[node], "base").Install(["sh", "-c", Services]);
         }
 
-        var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.IscsiDriver, ClusterPrograms.MdDriver);
+        var cluster = await TestCluster.StartAsync(
+            lab, new MachineStack(ClusterPrograms.IscsiDriver, ClusterPrograms.MdDriver));
         var appliance = new Appliance(cluster, client, nodes);
         if (nodes.Length == 3)
         {
-            await cluster.ApplyTextAsync(ThirdFence);
+            await cluster.Admin.ApplyAsync(ThirdFence);
         }
 
-        await cluster.MkctlAsync(
+        await cluster.Admin.DoAsync(
         [
             "create", "storage", "files", .. nodes.Select(node => $"{node}=/dev/disk/by-id/virtio-DATA"),
             "--address", "10.1.4.150/24", "--clients", .. byIscsi ? new[] { Initiator, "--iscsi" } : ["10.1.4.0/24"],
@@ -179,11 +180,10 @@ internal sealed class Appliance(MachineCluster cluster, Host client, string[] no
         Note($"nothing is lost on {nodes.Length} hosts");
     }
 
-    /// <summary>Returns what mkctl prints, which goes into the test's output too.</summary>
-    public async Task<string> MkctlAsync(params string[] arguments)
+    /// <summary>Returns all that mkctl prints, whether or not it succeeds.</summary>
+    public async Task<string> SaysAsync(params string[] arguments)
     {
-        var result = await cluster.Cluster[CoreConfiguration.Witness].MkctlAsync(arguments);
-        Note($"mkctl {string.Join(' ', arguments)}\n{result.Output}{result.Error}");
+        var result = await cluster.Admin.MkctlAsync(arguments);
         return result.Output + result.Error;
     }
 

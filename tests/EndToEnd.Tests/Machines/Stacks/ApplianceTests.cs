@@ -30,7 +30,7 @@ public sealed class ApplianceTests : StackTest
     {
         await using var appliance = await StartAsync(Two);
         var active = await appliance.WholeAsync();
-        var other = MachineCluster.Other(active);
+        var other = MachineStack.Other(active);
 
         var driver = await new HostService(appliance.Cluster.Lab[active], "microkernel-driver-md")
             .ProcessIdAsync(Cancellation);
@@ -49,14 +49,14 @@ public sealed class ApplianceTests : StackTest
         await appliance.CutPowerAsync(active);
         await appliance.WithoutAsync(active);
         await appliance.WritesOnAsync();
-        await appliance.Cluster.MkctlAsync("disable", "files", "--wait");
+        await appliance.Cluster.Admin.DoAsync("disable", "files", "--wait");
         await appliance.PowerOnAsync(active);
         await appliance.Cluster.OnBothAsync($"files-leg-{active}");
-        await appliance.Cluster.MkctlAsync("disable", $"files-disk-{other}", "--wait");
-        await appliance.Cluster.MkctlAsync("enable", "files");
+        await appliance.Cluster.Admin.DoAsync("disable", $"files-disk-{other}", "--wait");
+        await appliance.Cluster.Admin.DoAsync("enable", "files");
         Assert.Contains($"mkctl md accept {Appliance.Array} {active}", await appliance.RefusedAsync(Two));
-        await appliance.MkctlAsync("md", "accept", Appliance.Array, active, "--yes");
-        Assert.Contains("JOB_STATE_SUCCEEDED", await appliance.MkctlAsync("job", "list", "-o", "json"));
+        await appliance.SaysAsync("md", "accept", Appliance.Array, active, "--yes");
+        Assert.Contains("JOB_STATE_SUCCEEDED", await appliance.SaysAsync("job", "list", "-o", "json"));
         await appliance.WithoutAsync(other);
         await appliance.WritesOnAsync();
     }
@@ -73,9 +73,9 @@ public sealed class ApplianceTests : StackTest
         await appliance.PowerOnAsync(active);
         await appliance.AssertNothingLostAsync();
 
-        await appliance.Cluster.MkctlAsync("disable", "files", "--wait");
-        await appliance.Cluster.MkctlAsync("md", "forget", Appliance.Array);
-        await appliance.Cluster.MkctlAsync("enable", "files");
+        await appliance.Cluster.Admin.DoAsync("disable", "files", "--wait");
+        await appliance.Cluster.Admin.DoAsync("md", "forget", Appliance.Array);
+        await appliance.Cluster.Admin.DoAsync("enable", "files");
         await appliance.AssertNothingLostAsync();
     }
 
@@ -117,28 +117,28 @@ public sealed class ApplianceTests : StackTest
 
         // A whole array spares the leg of the host that runs it.
         var behind = await appliance.WholeAsync();
-        await cluster.MkctlAsync("standby", behind, "--wait");
+        await cluster.Admin.DoAsync("standby", behind, "--wait");
         await appliance.WithoutAsync(behind);
         await appliance.WritesOnAsync();
         var active = await cluster.WhereAsync(Appliance.Array);
         await cluster.RunAsync(active, $"cd {Appliance.Sysfs} && echo 5 | tee sync_speed_min >sync_speed_max");
-        await cluster.MkctlAsync("unstandby", behind);
+        await cluster.Admin.DoAsync("unstandby", behind);
         await cluster.WaitForAsync(s => Appliance.ArrayOf(s).Instances is [{ Progress: not null }], "a resync");
 
-        Assert.Contains("cannot spare it", await appliance.MkctlAsync("standby", active));
+        Assert.Contains("cannot spare it", await appliance.SaysAsync("standby", active));
         await appliance.WritesOnAsync();
-        Assert.Contains($"resync of {behind}", await appliance.MkctlAsync("status"));
-        await appliance.MkctlAsync("md", "show", Appliance.Array);
+        Assert.Contains($"resync of {behind}", await appliance.SaysAsync("status"));
+        await appliance.SaysAsync("md", "show", Appliance.Array);
         Assert.Matches($"leg=\"{behind}\".*state=\"rebuilding\".*}} 1", await LegMetricsAsync(appliance, active));
         var held = await cluster.WaitForAsync(s => s.Pending.Any(p => p.Kind == PendingKind.Standby), "it pending");
         Assert.Equal([active], Appliance.ArrayOf(held).Nodes);
-        await cluster.MkctlAsync("unstandby", active);
+        await cluster.Admin.DoAsync("unstandby", active);
         await RebootAndPatchWaitAsync(appliance, active);
 
         await appliance.CutPowerAsync(active);
         var why = await appliance.RefusedAsync(nodes.Except([active]));
         Assert.Contains($"{active} is current and does not answer", why);
-        await appliance.MkctlAsync("status");
+        await appliance.SaysAsync("status");
         await appliance.PowerOnAsync(active);
         await appliance.AssertNothingLostAsync();
         await ThroughMdadmAsync(appliance, nodes.Length == 2 ? "raid1" : "raid5");
@@ -156,15 +156,15 @@ public sealed class ApplianceTests : StackTest
     {
         Assert.Contains(
             "cannot spare it",
-            await appliance.MkctlAsync("node", "down", needed, "--wait", "--force", "--timeout", "10s"));
-        await appliance.Cluster.MkctlAsync("node", "up", needed, "--wait");
+            await appliance.SaysAsync("node", "down", needed, "--wait", "--force", "--timeout", "10s"));
+        await appliance.Cluster.Admin.DoAsync("node", "up", needed, "--wait");
 
-        var drill = appliance.Cluster.Cluster[needed].InstallDrill();
+        var drill = appliance.Cluster[needed].InstallDriver(ClusterPrograms.Drill);
         await drill.StartAsync(Cancellation);
         await appliance.Cluster.WaitForAsync(
             s => s.Nodes.Any(node => node.Drivers.Any(one => one is { Name: "drill", State: DriverState.Active })),
             "the drill, which runs the command");
-        Assert.Contains("cannot spare it", await appliance.MkctlAsync(
+        Assert.Contains("cannot spare it", await appliance.SaysAsync(
             "node", "patch", "--node", needed, "--yes", "--wait", "3s", "--", "touch", "/run/patched"));
         await appliance.Cluster.RunAsync(needed, "grep md_files /proc/mdstat && test ! -e /run/patched");
     }
@@ -172,7 +172,7 @@ public sealed class ApplianceTests : StackTest
     /// <summary>mdadm takes the array only when it is released, and the cluster takes it over from mdadm.</summary>
     private static async Task ThroughMdadmAsync(Appliance appliance, string level)
     {
-        await appliance.Cluster.MkctlAsync("disable", "files", "--wait");
+        await appliance.Cluster.Admin.DoAsync("disable", "files", "--wait");
         await appliance.Cluster.RunAsync("n1", $"""
             echo 'AUTO -all' >/etc/mdadm/mdadm.conf
             legs=$(ls /dev/disk/by-path/*-lun-1)
@@ -187,7 +187,7 @@ public sealed class ApplianceTests : StackTest
             udevadm settle
             mdadm --stop /dev/md0
             """);
-        await appliance.Cluster.MkctlAsync("enable", "files");
+        await appliance.Cluster.Admin.DoAsync("enable", "files");
         await appliance.AssertNothingLostAsync();
         Assert.Equal(
             "by mdadm\n", await appliance.Cluster.RunAsync(await appliance.WholeAsync(), "cat /srv/files/note"));

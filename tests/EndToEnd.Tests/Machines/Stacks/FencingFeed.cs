@@ -9,7 +9,7 @@ internal sealed class FencingFeed(string log)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    public static async Task<FencingFeed> StartAsync(MachineCluster cluster)
+    public static async Task<FencingFeed> StartAsync(Cluster cluster)
     {
         await cluster.RunAsync(CoreConfiguration.Witness, $"""
             touch /run/host/log/events

@@ -13,10 +13,10 @@ public sealed class ImportedStacksTests : StackTest
     public async Task SanOfHeartbeat_LosesPower_InitiatorLosesNothingOfBeforeAndAfter()
     {
         var lab = await BuildPairAsync(withWriter: true);
-        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.DrbdDriver));
         await ReplicateAsync(cluster, "san", "luns");
         await LeaveToDriverAsync(cluster);
-        foreach (var node in MachineCluster.Both)
+        foreach (var node in MachineStack.Both)
         {
             await cluster.RunAsync(node, """
                 printf '%s\n' '<target iqn.2012-03.org.example:san>' 'backing-store /dev/drbd0' '</target>' >/etc/tgt/conf.d/san.conf
@@ -49,7 +49,7 @@ public sealed class ImportedStacksTests : StackTest
     public async Task DiskThatBothWrite_OneLosesPower_OtherWritesOnWhenItsImportedDeviceHasFencedIt()
     {
         var lab = await BuildPairAsync();
-        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.DrbdDriver));
         await ReplicateAsync(cluster, "dual-primary", "r0");
 
         await cluster.ImportAsync("dual-primary");
@@ -58,7 +58,7 @@ public sealed class ImportedStacksTests : StackTest
                 "/etc/drbd.conf:8 has the resource r0", StringComparison.Ordinal)),
             "a refusal to write without the fencing that is declared");
         await LeaveToDriverAsync(cluster);
-        (await cluster.Cluster[CoreConfiguration.Witness].MkctlAsync("cleanup", "r0")).EnsureSuccess();
+        (await cluster[CoreConfiguration.Witness].MkctlAsync("cleanup", "r0")).EnsureSuccess();
         await cluster.WaitForAsync(
             s => s.Resources.Single().Instances is [{ Promoted: true }, { Promoted: true }], "both sides promoted");
         await cluster.RunAsync("n2", "[ \"$(head -c 6 /dev/drbd0)\" = before ]");
@@ -70,7 +70,7 @@ public sealed class ImportedStacksTests : StackTest
         await WritesOnAsync(lab["n2"]);
         await NumberedBlocks.CheckAsync(lab["n2"], "/dev/drbd0", Acknowledged(lab["n2"]));
         await EventuallyAsync(
-            async () => (await cluster.Cluster.EventsAsync(CoreConfiguration.Witness))
+            async () => (await cluster.EventsAsync(CoreConfiguration.Witness))
                 .Any(e => e is { Code: "FencingSucceeded", About.Name: "n1" }),
             "the event of n1's fencing");
     }
@@ -82,7 +82,7 @@ public sealed class ImportedStacksTests : StackTest
         params string[] nodes)
     {
         var lab = await BuildPairAsync(withWriter: true, withThird: nodes.Length == 3);
-        await using var cluster = await MachineCluster.FormAsync(lab);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack());
         foreach (var node in nodes)
         {
             await cluster.RunAsync(node, $"""
@@ -127,9 +127,9 @@ public sealed class ImportedStacksTests : StackTest
     }
 
     /// <summary>Lets DRBD's own tools replicate a disk as the old cluster did, with "before" on it.</summary>
-    internal static async Task ReplicateAsync(MachineCluster cluster, string folder, string resource)
+    internal static async Task ReplicateAsync(Cluster cluster, string folder, string resource)
     {
-        foreach (var node in MachineCluster.Both)
+        foreach (var node in MachineStack.Both)
         {
             await cluster.RunAsync(node, $"""
                 cp /run/repository/samples/clusters/{folder}/drbd.conf /etc/drbd.conf
@@ -148,6 +148,6 @@ public sealed class ImportedStacksTests : StackTest
     }
 
     /// <summary>Takes the old cluster's disk out of drbdadm's files: the driver writes its own.</summary>
-    internal static Task LeaveToDriverAsync(MachineCluster cluster) =>
+    internal static Task LeaveToDriverAsync(Cluster cluster) =>
         cluster.RunOnBothAsync("echo 'include \"drbd.d/*.res\";' >/etc/drbd.conf");
 }

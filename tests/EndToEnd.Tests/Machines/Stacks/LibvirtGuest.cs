@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Processes;
 
@@ -7,7 +8,7 @@ namespace Microkernel.EndToEnd.MachineTests.Stacks;
 /// <summary>
 /// The resource "guest": <c>assets/counting-guest.s</c> under libvirt, on a disk that n1 and n2 have.
 /// </summary>
-internal sealed class LibvirtGuest(MachineCluster cluster, string disk)
+internal sealed class LibvirtGuest(Cluster cluster, string disk)
 {
     private const int PatienceSeconds = 300, LineBytes = 7;
 
@@ -30,7 +31,7 @@ internal sealed class LibvirtGuest(MachineCluster cluster, string disk)
         await cluster.RunOnBothAsync(
             $"{LabPaths.OnHost(LabPaths.Asset("start-libvirt"))} {disk} >/dev/null </dev/null");
         await WriteToAsync(cluster.Lab["n1"], disk);
-        foreach (var node in MachineCluster.Both)
+        foreach (var node in MachineStack.Both)
         {
             await cluster.RunAsync(node, $"install -D /run/guest.xml {definition}");
         }
@@ -40,7 +41,7 @@ internal sealed class LibvirtGuest(MachineCluster cluster, string disk)
     public async Task<string> MovesAliveAsync()
     {
         var first = await WritesAsync();
-        await cluster.MkctlAsync("move", "guest", "--to", MachineCluster.Other(first));
+        await cluster.Admin.DoAsync("move", "guest", "--to", MachineStack.Other(first));
         var second = await WritesAsync(notOn: first);
         await AssertDiskAsync(second, boots: 1);
         return second;
@@ -69,7 +70,7 @@ internal sealed class LibvirtGuest(MachineCluster cluster, string disk)
         var sector = await cluster.RunAsync(
             node,
             $"virsh -c qemu:///system suspend guest >&2; dd if={disk} bs=4096 count=1 iflag=direct | od -An -tu4 -j512 -N8");
-        var acknowledged = MachineCluster.Both.Sum(Acknowledged);
+        var acknowledged = MachineStack.Both.Sum(Acknowledged);
         await cluster.RunAsync(node, "virsh -c qemu:///system resume guest");
         var found = sector.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(n => long.Parse(n, CultureInfo.InvariantCulture)).ToList();

@@ -21,16 +21,16 @@ public sealed class MirrorTests : StackTest
         params string[] nodes)
     {
         var lab = await BuildPairAsync(withWriter: true, withThird: nodes.Length == 3);
-        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.IscsiDriver);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.IscsiDriver));
         foreach (var node in nodes)
         {
             await cluster.RunAsync(node, StartServices);
         }
 
-        await cluster.ApplyAsync("mirror.yaml");
+        await cluster.ApplySampleAsync("mirror.yaml");
         if (nodes.Length == 3)
         {
-            await cluster.ApplyAsync("third-side.yaml");
+            await cluster.ApplySampleAsync("third-side.yaml");
         }
 
         await cluster.WaitForAsync(
@@ -40,7 +40,7 @@ public sealed class MirrorTests : StackTest
             "every node logged in at every one");
         await cluster.MakeMirrorAsync(nodes);
 
-        await cluster.ApplyAsync("nfs.yaml");
+        await cluster.ApplySampleAsync("nfs.yaml");
         var active = await cluster.WhereAsync("address");
         await cluster.RunAsync(Writer, """
             mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard 10.1.4.150:/srv /mnt/share

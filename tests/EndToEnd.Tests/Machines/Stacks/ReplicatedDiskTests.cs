@@ -12,9 +12,9 @@ public sealed class ReplicatedDiskTests : StackTest
     public async Task ActiveNode_LosesPower_IsFencedAndEveryAcknowledgedByteIsOnTheOther()
     {
         var lab = await BuildPairAsync();
-        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.DrbdDriver));
         await cluster.RunAsync(await cluster.ReplicateDiskAsync(), "mke2fs -q -t ext4 /dev/drbd0");
-        await cluster.ApplyAsync("share.yaml");
+        await cluster.ApplySampleAsync("share.yaml");
         var active = await cluster.WhereAsync("address");
         await cluster.RunAsync(active, """
             (i=0; while i=$((i + 1)); do
@@ -28,7 +28,7 @@ public sealed class ReplicatedDiskTests : StackTest
         var other = await cluster.WhereAsync("address", notOn: active);
         var acknowledged = Acknowledged(lab[active]);
         await cluster.RunAsync(other, $"[ \"$(head -n {acknowledged} /srv/numbers)\" = \"$(seq {acknowledged})\" ]");
-        var events = await cluster.Cluster.EventsAsync(CoreConfiguration.Witness);
+        var events = await cluster.EventsAsync(CoreConfiguration.Witness);
         Assert.Contains(events, e => e.Code == "FencingSucceeded" && e.About?.Name == active);
     }
 
@@ -37,7 +37,7 @@ public sealed class ReplicatedDiskTests : StackTest
     {
         const int PingSeconds = 120;
         var lab = await BuildPairAsync();
-        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.DrbdDriver));
         var primary = await cluster.ReplicateDiskAsync(
             $"    net.ping-int: \"{PingSeconds}\"\n    net.ko-count: \"0\"\n");
         var fenced = await FencingFeed.StartAsync(cluster);
@@ -46,7 +46,7 @@ public sealed class ReplicatedDiskTests : StackTest
         var since = Stopwatch.StartNew();
         using var writer = new WriterWatch(lab[primary], since);
 
-        await fenced.AfterAsync(() => lab[MachineCluster.Other(primary)].KillAsync(Cancellation));
+        await fenced.AfterAsync(() => lab[MachineStack.Other(primary)].KillAsync(Cancellation));
 
         var fencing = since.Elapsed;
         await WritesOnAsync(lab[primary]);

@@ -15,15 +15,15 @@ public sealed class SanTests : StackTest
     public async Task Target_LosesPower_InitiatorWaitsAndLosesNothingAcknowledged(string implementation)
     {
         var lab = await BuildPairAsync(withWriter: true);
-        await using var cluster = await MachineCluster.FormAsync(
-            lab, ClusterPrograms.DrbdDriver, ClusterPrograms.IscsiDriver);
+        await using var cluster = await TestCluster.StartAsync(
+            lab, new MachineStack(ClusterPrograms.DrbdDriver, ClusterPrograms.IscsiDriver));
         await cluster.ReplicateDiskAsync();
         if (implementation == "tgt")
         {
             await Task.WhenAll(new[] { "n1", "n2" }.Select(node => cluster.RunAsync(node, "tgtd")));
         }
 
-        await cluster.ApplyTextAsync((await MachineCluster.ReadAsync("san.yaml")).Replace(
+        await cluster.Admin.ApplyAsync((await MachineStack.ReadAsync("san.yaml")).Replace(
             "lun.1.device:", $"implementation: {implementation}, lun.1.device:", StringComparison.Ordinal));
         var active = await cluster.WhereAsync("san-address");
         await cluster.RunAsync(Writer, """

@@ -36,15 +36,15 @@ public sealed class SharedFilesTests : StackTest
     public async Task Host_LosesPower_TheOtherWritesOnAndHasAllThatEitherWasToldToBeWritten()
     {
         var lab = await BuildPairAsync(diskMiB: 160);
-        await using var cluster = await MachineCluster.FormAsync(lab, ClusterPrograms.DrbdDriver);
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.DrbdDriver));
         await cluster.RunAsync("n1", StartServices);
         await cluster.RunAsync("n2", StartServices);
-        await cluster.ApplyAsync("dual-primary.yaml");
+        await cluster.ApplySampleAsync("dual-primary.yaml");
         await cluster.WaitForAsync(
             s => s.Resources.Single().Instances.Count(i => i.Promoted) == 2, "the disk promoted on both");
         await cluster.RunAsync(
             "n1", "mkfs.ocfs2 -q -N 2 -J size=4M --cluster-stack=o2cb --cluster-name=shared /dev/drbd0");
-        await cluster.ApplyAsync("shared-files.yaml");
+        await cluster.ApplySampleAsync("shared-files.yaml");
         await BothMountedAsync(cluster);
         foreach (var node in new[] { "n1", "n2" })
         {
@@ -58,7 +58,7 @@ public sealed class SharedFilesTests : StackTest
         await Task.WhenAll(WritesOnAsync(lab["n1"]), WritesOnAsync(lab["n2"]));
 
         // Were the disk started again for this, nobody could write on.
-        await cluster.ApplyTextAsync(await MachineCluster.ReadAsync("dual-primary.yaml") + "    resync-rate: 100M\n");
+        await cluster.Admin.ApplyAsync(await MachineStack.ReadAsync("dual-primary.yaml") + "    resync-rate: 100M\n");
         foreach (var node in new[] { "n1", "n2" })
         {
             await EventuallyAsync(
@@ -85,13 +85,13 @@ public sealed class SharedFilesTests : StackTest
         Assert.Equal(await cluster.RunAsync("n2", digest), await cluster.RunAsync("n1", digest));
     }
 
-    private static Task<GetStatusResponse> BothMountedAsync(MachineCluster cluster) => cluster.WaitForAsync(
+    private static Task<GetStatusResponse> BothMountedAsync(Cluster cluster) => cluster.WaitForAsync(
         s => s.Nodes.All(n => n.State == NodeState.Online)
             && s.Resources.Single(r => r.Name == "files").Nodes.Count == 2,
         "the files mounted on both");
 
     /// <summary>Checks that n2 has each line that a node was told to be written.</summary>
-    private static Task<string> CheckAsync(MachineCluster cluster, string writer)
+    private static Task<string> CheckAsync(Cluster cluster, string writer)
     {
         var acknowledged = Acknowledged(cluster.Lab[writer]);
         return cluster.RunAsync(

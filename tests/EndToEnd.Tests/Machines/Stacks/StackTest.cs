@@ -1,5 +1,5 @@
-using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
@@ -24,13 +24,12 @@ public abstract class StackTest : MachineTest
     protected static async Task<Lab> BuildPairAsync(
         bool withWriter = false, bool withXen = false, bool withThird = false, int diskMiB = 64)
     {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
         var pair = PairAndWitness(new DiskSpec("DATA", diskMiB));
         var hosts = pair.Hosts.Select(h => h.Machine is null
             ? h
             : h with { Machine = h.Machine with { HasXen = withXen } });
         HostSpec writer = new(Writer, 10, [LabTopology.Service]) { Machine = new MachineSpec() };
-        return await BuildLabAsync(pair with
+        return await TestLab.StartAsync(pair with
         {
             Hosts = [.. hosts, .. withThird ? [pair.Host("n1") with { Name = "n3", Number = 4 }] : Nobody, .. withWriter
                 ? [writer]

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Probing;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
@@ -17,10 +18,10 @@ public sealed class VirtualServerTests : MachineTest
         var pair = PairAndWitness();
         string[] service = [LabTopology.Service];
         HostSpec[] others = [new("web1", 11, service), new("web2", 12, service), new("client", 100, service)];
-        await using var lab = await BuildLabAsync(pair with { Hosts = [.. pair.Hosts, .. others] });
-        var cluster = await MachineCluster.FormAsync(lab);
+        await using var lab = await TestLab.StartAsync(pair with { Hosts = [.. pair.Hosts, .. others] });
+        var cluster = await TestCluster.StartAsync(lab, new MachineStack());
         await Task.WhenAll(ServeAsync(lab["web1"]), ServeAsync(lab["web2"]));
-        await cluster.ApplyAsync("virtual-server.yaml");
+        await cluster.ApplySampleAsync("virtual-server.yaml");
         var director = await cluster.WhereAsync("shop-ip");
         await using var client = await HttpProbe.StartAsync(
             lab["client"], Scenario.Url, TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(3));
@@ -37,8 +38,9 @@ public sealed class VirtualServerTests : MachineTest
         await ServeAsync(lab["web1"]);
         await ServedByAsync(client, "web1", "web2");
 
-        var sample = await MachineCluster.ReadAsync("virtual-server.yaml");
-        await cluster.ApplyTextAsync(sample.Replace("        real=10.1.4.12:80 gate\n", "", StringComparison.Ordinal));
+        var sample = await MachineStack.ReadAsync("virtual-server.yaml");
+        await cluster.Admin.ApplyAsync(
+            sample.Replace("        real=10.1.4.12:80 gate\n", "", StringComparison.Ordinal));
         await ServedByAsync(client, "web1");
     }
 

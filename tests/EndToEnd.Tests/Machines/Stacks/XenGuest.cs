@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Machines;
 
@@ -15,10 +16,10 @@ internal sealed class XenGuest(Host client, string address)
     /// <param name="type">"pvh", "hvm" or "pv".</param>
     /// <param name="address">The guest's.</param>
     /// <param name="disk">Path of its disk on the hosts.</param>
-    public static async Task InstallAsync(MachineCluster cluster, string type, string address, string disk)
+    public static async Task InstallAsync(Cluster cluster, string type, string address, string disk)
     {
         await cluster.StartSshAsync();
-        foreach (var node in MachineCluster.Both)
+        foreach (var node in MachineStack.Both)
         {
             File.Copy(MachineImage.Kernel, Path.Combine(cluster.Lab[node].Home, "vmlinuz"));
         }

@@ -38,12 +38,12 @@ public sealed class XenGuestTests : StackTest
     {
         await using var cluster = await StartGuestAsync("pvh");
         using var prometheus = await PrometheusServer.StartAsync(
-            cluster.Cluster, CoreConfiguration.Witness, secondsBetween: 3);
+            cluster, CoreConfiguration.Witness, secondsBetween: 3);
         var guest = new XenGuest(cluster.Lab[CoreConfiguration.Witness], Address);
         var host = await cluster.WhereAsync("guest");
         var boot = await guest.BootAsync();
 
-        await cluster.ApplyTextAsync(LessMemoryAndOneMoreProcessor);
+        await cluster.Admin.ApplyAsync(LessMemoryAndOneMoreProcessor);
 
         await EventuallyAsync(
             async () => await cluster.RunAsync(host, "xl list guest | awk 'END { print $3, $4 }'") == "96 2\n",
@@ -63,11 +63,11 @@ public sealed class XenGuestTests : StackTest
     [Fact(Explicit = true)]
     public async Task Guest_ThatNoHostHasMemoryFor_IsNotTriedAndSaysWhatIsFree()
     {
-        await using var cluster = await MachineCluster.FormAsync(
-            await BuildPairAsync(withXen: true), ClusterPrograms.XenDriver);
+        await using var cluster = await TestCluster.StartAsync(
+            await BuildPairAsync(withXen: true), new MachineStack(ClusterPrograms.XenDriver));
         await XenGuest.InstallAsync(cluster, "pvh", Address, "/dev/null");
 
-        await cluster.ApplyTextAsync(TooLarge);
+        await cluster.Admin.ApplyAsync(TooLarge);
 
         var status = await cluster.WaitForAsync(
             s => s.Resources.Single().Reason.Contains("no room for 8192 xen-memory", StringComparison.Ordinal),
@@ -79,7 +79,7 @@ public sealed class XenGuestTests : StackTest
     private static async Task MoveAndCutPowerAsync(string type)
     {
         await using var cluster = await StartGuestAsync(type);
-        var witness = cluster.Cluster[CoreConfiguration.Witness];
+        var witness = cluster[CoreConfiguration.Witness];
         var guest = new XenGuest(witness.Host, Address);
         var first = await cluster.WhereAsync("guest");
         var boot = await guest.BootAsync();
@@ -103,15 +103,15 @@ public sealed class XenGuestTests : StackTest
     }
 
     /// <summary>Forms two hosts with Xen, on which a guest runs whose disk is promoted on both.</summary>
-    private static async Task<MachineCluster> StartGuestAsync(string type)
+    private static async Task<Cluster> StartGuestAsync(string type)
     {
-        var cluster = await MachineCluster.FormAsync(
+        var cluster = await TestCluster.StartAsync(
             await BuildPairAsync(withXen: true),
-            ClusterPrograms.DrbdDriver, ClusterPrograms.BondingDriver, ClusterPrograms.XenDriver);
+            new MachineStack(ClusterPrograms.DrbdDriver, ClusterPrograms.BondingDriver, ClusterPrograms.XenDriver));
         await XenGuest.InstallAsync(cluster, type, Address, "/dev/drbd0");
-        await cluster.MkctlAsync("set", "cluster", "spec.operationTimeout=8m");
-        await cluster.ApplyAsync("dual-primary.yaml");
-        await cluster.ApplyAsync("guest.yaml");
+        await cluster.Admin.DoAsync("set", "cluster", "spec.operationTimeout=8m");
+        await cluster.ApplySampleAsync("dual-primary.yaml");
+        await cluster.ApplySampleAsync("guest.yaml");
         await cluster.BothPromotedAsync();
         return cluster;
     }

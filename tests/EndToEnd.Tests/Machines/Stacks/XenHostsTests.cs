@@ -63,7 +63,7 @@ public sealed class XenHostsTests : StackTest
         var lab = cluster.Lab;
         var guest = new XenGuest(lab[Office], Address);
 
-        await cluster.ApplyAsync("xen-hosts.yaml");
+        await cluster.ApplySampleAsync("xen-hosts.yaml");
         var first = await cluster.WhereAsync("guest");
         var boot = await guest.BootAsync();
 
@@ -106,20 +106,20 @@ public sealed class XenHostsTests : StackTest
     }
 
     /// <summary>Forms the cluster, with nothing declared on its hosts yet.</summary>
-    private static async Task<MachineCluster> FormAsync()
+    private static async Task<Cluster> FormAsync()
     {
-        Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
-        var cluster = await MachineCluster.FormAsync(
-            await BuildLabAsync(Topology),
-            ClusterPrograms.IscsiDriver, ClusterPrograms.MultipathDriver, ClusterPrograms.BondingDriver,
-            ClusterPrograms.XenDriver);
+        var cluster = await TestCluster.StartAsync(
+            Topology,
+            new MachineStack(
+                ClusterPrograms.IscsiDriver, ClusterPrograms.MultipathDriver, ClusterPrograms.BondingDriver,
+                ClusterPrograms.XenDriver));
         await cluster.RunAsync(San, SanHost.Start);
         await cluster.RunAsync(Office, StartOffice);
         await cluster.RunAsync("n1", StartServices);
         await cluster.RunAsync("n2", StartServices);
         await cluster.RunAsync("n1", MakeVolume);
         await XenGuest.InstallAsync(cluster, "pvh", Address, "/dev/guests/guest");
-        await cluster.ApplyTextAsync(PatienceWithMigrations);
+        await cluster.Admin.ApplyAsync(PatienceWithMigrations);
         return cluster;
     }
 

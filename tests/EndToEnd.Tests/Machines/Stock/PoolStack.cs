@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Tests.Systemd;
@@ -26,13 +27,20 @@ internal sealed class PoolStack : ServiceStack
     public override Task PrepareAsync(SystemdHost host) =>
         host.ShellAsync("virsh capabilities; systemctl set-property machine.slice CPUWeight=10", Cancellation);
 
+    /// <summary>Each story brings its own guests, so there is no client.</summary>
+    public override async Task StartAsync()
+    {
+        await Cluster.FenceByIpmiAsync();
+        await CreateAsync();
+    }
+
     /// <summary>The operations get their default timeouts back.</summary>
-    public override Task CreateAsync(SystemdCluster cluster) => cluster.Admin.ShellAsync($"""
+    public override Task CreateAsync() => Cluster.Admin.ShellAsync($"""
         mkctl set cluster operationTimeout= monitorInterval=30s heartbeatTimeout=15s
         for node in n1 n2; do mkctl set fencedevice/bmc-$node spec.monitorInterval=1h spec.timeout=3m; done
         mkctl create pool fast n1={Disk} n2={Disk} --address n1=10.20.1.1 --address n2=10.20.1.2 --timeout 9m
         """);
 
-    public override Task<LineFeed<ProbeAnswer>> StartClientAsync(SystemdCluster cluster) =>
+    public override Task<LineFeed<ProbeAnswer>> StartClientAsync() =>
         throw new NotSupportedException();
 }

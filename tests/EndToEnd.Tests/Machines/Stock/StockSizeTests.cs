@@ -106,7 +106,7 @@ public sealed class StockSizeTests(KeptCluster kept) : StockTest(kept)
         Assert.Equal(devices[0], devices[1]);
         Assert.Distinct(devices[0].Split('\n'));
         Assert.DoesNotContain(
-            await Cluster.Admin.EventsAsync(N1),
+            await Cluster.EventsAsync(N1.Name),
             one => one.Code is "OperationFailed" or "MonitorFailed" && names.Contains(one.About.Name));
         await MkctlAsync($"delete resource {string.Join(' ', names)} --wait");
     }

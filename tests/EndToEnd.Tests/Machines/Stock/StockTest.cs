@@ -4,6 +4,7 @@ using Microkernel.EndToEnd.Playground;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Tests.Systemd;
+using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.MachineTests.Stock;
@@ -25,7 +26,7 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
 
     protected static string Images => LabPaths.OnHost(ImageFolder);
 
-    protected SystemdCluster Cluster { get; private set; } = null!;
+    protected TestCluster<ServiceStack> Cluster { get; private set; } = null!;
 
     protected SystemdHost N1 => Cluster.Hosts[0];
 
@@ -37,14 +38,15 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
     {
         (await Command.RunAsync([LabPaths.Asset("stock/build-guests"), ImageFolder], null, Patience * 4, Cancellation))
             .EnsureSuccess();
-        Cluster = kept.Cluster ?? (IsLeftUp
-            ? SystemdCluster.On(Lab.Find(UpCommand.LabDirectory)!, new PoolStack())
-            : await SystemdCluster.BootAsync(new PoolStack(), hosts: 2));
-        kept.Cluster = IsLeftUp ? null : Cluster;
-        if (await N1.RunAsync("command -v mkctl || true") == "")
+        Cluster = IsLeftUp
+            ? new(Lab.Find(UpCommand.LabDirectory)!, new PoolStack())
+            : await kept.GetAsync(() => TestCluster.StartAsync(new PoolStack()));
+        if (IsLeftUp && await N1.RunAsync("command -v mkctl || true") == "")
         {
             await SystemdImage.PrepareAsync(Cluster.Lab.Topology, Cancellation);
+            await Cluster.Stack.InstallAsync();
             await Cluster.FormAsync();
+            await Cluster.Stack.StartAsync();
         }
 
         _powerCuts = PowerCuts;
@@ -59,19 +61,14 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
         }
         else if (!IsLeftUp)
         {
-            kept.Cluster = null;
-            await Cluster.DisposeAsync();
+            await kept.DisposeAsync();
         }
     }
 
     protected static void Say(string text) =>
         TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:T} {text}");
 
-    protected async Task<string> MkctlAsync(string line)
-    {
-        Say($"mkctl {line}");
-        return await Cluster.Admin.ShellAsync($"mkctl --timeout 9m {line}");
-    }
+    protected Task<string> MkctlAsync(string line) => Cluster.Admin.ShellAsync($"mkctl --timeout 9m {line}");
 
     protected async Task RefusedAsync(string line, string words) => Assert.Contains(
         words, (await Assert.ThrowsAsync<CommandFailedException>(() => MkctlAsync(line))).Message,
@@ -82,7 +79,7 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
     protected async Task<GetStatusResponse> WaitForAsync(Func<GetStatusResponse, bool> fits, string expected)
     {
         Say($"waiting: {expected}");
-        return await Cluster.Admin.WaitForAsync(await N1.IsOnAsync(Cancellation) ? N1 : N2, fits, expected);
+        return await Cluster.WaitForAsync(await N1.IsOnAsync(Cancellation) ? N1.Name : N2.Name, fits, expected);
     }
 
     protected Task ReportsAsync(string code, string words = "") => WaitForAsync(

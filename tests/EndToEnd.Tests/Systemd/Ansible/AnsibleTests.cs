@@ -23,7 +23,7 @@ public sealed class AnsibleTests : LabTest
     [Fact]
     public async Task Playbook_OnNewHosts_MakesAClusterAndThenChangesOnlyWhatDiffers()
     {
-        await using var cluster = await SystemdCluster.BootAsync(Stack, hosts: 3);
+        await using var cluster = await TestCluster.BootAsync(Stack, hosts: 3);
         var ansible = new Controller(cluster);
         await ansible.PrepareAsync(Unsigned);
         await ansible.WriteAsync("site/site.yaml", Site);
@@ -37,9 +37,9 @@ public sealed class AnsibleTests : LabTest
 
         Succeeded(await ansible.PlayAsync());
         var (serving, process) = await ServingAsync(cluster, "10.1.4.150");
-        await cluster.Admin.TakeCertificateAsync(cluster.Hosts[1]);
+        await cluster.TakeCertificateAsync(cluster.Hosts[1]);
         await cluster.WaitUntilWholeAsync();
-        await cluster.Admin.WaitForAsync(serving, status =>
+        await cluster.WaitForAsync(serving.Name, status =>
             status.Nodes is [{ Witness: true }, { Witness: false }, { Witness: false }], "n1 as witness");
         var declared = await cluster.Admin.ShellAsync("mkctl get all -o yaml");
 
@@ -69,7 +69,7 @@ public sealed class AnsibleTests : LabTest
     [Fact]
     public async Task Playbook_ForOneHostMore_JoinsTheClusterAndNeverFoundsASecond()
     {
-        await using var cluster = await SystemdCluster.BootAsync(Stack, hosts: 2);
+        await using var cluster = await TestCluster.BootAsync(Stack, hosts: 2);
         var ansible = new Controller(cluster);
         var (newcomer, founder) = (cluster.Hosts[0], cluster.Hosts[1]);
         await SignRepositoryAsync(cluster);
@@ -92,9 +92,9 @@ public sealed class AnsibleTests : LabTest
         await newcomer.ShellAsync("test ! -e /etc/microkernel/microkerneld.yaml", Cancellation);
 
         Succeeded(await ansible.PlayAsync());
-        await cluster.Admin.TakeCertificateAsync(founder);
-        await cluster.Admin.WaitForAsync(
-            founder, status => status.Nodes is [{ Name: "n2" }, { Name: "second", State: NodeState.Online }],
+        await cluster.TakeCertificateAsync(founder);
+        await cluster.WaitForAsync(
+            founder.Name, status => status.Nodes is [{ Name: "n2" }, { Name: "second", State: NodeState.Online }],
             "both in one cluster");
 
         await ansible.WriteAsync(
@@ -132,7 +132,7 @@ public sealed class AnsibleTests : LabTest
         (await Subprocess.RunAsync("sh", "-ec", script)).Succeeded();
     }
 
-    private static async Task AssertRiskNeedsForceAsync(SystemdCluster cluster)
+    private static async Task AssertRiskNeedsForceAsync(TestCluster<ServiceStack> cluster)
     {
         const string Prune =
             "ansible n2 --diff -m microkernel.cluster.apply -a 'src=site/site.yaml prune=source=ansible";
@@ -158,7 +158,8 @@ public sealed class AnsibleTests : LabTest
     }
 
     /// <summary>Returns the host that answers a client at an address, and the process of its service.</summary>
-    private static async Task<(SystemdHost Host, string Process)> ServingAsync(SystemdCluster cluster, string address)
+    private static async Task<(SystemdHost Host, string Process)> ServingAsync(
+        TestCluster<ServiceStack> cluster, string address)
     {
         var answer = await cluster.Admin.ShellAsync(
             $"/usr/bin/python3 -c 'import urllib.request as web; print(web.urlopen(\"http://{address}/\").read().decode())'");
@@ -167,7 +168,7 @@ public sealed class AnsibleTests : LabTest
     }
 
     /// <summary>Lays out the lab's packages as <c>make repository</c> does, on the disk that the hosts share.</summary>
-    private static async Task SignRepositoryAsync(SystemdCluster cluster)
+    private static async Task SignRepositoryAsync(TestCluster<ServiceStack> cluster)
     {
         await cluster.Admin.ShellAsync($"""
             cp -R {LabPaths.OnHost(SystemdImage.Packages)} deb
@@ -181,7 +182,7 @@ public sealed class AnsibleTests : LabTest
         Directory.Move(Path.Combine(home, "deb"), Path.Combine(home, "..", "..", "shared-disk", "deb"));
     }
 
-    private static async Task AssertSecretsAreKeptAsync(SystemdCluster cluster, Controller ansible)
+    private static async Task AssertSecretsAreKeptAsync(TestCluster<ServiceStack> cluster, Controller ansible)
     {
         const string Secrets = $@"{Controller.PasswordMark}|mk1\.";
         var traces = string.Concat(await Task.WhenAll(cluster.Hosts.Select(host => host.ShellAsync(

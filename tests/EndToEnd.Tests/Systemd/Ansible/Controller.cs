@@ -1,13 +1,14 @@
 using System.Text;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Systemd;
+using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 
 namespace Microkernel.EndToEnd.Tests.Systemd.Ansible;
 
 /// <summary>
 /// Ansible on the administrator's machine, with the built collection and the playbook of the manual; it logs in by SSH.
 /// </summary>
-internal sealed class Controller(SystemdCluster cluster)
+internal sealed class Controller(TestCluster<ServiceStack> cluster)
 {
     /// <summary>The value of <c>bmc_password</c>, which is in a vault.</summary>
     public const string Password = $"{PasswordMark} \"$HOME\" ü: #1";

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Power;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Processes;
@@ -12,7 +13,7 @@ namespace Microkernel.EndToEnd.Tests.Systemd.CutOver;
 /// Two hosts on which Debian's Pacemaker runs an address, a unit and PostgreSQL with a replica for two clients, and on
 /// which a cluster of ours has just been founded.
 /// </summary>
-public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
+public sealed class PacemakerSite(TestCluster<ServiceStack> cluster) : IAsyncDisposable
 {
     /// <summary>Who manages.</summary>
     public const string Pacemaker = "pacemaker", Ours = "microkernel", Nobody = "nobody";
@@ -22,7 +23,7 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
     private readonly List<LineFeed<ProbeAnswer>> _clients = [];
 
     /// <summary>Gets our cluster.</summary>
-    public SystemdCluster Cluster => cluster;
+    public TestCluster<ServiceStack> Cluster => cluster;
 
     /// <summary>Gets the host that served at first; commands are typed there.</summary>
     public SystemdHost Primary { get; private set; } = cluster.Hosts[0];
@@ -40,11 +41,11 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
     public static async Task<PacemakerSite> StartAsync(string suite = "bookworm")
     {
         var stack = new PostgresStack("pacemaker", "pacemaker-cli-utils") { Suite = suite };
-        var site = new PacemakerSite(await SystemdCluster.BootAsync(stack, hosts: 2));
+        var site = new PacemakerSite(await TestCluster.BootAsync(stack, hosts: 2));
         try
         {
             await site.StartPacemakerAsync(stack.WithOwnPaths(Read("cib.xml")));
-            await site.FoundAsync();
+            await site.Cluster.FormAsync();
             return site;
         }
         catch
@@ -84,7 +85,7 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
         var theirs = await Task.WhenAll(cluster.Hosts.Select(host => host.ShellAsync(
             "if cib=$(cibadmin --query 2>/dev/null); then echo \"$cib\" | grep -q 'name=\"maintenance-mode\" value=\"true\"' || echo manages; fi",
             Cancellation)));
-        var status = await cluster.Admin.WaitForAsync(Primary, status => status.Quorate, "a quorum");
+        var status = await cluster.WaitForAsync(Primary.Name, status => status.Quorate, "a quorum");
         var (pacemaker, ours) = (theirs.Contains("manages"), !status.Maintenance);
         Assert.False(pacemaker && ours, "Both manage.");
         if (ours)
@@ -156,7 +157,7 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
         // The packages have started a cluster of one.
         await Task.WhenAll(cluster.Hosts.Select(async host =>
         {
-            await cluster.InstallAsync(host);
+            await cluster.Stack.InstallAsync(host);
             await host.ShellAsync($"""
                 systemctl stop pacemaker corosync
                 rm -f /var/lib/pacemaker/cib/*
@@ -176,18 +177,8 @@ public sealed class PacemakerSite(SystemdCluster cluster) : IAsyncDisposable
         var serving = await Primary.ShellAsync("crm_resource --resource postgres-ip --locate --quiet", Cancellation);
         Primary = cluster.Hosts.Single(host => host.Name == serving);
         await PostgresStack.CreateTableAsync(Primary);
-        _clients.Add(await cluster.Stack.StartClientAsync(cluster));
-        _clients.Add(await new UnitStack().StartClientAsync(cluster));
+        _clients.Add(await cluster.Stack.StartClientAsync());
+        _clients.Add(await new UnitStack { Cluster = cluster }.StartClientAsync());
         await ServedByAsync(Primary);
-    }
-
-    private async Task FoundAsync()
-    {
-        var said = (await TypeAsync("mkctl init office")).EnsureSuccess().Output;
-        await cluster.Admin.TakeCertificateAsync(Primary);
-        await Primary.ShellAsync("mkctl set cluster heartbeatTimeout=10s", Cancellation);
-        await Standby.ShellAsync(said.Split('\n', StringSplitOptions.TrimEntries)
-            .First(line => line.StartsWith("mkctl join ", StringComparison.Ordinal)), Cancellation);
-        await cluster.WaitUntilWholeAsync();
     }
 }

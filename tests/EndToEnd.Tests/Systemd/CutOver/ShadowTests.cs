@@ -78,7 +78,7 @@ public sealed class ShadowTests : LabTest
         Assert.Equal([SystemdHost.PowerCut, SystemdHost.Reboot], site.Standby.BootEnds);
         Assert.Empty(site.Primary.BootEnds);
         Assert.DoesNotContain(
-            await site.Cluster.Admin.EventsAsync(site.Primary), happened => happened.Code == "FencingStarted");
+            await site.Cluster.EventsAsync(site.Primary.Name), happened => happened.Code == "FencingStarted");
     }
 
     private static async Task WhatWouldChangeIsRefusedAsync(PacemakerSite site)

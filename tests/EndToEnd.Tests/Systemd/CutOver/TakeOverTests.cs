@@ -17,8 +17,8 @@ public sealed class TakeOverTests : LabTest
     private static async Task WarnsOfPacemakerAsync(PacemakerSite site, params SystemdHost[] hosts)
     {
         const string Warning = "Pacemaker also runs";
-        await site.Cluster.Admin.WaitForAsync(
-            site.Primary,
+        await site.Cluster.WaitForAsync(
+            site.Primary.Name,
             status => status.Problems.Where(problem => problem.Message.Contains(Warning, StringComparison.Ordinal))
                 .Select(problem => problem.About.Name).ToHashSet().SetEquals(hosts.Select(host => host.Name)),
             $"a warning of Pacemaker for {hosts.Length} hosts");
@@ -66,8 +66,8 @@ public sealed class TakeOverTests : LabTest
         await site.AssertNoFailedRequestAsync(since);
         await PacemakerStartedByHandIsNoticedAsync(site);
 
-        await site.Cluster.Admin.WaitForAsync(
-            site.Primary, status => status.Drill?.Verdict == V1.DrillVerdict.Survives, "a good drill");
+        await site.Cluster.WaitForAsync(
+            site.Primary.Name, status => status.Drill?.Verdict == V1.DrillVerdict.Survives, "a good drill");
         await site.TypeAsync("mkctl status");
         await site.Primary.KillAsync(Cancellation);
         await site.ServedByAsync(site.Standby);

@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
@@ -26,21 +27,21 @@ public abstract class DrbdStack(string sample) : ServiceStack
     public override HostSpec Equip(HostSpec host) =>
         host with { Machine = new MachineSpec(new DiskSpec("DATA", SizeMiB: 16)) };
 
-    public override async Task CreateAsync(SystemdCluster cluster)
+    public override async Task CreateAsync()
     {
-        await cluster.Admin.ApplyAsync(DiskManifest);
-        var primary = (await InSyncAsync(cluster)).Resources.SelectMany(Active.Of).First(one => one.Promoted).Node;
-        await FillAsync(cluster.Hosts.Single(host => host.Name == primary));
-        await base.CreateAsync(cluster);
+        await Cluster.Admin.ApplyAsync(DiskManifest);
+        var primary = (await InSyncAsync()).Resources.SelectMany(Active.Of).First(one => one.Promoted).Node;
+        await FillAsync(Cluster.Hosts.Single(host => host.Name == primary));
+        await base.CreateAsync();
     }
 
-    public override Task RestoreSpareAsync(SystemdCluster cluster, SystemdHost serving) => InSyncAsync(cluster);
+    public override Task RestoreSpareAsync(SystemdHost serving) => InSyncAsync();
 
     /// <summary>Writes the first data to the new disk.</summary>
     private protected abstract Task FillAsync(SystemdHost primary);
 
-    private static Task<GetStatusResponse> InSyncAsync(SystemdCluster cluster) => cluster.Admin.WaitForAsync(
-        cluster.Hosts[0],
+    private Task<GetStatusResponse> InSyncAsync() => Cluster.WaitForAsync(
+        Cluster.Hosts[0].Name,
         status => status.Transition is null && status.Resources.Any(
             disk => disk.Instances.Count(side => side.PromotionScore == InSync) == 2
                 && disk.Instances.Any(side => side.Promoted)),

@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Systemd;
 
@@ -27,9 +28,9 @@ public sealed class FileSystemStack() : DrbdStack("replicated-disk.yaml")
         spec: { agent: "systemd:stored-counter" }
         """;
 
-    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync(SystemdCluster cluster) =>
+    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync() =>
         await HttpProbe.StartAsync(
-            cluster.Admin.Host, new Uri($"http://{Ip}/"), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5));
+            Cluster.Admin.Host, new Uri($"http://{Ip}/"), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5));
 
     private protected override Task FillAsync(SystemdHost primary) =>
         primary.ShellAsync($"mke2fs -q -t ext4 {Device}", Cancellation);

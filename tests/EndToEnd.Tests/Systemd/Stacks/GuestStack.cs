@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.MachineTests.Stacks;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Systemd;
@@ -34,8 +35,8 @@ public sealed class GuestStack() : DrbdStack("dual-primary.yaml")
         install -D /run/guest.xml {Definition}
         """, Cancellation);
 
-    public override Task<LineFeed<ProbeAnswer>> StartClientAsync(SystemdCluster cluster) =>
-        Task.FromResult<LineFeed<ProbeAnswer>>(new GuestFeed(cluster.Servers));
+    public override Task<LineFeed<ProbeAnswer>> StartClientAsync() =>
+        Task.FromResult<LineFeed<ProbeAnswer>>(new GuestFeed(Cluster.Servers));
 
     private protected override Task FillAsync(SystemdHost primary) => LibvirtGuest.WriteToAsync(primary, Device);
 }

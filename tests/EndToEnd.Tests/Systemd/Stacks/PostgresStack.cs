@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
@@ -62,13 +63,13 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
         if {Programs}/pg_isready -h {Ip}; then {CopyPrimary}; fi
         """, Cancellation);
 
-    public override async Task CreateAsync(SystemdCluster cluster)
+    public override async Task CreateAsync()
     {
-        await base.CreateAsync(cluster);
-        await cluster.Admin.WaitForAsync(
-            cluster.Hosts[0],
+        await base.CreateAsync();
+        await Cluster.WaitForAsync(
+            Cluster.Hosts[0].Name,
             status => status.Resources.SelectMany(Active.Of).Any(one => one.Resource == "postgres-ip"), "a primary");
-        await CreateTableAsync(cluster.Hosts[0]);
+        await CreateTableAsync(Cluster.Hosts[0]);
     }
 
     /// <summary>Makes what the client asks for, on the primary.</summary>
@@ -80,24 +81,24 @@ public sealed class PostgresStack(params string[] packages) : ServiceStack
         END
         """, Cancellation);
 
-    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync(SystemdCluster cluster) =>
+    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync() =>
         await HttpProbe.StartAsync(
-            cluster.Admin.Host, new Uri($"postgresql://postgres@{Ip}/"), TimeSpan.FromMilliseconds(500),
+            Cluster.Admin.Host, new Uri($"postgresql://postgres@{Ip}/"), TimeSpan.FromMilliseconds(500),
             TimeSpan.FromSeconds(3));
 
-    public override async Task RestoreSpareAsync(SystemdCluster cluster, SystemdHost serving)
+    public override async Task RestoreSpareAsync(SystemdHost serving)
     {
-        var spare = cluster.Beside(serving);
+        var spare = Cluster.Beside(serving);
         if ((await spare.ExecuteAsync(["test", "-e", Lock], null, Cancellation)).ExitCode == 0)
         {
-            await cluster.Admin.ShellAsync($"mkctl standby {spare.Name} --wait");
-            await cluster.WaitUntilWholeAsync();
+            await Cluster.Admin.ShellAsync($"mkctl standby {spare.Name} --wait");
+            await Cluster.WaitUntilWholeAsync();
             await spare.ShellAsync(CopyPrimary, Cancellation);
-            await cluster.Admin.ShellAsync($"mkctl cleanup postgres; mkctl unstandby {spare.Name}");
+            await Cluster.Admin.ShellAsync($"mkctl cleanup postgres; mkctl unstandby {spare.Name}");
         }
 
-        await cluster.Admin.WaitForAsync(
-            serving,
+        await Cluster.WaitForAsync(
+            serving.Name,
             status => status.Nodes.Single(
                 node => node.Name == spare.Name).Attributes.GetValueOrDefault("postgres-status") == "HS:sync",
             $"a replica on {spare.Name} that may be promoted");

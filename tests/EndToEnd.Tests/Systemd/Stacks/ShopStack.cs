@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
@@ -82,7 +83,7 @@ public sealed class ShopStack : ServiceStack
     public override Task PrepareAsync(SystemdHost host) =>
         host.ShellAsync($"systemctl disable --now nginx\n{Provision}", Cancellation);
 
-    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync(SystemdCluster cluster) =>
+    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync() =>
         await HttpProbe.StartAsync(
-            cluster.Admin.Host, new Uri($"http://{Ip}/order"), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(2));
+            Cluster.Admin.Host, new Uri($"http://{Ip}/order"), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(2));
 }

@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
@@ -43,7 +44,7 @@ public sealed class UnitStack(string prepare = ":", string unit = "counter") : S
 
     public override Task PrepareAsync(SystemdHost host) => host.ShellAsync(prepare, Cancellation);
 
-    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync(SystemdCluster cluster) =>
+    public override async Task<LineFeed<ProbeAnswer>> StartClientAsync() =>
         await HttpProbe.StartAsync(
-            cluster.Admin.Host, new Uri($"http://{Ip}/"), TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2));
+            Cluster.Admin.Host, new Uri($"http://{Ip}/"), TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2));
 }

@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
-using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Torture.Clients;
 using Microkernel.V1;
 
@@ -18,11 +17,13 @@ public sealed class ChaosNode : IDisposable
 
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(3), UpgradeTimeout = TimeSpan.FromSeconds(20);
 
+    // It needs the certificate that the founding makes.
+    private readonly Lazy<EtcdEndpoint> _endpoint;
+
     internal ChaosNode(Lab lab, ClusterNode node)
     {
         Host = node.Host;
-        Endpoint = new EtcdEndpoint(lab, node.Host.Spec);
-        Status = new ClusterService.ClusterServiceClient(Endpoint.Invoker);
+        _endpoint = new(() => new EtcdEndpoint(lab, node.Host.Spec));
         Disk = new NodeDisk(node.Host);
     }
 
@@ -33,12 +34,12 @@ public sealed class ChaosNode : IDisposable
     public string Name => Host.Name;
 
     /// <summary>Gets the way in for clients.</summary>
-    public EtcdEndpoint Endpoint { get; }
+    public EtcdEndpoint Endpoint => _endpoint.Value;
 
     /// <summary>Gets the disk of the node's core.</summary>
     public NodeDisk Disk { get; }
 
-    private ClusterService.ClusterServiceClient Status { get; }
+    private ClusterService.ClusterServiceClient Status => new(Endpoint.Invoker);
 
     /// <summary>Returns what the node says of the cluster.</summary>
     /// <exception cref="RpcException">It does not answer.</exception>
@@ -87,7 +88,13 @@ public sealed class ChaosNode : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => Endpoint.Dispose();
+    public void Dispose()
+    {
+        if (_endpoint.IsValueCreated)
+        {
+            Endpoint.Dispose();
+        }
+    }
 
     /// <summary>Gives the host its disk, its clock and the scripts of what it can run, before it boots.</summary>
     internal async Task PrepareAsync(IEnumerable<string> disks, CancellationToken cancellationToken)
@@ -99,9 +106,6 @@ public sealed class ChaosNode : IDisposable
         }
 
         await SetClockAsync(TimeSpan.Zero);
-        // So small a disk has no room for the log of a large store.
-        await File.AppendAllTextAsync(
-            Path.Combine(Host.Home, "microkerneld.yaml"), $"store-quota: {StoreQuotaMiB}MiB\n", cancellationToken);
         await Disk.CreateAsync(DiskBytes, cancellationToken);
     }
 

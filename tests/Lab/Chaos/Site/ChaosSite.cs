@@ -54,7 +54,14 @@ public sealed class ChaosSite : IAsyncDisposable
         (await Command.RunAsync(
             ["cc", "-shared", "-fPIC", "-O2", "-o", Path.Combine(shared, "clock.so"), LabPaths.Asset("clock.c")],
             null, null, cancellationToken)).EnsureSuccess();
-        var site = new ChaosSite(lab, Cluster.Install(lab, "chaos", launcher: "/run/lab/launch"));
+        var options = new ClusterOptions
+        {
+            Name = "chaos",
+            Launcher = ["/run/lab/launch"],
+            // So small a disk has no room for the log of a large store.
+            CoreSettings = $"store-quota: {ChaosNode.StoreQuotaMiB}MiB",
+        };
+        var site = new ChaosSite(lab, Cluster.Install(lab, options, cancellationToken));
         try
         {
             foreach (var node in site.Nodes)
@@ -62,8 +69,7 @@ public sealed class ChaosSite : IAsyncDisposable
                 await node.PrepareAsync(SharedDisks.Names, cancellationToken);
             }
 
-            await lab.TurnOnAsync(cancellationToken);
-            await site.Cluster.WaitUntilFormedAsync(site.Nodes[0].Name, StartTimeout);
+            await site.Cluster.FormAsync();
             File.Copy(LabPaths.Asset("cluster.yaml"), Path.Combine(shared, "cluster.yaml"));
             (await site.Cluster.Nodes.Values.First().MkctlAsync("apply", "-f", "/run/lab/cluster.yaml"))
                 .EnsureSuccess();

@@ -14,12 +14,11 @@ internal sealed class MicrokernelPair : IPairSystem
 
     public async Task SetUpAsync(PairSite site, CancellationToken ct)
     {
-        File.CreateSymbolicLink(
-            Path.Combine(site.Lab.Directory, "shared", "agents", "fence_ipmilan"), PairSite.FenceAgent);
-        var cluster = new JoinedCluster(site.Lab) { Supervisor = ["sh", $"{PairSite.Assets}/respawn"] };
-        await cluster.FormAsync(ct);
+        var cluster = Cluster.Install(
+            site.Lab, Benchmarked.Options with { Launcher = ["sh", $"{PairSite.Assets}/respawn"] }, ct);
+        await cluster.FormAsync();
         await site.RequireWholeAsync(this, ct);
-        await JoinedCluster.ShellAsync(cluster.Hosts[0], $"""
+        await cluster.Admin.ShellAsync($"""
             for n in 1 2; do
                 echo {IpmiSimulator.Password} | mkctl create fence-device bmc$n fence_ipmilan --node n$n \
                     ip=10.1.4.20$n lanplus=1 cipher=3 username={IpmiSimulator.User} --secret password
@@ -28,16 +27,15 @@ internal sealed class MicrokernelPair : IPairSystem
                 --group site
             mkctl create resource site-web lsb:httpd --group site
             mkctl move site --to n2 --wait
-            """, ct);
+            """);
         foreach (var (sender, target) in cluster.Hosts.Zip(site.Hosts.Reverse()))
         {
-            await site.WaitAsync(JoinedCluster.ShellAsync(sender, $"mkctl fence {target.Host.Name} --yes", ct), ct);
+            await site.WaitAsync(cluster[sender.Name].ShellAsync($"mkctl fence {target.Host.Name} --yes"), ct);
             target.TurnOn();
             await site.RequireWholeAsync(this, ct);
         }
 
-        await JoinedCluster.ShellAsync(
-            cluster.Hosts[0], "for n in 1 2; do mkctl set fencinglevel/n$n-1 powerOn=true; done", ct);
+        await cluster.Admin.ShellAsync("for n in 1 2; do mkctl set fencinglevel/n$n-1 powerOn=true; done");
     }
 
     public async Task<bool> SeesBothAsync(Host host, CancellationToken ct) =>

@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
-using Microkernel.EndToEnd.Size;
 
 namespace Microkernel.EndToEnd.Comparison.Pair;
 
@@ -55,7 +55,8 @@ internal sealed class PairTrial(PairSite site, IPairSystem system, HttpProbe cli
     {
         foreach (var host in site.Hosts.Where(host => host.IsRunning).Select(host => host.Host))
         {
-            var status = await JoinedCluster.ShellAsync(host, $"({system.StatusScript}) 2>&1 || true", ct);
+            var status = await new Terminal(host, Demo.Scenario.Patience, ct)
+                .ShellAsync($"({system.StatusScript}) 2>&1 || true");
             site.Log($"{host.Name} reports:\n{status}");
         }
     }

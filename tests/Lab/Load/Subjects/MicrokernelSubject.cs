@@ -9,7 +9,6 @@ namespace Microkernel.EndToEnd.Load.Subjects;
 /// <summary>Microkernel on three hosts alike.</summary>
 public sealed class MicrokernelSubject : ISubject
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
     private const long DiskBytes = 1024 * 1024 * 1024;
     private readonly QuorumWatch[] _cores;
 
@@ -52,14 +51,13 @@ public sealed class MicrokernelSubject : ISubject
         {
             var shared = Path.Combine(lab.Directory, "shared");
             File.Copy(LabPaths.Asset("load-cluster.yaml"), Path.Combine(shared, "cluster.yaml"));
-            var cluster = Cluster.Install(lab, "load");
+            var cluster = Cluster.Install(lab, new() { Name = "load" }, cancellationToken);
             foreach (var node in hasOwnDisks ? cluster.Nodes.Values : [])
             {
                 await new NodeDisk(node.Host).CreateAsync(DiskBytes, cancellationToken);
             }
 
-            await lab.TurnOnAsync(cancellationToken);
-            await cluster.WaitUntilFormedAsync(cluster.Nodes.Keys.First(), StartTimeout);
+            await cluster.FormAsync();
             (await cluster.Nodes.Values.First().MkctlAsync("apply", "-f", "/run/lab/cluster.yaml")).EnsureSuccess();
             return cluster;
         }

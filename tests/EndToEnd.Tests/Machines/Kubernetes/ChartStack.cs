@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
-using Microkernel.EndToEnd.Power;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Tests.Systemd;
@@ -15,7 +14,7 @@ namespace Microkernel.EndToEnd.MachineTests.Kubernetes;
 /// Kubernetes with two virtual machines as its nodes, and the chart on it by the commands of the manual. The control
 /// plane and the witness need no kernel of their own, and are namespaces.
 /// </summary>
-internal sealed partial class KubernetesCluster : IDisposable
+internal sealed partial class ChartStack : ClusterStack
 {
     private const string Folder = "tests/EndToEnd.Tests/Machines/Kubernetes";
     private const string OnHost = $"{LabPaths.RepositoryOnHost}/{Folder}";
@@ -24,14 +23,7 @@ internal sealed partial class KubernetesCluster : IDisposable
         "SHARED", SizeMiB: 64)
     { IsShared = true };
 
-    private readonly Lab _lab;
     private readonly long _begun = Stopwatch.GetTimestamp();
-
-    public KubernetesCluster(Lab lab)
-    {
-        (_lab, Nodes) = (lab, [(SystemdHost)lab["vapp1"], (SystemdHost)lab["vapp2"]]);
-        Admin = new Workstation(lab, Nodes);
-    }
 
     public static LabTopology Topology { get; } = new(
         [LabTopology.Demo.Network(LabTopology.Service)],
@@ -45,15 +37,10 @@ internal sealed partial class KubernetesCluster : IDisposable
     /// <summary>
     /// Gets the nodes. At shutdown systemd ends the pods of the first, and the kubelet those of the second.
     /// </summary>
-    public IReadOnlyList<SystemdHost> Nodes { get; }
-
-    /// <summary>Gets where commands are typed; the control plane runs there too.</summary>
-    public Workstation Admin { get; }
-
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    public IReadOnlyList<SystemdHost> Nodes => [(SystemdHost)Lab["vapp1"], (SystemdHost)Lab["vapp2"]];
 
     /// <summary>Boots everything, and starts the kubelets.</summary>
-    public async Task BootAsync()
+    public override async Task InstallAsync()
     {
         await RunHereAsync(Path.Combine(LabPaths.Repository, Folder, "prepare"));
         var disk = Path.Combine(LabPaths.Repository, "artifacts", "kubernetes", "node.disk");
@@ -62,14 +49,14 @@ internal sealed partial class KubernetesCluster : IDisposable
             await RunHereAsync("cp", "--sparse=always", disk, Path.Combine(node.Home, $"{Runtime.Name}.disk"));
         }
 
-        new HostService(Admin.Host, "kubernetes")
-            .Install([$"{OnHost}/control-plane", Topology.Networks[0].AddressOf(Admin.Host.Spec)]);
-        await _lab.TurnOnAsync(Cancellation);
+        new HostService(Cluster.Admin.Host, "kubernetes")
+            .Install([$"{OnHost}/control-plane", Topology.Networks[0].AddressOf(Cluster.Admin.Host.Spec)]);
+        await Lab.TurnOnAsync(Cancellation);
         await ShellAsync("until kubectl get serviceaccount default; do sleep 1; done");
 
         foreach (var node in Nodes)
         {
-            File.Copy(Path.Combine(Admin.Host.Home, "kubeconfig"), Path.Combine(node.Home, "kubeconfig"));
+            File.Copy(Path.Combine(Cluster.Admin.Host.Home, "kubeconfig"), Path.Combine(node.Home, "kubeconfig"));
         }
 
         await Task.WhenAll(
@@ -80,10 +67,10 @@ internal sealed partial class KubernetesCluster : IDisposable
     }
 
     /// <summary>Installs the chart, and declares fence devices and the group <c>share</c>.</summary>
-    public async Task InstallAsync()
+    public override async Task FormAsync()
     {
         await File.WriteAllTextAsync(
-            Path.Combine(Admin.Host.Home, "values.yaml"), Manual("clusterName:"), Cancellation);
+            Path.Combine(Cluster.Admin.Host.Home, "values.yaml"), Manual("clusterName:"), Cancellation);
         await ShellAsync(
             $"cat {OnHost}/lab-values.yaml >>values.yaml; ln -s {LabPaths.RepositoryOnHost}/charts pki/ca.crt pki/admin.crt pki/admin.key .");
         var installing = ShellAsync(Manual("helm install"));
@@ -91,14 +78,7 @@ internal sealed partial class KubernetesCluster : IDisposable
         Assert.Contains("hb0", await installing, StringComparison.Ordinal);
         await WaitUntilWholeAsync();
         Note("the chart is installed");
-
-        foreach (var node in Nodes)
-        {
-            await ShellAsync(
-                $"echo {IpmiSimulator.Password} | mkctl create fence-device bmc-{node.Name} fence_ipmilan --node {node.Name} --secret password "
-                + $"ip={IpmiSimulator.AddressOf(node.Spec, Topology)} username={IpmiSimulator.User} lanplus=1 cipher=3");
-        }
-
+        await Cluster.FenceByIpmiAsync();
         await ShellAsync($"mkctl apply -f {OnHost}/share.yaml");
     }
 
@@ -125,8 +105,8 @@ internal sealed partial class KubernetesCluster : IDisposable
     {
         foreach (var node in Nodes)
         {
-            await Admin.WaitForAsync(
-                node,
+            await Cluster.WaitForAsync(
+                node.Name,
                 status => status.Quorate && status.Nodes.Count(member => member.State == NodeState.Online) == 3
                     && status.Rings is [var ring] && ring.Peers.All(peer => peer.Heard),
                 "every member online and heard");
@@ -136,23 +116,12 @@ internal sealed partial class KubernetesCluster : IDisposable
     }
 
     /// <summary>Runs commands of the administrator, who has <c>kubectl</c>, <c>helm</c> and <c>mkctl</c>.</summary>
-    public Task<string> ShellAsync(string script) => Admin.ShellAsync(
+    public Task<string> ShellAsync(string script) => Cluster.Admin.ShellAsync(
         $"export KUBECONFIG=/run/host/kubeconfig PATH={LabPaths.RepositoryOnHost}/artifacts/tools/kubernetes/bin:$PATH\n{script}");
 
     /// <summary>Says in the test's output when something was reached.</summary>
     public void Note(string what) =>
         TestContext.Current.TestOutputHelper?.WriteLine($"{Stopwatch.GetElapsedTime(_begun):mm\\:ss} {what}");
-
-    /// <summary>Shows the end of each node's journal, which is printed if the test fails.</summary>
-    public void Dispose()
-    {
-        foreach (var node in Nodes.Where(node => File.Exists(node.Console)))
-        {
-            Note($"{node.Name}:\n{string.Join('\n', File.ReadLines(node.Console).TakeLast(20))}");
-        }
-
-        Admin.Dispose();
-    }
 
     /// <summary>Returns the block of the chart's page that has these words.</summary>
     private static string Manual(string words) =>
@@ -169,9 +138,9 @@ internal sealed partial class KubernetesCluster : IDisposable
     {
         await Task.WhenAny(installing, ShellAsync("until kubectl get secret microkernel-pki; do sleep 1; done"))
             .Unwrap();
-        var witness = _lab["witness"];
+        var witness = Lab["witness"];
         await RunHereAsync(
-            "cp", "-R", Path.Combine(Admin.Host.Home, "pki", witness.Name, "."), Path.Combine(witness.Home, "etc"));
+            "cp", "-R", Path.Combine(Cluster.Admin.Host.Home, "pki", witness.Name, "."), Path.Combine(witness.Home, "etc"));
         await StartAsync(
             ClusterPrograms.Core, "--config", "/etc/microkernel/microkerneld.yaml", "--raft-heartbeat", "500ms",
             "--raft-election", "5s");

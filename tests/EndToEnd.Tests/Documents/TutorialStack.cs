@@ -1,3 +1,4 @@
+using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Power;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Tests.Systemd;
@@ -7,23 +8,13 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Documents;
 
 /// <summary>Hosts with systemd that have the names and addresses of "Getting started".</summary>
-internal sealed class TutorialSite : IAsyncDisposable
+internal sealed class TutorialStack : ClusterStack
 {
     private const string Address = "10.1.4.152", Management = "bmc";
-
-    private readonly Workstation _admin;
-
-    public TutorialSite(Lab lab)
-    {
-        Lab = lab;
-        _admin = new Workstation(lab, [First, Second]);
-    }
 
     public static LabTopology Topology { get; } = new(
         [LabTopology.Demo.Network(LabTopology.Service), new(Management, "10.0.9")],
         [Server("vapp1", 1), Server("vapp2", 2), Server("witness", 3), LabTopology.Demo.Host("client")]);
-
-    public Lab Lab { get; }
 
     public GuidePage Tutorial { get; } = new("getting-started.md");
 
@@ -37,20 +28,20 @@ internal sealed class TutorialSite : IAsyncDisposable
     /// <summary>Gets the directory that the hosts see as <c>/srv/shared</c>.</summary>
     public string Shared => Path.Combine(Lab.Directory, "shared-disk");
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    public override Task InstallAsync() => Task.WhenAll(InstallAsync(First), InstallAsync(Second));
 
-    /// <summary>Follows the tutorial until the web server runs.</summary>
-    public async Task SetUpAsync()
+    public override async Task FormAsync()
     {
-        await InstallAsync(First);
-        await InstallAsync(Second);
         await Tutorial.RunAsync(First, "mkctl init");
-        await _admin.TakeCertificateAsync(First);
-        await First.ShellAsync($"mkctl set cluster {SystemdCluster.OfContainers}", Cancellation);
+        await Cluster.TakeCertificateAsync(First);
         // The page abbreviates the token, and tells the reader to copy the command.
         Assert.EndsWith("...", Assert.Single(Tutorial.Block("mkctl join mk1.")), StringComparison.Ordinal);
         await JoinAsync(Second);
         await WaitForNodesAsync(2);
+    }
+
+    public override async Task StartAsync()
+    {
         Assert.Contains("MK-NO-FENCING", await Tutorial.RunAsync(First, "mkctl status"), StringComparison.Ordinal);
         await Tutorial.RunAsync(First, "mkctl create fence-device", IpmiSimulator.Password);
         await Tutorial.RunAsync(First, "apt install apache2");
@@ -72,7 +63,7 @@ internal sealed class TutorialSite : IAsyncDisposable
         await GuidePage.TypeAsync(host, await GuidePage.JoinCommandAsync(First));
 
     public Task<GetStatusResponse> WaitForAsync(Func<GetStatusResponse, bool> fits, string expected) =>
-        _admin.WaitForAsync(First, fits, expected);
+        Cluster.WaitForAsync(First.Name, fits, expected);
 
     public Task<GetStatusResponse> WaitForNodesAsync(int count) => WaitForAsync(
         status => status is { Quorate: true, Transition: null } && status.Voters == count
@@ -82,8 +73,8 @@ internal sealed class TutorialSite : IAsyncDisposable
     /// <summary>Waits until this host, and not the other, serves the page. Returns Apache's process ID.</summary>
     public async Task<string> AssertServesAsync(SystemdHost host)
     {
-        await _admin.WaitForAsync(
-            host,
+        await Cluster.WaitForAsync(
+            host.Name,
             status => status is { Quorate: true, Transition: null } && status.Resources.Any(resource =>
                 resource is { Name: "site-web", State: RunState.Started } && resource.Nodes.Contains(host.Name)),
             $"the web server on {host.Name}");
@@ -96,18 +87,6 @@ internal sealed class TutorialSite : IAsyncDisposable
         }
 
         return await host.ShellAsync("pgrep --oldest apache2", Cancellation);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var host in new[] { First, Second, Third }.Where(host => File.Exists(host.Console)))
-        {
-            TestContext.Current.TestOutputHelper?.WriteLine(
-                $"{host.Name}:\n{string.Join('\n', File.ReadLines(host.Console).TakeLast(40))}");
-        }
-
-        _admin.Dispose();
-        await Lab.DisposeAsync();
     }
 
     // The hosts reach no mirror, so their image has Apache already, enabled as its installation leaves it.

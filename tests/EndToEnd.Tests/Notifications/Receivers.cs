@@ -6,7 +6,7 @@ using Microkernel.EndToEnd.Topology;
 namespace Microkernel.EndToEnd.Tests.Notifications;
 
 /// <summary>Gives a cluster the notify driver, Alerts, and their receivers on the lab's client.</summary>
-internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
+internal sealed class Receivers(ReceiverFolder folder)
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -22,7 +22,7 @@ internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
 
     public ReceiverFolder Folder => folder;
 
-    public static async Task<NotifiedCluster> StartAsync(Cluster cluster)
+    public static async Task<Receivers> StartAsync(Cluster cluster)
     {
         var client = cluster.Lab["client"];
         var address = cluster.Lab.Topology.Network(LabTopology.Service).AddressOf(client.Spec);
@@ -42,8 +42,8 @@ internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
             status => status.Nodes.All(
                 node => node.Drivers.Any(driver => driver is { Name: "notify", State: V1.DriverState.Active })),
             "the notify driver on every node", TimeSpan.FromMinutes(2));
-        var notified = new NotifiedCluster(cluster, folder);
-        await notified.ApplyAsync($$"""
+        var receivers = new Receivers(folder);
+        await cluster.Admin.ApplyAsync($$"""
             kind: Secret
             metadata: { name: mail }
             spec: { values: { password: {{ReceiverFolder.Password}} } }
@@ -67,7 +67,7 @@ internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
             metadata: { name: file }
             spec: { script: { path: /run/host/alert_file.sh, recipient: /run/host/alerts.txt } }
             """);
-        return notified;
+        return receivers;
     }
 
     public static async Task RunAsync(Host host, string name, params string[] line)
@@ -80,12 +80,6 @@ internal sealed class NotifiedCluster(Cluster cluster, ReceiverFolder folder)
     public static Task StartSidecarAsync(Host host) => RunAsync(
         host, ClusterPrograms.Notify, ClusterPrograms.OnHost(ClusterPrograms.Notify),
         "--driver-dir", CoreConfiguration.DriverDirectory, "--directory", "/run/host/notify");
-
-    public async Task ApplyAsync(string manifest)
-    {
-        await File.WriteAllTextAsync(Path.Combine(cluster["vapp1"].Host.Home, "m.yaml"), manifest, Cancellation);
-        (await cluster["vapp1"].MkctlAsync("apply", "-f", "/run/host/m.yaml")).EnsureSuccess();
-    }
 
     /// <summary>Waits for the mail of a number, from 1, and returns its text.</summary>
     public async Task<string> MailAsync(int number)

@@ -1,6 +1,7 @@
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Processes;
+using Microkernel.EndToEnd.Tests.Clusters;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Certificates;
 using Microkernel.Security.Identities;
@@ -12,7 +13,9 @@ namespace Microkernel.EndToEnd.Tests.Released;
 /// The hosts of the demonstration with what a released version had left on their disks: log, snapshots, keys, settings
 /// (<c>tests/Released/README.md</c>).
 /// </summary>
-internal sealed class ReleasedHosts(string version)
+/// <param name="version">Its commit.</param>
+/// <param name="ownPrograms">Whether the version's own programs start on the data, instead of today's.</param>
+internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
 {
     private const string Upgraded = "upgraded";
 
@@ -24,10 +27,7 @@ internal sealed class ReleasedHosts(string version)
     public static void InstallCurrentPrograms(ClusterNode node) =>
         File.WriteAllText(Path.Combine(node.Host.Home, Upgraded), "");
 
-    /// <summary>Returns what is missing to run the version's own programs; null for nothing.</summary>
-    public string? MissingPrograms() => File.Exists(Path.Combine(Programs, ClusterPrograms.Core))
-        ? null
-        : $"Version {version} is not built: run 'make released'.";
+    public override ClusterOptions Options => new() { Launcher = ownPrograms ? ["/run/lab/released"] : [] };
 
     /// <summary>Returns the path of a file that is kept of the version.</summary>
     public string PathOf(string file) => Path.Combine(Data, file);
@@ -35,27 +35,29 @@ internal sealed class ReleasedHosts(string version)
     /// <summary>Returns the path of one of the version's own programs, as hosts see it.</summary>
     public string ProgramOnHost(string program) => LabPaths.OnHost(Path.Combine(Programs, program));
 
-    /// <summary>Puts the data onto the hosts of a lab, which are off.</summary>
-    /// <param name="lab">The lab.</param>
-    /// <param name="ownPrograms">Whether the version's own programs start on it; else those of today.</param>
-    /// <param name="cancellationToken">Ends it early.</param>
-    public async Task<Cluster> InstallAsync(Lab lab, bool ownPrograms, CancellationToken cancellationToken)
+    public override async Task FormAsync()
     {
-        var cluster = Cluster.Install(lab, Scenario.ClusterName, launcher: ownPrograms ? WriteLauncher(lab) : null);
+        Assert.SkipWhen(
+            ownPrograms && !File.Exists(Path.Combine(Programs, ClusterPrograms.Client)),
+            $"Version {version} is not built: run 'make released'.");
         string[] unpack =
         [
-            "tar", "--extract", "--zstd", "--same-permissions", "--no-same-owner", "--directory", lab.Directory,
+            "tar", "--extract", "--zstd", "--same-permissions", "--no-same-owner", "--directory", Lab.Directory,
             "--file", PathOf("hosts.tar.zst"),
         ];
-        (await Command.RunAsync(unpack, cancellationToken: cancellationToken)).EnsureSuccess();
-        RenewCertificates(cluster);
-        return cluster;
+        (await Command.RunAsync(unpack, cancellationToken: Cancellation)).EnsureSuccess();
+        WriteLauncher();
+        RenewCertificates(Cluster);
+        await Lab.TurnOnAsync(Cancellation);
     }
 
+    public override Task StartAsync() =>
+        StaleLeaderRecord.WaitAsync(Cluster, () => Cluster.WaitUntilFormedAsync(Scenario.Observer));
+
     /// <summary>Writes a program that runs the released program of the same name in place of one of today.</summary>
-    private string WriteLauncher(Lab lab)
+    private void WriteLauncher()
     {
-        var path = Path.Combine(lab.Directory, "shared", "released");
+        var path = Path.Combine(Lab.Directory, "shared", "released");
         File.WriteAllText(path, $"""
             #!/bin/sh
             [ ! -e /run/host/{Upgraded} ] || exec "$@"
@@ -65,7 +67,6 @@ internal sealed class ReleasedHosts(string version)
 
             """);
         File.SetUnixFileMode(path, File.GetUnixFileMode(path) | UnixFileMode.UserExecute);
-        return "/run/lab/released";
     }
 
     /// <summary>

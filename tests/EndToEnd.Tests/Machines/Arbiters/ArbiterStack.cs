@@ -21,7 +21,7 @@ public enum ArbiterPlace
 }
 
 /// <summary>Two machines with a watchdog each, an arbiter, and a service that counts on a disk of both.</summary>
-internal sealed class ArbitratedPair : IAsyncDisposable
+internal sealed class ArbiterStack(ArbiterPlace place) : ClusterStack
 {
     public const string Gateway = "gateway";
 
@@ -35,10 +35,13 @@ internal sealed class ArbitratedPair : IAsyncDisposable
         [.. ((string[])["COUNT", "ARBITER1", "ARBITER2", "ARBITER3"])
             .Select(name => new DiskSpec(name, SizeMiB: 4) { IsShared = true })];
 
-    private readonly Cluster _cluster;
-
-    private ArbitratedPair(Lab lab) =>
-        _cluster = Cluster.Install(lab, "pair", kernelDrivers: ClusterPrograms.ArbiterDriver);
+    public override ClusterOptions Options => new()
+    {
+        Name = "pair",
+        KernelDrivers = [ClusterPrograms.ArbiterDriver],
+        Settings = "heartbeatInterval=500ms heartbeatTimeout=3s operationTimeout=1m monitorInterval=1m",
+        CoreSettings = $"watchdog: /dev/watchdog\nwatchdog-timeout: {WatchdogTimeout.TotalSeconds}s",
+    };
 
     public static LabTopology TopologyWith(string watchdog) => new(
         [new(LabTopology.FirstRing, "10.20.1"), new(Storage, "10.30.1"), new(LabTopology.Service, "10.1.4")],
@@ -52,29 +55,12 @@ internal sealed class ArbitratedPair : IAsyncDisposable
             new(Gateway, 10, [LabTopology.Service]),
         ]);
 
-    public Lab Lab => _cluster.Lab;
-
     public IReadOnlyList<Host> Hosts => [Lab["n1"], Lab["n2"]];
 
     /// <summary>Gets all that the service has noted, on either host.</summary>
     public IReadOnlyList<string> Numbers => [.. Hosts.SelectMany(NumberedBlocks.AcknowledgedLines)];
 
-    public static async Task<ArbitratedPair> StartAsync(Lab lab, ArbiterPlace place)
-    {
-        var pair = new ArbitratedPair(lab);
-        try
-        {
-            await pair.FormAsync(place);
-            return pair;
-        }
-        catch
-        {
-            await pair.DisposeAsync();
-            throw;
-        }
-    }
-
-    public HostService CoreOf(Host host) => _cluster[host.Name].Core;
+    public HostService CoreOf(Host host) => Cluster[host.Name].Core;
 
     public Host Beside(Host host) => Hosts.Single(other => other != host);
 
@@ -89,14 +75,11 @@ internal sealed class ArbitratedPair : IAsyncDisposable
     }
 
     /// <summary>Waits until both vote and count on the arbiter, as a host says that is up.</summary>
-    public Task WholeAsync(Host asked) => WaitForAsync(
-        asked,
+    public Task WholeAsync(Host asked) => Cluster.WaitForAsync(
+        asked.Name,
         status => status is { Quorate: true, Voters: 2 } && status.Nodes.All(node => node.State == NodeState.Online) &&
             status.Problems.All(problem => problem.Code != "MK-ARBITER"),
         "both online, and the arbiter in use");
-
-    public Task<GetStatusResponse> WaitForAsync(Host asked, Func<GetStatusResponse, bool> fits, string expected) =>
-        _cluster.WaitForAsync(asked.Name, fits, expected, Patience);
 
     /// <summary>Returns how often a machine has booted.</summary>
     public static int Boots(Host host) => File.ReadLines(Path.Combine(host.Home, "log", "boots.log")).Count();
@@ -104,7 +87,7 @@ internal sealed class ArbitratedPair : IAsyncDisposable
     /// <summary>
     /// Gives each host a first level with a board that does not answer, as one that has lost its power.
     /// </summary>
-    public Task AddDeadBoardsAsync() => ApplyAsync(string.Join("---\n", Hosts.Select(host => $$"""
+    public Task AddDeadBoardsAsync() => Cluster.Admin.ApplyAsync(string.Join("---\n", Hosts.Select(host => $$"""
         kind: FenceDevice
         metadata: { name: board-{{host.Name}} }
         spec:
@@ -118,15 +101,10 @@ internal sealed class ArbitratedPair : IAsyncDisposable
 
         """)));
 
-    public ValueTask DisposeAsync() => Lab.DisposeAsync();
-
-    private async Task FormAsync(ArbiterPlace place)
+    public override Task InstallAsync()
     {
         foreach (var host in Hosts)
         {
-            await File.AppendAllTextAsync(
-                Path.Combine(host.Home, "microkerneld.yaml"),
-                $"watchdog: /dev/watchdog\nwatchdog-timeout: {WatchdogTimeout.TotalSeconds}s\n");
             // The first two find the chip set's timer and the BMC, where there is one.
             var modules = $"lpc_ich ipmi_si {host.Spec.Machine!.Watchdog}";
             new HostService(host, "boots").Install(["sh", "-c", $"echo booted; modprobe -a {modules} 2>/dev/null"]);
@@ -141,7 +119,11 @@ internal sealed class ArbitratedPair : IAsyncDisposable
             new HostService(Lab[Outside], "arbiter").Install([ClusterPrograms.OnHost(ClusterPrograms.Arbiter)]);
         }
 
-        await Lab.TurnOnAsync(TestContext.Current.CancellationToken);
+        return base.InstallAsync();
+    }
+
+    public override async Task StartAsync()
+    {
         var arbiter = place switch
         {
             ArbiterPlace.Server => await AddToServerAsync(),
@@ -149,15 +131,8 @@ internal sealed class ArbitratedPair : IAsyncDisposable
                 $"parameters: {{ gateway: 10.1.4.10, disks: '{string.Join(',', Disks.Skip(1).Select(disk => disk.Path))}' }} }}",
             _ => await Lab[Outside].RunAsync(SanHost.Start) + "parameters: { disks: /dev/mapper/arbiter } }",
         };
-        await _cluster.WaitUntilFormedAsync("n1", Patience);
-        await ApplyAsync(Manifests(arbiter));
+        await Cluster.Admin.ApplyAsync(Manifests(arbiter));
         await WholeAsync(await CountsAsync());
-    }
-
-    private async Task ApplyAsync(string manifests)
-    {
-        await File.WriteAllTextAsync(Path.Combine(Hosts[0].Home, "manifests.yaml"), manifests);
-        (await _cluster["n1"].MkctlAsync("apply", "-f", "/run/host/manifests.yaml")).EnsureSuccess();
     }
 
     private static string LogIn => $$"""
@@ -186,14 +161,6 @@ internal sealed class ArbitratedPair : IAsyncDisposable
     }
 
     private string Manifests(string arbiter) => $$"""
-        kind: Cluster
-        metadata: { name: cluster }
-        spec: { heartbeatInterval: 500ms, heartbeatTimeout: 3s, operationTimeout: 1m, monitorInterval: 1m }
-        ---
-        kind: Ring
-        metadata: { name: hb0 }
-        spec: { addresses: [{ node: n1, address: 10.20.1.1 }, { node: n2, address: 10.20.1.2 }] }
-        ---
         kind: Resource
         metadata: { name: counter }
         spec: { agent: "lsb:{{LabPaths.OnHost(LabPaths.Asset("block-counter"))}}" }

@@ -5,7 +5,6 @@ using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Machines;
 using Microkernel.EndToEnd.MachineTests;
 using Microkernel.EndToEnd.Power;
-using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
 using Microkernel.V1;
 
@@ -15,7 +14,7 @@ namespace Microkernel.EndToEnd.Tests.Diskless;
 /// The hosts of <c>samples/diskless</c>, set up as its page of the manual says: three voters and one without state,
 /// all with the same settings. Each is a host of namespaces, or a virtual machine that boots from the network.
 /// </summary>
-internal sealed class DisklessCluster(Lab lab)
+internal sealed class DisklessStack : ClusterStack
 {
     public const string Stateless = "n4";
     public const string Data = "/var/lib/microkernel";
@@ -24,17 +23,11 @@ internal sealed class DisklessCluster(Lab lab)
     private const string Server = "boot";
 
     private static readonly string[] Networks = [LabTopology.FirstRing, LabTopology.Service];
-    private static readonly JsonParser Json = new(JsonParser.Settings.Default.WithIgnoreUnknownFields(true));
-
     public static string[] Voters => ["n1", "n2", "n3"];
 
     public static string[] Nodes => [.. Voters, Stateless];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    private static string Mkctl => ClusterPrograms.OnHost(ClusterPrograms.Client);
-
-    private bool HasMachines => lab.Topology.Hosts.Any(host => host.Machine is not null);
+    public override ClusterOptions Options => new() { Workstation = Server };
 
     /// <summary>Returns the lab, in which some nodes are virtual machines.</summary>
     public static LabTopology Topology(params string[] machines) => new(
@@ -47,45 +40,44 @@ internal sealed class DisklessCluster(Lab lab)
             new(Server, 50, Networks),
         ]);
 
-    /// <summary>Creates the cluster on the first host, and boots the others, to which nothing else is done.</summary>
-    public async Task FormAsync()
+    public override Task InstallAsync()
     {
-        var server = new BootServer(lab[Server], lab.Topology);
-        Array.ForEach(Nodes, node => Install(lab[node], server));
-        await lab[Server].TurnOnAsync(Cancellation);
-        if (HasMachines)
+        Array.ForEach(Nodes, node => Install(Lab[node], new BootServer(Lab[Server], Lab.Topology)));
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Creates the cluster on the first host, and boots the others, to which nothing else is done.</summary>
+    public override async Task FormAsync()
+    {
+        var server = new BootServer(Lab[Server], Lab.Topology);
+        await Lab[Server].TurnOnAsync(Cancellation);
+        if (Cluster.HasMachines)
         {
             await server.StartAsync(Voters, Cancellation);
         }
 
-        await lab["n1"].TurnOnAsync(Cancellation);
-        await lab["n1"].RunAsync($"""
-            {Mkctl} init lab --node n1 --address 10.20.1.1,10.1.4.1 --config {Data}/member.yaml --pki-dir {Data}/pki
-            cp {Data}/pki/ca.crt {Data}/pki/admin.crt {Data}/pki/admin.key /run/host
-            """);
-        foreach (var file in (string[])["ca.crt", "admin.crt", "admin.key"])
+        await Lab["n1"].TurnOnAsync(Cancellation);
+        await Cluster["n1"].ShellAsync(
+            $"mkctl init lab --node n1 --address 10.20.1.1,10.1.4.1 --config {Data}/member.yaml --pki-dir {Data}/pki");
+        await Cluster.TakeCertificateAsync(Lab["n1"], $"{Data}/pki");
+        await Cluster.WaitForAsync(status => IsOnline(status, "n1"), "the first node online");
+        await Cluster.Admin.DoAsync("apply", "-f", Scenario.Sample("diskless/nodes.yaml"));
+        await Cluster.Admin.ApplyAsync(string.Join("\n---\n", Nodes.Select(Fencing).Prepend(Timeouts())));
+        var token = await Cluster.Admin.DoAsync("token", "create", "--role", "boot");
+        foreach (var host in Lab.Topology.Hosts)
         {
-            File.Copy(Path.Combine(lab["n1"].Home, file), Path.Combine(lab[Server].Home, file));
-        }
-
-        await WaitForAsync(status => IsOnline(status, "n1"), "the first node online");
-        await RunAsync("apply", "-f", Scenario.Sample("diskless/nodes.yaml"));
-        await ApplyAsync(string.Join("\n---\n", Nodes.Select(Fencing).Prepend(Timeouts())));
-        var token = await RunAsync("token", "create", "--role", "boot");
-        foreach (var host in lab.Topology.Hosts)
-        {
-            await File.WriteAllTextAsync(Path.Combine(Settings(lab[host.Name]), "boot-token"), token, Cancellation);
+            await File.WriteAllTextAsync(Path.Combine(Settings(Lab[host.Name]), "boot-token"), token, Cancellation);
         }
 
         await server.PublishTokenAsync(BootServer.TokenFile, Cancellation);
-        await Task.WhenAll(Nodes.Select(node => lab[node].TurnOnAsync(Cancellation)));
+        await Task.WhenAll(Nodes.Select(node => Lab[node].TurnOnAsync(Cancellation)));
         await WaitUntilWholeAsync();
     }
 
     /// <summary>Declares the demonstration's service, which runs on a node whenever that is there.</summary>
     public async Task ServeAsync(string preferred)
     {
-        await ApplyAsync(
+        await Cluster.Admin.ApplyAsync(
             await File.ReadAllTextAsync(
                 Path.Combine(LabPaths.Repository, "samples", "diskless", "service.yaml"), Cancellation)
             + $$"""
@@ -102,7 +94,7 @@ internal sealed class DisklessCluster(Lab lab)
     {
         for (var boot = 1; boot <= times; boot++)
         {
-            await lab[Stateless].KillAsync(Cancellation);
+            await Lab[Stateless].KillAsync(Cancellation);
             await RejoinedAsync(Stateless, boot);
             await AnswersAsync(host => host == Stateless);
             Assert.Equal((uint)Voters.Length, (await WaitUntilWholeAsync()).Voters);
@@ -112,11 +104,11 @@ internal sealed class DisklessCluster(Lab lab)
     /// <summary>Cuts the power of all right after a change, and checks that all is as before afterwards.</summary>
     public async Task BlackOutAsync()
     {
-        await RunAsync("label", "http", "last=change");
+        await Cluster.Admin.DoAsync("label", "http", "last=change");
         var (before, rejoins) = (await ConfigurationAsync(), await RejoinsAsync(Stateless));
-        await Task.WhenAll(Nodes.Select(node => lab.Bmc.TurnOffAsync(node, Cancellation)));
+        await Task.WhenAll(Nodes.Select(node => Lab.Bmc.TurnOffAsync(node, Cancellation)));
 
-        await Task.WhenAll(Nodes.Select(node => lab.Bmc.TurnOnAsync(node, Cancellation)));
+        await Task.WhenAll(Nodes.Select(node => Lab.Bmc.TurnOnAsync(node, Cancellation)));
 
         await RejoinedAsync(Stateless, rejoins + 1);
         await AnswersAsync(Nodes.Contains);
@@ -131,13 +123,13 @@ internal sealed class DisklessCluster(Lab lab)
         {
             const string Get =
                 @"sleep 1; exec 3<>/dev/tcp/10.1.4.150/80; printf 'GET / HTTP/1.0\r\n\r\n' >&3; cat <&3";
-            var answer = await lab[Server].ExecuteAsync(["timeout", "5", "bash", "-ec", Get], null, Cancellation);
+            var answer = await Lab[Server].ExecuteAsync(["timeout", "5", "bash", "-ec", Get], null, Cancellation);
             return answer.ExitCode == 0 && fits(answer.Output.TrimEnd().Split('\n')[^1]);
         },
         "the service to answer from the expected host", Patience);
 
     /// <summary>Waits until all are online, and those that may vote do.</summary>
-    public Task<GetStatusResponse> WaitUntilWholeAsync() => WaitForAsync(
+    public Task<GetStatusResponse> WaitUntilWholeAsync() => Cluster.WaitForAsync(
         status => status.Voters >= Voters.Length && Nodes.All(node => IsOnline(status, node)), "all nodes online");
 
     /// <summary>Waits until a node has rejoined so many times in all.</summary>
@@ -148,57 +140,26 @@ internal sealed class DisklessCluster(Lab lab)
     public async Task<int> RejoinsAsync(string node)
     {
         await Task.Delay(PollInterval, Cancellation);
-        var events = await TryAsync("events", "--about", $"Node/{node}", "--output", "json");
+        var events = await Cluster.Admin.MkctlAsync("events", "--about", $"Node/{node}", "--output", "json");
         return events.ExitCode != 0
             ? -1
             : EventsJson.Parse(events.Output).Count(one => one.Code == "NodeRejoined");
     }
 
-    /// <summary>Runs <c>mkctl</c> at the administrator's desk; it must succeed.</summary>
-    public async Task<string> RunAsync(params string[] arguments) => (await TryAsync(arguments)).EnsureSuccess().Output;
-
-    public async Task ApplyAsync(string manifests)
-    {
-        await File.WriteAllTextAsync(Path.Combine(lab[Server].Home, "manifests.yaml"), manifests, Cancellation);
-        await RunAsync("apply", "-f", "/run/host/manifests.yaml");
-    }
-
-    public async Task<GetStatusResponse> WaitForAsync(Func<GetStatusResponse, bool> fits, string expected)
-    {
-        var (status, last) = (new GetStatusResponse(), "");
-        await Eventually.TrueAsync(
-            async () =>
-            {
-                await Task.Delay(PollInterval, Cancellation);
-                var result = await TryAsync("status", "--output", "json");
-                last = result.Output + result.Error;
-                return result.ExitCode is 0 or 10 or 11
-                    && (status = Json.Parse<GetStatusResponse>(result.Output)).Quorate && fits(status);
-            },
-            () => $"{expected}; the status is {last}", Patience);
-        return status;
-    }
-
-    private int Patience => HasMachines ? 360 : 120;
+    private int Patience => Cluster.HasMachines ? 360 : 120;
 
     /// <summary>Each question costs a handshake, and an emulated processor has no time to spare.</summary>
-    private TimeSpan PollInterval => TimeSpan.FromSeconds(HasMachines ? 3 : 1);
+    private TimeSpan PollInterval => TimeSpan.FromSeconds(Cluster.HasMachines ? 3 : 1);
 
     private static bool IsOnline(GetStatusResponse status, string node) =>
-        status.Nodes.Any(one => one.Name == node && one.State == NodeState.Online);
+        status.Quorate && status.Nodes.Any(one => one.Name == node && one.State == NodeState.Online);
 
     /// <summary>The folder that a host of namespaces has as <c>/etc/microkernel</c>.</summary>
     private static string Settings(Host host) => Directory.CreateDirectory(Path.Combine(host.Home, "etc")).FullName;
 
-    private Task<CommandResult> TryAsync(params string[] arguments) => lab[Server].ExecuteAsync(
-        [
-            Mkctl, "--server", "10.1.4.1,10.1.4.2,10.1.4.3", "--ca", "/run/host/ca.crt",
-            "--cert", "/run/host/admin.crt", "--key", "/run/host/admin.key", "--timeout", "30s", .. arguments,
-        ],
-        TimeSpan.FromMinutes(2), Cancellation);
-
     private async Task<string> ConfigurationAsync() =>
-        await RunAsync("get", "all", "--output", "yaml") + await RunAsync("token", "list", "--output", "name");
+        await Cluster.Admin.DoAsync("get", "all", "--output", "yaml")
+            + await Cluster.Admin.DoAsync("token", "list", "--output", "name");
 
     private void Install(Host host, BootServer server)
     {
@@ -208,7 +169,7 @@ internal sealed class DisklessCluster(Lab lab)
         File.WriteAllText(
             Path.Combine(settings, "microkerneld.yaml"),
             File.ReadAllText(Path.Combine(LabPaths.Repository, "samples", "diskless", "microkerneld.yaml"))
-            + (HasMachines ? "raft-heartbeat: 500ms\nraft-election: 5s\n" : ""));
+            + (Cluster.HasMachines ? "raft-heartbeat: 500ms\nraft-election: 5s\n" : ""));
 
         // A host of namespaces has a web server and a disk from the lab.
         var prepare = isMachine
@@ -229,16 +190,16 @@ internal sealed class DisklessCluster(Lab lab)
         }
     }
 
-    private string Timeouts() => "kind: Cluster\nmetadata: { name: cluster }\n" + (HasMachines
+    private string Timeouts() => "kind: Cluster\nmetadata: { name: cluster }\n" + (Cluster.HasMachines
         ? "spec: { heartbeatInterval: 1s, heartbeatTimeout: 10s, coreTimeout: 90s, operationTimeout: 3m, monitorInterval: 60s, postJoinDelay: 45s }"
         : "spec: { heartbeatTimeout: 3s }");
 
     private string Fencing(string node)
     {
-        var host = lab.Topology.Host(node);
+        var host = Lab.Topology.Host(node);
         var device = host.Machine is null
             ? "agent: fence_lab"
-            : $"agent: fence_ipmilan, monitorInterval: 1h, timeout: 2m, parameters: {{ ip: {IpmiSimulator.AddressOf(host, lab.Topology)}, username: {IpmiSimulator.User}, lanplus: '1', cipher: '3', power_wait: '1' }}, secretParameters: {{ password: {{ secret: {node}, key: password }} }}";
+            : $"agent: fence_ipmilan, monitorInterval: 1h, timeout: 2m, parameters: {{ ip: {IpmiSimulator.AddressOf(host, Lab.Topology)}, username: {IpmiSimulator.User}, lanplus: '1', cipher: '3', power_wait: '1' }}, secretParameters: {{ password: {{ secret: {node}, key: password }} }}";
         return $$"""
             kind: Secret
             metadata: { name: {{node}} }

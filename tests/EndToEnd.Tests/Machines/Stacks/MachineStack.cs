@@ -1,0 +1,40 @@
+using Microkernel.EndToEnd.Clusters;
+
+namespace Microkernel.EndToEnd.MachineTests.Stacks;
+
+/// <summary>Drivers and fencing by IPMI for two virtual machines, n1 and n2, with a witness beside them.</summary>
+public sealed class MachineStack(params IReadOnlyList<string> kernelDrivers) : ClusterStack
+{
+    /// <summary>Gets the names of the two machines.</summary>
+    public static string[] Both => ["n1", "n2"];
+
+    /// <summary>Emulated processors cannot keep the default timeouts.</summary>
+    public override ClusterOptions Options => new()
+    {
+        Name = "lab",
+        KernelDrivers = kernelDrivers,
+        Settings =
+            "heartbeatInterval=500ms heartbeatTimeout=8s coreTimeout=60s quorumLossTimeout=20s operationTimeout=3m",
+    };
+
+    /// <summary>Returns the other of the two machines.</summary>
+    public static string Other(string node) => Both.Single(other => other != node);
+
+    /// <summary>Returns what a file below <c>samples/stacks</c> says.</summary>
+    public static Task<string> ReadAsync(string file) =>
+        File.ReadAllTextAsync(Path.Combine(LabPaths.Repository, "samples", "stacks", file), Cancellation);
+
+    public override Task InstallAsync()
+    {
+        foreach (var node in Cluster.Nodes.Values)
+        {
+            node.InstallDriver(ClusterPrograms.Jobs);
+        }
+
+        return base.InstallAsync();
+    }
+
+    /// <summary>The sample begins with the ring, which the joins have declared already.</summary>
+    public override async Task StartAsync() =>
+        await Cluster.Admin.ApplyAsync((await ReadAsync("pair.yaml")).Split("---\n", 2)[1]);
+}

@@ -1,1 +1,0 @@
-../../../Lab/assets/clock.c
