@@ -38,6 +38,19 @@ internal sealed class MultipathDaemon(string address = MultipathDaemon.DefaultAd
     /// <exception cref="ResourceActionException">It hangs, does not run, or its answer is cut short.</exception>
     public async Task<string> AskAsync(string command, CancellationToken deadline)
     {
+        while (true)
+        {
+            // multipathd says "timeout" after it has waited some seconds for its own lock. That is no fault of a map.
+            var answer = await AskOnceAsync(command, deadline);
+            if (answer.Trim() != "timeout")
+            {
+                return answer;
+            }
+        }
+    }
+
+    private async Task<string> AskOnceAsync(string command, CancellationToken deadline)
+    {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(deadline);
         limit.CancelAfter(Timeout);
         try

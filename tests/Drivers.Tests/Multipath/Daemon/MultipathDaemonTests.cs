@@ -44,11 +44,19 @@ public sealed class MultipathDaemonTests : IDisposable
         Assert.Equal("multipathd fail path sdq: it answered \"fail\"", failure.Reason);
     }
 
+    [Fact]
+    public async Task Daemon_ThatIsBusy_IsAskedAgain()
+    {
+        var daemon = Answering([9, 0, 0, 0, 0, 0, 0, 0, .. "timeout\n\0"u8], [3, 0, 0, 0, 0, 0, 0, 0, .. "{}\0"u8]);
+
+        Assert.Equal("{}", await daemon.AskAsync("show maps json", Cancel));
+    }
+
     private static async Task<ResourceResult> FailureAsync(Task call) =>
         (await Assert.ThrowsAsync<ResourceActionException>(() => call)).Result;
 
-    /// <summary>Answers one question with these bytes and hangs up.</summary>
-    private MultipathDaemon Answering(byte[] answer)
+    /// <summary>Answers each question with the next of these, and hangs up.</summary>
+    private MultipathDaemon Answering(params byte[][] answers)
     {
         var path = _folder.File("multipathd");
         var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
@@ -58,9 +66,12 @@ public sealed class MultipathDaemonTests : IDisposable
         {
             using (listener)
             {
-                using var asker = await listener.AcceptAsync(Cancel);
-                await asker.ReceiveAsync(new byte[1024], Cancel);
-                await asker.SendAsync(answer, Cancel);
+                foreach (var answer in answers)
+                {
+                    using var asker = await listener.AcceptAsync(Cancel);
+                    await asker.ReceiveAsync(new byte[1024], Cancel);
+                    await asker.SendAsync(answer, Cancel);
+                }
             }
         }, Cancel);
         return new MultipathDaemon(path);
