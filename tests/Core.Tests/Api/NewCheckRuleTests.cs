@@ -30,6 +30,14 @@ public sealed class NewCheckRuleTests
     }
 
     [Fact]
+    public void Address_ThatWasDeletedAndHasNotStoppedYet_CanBeCreatedAgain()
+    {
+        var deleted = Snapshots.Online("a").Run("a", "front");
+
+        Assert.Null(NewCheckRule.Check(deleted, Tied(Checked(deleted.Resources("front")))));
+    }
+
+    [Fact]
     public void Check_WithAnotherAgent_CountsAsNew()
     {
         var before = Tied(Checked(_serving)).Attribute("a", "health", "1");

@@ -34,7 +34,9 @@ internal static class NewCheckRule
 
     private static bool Runs(ClusterSnapshot snapshot, string name)
     {
-        var resources = snapshot.Find(Kind.Group, name)?.Group.Members ?? [name];
+        // One that was deleted may still be active, but is on its way down.
+        var resources = (snapshot.Find(Kind.Group, name)?.Group.Members ?? [name])
+            .Where(resource => snapshot.Find(Kind.Resource, resource) is not null).ToHashSet();
         return ActiveState.Anywhere(snapshot).Any(copy => copy.Value.State == RecordedState.Started
             && resources.Contains(InstanceNames.ResourceOf(copy.Key.Resource)));
     }
