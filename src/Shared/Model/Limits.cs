@@ -107,4 +107,7 @@ public static class Limits
 
     private const int KiB = 1024;
     private const int MiB = 1024 * KiB;
+
+    /// <summary>The longest <c>heartbeatTimeout</c> that the heartbeat driver accepts.</summary>
+    public static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMinutes(10);
 }

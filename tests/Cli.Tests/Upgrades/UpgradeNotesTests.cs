@@ -1,3 +1,4 @@
+using Microkernel.Cli.Failures;
 using Microkernel.Cli.Upgrades;
 using Microkernel.V1;
 
@@ -15,6 +16,10 @@ public sealed class UpgradeNotesTests
     [InlineData("'resource': { 'agent': 'etcd:gateway' }", "password")]
     [InlineData("'resource': { 'agent': 'ocf:heartbeat:mysql', 'secretParameters': { 'pw': {} } }", "agent test")]
     [InlineData(Mount + "{ 'fstype': 'gfs2' } }", "panics")]
+    [InlineData("'fencingLevel': { 'devices': [{ 'parameters': { 'missing_as_off': '1' } }] }", "on the device")]
+    [InlineData("'cluster': { 'heartbeatTimeout': '3s' }", "gracePeriod=0s")]
+    [InlineData("'resource': { 'agent': 'drbd:volume' }", "on-mismatch")]
+    [InlineData("'cluster': { 'priorityFencingDelay': '5s' }", "take turns")]
     public void Object_WhoseBehaviourChanges_GetsANote(string spec, string expected) =>
         Assert.Contains(expected, Assert.Single(NotesFrom("0.2.0", spec)), StringComparison.Ordinal);
 
@@ -24,6 +29,7 @@ public sealed class UpgradeNotesTests
     [InlineData("'fenceDevice': { 'agent': 'fence_redfish', 'parameters': { 'systems_uri': '/1' } }")]
     [InlineData(Mount + "{ 'fstype': 'ext4' } }")]
     [InlineData(Mount + "{ 'fstype': 'gfs2', 'options': 'noatime,errors=withdraw' } }")]
+    [InlineData("'cluster': { 'heartbeatTimeout': '10s' }")]
     public void Object_ThatWorksAsBefore_GetsNone(string spec) => Assert.Empty(NotesFrom("0.2.0", spec));
 
     [Fact]
@@ -36,6 +42,17 @@ public sealed class UpgradeNotesTests
     [Fact]
     public void Cluster_ThatSkipsAVersion_IsSentToItsChangelog() =>
         Assert.Contains("changelog", Assert.Single(NotesFrom("0.1.0")), StringComparison.Ordinal);
+
+    [Fact]
+    public void Cluster_WithNewCoresAndOldDrivers_StillGetsThem() => Assert.Single(UpgradeNotes.Of(
+        [new() { Metadata = new() { Name = "a" }, Resource = new() { Agent = "md:array" } }],
+        new() { Nodes = { new NodeStatus { Version = "0.3.0", Drivers = { OldDriver } } } }));
+
+    [Fact]
+    public void Timeout_WithWhichNoCoreCouldJoin_IsRefused() => Assert.Throws<CommandFailure>(
+        () => UpgradeNotes.CheckSettings([new() { Cluster = new() { HeartbeatTimeout = new() { Seconds = 660 } } }]));
+
+    private static DriverStatus OldDriver => new() { Version = "0.2.0" };
 
     private static IReadOnlyList<string> NotesFrom(string version, params string[] specs) => UpgradeNotes.Of(
         [

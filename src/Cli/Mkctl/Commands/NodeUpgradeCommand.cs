@@ -55,6 +55,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
         if (session.Value(_dryRun))
         {
             var (status, moves) = await PreviewAsync(session, cancellation);
+            RollingUpgrade.CheckNames(session.OptionalValue(_nodes) ?? [], status);
             session.Print(
                 status, [], () => session.Out.WriteLine(moves ??
                     "The new scheduler would not stop or move any resource."));
@@ -68,7 +69,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
                 session.Remark(moves);
             }
         }
-        catch (Exception e) when (e is CommandFailure or FormatException)
+        catch (Exception e) when (e is CommandFailure { ExitCode: not ExitCodes.Refused } or FormatException)
         {
             session.Remark($"It is not known what the new scheduler would move: {e.Message}");
         }
@@ -98,6 +99,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).ListAsync(new ListRequest(), options),
             cancellation);
         var status = await session.ReadStatusAsync("Reading", cancellation);
+        UpgradeNotes.CheckSettings(listed.Objects);
         foreach (var note in UpgradeNotes.Of(listed.Objects, status))
         {
             session.Remark(note);

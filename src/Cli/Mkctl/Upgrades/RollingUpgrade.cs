@@ -26,14 +26,7 @@ internal sealed class RollingUpgrade(
     {
         var first = await status(cancellation)
             ?? throw new CommandFailure(ExitCodes.Unreachable, "No core answers.", "Name one with --server HOST:PORT.");
-        var unknown = named.FirstOrDefault(name => first.Nodes.All(node => node.Name != name));
-        if (unknown is not null)
-        {
-            throw new CommandFailure(
-                ExitCodes.NotFound, $"NODE: '{unknown}': no such node.",
-                $"There are {string.Join(", ", first.Nodes.Select(node => node.Name))}.");
-        }
-
+        CheckNames(named, first);
         List<string> order =
         [
             .. first.Nodes.Where(node => named.Count == 0 || named.Contains(node.Name))
@@ -46,6 +39,18 @@ internal sealed class RollingUpgrade(
         }
 
         return order;
+    }
+
+    /// <exception cref="CommandFailure">There is no such node.</exception>
+    public static void CheckNames(IReadOnlyList<string> named, GetStatusResponse cluster)
+    {
+        var unknown = named.FirstOrDefault(name => cluster.Nodes.All(node => node.Name != name));
+        if (unknown is not null)
+        {
+            throw new CommandFailure(
+                ExitCodes.NotFound, $"NODE: '{unknown}': no such node.",
+                $"There are {string.Join(", ", cluster.Nodes.Select(node => node.Name))}.");
+        }
     }
 
     private async Task UpgradeAsync(string name, CancellationToken cancellation)

@@ -1,3 +1,4 @@
+using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -6,13 +7,22 @@ namespace Microkernel.Cli.Upgrades;
 /// <summary>Finds the changes since 0.2.0 that concern a cluster. Pure.</summary>
 internal static class UpgradeNotes
 {
+    private const string GuestEdit = "An edit that restarts a running guest now needs --force, also in your scripts.";
+
+    private const string DifferingCopy =
+        "A copy that a comparison finds to differ no longer takes over, unless you set on-mismatch=take-over.";
+
+    private const string TakingTurns = "Two nodes without an arbiter now take turns at fencing, and need no delay. "
+        + "If the host whose turn is first hangs, it is fenced after at least 23 s.";
+
     private static readonly Version Previous = new(0, 2, 0);
 
-    /// <summary>Returns a paragraph for each, which names the objects; none once all cores are newer.</summary>
+    /// <summary>Returns a paragraph for each, which names the objects; none once all programs are newer.</summary>
     public static IReadOnlyList<string> Of(IReadOnlyList<V1.Object> objects, GetStatusResponse status)
     {
         var oldest = status.Nodes.Min(node => Version.TryParse(node.Version, out var version) ? version : null);
-        if (oldest > Previous)
+        var hasOldDriver = status.Nodes.SelectMany(node => node.Drivers).Any(driver => driver.Version == $"{Previous}");
+        if (oldest > Previous && !hasOldDriver)
         {
             return [];
         }
@@ -27,12 +37,42 @@ internal static class UpgradeNotes
             : [.. notes];
     }
 
+    /// <summary>Refuses a setting that 0.2.0 has stored, and with which no new core could join.</summary>
+    public static void CheckSettings(IReadOnlyList<V1.Object> objects)
+    {
+        if (objects.Any(item => item.Cluster?.HeartbeatTimeout?.ToTimeSpan() > Limits.HeartbeatTimeout))
+        {
+            var longest = DurationText.Format(Limits.HeartbeatTimeout);
+            throw new CommandFailure(
+                ExitCodes.Refused, $"heartbeatTimeout is above {longest}, so an upgraded node could not join.",
+                $"Run 'mkctl set cluster heartbeatTimeout={longest}' first.");
+        }
+    }
+
     private static IEnumerable<string> NotesOn(V1.Object item) => item switch
     {
+        { Cluster: { } cluster } => OnCluster(cluster),
         { FenceDevice: { } device } => OnDevice(device),
+        { FencingLevel: { } level } when level.Devices.Any(HasMissingAsOff) =>
+            ["missing_as_off is now ignored here. To keep it, set it on the device, with trustAgent: true."],
         { Resource: { } resource } => OnAgent(resource).Concat(OnSecrets(resource)),
         _ => [],
     };
+
+    private static IEnumerable<string> OnCluster(ClusterSpec cluster)
+    {
+        var grace = EffectiveCluster.Of(cluster).GracePeriod;
+        if (cluster is { HeartbeatTimeout: not null, GracePeriod: null } && grace > TimeSpan.Zero)
+        {
+            yield return $"A silent node that is not known to be off now gets {DurationText.Format(grace)} more before "
+                + "it is fenced. Set gracePeriod=0s to keep the old timing.";
+        }
+
+        if (cluster.PriorityFencingDelay is not null)
+        {
+            yield return TakingTurns;
+        }
+    }
 
     private static IEnumerable<string> OnDevice(FenceDeviceSpec device)
     {
@@ -47,6 +87,11 @@ internal static class UpgradeNotes
             yield return "missing_as_off is now ignored unless the device has trustAgent: true.";
         }
 
+        if (device.Delay is not null)
+        {
+            yield return TakingTurns;
+        }
+
         var namesSystem = device.Parameters.Keys.Any(key => key is "systems_uri" or "systems-uri");
         if (device.Agent == "fence_redfish" && !namesSystem)
         {
@@ -56,8 +101,8 @@ internal static class UpgradeNotes
 
     private static string[] OnAgent(ResourceSpec resource) => resource.Agent switch
     {
-        "libvirt:domain" or "xen:domain" or "ocf:heartbeat:VirtualDomain" or "ocf:heartbeat:Xen" =>
-            ["An edit that restarts a running guest now needs --force, also in your scripts."],
+        "libvirt:domain" => [$"{GuestEdit} Guests now migrate two at a time, and a shutdown waits for them."],
+        "xen:domain" or "ocf:heartbeat:VirtualDomain" or "ocf:heartbeat:Xen" => [GuestEdit],
         "etcd:gateway" =>
         [
             "A gateway now takes a changed Secret without a restart, so Patroni must have the password that is in it. "
@@ -69,16 +114,15 @@ internal static class UpgradeNotes
             + "systemd no longer forces a shutdown after 30 minutes, so that migrations and resyncs can finish.",
         ],
         "drbd:resource" when ValueOf(resource, "fencing") == "dont-care" =>
-            ["The status now warns of fencing=dont-care."],
-        "drbd:resource" or "drbd:volume" when ValueOf(resource, "verify-interval").Length > 0 =>
-            ["A copy that a comparison finds to differ no longer takes over, unless you set on-mismatch=take-over."],
+            ["The status now warns of fencing=dont-care.", DifferingCopy],
+        "drbd:resource" or "drbd:volume" => [DifferingCopy],
         "md:array" => ["systemd no longer forces a shutdown after 30 minutes, so that a resync can finish."],
         "ocf:heartbeat:Filesystem" when GetsPanicOnErrors(resource) =>
             ["From its next mount, a host with an I/O error on GFS2 panics and is fenced."],
         "ocf:heartbeat:anything" when IsOldCheck(resource) =>
         [
-            "This check keeps a stale result while it is stopped. After the upgrade, create or import its address "
-            + "again.",
+            "This check keeps a stale result while it is stopped. After the upgrade, delete the objects of its "
+            + "address and create or import it again. The address is down in between.",
         ],
         _ => [],
     };
@@ -90,6 +134,8 @@ internal static class UpgradeNotes
 
     private static bool GetsPanicOnErrors(ResourceSpec mount) => ValueOf(mount, "fstype") == "gfs2"
         && !ValueOf(mount, "options").Split(',').Any(option => option.Split('=')[0] is "errors" or "debug");
+
+    private static bool HasMissingAsOff(FencingStep step) => FenceTarget.MissingAsOff.Any(step.Parameters.ContainsKey);
 
     private static bool IsOldCheck(ResourceSpec resource) =>
         ValueOf(resource, "monitor_hook").Contains("attrd_updater", StringComparison.Ordinal);

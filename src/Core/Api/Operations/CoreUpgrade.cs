@@ -48,6 +48,11 @@ internal sealed partial class CoreUpgrade(
         {
             var path = program.Length == 0 ? ProgramReplacement.OwnPath : program;
             var version = await kernel.OffloadAsync(() => CheckProgramAsync(path, ct));
+            if (Downgrade.Obstacle(tracker.Current, version) is { } obstacle)
+            {
+                throw CallErrors.Precondition(obstacle);
+            }
+
             CheckQuorum();
             if (!await local.TryCloseAsync(ActionsTimeout, ct))
             {

@@ -11,9 +11,6 @@ internal static class ClusterRules
     private static readonly TimeSpan KeyLifetimeMin = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan KeyLifetimeMax = TimeSpan.FromDays(7);
 
-    /// <summary>With a longer one, the heartbeat driver refuses its whole configuration.</summary>
-    private static readonly TimeSpan HeartbeatTimeoutMax = TimeSpan.FromMinutes(10);
-
     public static void Check(V1.Object o, ProblemCollector problems)
     {
         if (o.Cluster is not { } spec)
@@ -29,7 +26,7 @@ internal static class ClusterRules
         InRange(o, spec.QuorumLossTimeout, "quorumLossTimeout", TimeSpan.Zero, LongMax, problems);
         InRange(o, spec.OperationTimeout, "operationTimeout", millisecond, TimeSpan.FromDays(1), problems);
         InRange(o, spec.MonitorInterval, "monitorInterval", millisecond, TimeSpan.FromDays(1), problems);
-        InRange(o, spec.HeartbeatTimeout, "heartbeatTimeout", millisecond, HeartbeatTimeoutMax, problems);
+        InRange(o, spec.HeartbeatTimeout, "heartbeatTimeout", millisecond, Limits.HeartbeatTimeout, problems);
 
         if (spec.HeartbeatKeyLifetime.ToTimeSpanOrNull() is { Ticks: > 0 })
         {
