@@ -22,7 +22,9 @@ def parse(text, table):
     fields = tomllib.loads(text)
     packaged = table.preparations["machine-code"]
     chosen = []
-    for name, only in fields["parts"].items():
+    for name, line in fields["parts"].items():
         part = table.parts[name]
-        chosen.append(replace(part, only=only, needs=[packaged, *(need for need in part.needs if need != packaged)]))
+        needs = [packaged, *(need for need in part.needs if need != packaged)]
+        narrowed = {"commands": [line]} if isinstance(line, str) else {"only": line}
+        chosen.append(replace(part, needs=needs, **narrowed))
     return Check(chosen)

@@ -143,7 +143,7 @@ class Session:
         projects = sorted(self.methods, key=lambda project: project != "EndToEnd.Tests")
         with ThreadPoolExecutor(os.cpu_count() + 1 if part.name == QUICK else 1) as pool:
             jobs = [pool.submit(self.tests, part, project, deadline, variables) for project in projects]
-            jobs += [pool.submit(self.command, part.name, command, command, deadline) for command in part.commands]
+            jobs += [pool.submit(self.command, part.name, command, command, deadline, variables) for command in part.commands]
         outcome = Outcome()
         for job in jobs:
             outcome.add(job.result())
@@ -160,8 +160,8 @@ class Session:
         self.report(project, ended, outcome, outcome.counts())
         return outcome
 
-    def command(self, folder, name, command, deadline):
-        ended = steps.run(command, LOGS / folder / f"{name.replace('/', '-').replace(' ', '-')}.log", deadline)
+    def command(self, folder, name, command, deadline, variables=None):
+        ended = steps.run(command, LOGS / folder / f"{name.replace('/', '-').replace(' ', '-')}.log", deadline, variables)
         outcome = Outcome(passed=int(ended.code == 0), is_cut=ended.is_cut)
         if ended.code != 0 and not ended.is_cut:
             outcome.failures.append(f"{name} ended with {ended.code}\n{programs.tail(ended.output())}")

@@ -49,6 +49,9 @@ class PartsTests(unittest.TestCase):
         self.assertEqual(["machine-code", "image"], [need.name for need in check.parts[1].needs])
         self.assertEqual((0, 1), (len(check.faults(tests)), len(check.faults(tests[:1]))))
 
+    def test_a_line_of_the_release_check_may_replace_the_command_of_its_part(self):
+        self.assertEqual(["run --short"], release.parse('parts = { power = "run --short" }', self.table).parts[0].commands)
+
     def test_touched_parts_come_by_weight_and_machines_last(self):
         def touched(weights):
             return [part.name for part in changes.touched(self.table.parts.values(), weights, {})]

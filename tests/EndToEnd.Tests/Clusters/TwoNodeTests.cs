@@ -64,7 +64,7 @@ public sealed class TwoNodeTests : ClusterTest
     }
 
     [Fact]
-    public async Task Survivor_RestartsItsCoreBeforeItCouldFence_WaitsUntilAnOperatorRecoversIt()
+    public async Task Survivor_RebootsBeforeItCouldFence_WaitsUntilAnOperatorRecoversIt()
     {
         await using var cluster = await TestCluster.StartAsync(LabTopology.TwoNodes, new WebStack());
         var (lab, active) = (cluster.Lab, cluster.Active);
@@ -72,8 +72,7 @@ public sealed class TwoNodeTests : ClusterTest
         File.Delete(Path.Combine(lab.Directory, "shared", "bmc.sock"));
         await lab[active].KillAsync(Cancellation);
 
-        await survivor.Core.KillAsync(Cancellation);
-        await survivor.Core.StartAsync(Cancellation);
+        await BlackOutAsync([survivor.Host]);
 
         await cluster.WaitForAsync(
             Other(active),

@@ -40,6 +40,7 @@ internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
         Assert.SkipWhen(
             ownPrograms && !File.Exists(Path.Combine(Programs, ClusterPrograms.Client)),
             $"Version {version} is not built: run 'make released'.");
+        WriteSettings();
         string[] unpack =
         [
             "tar", "--extract", "--zstd", "--same-permissions", "--no-same-owner", "--directory", Lab.Directory,
@@ -53,6 +54,28 @@ internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
 
     public override Task StartAsync() =>
         StaleLeaderRecord.WaitAsync(Cluster, () => Cluster.WaitUntilFormedAsync(Scenario.Observer));
+
+    /// <summary>Writes the settings under which the data was recorded.</summary>
+    private void WriteSettings()
+    {
+        var members = Cluster.Nodes.Values.Select(node =>
+        {
+            var addresses = CoreConfiguration.HostsOf(node.Host.Spec, Lab.Topology).Select(host => $"{host}:7400");
+            var witness = node.IsWitness ? "!witness" : "";
+            return $"  - {node.Name}={node.Host.Spec.Number}@{string.Join(',', addresses)}{witness}\n";
+        });
+        foreach (var node in Cluster.Nodes.Values)
+        {
+            File.WriteAllText(Path.Combine(node.Host.Home, "microkerneld.yaml"), $"""
+                node: {node.Name}
+                cluster: {Scenario.ClusterName}
+                pki-dir: {CoreConfiguration.PkiDirectory}
+                driver-manifests: /run/host/drivers.d
+                initial-cluster:
+                {string.Concat(members)}
+                """);
+        }
+    }
 
     /// <summary>Writes a program that runs the released program of the same name in place of one of today.</summary>
     private void WriteLauncher()

@@ -11,11 +11,17 @@ public sealed class ArbiterTests : MachineTest
     private static readonly int Cuts = int.Parse(
         Environment.GetEnvironmentVariable("MICROKERNEL_CUTS") ?? "2", CultureInfo.InvariantCulture);
 
+    [Fact(Explicit = true)]
+    public Task Server_WhenAHostLosesPowerWithItsBoard_LetsTheOtherServeSoonAfterTheSlowestWatchdog() =>
+        CutPowerAsync(ArbiterPlace.Server);
+
     [Theory(Explicit = true)]
-    [InlineData(ArbiterPlace.Server)]
     [InlineData(ArbiterPlace.Disks)]
     [InlineData(ArbiterPlace.Multipath)]
-    public async Task Host_LosesPowerWithItsBoard_ServiceIsBackSoonAfterTheSlowestWatchdog(ArbiterPlace place)
+    public Task Disks_WhenAHostLosesPowerWithItsBoard_LetTheOtherServeSoonAfterTheSlowestWatchdog(ArbiterPlace place) =>
+        CutPowerAsync(place);
+
+    private static async Task CutPowerAsync(ArbiterPlace place)
     {
         await using var cluster = await StartAsync(place);
         var pair = cluster.Stack;

@@ -31,14 +31,6 @@ public abstract class PoolTest : MachineTest, IAsyncDisposable
         var hosts = topology.Hosts.Select(host => host.Machine is null ? host : host with { Machine = machine });
         _cluster = await TestCluster.StartAsync(
             topology with { Hosts = [.. hosts] }, new MachineStack([ClusterPrograms.DrbdDriver, .. drivers]));
-        // Each check costs an emulated processor seconds.
-        foreach (var node in MachineStack.Both)
-        {
-            await MkctlAsync($"set fencedevice/ipmi-{node} spec.monitorInterval=1h spec.timeout=3m");
-        }
-
-        await MkctlAsync(
-            "set cluster/cluster spec.monitorInterval=1m spec.heartbeatInterval=1s spec.heartbeatTimeout=12s");
         await Cluster.WaitForAsync(
             s => s.Nodes.Count(n => !n.Witness
                 && n.Drivers.Count(d => d.Name != "jobs") > ClusterPrograms.Drivers.Count + drivers.Length) == 2,

@@ -43,6 +43,8 @@ internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : 
         metadata: { name: ipmi-n3 }
         spec:
           agent: fence_ipmilan
+          monitorInterval: 1h
+          timeout: 3m
           parameters: { ip: 10.1.4.204, username: admin, lanplus: "1", cipher: "3", power_wait: "1" }
           secretParameters: { password: { secret: ipmi, key: password } }
         ---
@@ -164,13 +166,19 @@ internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : 
         return why;
     }
 
-    /// <summary>The client saw no error, reads all that was acknowledged, and the legs agree with each other.</summary>
-    public async Task AssertNothingLostAsync()
+    /// <summary>The client keeps writing, saw no error, and reads all that was acknowledged.</summary>
+    public async Task AssertClientLostNothingAsync()
     {
-        var active = await WholeAsync();
         await WritesOnAsync();
         Assert.Equal("", await client.RunAsync("cat /run/host/log/errors"));
         await NumberedBlocks.CheckAsync(client, File, Acknowledged);
+    }
+
+    /// <summary>The same once the array is whole, and its legs agree with each other.</summary>
+    public async Task AssertNothingLostAsync()
+    {
+        var active = await WholeAsync();
+        await AssertClientLostNothingAsync();
         Assert.Equal("0\n", await cluster.RunAsync(active, $"""
             echo 200000 >{Sysfs}/sync_speed_min
             echo check >{Sysfs}/sync_action

@@ -17,6 +17,18 @@ public sealed class ApplianceTests : StackTest
     public Task Raid1Rounds_EachHostLosesPowerInTurn_ClientLosesNothingAndArrayBecomesWhole() => RoundsAsync(Two);
 
     [Fact(Explicit = true)]
+    public async Task Raid1Failover_ServingHostLosesPower_ClientLosesNothing()
+    {
+        await using var appliance = await StartAsync(Two);
+        var active = await appliance.WholeAsync();
+
+        await appliance.CutPowerAsync(active);
+        await appliance.WithoutAsync(active);
+
+        await appliance.AssertClientLostNothingAsync();
+    }
+
+    [Fact(Explicit = true)]
     public Task Raid5Rounds_EachHostLosesPowerInTurn_ClientLosesNothingAndArrayBecomesWhole() => RoundsAsync(Three);
 
     [Fact(Explicit = true)]

@@ -13,8 +13,8 @@ public sealed class MachineStack(params IReadOnlyList<string> kernelDrivers) : C
     {
         Name = "lab",
         KernelDrivers = kernelDrivers,
-        Settings =
-            "heartbeatInterval=500ms heartbeatTimeout=8s coreTimeout=60s quorumLossTimeout=20s operationTimeout=3m",
+        Settings = "heartbeatInterval=1s heartbeatTimeout=12s coreTimeout=60s quorumLossTimeout=20s "
+            + "operationTimeout=3m monitorInterval=1m",
     };
 
     /// <summary>Returns the other of the two machines.</summary>
@@ -34,7 +34,12 @@ public sealed class MachineStack(params IReadOnlyList<string> kernelDrivers) : C
         return base.InstallAsync();
     }
 
-    /// <summary>The sample begins with the ring, which the joins have declared already.</summary>
-    public override async Task StartAsync() =>
-        await Cluster.Admin.ApplyAsync((await ReadAsync("pair.yaml")).Split("---\n", 2)[1]);
+    public override async Task StartAsync()
+    {
+        // The sample begins with the ring, which the joins have declared already.
+        var fencing = (await ReadAsync("pair.yaml")).Split("---\n", 2)[1];
+        // One call of the agent takes an emulated processor up to a minute.
+        await Cluster.Admin.ApplyAsync(fencing.Replace(
+            "  agent:", "  monitorInterval: 1h\n  timeout: 3m\n  agent:", StringComparison.Ordinal));
+    }
 }

@@ -22,13 +22,6 @@ public sealed class XenHostsTests : StackTest
             new(San, 9, [FirstPath, SecondPath]), new(Office, 10, [FirstLink, SecondLink]),
         ]);
 
-    /// <summary>Emulated processors encrypt slowly what ssh carries.</summary>
-    private const string PatienceWithMigrations = """
-        kind: Cluster
-        metadata: { name: cluster }
-        spec: { heartbeatInterval: 500ms, heartbeatTimeout: 8s, coreTimeout: 60s, quorumLossTimeout: 20s, operationTimeout: 8m }
-        """;
-
     /// <summary>Both networks of the hosts' links are plugged into one switch, as an office has it.</summary>
     private const string StartOffice = $"""
         ip link add switch type bridge
@@ -119,7 +112,8 @@ public sealed class XenHostsTests : StackTest
         await cluster.RunAsync("n2", StartServices);
         await cluster.RunAsync("n1", MakeVolume);
         await XenGuest.InstallAsync(cluster, "pvh", Address, "/dev/guests/guest");
-        await cluster.Admin.ApplyAsync(PatienceWithMigrations);
+        // Emulated processors encrypt slowly what ssh carries.
+        await cluster.Admin.DoAsync("set", "cluster", "operationTimeout=8m");
         return cluster;
     }
 

@@ -7,6 +7,23 @@ namespace Microkernel.EndToEnd.MachineTests.Stock;
 public sealed class StockHostTests(KeptCluster kept) : StockTest(kept)
 {
     [Fact(Explicit = true)]
+    public async Task Guest_CreatedFromAnImage_MigratesLiveAndRestartsAfterAPowerCut()
+    {
+        await CreateGuestAsync("web");
+        var first = await HostOfAsync("web");
+        var second = Cluster.Beside(first);
+
+        await MkctlAsync($"move web {second.Name} --wait");
+        Assert.Equal(1, await BootsAsync("web", first));
+
+        await CutPowerAsync(second);
+        await HostOfAsync("web", notOn: second);
+        Assert.Equal(2, await BootsAsync("web", first));
+        await MkctlAsync("disable web");
+        await first.RunAsync("virsh destroy web || true");
+    }
+
+    [Fact(Explicit = true)]
     public async Task Disk_FailsAndIsReplaced_WhileTheGuestsOfBothHostsKeepWriting()
     {
         await CreateGuestAsync("left", "--no-wait", format: "vmdk");

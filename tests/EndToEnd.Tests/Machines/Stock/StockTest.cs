@@ -49,6 +49,9 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
             await Cluster.Stack.StartAsync();
         }
 
+        // A boot takes minutes, so a story may leave a host off.
+        await Cluster.Lab.TurnOnAsync(Cancellation);
+        await Cluster.WaitUntilWholeAsync();
         _powerCuts = PowerCuts;
     }
 
