@@ -43,7 +43,7 @@ public sealed partial class NotificationTests : ClusterTest
             var seen = (DateTimeOffset.UtcNow - cut).TotalSeconds;
             var text = await receivers.MailAsync(1);
             Assert.Matches(
-                $"(?s)CRITICAL: {active} was fenced.*Cause.*does not respond on any ring.*started on {survivor}.*Next.*power it on",
+                $"(?s)CRITICAL: {active} was fenced.*Cause.*does not respond on any ring.*started on {survivor}.*Next.*joins by itself",
                 text);
             narrator.Say($"The client had its first answer {seen:F1} s after the cut.");
             // The fencing alone waits for 6 s.

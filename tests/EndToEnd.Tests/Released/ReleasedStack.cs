@@ -49,6 +49,8 @@ internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
         (await Command.RunAsync(unpack, cancellationToken: Cancellation)).EnsureSuccess();
         WriteLauncher();
         RenewCertificates(Cluster);
+        // The data ends with a power cut, and a fencing that was under way then is taken up again.
+        Cluster.Nodes.Keys.ToList().ForEach(Lab.Faults.NotePowerCut);
         await Lab.TurnOnAsync(Cancellation);
     }
 

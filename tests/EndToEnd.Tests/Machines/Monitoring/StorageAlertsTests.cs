@@ -150,6 +150,8 @@ public sealed class StorageAlertsTests : MachineTest
     /// <summary>Waits until the status lists these problems of resources, and no others.</summary>
     private static async Task ProblemsAreAsync(Cluster cluster, params string[] codes)
     {
+        // This story needs fencing=dont-care for its split brain, and the status warns of that throughout.
+        codes = [.. codes, "MK-STORAGE-UNSAFE"];
         await cluster.WaitForAsync(
             s => s.Problems.Where(p => p.About?.Kind == "Resource").Select(p => p.Code).Order().SequenceEqual(codes),
             $"the problems [{string.Join(", ", codes)}]");
