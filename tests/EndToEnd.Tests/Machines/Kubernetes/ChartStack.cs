@@ -140,7 +140,8 @@ internal sealed partial class ChartStack : ClusterStack
             .Unwrap();
         var witness = Lab["witness"];
         await RunHereAsync(
-            "cp", "-R", Path.Combine(Cluster.Admin.Host.Home, "pki", witness.Name, "."), Path.Combine(witness.Home, "etc"));
+            "cp", "-R", Path.Combine(Cluster.Admin.Host.Home, "pki", witness.Name, "."),
+            Path.Combine(witness.Home, "etc"));
         await StartAsync(
             ClusterPrograms.Core, "--config", "/etc/microkernel/microkerneld.yaml", "--raft-heartbeat", "500ms",
             "--raft-election", "5s");
