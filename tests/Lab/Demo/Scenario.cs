@@ -32,6 +32,7 @@ public static class Scenario
 
         narrator.Say($"Booting {string.Join(", ", cluster.Nodes.Keys)}: on each the core and its drivers"
             + (store == ClusterStore.Etcd ? ", and an etcd that keeps their state." : "."));
+        narrator.Say(store == ClusterStore.Etcd ? "mkctl init --member ..." : "mkctl init, and mkctl join on the rest");
         await cluster.FormAsync();
         var status = await cluster.StatusAsync(cluster.Observer.Name);
         narrator.Say($"The cluster is quorate; {status.Leader} leads.");

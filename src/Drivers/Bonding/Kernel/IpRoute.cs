@@ -4,15 +4,14 @@ using Microkernel.Driver;
 namespace Microkernel.Drivers.Bonding.Kernel;
 
 /// <summary>The programs of iproute2, which speak netlink for us.</summary>
+/// <remarks>Only the operation's timeout limits them, since a busy host may take long to load a module.</remarks>
 internal static class IpRoute
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
-
     /// <summary>Links, addresses and routes.</summary>
-    public static HostTool Ip { get; } = new("ip", "iproute2", Timeout);
+    public static HostTool Ip { get; } = new("ip", "iproute2", Timeout.InfiniteTimeSpan);
 
     /// <summary>What is particular to bridges.</summary>
-    public static HostTool Bridge { get; } = new("bridge", "iproute2", Timeout);
+    public static HostTool Bridge { get; } = new("bridge", "iproute2", Timeout.InfiniteTimeSpan);
 
     /// <summary>Changes something.</summary>
     /// <exception cref="ResourceActionException">It was refused.</exception>

@@ -13,7 +13,7 @@ internal sealed class InterfaceSetup(InterfaceSettings wanted)
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
-    private static readonly HostTool Modprobe = new("modprobe", "kmod", TimeSpan.FromSeconds(10));
+    private static readonly HostTool Modprobe = new("modprobe", "kmod", Timeout.InfiniteTimeSpan);
 
     private readonly KernelInterface _device = new(wanted.Device);
 
