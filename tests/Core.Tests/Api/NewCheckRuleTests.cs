@@ -32,7 +32,7 @@ public sealed class NewCheckRuleTests
     [Fact]
     public void Address_ThatWasDeletedAndHasNotStoppedYet_CanBeCreatedAgain()
     {
-        var deleted = Snapshots.Online("a").Run("a", "front");
+        var deleted = _serving with { Objects = Snapshots.Online("a", "b").Objects };
 
         Assert.Null(NewCheckRule.Check(deleted, Tied(Checked(deleted.Resources("front")))));
     }
