@@ -82,7 +82,9 @@ public sealed class StorageAlertsTests : MachineTest
         spec: { resource: map, node: n2, score: INFINITY, discovery: Exclusive }
         """;
 
+    /// <summary>The split brain is made by forcing a second primary.</summary>
     [Fact(Explicit = true)]
+    [Expects(Harm.SecondCopy)]
     public async Task Alerts_OfDisksAndLinks_Fire()
     {
         Assert.SkipWhen(ClusterPrograms.Missing() is not null, ClusterPrograms.Missing() ?? "");
@@ -150,10 +152,10 @@ public sealed class StorageAlertsTests : MachineTest
     /// <summary>Waits until the status lists these problems of resources, and no others.</summary>
     private static async Task ProblemsAreAsync(Cluster cluster, params string[] codes)
     {
-        // This story needs fencing=dont-care for its split brain, and the status warns of that throughout.
-        codes = [.. codes, "MK-STORAGE-UNSAFE"];
+        // This story needs fencing=dont-care for its split brain, and the status warns of that while DRBD is well.
         await cluster.WaitForAsync(
-            s => s.Problems.Where(p => p.About?.Kind == "Resource").Select(p => p.Code).Order().SequenceEqual(codes),
+            s => s.Problems.Where(p => p.About?.Kind == "Resource").Select(p => p.Code)
+                .Where(code => code != "MK-STORAGE-UNSAFE").Order().SequenceEqual(codes),
             $"the problems [{string.Join(", ", codes)}]");
         var shown = await cluster[CoreConfiguration.Witness].MkctlAsync("status");
         TestContext.Current.TestOutputHelper?.WriteLine(shown.Output);
