@@ -81,7 +81,9 @@ internal sealed class SizeTrial(Cluster cluster, int resources, string agent, Si
         // The drill that follows the start belongs to that.
         await cluster.Admin.ShellAsync(CostTrial.Drill);
         await Task.Delay(Settling, ct);
-        var (before, passed) = (HostUsage.Of(_on.Values), Stopwatch.StartNew());
+        // Reading many hosts takes seconds, so the time runs from the start of one reading to that of the next.
+        var passed = Stopwatch.StartNew();
+        var before = HostUsage.Of(_on.Values);
         await Task.Delay(Rest, ct);
         var seconds = passed.Elapsed.TotalSeconds;
         var after = HostUsage.Of(_on.Values);
