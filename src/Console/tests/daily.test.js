@@ -160,7 +160,8 @@ const tasks = {
     await panel("Failures").waitFor();
     await open("Overview");
     await sees(/^broken (has failed|had failures)/, panel("Problems"));
-    assert.doesNotMatch(await main().innerText(), /OCF_|mkctl/);
+    await sees(/cannot touch/, panel("Problems"));
+    assert.doesNotMatch(await main().innerText(), /mkctl/);
     await picture(page, "real-failure");
     assert.deepEqual(await listed(() => main().getByLabel("Resources to show").selectOption("attention")), ["broken"]);
     await choose("broken", "Clear failures");

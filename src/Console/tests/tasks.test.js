@@ -98,7 +98,11 @@ test("a wrong parameter is refused at its field, a doubtful one is named there",
     .getByText(/more, which have defaults/)
     .click();
   await fill({ ip: "10.1.4.150", arp_count: "often" });
-  await helpAt("arp_count").getByText("expected a whole number").waitFor();
+  await main().getByText("could not start again").waitFor();
+  assert.ok(await button("Apply").isDisabled());
+  // The agent does not check this one itself.
+  await fill({ arp_count: "5", arp_count_refresh: "often" });
+  await helpAt("arp_count_refresh").getByText("expected a whole number").waitFor();
   await picture(page, "real-change", {});
 });
 
