@@ -10,15 +10,15 @@ namespace Microkernel.EndToEnd.Tests.Released;
 
 /// <summary>
 /// Upgrades running clusters of the released versions. Each has a web service and a promotable clone, and the last
-/// two also have a renamed resource.
+/// three also have a renamed resource.
 /// </summary>
 public sealed class RollingUpgradeTests : ClusterTest
 {
-    private const string Latest = "f2092095";
+    private const string Latest = "2562fa80";
 
     private ReleasedStack _release = null!;
 
-    public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", "ac4a3868", Latest];
+    public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", "ac4a3868", "f2092095", Latest];
 
     [Theory]
     [MemberData(nameof(Versions))]
