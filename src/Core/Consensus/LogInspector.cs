@@ -35,7 +35,7 @@ public sealed class LogInspector
     /// <exception cref="IOException">A process uses the directory, or it cannot be read.</exception>
     public static LogReport Read(string directory, ulong from = 1, ulong through = 0)
     {
-        var log = Path.Combine(directory, DataDirectory.LogName);
+        var log = Path.Combine(directory, DataNames.Log);
         if (!Directory.Exists(log))
         {
             throw new DirectoryNotFoundException($"{directory} is no member's data directory: it has no '{log}'.");
@@ -49,7 +49,7 @@ public sealed class LogInspector
     {
         Try(() => _report.Identity = DataDirectory.ReadIdentity(_files, _directory));
         var metadata = ReadSnapshot();
-        var log = Path.Combine(_directory, DataDirectory.LogName);
+        var log = Path.Combine(_directory, DataNames.Log);
         var names = _files.ListFiles(log)
             .Where(name => name.EndsWith(WriteAheadLog.Extension, StringComparison.Ordinal)).ToList();
         foreach (var name in names)
@@ -68,7 +68,7 @@ public sealed class LogInspector
 
     private SnapshotMetadata? ReadSnapshot()
     {
-        var directory = Path.Combine(_directory, DataDirectory.SnapshotName);
+        var directory = Path.Combine(_directory, DataNames.Snapshots);
         if (!Directory.Exists(directory))
         {
             return null;

@@ -10,7 +10,7 @@ internal static class LogDirectory
     /// <summary>Reads a directory: consensus' own, or the core's data directory around it.</summary>
     public static LogReport Read(string directory, ulong from = 1, ulong through = 0)
     {
-        var inner = Path.Combine(directory, "raft");
+        var inner = Path.Combine(directory, DataNames.Raft);
         try
         {
             return LogInspector.Read(Directory.Exists(inner) ? inner : directory, from, through);

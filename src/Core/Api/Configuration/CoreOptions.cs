@@ -1,4 +1,5 @@
 using System.Net;
+using Microkernel.Consensus;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Security.Tls;
@@ -19,7 +20,7 @@ public sealed class CoreOptions : KernelOptions
     public string DataDirectory { get; set; } = "";
 
     /// <summary>The part of <see cref="DataDirectory"/> that is Raft's.</summary>
-    public string LogDirectory => Path.Combine(DataDirectory, "raft");
+    public string LogDirectory => Path.Combine(DataDirectory, DataNames.Raft);
 
     /// <summary>Whether <see cref="DataDirectory"/> is lost with the power; null: as its file system shows.</summary>
     public bool? DataDirectoryIsInMemory { get; set; }

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Api.Configuration;
+using Microkernel.Consensus;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -15,7 +16,7 @@ namespace Microkernel.Api.Security;
 internal sealed class RevocationKeeper(
     CoreOptions options, IQuorum quorum, StateWriter writer, KernelContext kernel, TimeProvider time) : Controller
 {
-    private readonly string _file = Path.Combine(options.DataDirectory, "revocations");
+    private readonly string _file = Path.Combine(options.DataDirectory, DataNames.Revocations);
     private Rows<string, TokenRecord> _tokens = Rows<string, TokenRecord>.Empty;
     private KeptRevocations? _kept;
 

@@ -13,12 +13,6 @@ namespace Microkernel.Consensus.Hosting;
 /// </summary>
 internal sealed class DataDirectory : IDisposable
 {
-    public const string LogName = "wal";
-    public const string SnapshotName = "snapshots";
-    private const string IdentityFile = "identity";
-    private const string LockFile = "lock";
-    private const string RefusalFile = "refused";
-
     /// <summary>EWOULDBLOCK, by which .NET says that another process has locked a file.</summary>
     private const int WouldBlock = 11;
 
@@ -39,9 +33,9 @@ internal sealed class DataDirectory : IDisposable
 
     public string Path { get; }
 
-    public string LogPath => System.IO.Path.Combine(Path, LogName);
+    public string LogPath => System.IO.Path.Combine(Path, DataNames.Log);
 
-    public string SnapshotPath => System.IO.Path.Combine(Path, SnapshotName);
+    public string SnapshotPath => System.IO.Path.Combine(Path, DataNames.Snapshots);
 
     public Identity Identity { get; }
 
@@ -59,14 +53,14 @@ internal sealed class DataDirectory : IDisposable
         try
         {
             var found = files.ListFiles(options.DataDirectory);
-            if (found.Contains(RefusalFile))
+            if (found.Contains(DataNames.Refusal))
             {
-                var reason = File.ReadAllText(System.IO.Path.Combine(options.DataDirectory, RefusalFile));
+                var reason = File.ReadAllText(System.IO.Path.Combine(options.DataDirectory, DataNames.Refusal));
                 throw new IOException($"{options.DataDirectory}: {reason}");
             }
 
-            var path = System.IO.Path.Combine(options.DataDirectory, IdentityFile);
-            var isNew = !found.Contains(IdentityFile);
+            var path = System.IO.Path.Combine(options.DataDirectory, DataNames.Identity);
+            var isNew = !found.Contains(DataNames.Identity);
             var identity = isNew ? Draw(options, time) : Read(files, path);
             if (identity.ClusterId != options.ClusterId || identity.MemberId != options.Id)
             {
@@ -91,7 +85,7 @@ internal sealed class DataDirectory : IDisposable
     public void Seal()
     {
         var body = Identity.ToByteArray();
-        var path = System.IO.Path.Combine(Path, IdentityFile);
+        var path = System.IO.Path.Combine(Path, DataNames.Identity);
         using (var file = _files.Create(path + ".tmp"))
         {
             file.Write(0, [.. BitConverter.GetBytes(Checksum.Compute(body)), .. body]);
@@ -109,7 +103,7 @@ internal sealed class DataDirectory : IDisposable
     /// </summary>
     public void Refuse(string reason)
     {
-        using (var file = _files.Create(System.IO.Path.Combine(Path, RefusalFile)))
+        using (var file = _files.Create(System.IO.Path.Combine(Path, DataNames.Refusal)))
         {
             file.Write(0, Encoding.UTF8.GetBytes(reason));
             file.Sync();
@@ -124,8 +118,8 @@ internal sealed class DataDirectory : IDisposable
     /// <exception cref="DamagedStorageException">The identity is damaged or missing.</exception>
     public static Identity ReadIdentity(IFileSystem files, string directory)
     {
-        var path = System.IO.Path.Combine(directory, IdentityFile);
-        return files.ListFiles(directory).Contains(IdentityFile)
+        var path = System.IO.Path.Combine(directory, DataNames.Identity);
+        return files.ListFiles(directory).Contains(DataNames.Identity)
             ? Read(files, path)
             : throw new DamagedStorageException(path, 0, "the identity is missing.");
     }
@@ -134,7 +128,7 @@ internal sealed class DataDirectory : IDisposable
     /// <exception cref="IOException">A process uses the directory.</exception>
     public static IDisposable? LockIfThere(string directory)
     {
-        var path = System.IO.Path.Combine(directory, LockFile);
+        var path = System.IO.Path.Combine(directory, DataNames.Lock);
         try
         {
             return File.Exists(path) ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.None) : null;
@@ -147,7 +141,7 @@ internal sealed class DataDirectory : IDisposable
 
     private static FileStream Lock(string directory)
     {
-        var path = System.IO.Path.Combine(directory, LockFile);
+        var path = System.IO.Path.Combine(directory, DataNames.Lock);
         try
         {
             return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);

@@ -30,7 +30,7 @@ internal sealed class MemberStorage : IDisposable
         var directory = DataDirectory.Open(files, options, time);
         try
         {
-            directory.Dropped.SetAside(DataDirectory.LogName, DataDirectory.SnapshotName);
+            directory.Dropped.SetAside(DataNames.Log, DataNames.Snapshots);
             var snapshots = new SnapshotStore(files, directory.SnapshotPath);
             var logOptions = new WriteAheadLogOptions
             {

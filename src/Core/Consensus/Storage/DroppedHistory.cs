@@ -12,28 +12,26 @@ namespace Microkernel.Consensus.Storage;
 /// <param name="directory">The data directory.</param>
 internal sealed class DroppedHistory(IFileSystem files, string directory)
 {
-    private const string Superseded = "superseded", Emptied = "emptied";
-
     /// <summary>The folder that keeps what was dropped for an epoch.</summary>
     public static string FolderOf(HardState restart) =>
-        string.Create(CultureInfo.InvariantCulture, $"dropped-{restart.Awaited.Recoveries[^1].Id:x16}");
+        string.Create(CultureInfo.InvariantCulture, $"{DataNames.Dropped}{restart.Awaited.Recoveries[^1].Id:x16}");
 
     /// <summary>Has the next start drop all but a hard state.</summary>
     public void Mark(HardState restart)
     {
-        using (var file = files.Create(PathOf(Superseded + ".tmp")))
+        using (var file = files.Create(PathOf(DataNames.ToBeDropped + ".tmp")))
         {
             file.Write(0, restart.ToByteArray());
             file.Sync();
         }
 
-        Rename(Superseded + ".tmp", Superseded);
+        Rename(DataNames.ToBeDropped + ".tmp", DataNames.ToBeDropped);
     }
 
     /// <summary>Moves the files of some folders away, if they are marked; before they are opened.</summary>
     public void SetAside(params string[] folders)
     {
-        if (Read(Superseded) is not { } restart)
+        if (Read(DataNames.ToBeDropped) is not { } restart)
         {
             return;
         }
@@ -51,7 +49,7 @@ internal sealed class DroppedHistory(IFileSystem files, string directory)
             files.SyncDirectory(from);
         }
 
-        Rename(Superseded, Emptied);
+        Rename(DataNames.ToBeDropped, DataNames.Emptied);
     }
 
     /// <summary>
@@ -59,13 +57,13 @@ internal sealed class DroppedHistory(IFileSystem files, string directory)
     /// </summary>
     public HardState? Begin(WriteAheadLog log)
     {
-        if (Read(Emptied) is not { } restart)
+        if (Read(DataNames.Emptied) is not { } restart)
         {
             return null;
         }
 
         log.Append(new LogFrame { HardState = restart });
-        files.Delete(PathOf(Emptied));
+        files.Delete(PathOf(DataNames.Emptied));
         files.SyncDirectory(directory);
         return restart;
     }

@@ -1,3 +1,4 @@
+using Microkernel.Consensus;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Security.Certificates;
 
@@ -9,7 +10,7 @@ namespace Microkernel.Core.Configuration;
 /// </summary>
 internal static class MemberFile
 {
-    public static string PathIn(string dataDirectory) => Path.Combine(dataDirectory, "member.yaml");
+    public static string PathIn(string dataDirectory) => Path.Combine(dataDirectory, DataNames.Member);
 
     /// <summary>Whether a setting is taken from this file.</summary>
     public static bool Has(CoreSetting setting) =>

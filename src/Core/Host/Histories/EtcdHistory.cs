@@ -1,6 +1,7 @@
 using System.Globalization;
 using Etcdserverpb;
 using Grpc.Core;
+using Microkernel.Consensus;
 using Microkernel.Core.Hosting;
 using Microkernel.Kernel.State;
 using Microkernel.Security.Certificates;
@@ -19,7 +20,7 @@ internal sealed class EtcdHistory(IKeyValueStore store, string dataDirectory, Ti
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly string _file = Path.Combine(dataDirectory, "etcd-revision");
+    private readonly string _file = Path.Combine(dataDirectory, DataNames.EtcdRevision);
     private readonly TaskCompletionSource _checked = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private List<string> _names = [];
     private long _revision;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Microkernel.Api.Configuration;
+using Microkernel.Consensus;
 using Microkernel.Core.Rejoining;
 
 namespace Microkernel.Core.Histories;
@@ -11,14 +12,13 @@ namespace Microkernel.Core.Histories;
 /// </summary>
 internal sealed class LogStamp(CoreOptions options)
 {
-    private const string Name = "log-stamp";
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
 
-    private string BesideLog => Path.Combine(options.LogDirectory, Name);
+    private string BesideLog => Path.Combine(options.LogDirectory, DataNames.LogStamp);
 
-    private string BesideKeys => Path.Combine(options.Pki.Path, Name);
+    private string BesideKeys => Path.Combine(options.Pki.Path, DataNames.LogStamp);
 
     /// <exception cref="IOException">The log is older than it has been.</exception>
     public void Check()

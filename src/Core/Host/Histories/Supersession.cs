@@ -2,6 +2,7 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
+using Microkernel.Consensus;
 using Microkernel.Core.Rejoining;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Node.V1;
@@ -22,7 +23,7 @@ internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeP
     private readonly string _token = ClusterToken.Read(options.DataDirectory) ?? "";
 
     /// <summary>The mark goes wherever the log is moved.</summary>
-    private string Mark => Path.Combine(options.LogDirectory, "superseded");
+    private string Mark => Path.Combine(options.LogDirectory, DataNames.RestoredElsewhere);
 
     /// <summary>Throws if this log is superseded. A member that does not answer says nothing.</summary>
     /// <param name="members">Whom to ask.</param>
@@ -60,6 +61,7 @@ internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeP
     /// <returns>Whether it had to wait, after which the settings and keys may be new.</returns>
     public async Task<bool> WaitAsync(CancellationToken ct)
     {
+        RenameEarlierMark();
         if (!File.Exists(Mark))
         {
             return false;
@@ -80,6 +82,20 @@ internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeP
         }
 
         return true;
+    }
+
+    /// <summary>
+    /// Version 0.3.0 gave this mark the name of Raft's own. This one begins with a node's name, and Raft's with the
+    /// tag of a field of <c>HardState</c>, none of which is a letter or a digit.
+    /// </summary>
+    private void RenameEarlierMark()
+    {
+        var earlier = Path.Combine(options.LogDirectory, DataNames.ToBeDropped);
+        if (File.Exists(earlier) && File.ReadAllBytes(earlier) is [var first, ..]
+            && char.IsAsciiLetterOrDigit((char)first))
+        {
+            File.Move(earlier, Mark, overwrite: true);
+        }
     }
 
     private static string Reason(string node) =>

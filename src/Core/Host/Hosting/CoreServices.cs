@@ -3,6 +3,7 @@ using Microkernel.Api;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
 using Microkernel.Api.StatusReporting;
+using Microkernel.Consensus;
 using Microkernel.Core.Drivers;
 using Microkernel.Core.Drivers.Supervision;
 using Microkernel.Core.Drivers.Swapping;
@@ -80,14 +81,14 @@ internal static class CoreServices
             new ClaimFolder(Path.Join(Path.GetDirectoryName(options.Socket), "claims", self.Node)));
         services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));
         services.AddSingleton<IDriverSockets>(_ => new DriverDirectory(options.DriverDirectory, time));
-        services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, "self-fencing"), time));
+        services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, DataNames.SelfFencing), time));
         services.AddSingleton<Func<IWatchdogDevice>>(() => LinuxWatchdog.Open(
             options.Watchdog, options.WatchdogTimeout));
         services.AddSingleton(provider => new ControlGroups(provider.GetRequiredService<ILogger<ControlGroups>>()));
         services.AddSingleton(new SwapPolicy(options.SwapsDriversByItself));
         services.AddSingleton(new DriverDemand(SidecarClients.NeededBy));
         services.AddSingleton(new SupervisorOptions(
-            options.DriverManifests, Path.Combine(options.DataDirectory, "driver-versions"),
+            options.DriverManifests, Path.Combine(options.DataDirectory, DataNames.DriverVersions),
             SupervisorOptions.LookIntervalDefault));
     }
 

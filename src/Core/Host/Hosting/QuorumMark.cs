@@ -13,7 +13,7 @@ internal sealed class QuorumMark(string dataDirectory, string runDirectory, stri
 {
     private readonly string _mark = Path.Combine(runDirectory, "had-quorum");
     private readonly string _meeting = Path.Combine(runDirectory, "met-peer");
-    private readonly string _isKept = Path.Combine(dataDirectory, "marks-quorum");
+    private readonly string _isKept = Path.Combine(dataDirectory, DataNames.MarksQuorum);
 
     /// <summary>Tells, at a start, whether the host was off since the mark was set.</summary>
     public bool WasOff()

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using Microkernel.Api.Configuration;
 using Microkernel.Api.Security;
+using Microkernel.Consensus;
 using Microkernel.Kernel.Threading;
 using Microkernel.Linux;
 
@@ -18,7 +19,7 @@ internal static class CloneGuard
     /// <summary>Returns when this host may use its data directory. Until then it tells the others why not.</summary>
     public static async Task WaitAsync(CoreOptions options, TimeProvider time, CancellationToken ct)
     {
-        var file = Path.Combine(options.DataDirectory, "network-cards");
+        var file = Path.Combine(options.DataDirectory, DataNames.NetworkCards);
         var reason = $"it seems to be a clone, as it has neither an address nor a network card of {options.Node}. "
             + $"Switch a clone off. If this is the original on new hardware, delete {file}";
         using var notice = new SystemdNotice();

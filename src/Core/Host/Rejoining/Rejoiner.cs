@@ -17,7 +17,8 @@ internal sealed partial class Rejoiner(TimeProvider time, ILogger<Rejoiner> logg
     private static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(1), CheckInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>Whether the data directory belongs to a member.</summary>
-    public static bool HasLog(CoreOptions options) => File.Exists(Path.Combine(options.LogDirectory, "identity"));
+    public static bool HasLog(CoreOptions options) =>
+        File.Exists(Path.Combine(options.LogDirectory, DataNames.Identity));
 
     /// <summary>Whether the node has to ask the cluster for a member before it starts.</summary>
     /// <exception cref="CoreOptionsException">It could never start.</exception>
@@ -40,7 +41,7 @@ internal sealed partial class Rejoiner(TimeProvider time, ILogger<Rejoiner> logg
         {
             throw new CoreOptionsException(
                 $"pki-dir = '{options.Pki.Path}' is in memory and data-dir is not, so the next boot would find a log "
-                + $"without keys: set pki-dir to {Path.Combine(options.DataDirectory, "pki")}");
+                + $"without keys: set pki-dir to {Path.Combine(options.DataDirectory, DataNames.Pki)}");
         }
 
         if (options.InitialCluster.Count == 0 || KnownMembers.Others(options).Count > 0

@@ -1,5 +1,6 @@
 using Etcdserverpb;
 using Microkernel.Api.Configuration;
+using Microkernel.Consensus;
 using Microkernel.Core.Configuration;
 using Microkernel.Core.Hosting;
 using Microkernel.Core.Rejoining;
@@ -77,8 +78,8 @@ internal sealed class Restoration(CoreOptions options, OpenedBackup backup, Text
         _trust.Check(mayIssue: true);
         CheckReplaceable(token);
         var state = backup.File.ForNewHistory(Hold());
-        var draft = Path.Combine(options.DataDirectory, $"draft{_suffix}");
-        var lastState = Path.Combine(options.DataDirectory, $"state{_suffix}.mkb");
+        var draft = Path.Combine(options.DataDirectory, $"{DataNames.RestoreDraft}{_suffix}");
+        var lastState = Path.Combine(options.DataDirectory, $"{DataNames.StateBeforeRestore}{_suffix}.mkb");
         Directory.CreateDirectory(draft);
         try
         {

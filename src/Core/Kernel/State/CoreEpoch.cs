@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microkernel.Consensus;
 
 namespace Microkernel.Kernel.State;
 
@@ -16,7 +17,7 @@ internal static class CoreEpoch
     public static ulong Raise(string dataDirectory, TimeProvider time, ulong above = 0)
     {
         Directory.CreateDirectory(dataDirectory);
-        var path = Path.Combine(dataDirectory, "core-epoch");
+        var path = Path.Combine(dataDirectory, DataNames.CoreEpoch);
         var last = (ulong)Math.Max(0, time.GetUtcNow().ToUnixTimeSeconds());
         if (File.Exists(path) &&
             !ulong.TryParse(File.ReadAllText(path).Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out last))

@@ -1,3 +1,5 @@
+using Microkernel.Consensus;
+
 namespace Microkernel.Store.Backups;
 
 /// <summary>
@@ -6,7 +8,6 @@ namespace Microkernel.Store.Backups;
 /// </summary>
 public static class ClusterToken
 {
-    private const string FileName = "cluster-token";
     private const int LengthMax = 64;
 
     /// <summary>Returns the id of the cluster that a data directory belongs to.</summary>
@@ -20,7 +21,7 @@ public static class ClusterToken
     /// <exception cref="InvalidDataException">The token's file holds something else.</exception>
     public static string? Read(string dataDirectory)
     {
-        string path = Path.Combine(dataDirectory, FileName);
+        string path = Path.Combine(dataDirectory, DataNames.ClusterToken);
         if (!File.Exists(path))
         {
             return null;
@@ -41,7 +42,7 @@ public static class ClusterToken
     /// <summary>Writes the token, durably.</summary>
     public static void Write(string dataDirectory, string token)
     {
-        string path = Path.Combine(dataDirectory, FileName);
+        string path = Path.Combine(dataDirectory, DataNames.ClusterToken);
         using (var file = new FileStream(path + ".tmp", FileMode.Create))
         {
             file.Write(System.Text.Encoding.ASCII.GetBytes(token + "\n"));

@@ -9,8 +9,6 @@ public static class StoreRestore
     /// <summary>The part of a backup's checksum that is the token where the operator gives none.</summary>
     private const int TokenDigits = 16;
 
-    private const string RevisionFile = "restored-revision";
-
     /// <summary>Returns the token that a backup gets where the operator gives none.</summary>
     public static string TokenOf(BackupFile backup) => backup.Sha256[..TokenDigits];
 
@@ -20,7 +18,7 @@ public static class StoreRestore
     /// <summary>Returns the revision of the backup that a member's data directory was made of; 0 for none.</summary>
     public static long RevisionIn(string dataDirectory)
     {
-        string path = Path.Combine(dataDirectory, RevisionFile);
+        string path = Path.Combine(dataDirectory, DataNames.RestoredRevision);
         return !File.Exists(path) ? 0
             : long.TryParse(File.ReadAllText(path), CultureInfo.InvariantCulture, out long revision) ? revision
             : throw new IOException($"{path}: expected a number.");
@@ -72,7 +70,7 @@ public static class StoreRestore
         // The revision is on the disk before the directory can be used.
         void WriteState(Stream state)
         {
-            using var file = File.Create(Path.Combine(options.DataDirectory, RevisionFile));
+            using var file = File.Create(Path.Combine(options.DataDirectory, DataNames.RestoredRevision));
             file.Write(System.Text.Encoding.ASCII.GetBytes($"{backup.Revision}\n"));
             file.Flush(flushToDisk: true);
             backup.WriteTo(state);
