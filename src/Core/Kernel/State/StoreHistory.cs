@@ -38,9 +38,9 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
     public ByteString? ValueOf(KeyValue pair) =>
         pair.ModRevision > log.RestoredRevision ? pair.Value
         : IsUnder(pair, Observations) ? null
-        : IsUnder(pair, Tables.Attributes) && !Outlasts(AttributeRecord.Parser.ParseFrom(pair.Value)) ? null
+        : AttributeIn(pair) is { Lasting: false } ? null
         : IsUnder(pair, Tables.Members) ? Forget(MemberRecord.Parser.ParseFrom(pair.Value)).ToByteString()
-        : WithoutRequest(pair);
+        : Outlasting(pair);
 
     /// <summary>Whether the store has gone back in time, and still has the name of the earlier history.</summary>
     public bool IsDue(ClusterSnapshot snapshot) =>
@@ -59,11 +59,16 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         }
 
         var isRecovered = IsRecovered(snapshot);
+        if (isRecovered)
+        {
+            await RevokeLeasesAsync(ct);
+        }
+
         var root = ByteString.CopyFromUtf8(Table.Root);
         var stored = await store.RangeAsync(new RangeRequest { Key = root, RangeEnd = KeyPrefix.EndOf(root) }, ct);
         foreach (var pair in stored.Kvs)
         {
-            var value = isRecovered && pair.ModRevision > log.RestoredRevision ? WithoutRequest(pair) : ValueOf(pair);
+            var value = isRecovered && pair.ModRevision > log.RestoredRevision ? Outlasting(pair) : ValueOf(pair);
             if (value != pair.Value)
             {
                 var key = pair.Key.ToStringUtf8();
@@ -90,14 +95,27 @@ internal sealed class StoreHistory(IKeyValueStore store, IMemberLog log)
         return beginning;
     }
 
-    /// <summary>Drivers compare their lasting records with the history's name. OCF agents know no histories.</summary>
-    private static bool Outlasts(AttributeRecord attribute) => attribute is { Lasting: true, Driver: not "ocf" };
+    /// <summary>A lock may have gone to another holder. A restore writes its first snapshot without leases.</summary>
+    private async Task RevokeLeasesAsync(CancellationToken ct)
+    {
+        foreach (var lease in (await store.LeaseLeasesAsync(new(), ct)).Leases)
+        {
+            await store.LeaseRevokeAsync(new() { ID = lease.ID }, ct);
+        }
+    }
+
+    private static AttributeRecord? AttributeIn(KeyValue pair) =>
+        IsUnder(pair, Tables.Attributes) ? AttributeRecord.Parser.ParseFrom(pair.Value) : null;
 
     private bool IsRecovered(ClusterSnapshot snapshot) => snapshot.Leader?.Term < log.RecoveredTerm;
 
-    /// <summary>That a node is to leave is a request too, although it is part of a declaration.</summary>
-    private static ByteString? WithoutRequest(KeyValue pair) =>
-        IsUnder(pair, Requests) ? null
+    /// <summary>What is left of a value in any store that has gone back, by a restore or by a recovery.</summary>
+    /// <remarks>
+    /// That a node is to leave is a request too, although it is part of a declaration. Drivers compare their lasting
+    /// attributes with the history's name, but OCF agents know no histories.
+    /// </remarks>
+    private static ByteString? Outlasting(KeyValue pair) =>
+        IsUnder(pair, Requests) || AttributeIn(pair) is { Lasting: true, Driver: "ocf" } ? null
         : IsUnder(pair, Tables.Objects) && Object.Parser.ParseFrom(pair.Value) is { Node.Leave: true } leaving
             ? new Object(leaving) { Node = { Leave = false } }.ToByteString()
         : pair.Value;
