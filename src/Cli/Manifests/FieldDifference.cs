@@ -11,7 +11,7 @@ public sealed record FieldDifference(string Path, string? Old, string? New)
 {
     /// <summary>What changes by itself with each change.</summary>
     private static readonly string[] Kept =
-        ["apiVersion", "metadata.revision", "metadata.generation", "metadata.created"];
+        ["apiVersion", "metadata.revision", "metadata.generation", "metadata.created", "metadata.manifestHolds"];
 
     /// <summary>Finds the differences, in the order of the manifest.</summary>
     /// <param name="old">As it was; null where it did not exist.</param>

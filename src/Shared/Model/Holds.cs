@@ -36,14 +36,17 @@ public static class Holds
     {
         var meta = next.Metadata;
         var owned = before is null ? meta.Holds.ToList() : [.. before.Metadata.Holds.Intersect(On(before))];
+        var earlier = before is null ? [] : On(before).ToList();
+        var ofManifests = earlier.Intersect(before?.Metadata.ManifestHolds ?? []).Except(owned).ToList();
         var kept = new List<string>();
         if (before is not null && meta.Revision > 0)
         {
-            owned.AddRange(On(next).Except(On(before)));
+            owned.AddRange(On(next).Except(earlier));
         }
         else if (before is not null)
         {
-            kept.AddRange(owned.Intersect(Unset(next)).Except(meta.EndedHolds));
+            // A hold of an earlier version is in neither list.
+            kept.AddRange(earlier.Except(ofManifests).Intersect(Unset(next)).Except(meta.EndedHolds));
             foreach (var field in FieldsOf(next).Where(one => kept.Contains(one.JsonName)))
             {
                 field.Accessor.SetValue(next.Spec(), Values[field.JsonName]);
@@ -55,6 +58,8 @@ public static class Holds
         meta.EndedHolds.Clear();
         meta.Holds.Clear();
         meta.Holds.Add(On(next).Intersect(owned));
+        meta.ManifestHolds.Clear();
+        meta.ManifestHolds.Add(On(next).Except(owned).Except(earlier.Except(ofManifests)));
         return kept;
     }
 

@@ -12,7 +12,7 @@ export interface Difference {
 }
 
 /** What changes by itself with each change. */
-const own = new Set(["metadata.revision", "metadata.generation", "metadata.created"]);
+const own = new Set(["metadata.revision", "metadata.generation", "metadata.created", "metadata.manifestHolds"]);
 
 export function differencesOf(before: Declared | undefined, after: Declared | undefined): Difference[] {
   const [old, now] = [before, after].map((one) => new Map(one ? leaves(manifestOf(one), "") : [])) as [

@@ -66,7 +66,7 @@ function keysIn(path: readonly string[], document: string, { agent }: Known): Su
   }
   if (field?.fieldKind === "list" && !type) return valuesOf(path, document, { agents: [], agent });
   return (type?.fields ?? [])
-    .filter((one) => !["generation", "revision", "created", "holds", "endedHolds"].includes(one.jsonName))
+    .filter((one) => !["generation", "revision", "created", "holds", "endedHolds", "manifestHolds"].includes(one.jsonName))
     .map((one) => ({ text: `${one.jsonName}:`, detail: `${isRequired(one) ? "needed: " : ""}${formOf(one)}` }));
 }
 

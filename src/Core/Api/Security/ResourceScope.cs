@@ -97,6 +97,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
         copy.Metadata.Revision = 0;
         copy.Metadata.Generation = 0;
         copy.Metadata.Created = null;
+        copy.Metadata.ManifestHolds.Clear();
         if (copy.Resource is { TargetRole: TargetRole.Started or TargetRole.Stopped })
         {
             copy.Resource.TargetRole = TargetRole.Unspecified;

@@ -38,6 +38,7 @@ internal static class ApiSurface
         ["ObjectMeta.generation"] = Stamped,
         ["ObjectMeta.created"] = Stamped,
         ["ObjectMeta.holds"] = Stamped,
+        ["ObjectMeta.manifest_holds"] = "the cluster sets it",
         ["ObjectMeta.ended_holds"] = "an edit with a revision has the same effect, and is drawn",
         ["CleanupRequest.confirm_stopped"] = "it is an operator's word, which may be false; a scenario plays it",
     };
