@@ -15,6 +15,7 @@ internal sealed class MemberRecorder(
 {
     private readonly long _leadingSince = time.GetTimestamp();
     private readonly Dictionary<string, TimeSpan> _lastSilentAt = [];
+    private readonly JointStart _jointStart = new();
 
     /// <summary>The evidence has changed.</summary>
     public void Watch(Triggers on) => on
@@ -111,8 +112,12 @@ internal sealed class MemberRecorder(
         snapshot.FenceRequests.GetValueOrDefault(node) is { BootId: [_, ..] requested }
         && snapshot.Reports.GetValueOrDefault(node) is { BootId: [_, ..] present } && present != requested;
 
-    private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot) =>
-        [.. MembershipPolicy.Evaluate(InputOf(snapshot)).Where(change => !AdmitsReplacedMachine(change))];
+    private IReadOnlyList<MemberChange> Judge(ClusterSnapshot snapshot)
+    {
+        var input = InputOf(snapshot);
+        var changes = _jointStart.Filter(input, MembershipPolicy.Evaluate(input));
+        return [.. changes.Where(change => !AdmitsReplacedMachine(change))];
+    }
 
     /// <summary>The last report of a machine can be committed after the machine was taken out of the cluster.</summary>
     private bool AdmitsReplacedMachine(MemberChange change) =>
