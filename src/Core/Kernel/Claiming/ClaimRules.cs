@@ -31,7 +31,7 @@ internal static class ClaimRules
         { Unconfirmed: true, State: RecordedState.StopFailed } when IsRefusal(record.LastFailure) => ClaimState.Refused,
         { Unconfirmed: true, State: RecordedState.StopFailed or RecordedState.Unspecified } => ClaimState.Unbound,
         { Unconfirmed: true } => ClaimState.Unconfirmed,
-        _ when HasFailedUnderManagement(record) => ClaimState.Failed,
+        _ when record.NeedsStop || HasFailedUnderManagement(record) => ClaimState.Failed,
         { Kept: KeptClaim.Tested } when !ActiveState.IsPossible(record) => ClaimState.Tested,
         _ when !ActiveState.IsPossible(record) => ClaimState.Reserved,
         { Agent: "" } => ClaimState.Unprobed,
@@ -42,6 +42,14 @@ internal static class ClaimRules
     public static bool IsReleasedBy(ClaimEvent happened, ResourceRecord record, string bootId) =>
         StaleRecordFilter.IsOfOtherBoot(record, bootId)
         || !Table.TryGetValue(StateOf(record), out var rule) || rule.ReleasedBy.Contains(happened);
+
+    /// <summary>
+    /// Whether a failed claim outlasts a change of its record that may forget the failure, such as a cleanup. A start
+    /// that the agent has refused has left nothing to stop.
+    /// </summary>
+    public static bool StillNeedsStop(ResourceRecord before, ResourceRecord after, string bootId) =>
+        !IsReleasedBy(NotFound, before, bootId) && Claims.IsMade(after) && after.State != RecordedState.Started
+        && !(before.LastFailure is { Operation: "start" } && IsRefusal(before.LastFailure));
 
     /// <summary>Whether the agent is called with what is declared now, instead of the claim's definition.</summary>
     public static bool FollowsDeclaration(ResourceRecord record) =>

@@ -148,6 +148,7 @@ internal static class ResourceOutcome
         {
             next = InstanceState.Of(next).Reboot().AppliedTo(next);
             next.UnmanagedFinding = "";
+            next.NeedsStop = false;
             next.Kept = KeptClaim.Unspecified;
             if (isDeclared)
             {
@@ -171,7 +172,8 @@ internal static class ResourceOutcome
 
     /// <summary>Whether a cleanup changes a record.</summary>
     public static bool NeedsCleanup(ResourceRecord record) =>
-        record.Failures > 0 || record.FencedForStop is not null || record.LeftAt is not null || HasStaleNeeds(record);
+        record.Failures > 0 || record.FencedForStop is not null || record.LeftAt is not null || HasStaleNeeds(record)
+        || record.NeedsStop;
 
     /// <summary>The record after a cleanup. What had failed is probed again.</summary>
     public static ResourceRecord WithFailuresCleared(ResourceRecord before)

@@ -54,7 +54,8 @@ internal sealed partial class ResourceWorker(
             {
                 Write(FailureCounts.OnlyLast(record));
             }
-            else if (isStopped && record.State is RecordedState.Failed or RecordedState.StopFailed)
+            else if (isStopped
+                && (record.NeedsStop || record.State is RecordedState.Failed or RecordedState.StopFailed))
             {
                 var now = ActionContext.Of(tracker.Current, tracker.Current, instance, self, time);
                 Write(ResourceOutcome.ConfirmedStopped(record, now), ClaimEvent.Confirmed);
@@ -83,6 +84,25 @@ internal sealed partial class ResourceWorker(
             else if (definition is null && next.Kept == KeptClaim.Tested)
             {
                 Write(new(ResourceOutcome.NotKnown(next)) { Kept = KeptClaim.Unspecified });
+            }
+        });
+        await local.FlushAsync(instance, stopping);
+    }
+
+    /// <summary>The same for the promoted role of an instance that runs outside of management.</summary>
+    public async Task MarkRoleTestedAsync(bool isClaimed)
+    {
+        await HandleAsync(() =>
+        {
+            var next = Unanswered();
+            if (isClaimed && next.Kept != KeptClaim.Tested && !Claims.IncludesRole(next))
+            {
+                Write(new(next) { Kept = KeptClaim.Promoted });
+            }
+            else if (!isClaimed && Claims.IncludesRole(next))
+            {
+                var demoted = InstanceState.Of(next).Invalidate() with { Role = InstanceRole.Unpromoted };
+                Write(new(demoted.AppliedTo(next)) { Kept = KeptClaim.Unspecified });
             }
         });
         await local.FlushAsync(instance, stopping);
@@ -164,6 +184,7 @@ internal sealed partial class ResourceWorker(
     {
         Invariant.Holds(_isHandling, "a record changes only while its worker handles a message");
         ClaimRules.AssertChange(Record, cause, record, self.BootId);
+        record.NeedsStop = cause != ClaimEvent.Stopped && ClaimRules.StillNeedsStop(Record, record, self.BootId);
         local.Set(instance, record, flush);
         ScheduleMonitors();
     }
