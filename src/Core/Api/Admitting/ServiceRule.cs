@@ -13,29 +13,22 @@ internal static class ServiceRule
     public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) =>
         AgainstSecondName(before, after) ?? AgainstDeletion(before, after);
 
-    /// <summary>Two resources for one unit or script both find it running, and each may then be moved.</summary>
+    /// <summary>Two resources for one service both find it running, and each may then be moved.</summary>
     private static Objection? AgainstSecondName(ClusterSnapshot before, ClusterSnapshot after)
     {
-        var users = after.OfKind(Kind.Resource).ToLookup(one => ExclusiveUses.ServiceOf(one.Resource.Agent));
+        var known = before with { AgentTraits = after.AgentTraits };
         return (
-            from service in users
-            where service.Key is not null
-            from added in service
-            where before.Find(Kind.Resource, before.Renamed.NameOf(added.InstanceName()))?.Resource.Agent
-                != added.Resource.Agent
-            from other in service
-            where other != added && other.Resource.Parameters.Equals(added.Resource.Parameters)
-                && !IsPlacedOnPurpose(after, added.Name(), other.Name())
+            from one in Aliases.Candidates(after)
+            let earlier = Aliases.Of(known, EarlierName(one)).ToHashSet()
+            from other in Aliases.Of(after, one)
+            where !earlier.Contains(EarlierName(other))
+            let service = ServiceIdentity.Of(after.DeclarationOf(one)!.Resource, after.Agents)
             select new Objection(
-                $"{added.Name()} and {other.Name()} are the same service, {service.Key}, which could then run on two "
-                + "nodes. Keep one of them ('mkctl rename' changes a name), or clone it")).FirstOrDefault();
-    }
+                $"{one} and {other} are the same service, {service}, which could then run on two nodes. "
+                + "Keep one of them ('mkctl rename' changes a name), or clone it")).FirstOrDefault();
 
-    /// <summary>Whether they stay together, or no node is probed for both.</summary>
-    private static bool IsPlacedOnPurpose(ClusterSnapshot snapshot, string one, string other) =>
-        snapshot.OfKind(Kind.Group).Any(of => of.Group.Members.Contains(one) && of.Group.Members.Contains(other))
-        || !snapshot.Members.Keys.Any(node =>
-            Claims.IsLookedFor(snapshot, new(node, one)) && Claims.IsLookedFor(snapshot, new(node, other)));
+        string EarlierName(string name) => before.Renamed.NameOf(after.Renamed.InstanceNameOf(name));
+    }
 
     private static Objection? AgainstDeletion(ClusterSnapshot before, ClusterSnapshot after) => (
         from deleted in after.Deleted

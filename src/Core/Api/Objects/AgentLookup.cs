@@ -18,11 +18,16 @@ internal sealed class AgentLookup(NodeAgentCatalogue local, INodeClients nodes, 
     /// <summary>
     /// Finds the traits that differ from those known. A driver that declares none or does not answer changes nothing.
     /// </summary>
+    public Task<Dictionary<string, AgentTraitsInfo>> FindNewTraitsAsync(
+        ClusterSnapshot snapshot, IEnumerable<Object> changed, CancellationToken ct) =>
+        FindNewTraitsAsync(snapshot, changed.Select(one => AgentOf(snapshot, one)).OfType<string>(), ct);
+
+    /// <summary>The same by the agents' full names.</summary>
     public async Task<Dictionary<string, AgentTraitsInfo>> FindNewTraitsAsync(
-        ClusterSnapshot snapshot, IEnumerable<Object> changed, CancellationToken ct)
+        ClusterSnapshot snapshot, IEnumerable<string> agents, CancellationToken ct)
     {
         var found = new Dictionary<string, AgentTraitsInfo>();
-        foreach (var agent in changed.Select(one => AgentOf(snapshot, one)).OfType<string>().Distinct())
+        foreach (var agent in agents.Distinct())
         {
             if (await DescribeAsync(snapshot, agent, ct) is { Traits: { } traits }
                 && !traits.Equals(snapshot.Agents.Of(agent)))

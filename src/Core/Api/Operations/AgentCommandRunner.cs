@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Kernel;
+using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -55,6 +56,11 @@ internal sealed class AgentCommandRunner(
             await MarkTestedAsync(request.Resource, null);
         }
 
+        if (result.Succeeded && ManualActionPolicy.ActionOf(request) is "stop" or "demote")
+        {
+            await MarkRoleTestedAsync(request.Resource, isClaimed: false);
+        }
+
         return new InstructResourceResponse
         {
             Succeeded = result.Succeeded,
@@ -63,16 +69,24 @@ internal sealed class AgentCommandRunner(
         };
     }
 
-    /// <summary>A start claims first and compares then, so of two at the same time at least one is refused.</summary>
+    /// <summary>A start or promotion claims first and compares then, so of two at once one is refused.</summary>
     private async Task AdmitTestAsync(InstructResourceRequest request)
     {
         ManualActionPolicy.Check(tracker.Current, request, self.Node);
-        if (ManualActionPolicy.ActionOf(request) != "start")
+        var action = ManualActionPolicy.ActionOf(request);
+        if (action is not ("start" or "promote"))
         {
             return;
         }
 
+        var before = local.Find(request.Resource) ?? new();
+        var addsRole = action == "promote" && !Claims.IncludesRole(before);
         await MarkTestedAsync(request.Resource, ResourceDefinition.Declared(tracker.Current, vault, request.Resource));
+        if (addsRole)
+        {
+            await MarkRoleTestedAsync(request.Resource, isClaimed: true);
+        }
+
         try
         {
             ManualActionPolicy.Check(await writer.ReadBarrierAsync(CancellationToken.None), request, self.Node);
@@ -80,10 +94,18 @@ internal sealed class AgentCommandRunner(
         catch (RpcException)
         {
             await MarkTestedAsync(request.Resource, null);
+            if (addsRole)
+            {
+                await MarkRoleTestedAsync(request.Resource, isClaimed: false);
+            }
+
             throw;
         }
     }
 
     private Task MarkTestedAsync(string resource, ResourceDefinition? definition) =>
         kernel.InvokeAsync(() => workers.Of(resource).MarkTestedAsync(definition));
+
+    private Task MarkRoleTestedAsync(string resource, bool isClaimed) =>
+        kernel.InvokeAsync(() => workers.Of(resource).MarkRoleTestedAsync(isClaimed));
 }

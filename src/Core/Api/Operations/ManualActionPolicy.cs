@@ -38,15 +38,24 @@ internal static class ManualActionPolicy
                 $"the cluster manages {request.Resource} and would undo it: mkctl disable {request.Resource}"));
         }
 
+        var takesRole = action == "promote" && snapshot.CloneOf(request.Resource)?.Promotable is not null;
+        var promotion = new Node.V1.ExecuteRequest { Resource = request.Resource, Order = Node.V1.Order.Promote };
+        if (takesRole && new ClaimCheck(snapshot, node, promotion).AgainstClaim() is { } refusal)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition, $"{refusal.Reason}: a second primary could corrupt its data"));
+        }
+
+        var names = Aliases.Of(snapshot, request.Resource).Concat(takesRole ? [] : [request.Resource]).ToList();
         var elsewhere = ActiveState.Anywhere(snapshot)
             .Concat(snapshot.Resources.Notable
                 .Where(pair => pair.Value.Kept == Node.V1.KeptClaim.Tested && Claims.IsHeld(snapshot, pair.Key)))
-            .Where(pair => pair.Key.Node != node && InstanceNames.ResourceOf(pair.Key.Resource) == request.Resource)
+            .Where(pair => pair.Key.Node != node && names.Contains(InstanceNames.ResourceOf(pair.Key.Resource)))
             .ToList();
-        if (action == "start" && elsewhere.Count > 0)
+        if (action is "start" or "promote" && elsewhere is [var (at, _), ..])
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{request.Resource} is active on {elsewhere[0].Key.Node}: a second one could corrupt its data"));
+                $"{at.Resource} is active on {at.Node}: a second one could corrupt its data"));
         }
     }
 }

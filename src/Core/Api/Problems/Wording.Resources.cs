@@ -64,6 +64,11 @@ internal static partial class Wording
             $"{instance} is active on {nodes}.",
             "It is stopped on all and started on one; check its data.");
 
+    public static Problem SameService(string resource, string other) =>
+        ProblemKind.SameService.About("Resource", resource,
+            $"{resource} and {other} are the same service, so stopping or moving one interrupts the other.",
+            $"Keep one of them. This restarts the service once: mkctl delete resource {resource}");
+
     public static Problem StartsAtBoot(string resource, string node, string command) =>
         ProblemKind.StartsAtBoot.About("Resource", resource,
             $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",

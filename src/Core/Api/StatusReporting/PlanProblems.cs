@@ -20,6 +20,15 @@ internal static class PlanProblems
         {
             yield return Wording.ActionRefused(resource, refusal);
         }
+        foreach (var resource in Aliases.Candidates(snapshot))
+        {
+            if (Aliases.Of(snapshot, resource).FirstOrDefault(one => string.CompareOrdinal(one, resource) < 0)
+                is { } other)
+            {
+                yield return Wording.SameService(resource, other);
+            }
+        }
+
         foreach (var forgotten in snapshot.Resources.Notable.Where(pair => Claims.IsForgotten(snapshot, pair.Key))
             .GroupBy(pair => pair.Key.Node, pair => pair.Key.Resource))
         {

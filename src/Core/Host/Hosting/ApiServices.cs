@@ -39,6 +39,7 @@ internal static class ApiServices
 
         services.AddLeaderController<NodeRemovalController>();
         services.AddLeaderController<SecurityHousekeeping>();
+        services.AddLeaderController<TraitsRecorder>();
 
         services.AddSingleton<Admission>().AddSingleton<NodeSurvey>();
         services.AddSingleton<AlertReceivers>();

@@ -33,11 +33,22 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         Tables.ObjectsGuard.NotAfter(snapshot.Revision),
         Tables.Members.NotAfter(node, snapshot.Revision),
         .. (Limit is null ? Nodes.Intersect([Own.ExpectedFrom]) : Nodes).Select(Unchanged),
+        // The leader has probed for the aliases that it saw.
+        .. AliasesElsewhere.Select(at => StoreOperations.NotAfter(KeyOf(at.Node, at.Resource), action.Revision)),
     ];
 
     /// <summary>The records that decide it, and that a person or a hypervisor may have outdated at any time.</summary>
     public IEnumerable<ResourceOnNode> ToProbeFirst => InPeoplesHands.Union(PossibleArrivals)
-        .Where(rival => IsOnline(rival.Node));
+        .Union(ClaimsOfAliases.Select(alias => _at with { Node = alias.Node })).Where(rival => IsOnline(rival.Node));
+
+    private IEnumerable<ResourceOnNode> AliasesElsewhere =>
+        from alias in AddsCopy && Limit is not null ? Aliases.Of(snapshot, _resource) : []
+        from instance in snapshot.InstancesOf(alias)
+        from other in Nodes
+        where other != node
+        select new ResourceOnNode(other, instance);
+
+    private IEnumerable<ResourceOnNode> ClaimsOfAliases => AliasesElsewhere.Where(at => Claims.IsHeld(snapshot, at));
 
     private IEnumerable<ResourceOnNode> InPeoplesHands =>
         AddsCopy && Limit is not null
@@ -84,7 +95,8 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
 
     /// <summary>Returns why the action must not begin; null where it may.</summary>
     public Refusal? Judge() =>
-        AgainstRelease() ?? AgainstAction() ?? AgainstClaim() ?? AgainstPredecessor() ?? AgainstArrival();
+        AgainstRelease() ?? AgainstAction() ?? AgainstClaim() ?? AgainstPredecessor() ?? AgainstArrival()
+        ?? AgainstAlias();
 
     /// <summary>What is known of the other nodes holds only for a start with the definition of this snapshot.</summary>
     public Refusal? AgainstDefinition(ResourceRecord begun)
@@ -126,7 +138,8 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         return reason is null ? null : new Refusal(_at, reason);
     }
 
-    private Refusal? AgainstClaim()
+    /// <summary>Returns the claim of the same resource that is in the way, whoever manages it.</summary>
+    public Refusal? AgainstClaim()
     {
         if (Limit is not { } limit)
         {
@@ -146,6 +159,15 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         action.Order == Order.Start && snapshot.Find(Kind.Resource, _resource) is { } own
             ? new Predecessors(snapshot, own).Find()
             : null;
+
+    /// <summary>
+    /// Where an alias simply runs, a probe decides: it finds this resource there too, or the agent has marked a
+    /// parameter as unique that is not. Anywhere else a probe could miss it.
+    /// </summary>
+    private Refusal? AgainstAlias() => (
+        from at in ClaimsOfAliases
+        where !IsOnline(at.Node) || RecordOf(at) is not { State: RecordedState.Started, Unfinished: null }
+        select new Refusal(at, $"{at.Resource} is the same service, and may be active on {at.Node}")).FirstOrDefault();
 
     private Refusal? AgainstArrival() => (
         from at in PossibleArrivals
@@ -169,7 +191,7 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     {
         var record = RecordOf(rival);
         var isRoleKnown = record.State != RecordedState.Unspecified && Claims.IsCurrent(snapshot, rival, record);
-        return !isRoleKnown || Claims.IncludesRole(record);
+        return !isRoleKnown || Claims.IncludesRole(record) || record.Kept == KeptClaim.Tested;
     }
 
     /// <summary>

@@ -7,9 +7,9 @@ using Kind = Microkernel.V1.Object.SpecOneofCase;
 namespace Microkernel.Kernel.Claiming;
 
 /// <summary>
-/// Finds the claims of other names that a start must wait for. A claim holds the disk, address, unit or script that it
-/// was started with, even if a change has given that to another resource. What two declarations share, they share on
-/// purpose. Pure.
+/// Finds the claims of other names that a start must wait for. A claim holds the disk, address or service that it
+/// was started with, even if a change has given that to another resource. What two declarations share is left to
+/// <see cref="Aliases"/> and to validation. Pure.
 /// </summary>
 internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
 {
@@ -50,7 +50,7 @@ internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
     private static List<(string Kind, string Name)> UsesOf(ClusterSnapshot snapshot, V1.Object resource) =>
     [
         .. ExclusiveUses.Of(resource, snapshot.Agents).Select(use => (use.Kind, use.Name)),
-        .. ExclusiveUses.ServiceOf(resource.Resource.Agent) is { } service ? new[] { ("service", service) } : [],
+        .. ServiceIdentity.Of(resource.Resource, snapshot.Agents) is { } one ? new[] { ("service", one) } : [],
     ];
 
     private string? ConflictWith(string resource, ResourceRecord claim)
@@ -77,6 +77,8 @@ internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
             started.Resource.Agent = claim.Agent;
             started.Resource.Parameters.Clear();
             started.Resource.Parameters.Add(claim.Parameters);
+            started.Resource.SecretParameters.Clear();
+            started.Resource.SecretParameters.Add(claim.SecretParameters);
         }
 
         return UsesOf(snapshot, started).Intersect(_uses);

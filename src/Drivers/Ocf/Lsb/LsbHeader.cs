@@ -16,7 +16,7 @@ internal static class LsbHeader
     public static Agent Describe(string name, string path)
     {
         var actions = Actions.Select(action => new AgentAction { Name = action });
-        var agent = new Agent { Name = name, Actions = { actions } };
+        var agent = new Agent { Name = name, Actions = { actions }, Traits = ScriptIdentity.OfInitScript(path) };
         try
         {
             Read(agent, File.ReadLines(path).Take(LinesMax));

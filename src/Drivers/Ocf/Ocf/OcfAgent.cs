@@ -186,7 +186,7 @@ internal sealed class OcfAgent(
 
         // Some agents print their metadata and exit with an error where their program is not installed.
         var agent = AgentMetadata.Parse(name, result.StandardOutput);
-        agent.Traits = OcfAgentTraits.All.GetValueOrDefault(name);
+        agent.Traits = OcfAgentTraits.All.GetValueOrDefault(name) ?? ScriptIdentity.OfOcfAgent(agent, path);
         return agent;
     }
 }

@@ -28,11 +28,12 @@ internal sealed class SystemdAgent(string name, SystemdUnit unit, FailureWatch w
     {
         try
         {
-            var (summary, timeouts) = await RetryAsync(unit.DescribeAsync, QuestionPatience, cancellationToken);
+            var (own, timeouts) = await RetryAsync(unit.DescribeAsync, QuestionPatience, cancellationToken);
             return new Agent
             {
                 Name = name,
-                Summary = summary,
+                Summary = own.Description,
+                Traits = new() { AliasOf = own.Id.Length == 0 || own.Id == own.Name ? "" : $"systemd:{own.Id}" },
                 Actions =
                 {
                     new AgentAction { Name = "start", Timeout = timeouts.Start.ToDuration() },

@@ -29,7 +29,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     private bool IsTarget => name.EndsWith(UnitFiles.Target, StringComparison.Ordinal);
 
     /// <summary>Returns its text for people, and how long the cluster should wait for it.</summary>
-    public async Task<(string Summary, UnitTimeouts Timeouts)> DescribeAsync(CancellationToken ct)
+    public async Task<(UnitState Own, UnitTimeouts Timeouts)> DescribeAsync(CancellationToken ct)
     {
         var all = await ReadWithPartsAsync(ct);
         var timeouts = UnitTimeouts.Margin;
@@ -38,7 +38,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
             timeouts = timeouts.Then(await bus.ReadTimeoutsAsync(unit.Name, ct));
         }
 
-        return (all[0].Description, timeouts);
+        return (all[0], timeouts);
     }
 
     /// <summary>Returns what would let it, or a unit of a target, run on two nodes.</summary>

@@ -79,6 +79,7 @@ public static class Headlines
         ["MK-RESOURCE-MULTIPLE"] = "% runs on several nodes",
         ["MK-RESOURCE-UNKNOWN"] = "% is in an unknown state",
         ["MK-RING-FAULT"] = "Ring % has a fault",
+        ["MK-SAME-SERVICE"] = "% is declared under two names",
         ["MK-SCRIPT-FAILED"] = "A script of % has failed",
         ["MK-SHARED-IDENTITY"] = "% shares its identity with another node",
         ["MK-STARTS-AT-BOOT"] = "% starts by itself at boot",

@@ -65,7 +65,9 @@ internal sealed class StatusIsTrue(ClusterWorld world)
         {
             var verdict = resource.Verdict.Availability;
             var isActive = world.Agents?.Services.Copies.Any(copy =>
-                    InstanceNames.ResourceOf(snapshot.Renamed.NameOf(copy.Instance)) == resource.Name)
+                    InstanceNames.ResourceOf(snapshot.Renamed.NameOf(copy.Instance)) == resource.Name
+                    || (world.Agents.Services.AreThings && snapshot.DeclarationOf(resource.Name)?.Resource.Parameters
+                        .GetValueOrDefault("id") == copy.Id))
                 ?? world.Hosts.Any(host =>
                     host.Active.Contains(resource.Promotable ? ClusterManifest.Promoted : resource.Name));
             if (verdict.Serves() && !isActive && IsOftenMonitored(resource, snapshot))

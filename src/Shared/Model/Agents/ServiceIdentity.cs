@@ -1,0 +1,37 @@
+using System.Text.RegularExpressions;
+using Microkernel.V1;
+
+namespace Microkernel.Model.Agents;
+
+/// <summary>Says which service a resource is, whatever its name.</summary>
+public static partial class ServiceIdentity
+{
+    /// <summary>Returns a text for people that is equal for one service; null where only the name says it.</summary>
+    public static string? Of(ResourceSpec resource, AgentTraitsTable agents)
+    {
+        var traits = agents.Of(resource.Agent);
+        var agent = traits.AliasOf.Length > 0 ? traits.AliasOf : resource.Agent;
+        var unit = ExclusiveUses.ServiceOf(agent);
+        var values = ValuesOf(traits.IdentifyingParameters.Keys);
+        if (values.Count == 0 && unit is null && !traits.IgnoresName)
+        {
+            return null;
+        }
+
+        values = values.Count > 0 ? values : ValuesOf(resource.Parameters.Keys.Union(resource.SecretParameters.Keys));
+        return string.Join(' ', values.Prepend(unit ?? agent));
+
+        List<string> ValuesOf(IEnumerable<string> names) =>
+        [
+            .. from name in names.Order(StringComparer.Ordinal)
+               let value = resource.Parameters.GetValueOrDefault(name)
+                   ?? resource.SecretParameters.GetValueOrDefault(name)?.ToString()
+                   ?? traits.IdentifyingParameters[name]
+               where value.Length > 0
+               select $"{name}={(value[0] == '/' ? IdleSlashes().Replace(value, "") : value)}",
+        ];
+    }
+
+    [GeneratedRegex(@"/\.?(?=/|\z)")]
+    private static partial Regex IdleSlashes();
+}
