@@ -55,6 +55,30 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     }
 
     [Fact]
+    public async Task GettingStarted_LogsRotatedAndApacheUpdated_ReachTheServerAndStartNoSecondOne()
+    {
+        var server = await _site.AssertServesAsync(First);
+
+        // An empty log is not rotated.
+        await OnBothAsync("echo >>/var/log/apache2/access.log; logrotate --force /etc/logrotate.d/apache2");
+        await Eventually.TrueAsync(
+            async () => await _site.AssertServesAsync(First) == server
+                && await First.ShellAsync("cat /var/log/apache2/access.log", Cancellation) != "",
+            "the same server to write to the new log");
+
+        // The hosts reach no mirror. This replaces the program and runs the package's scripts, as an update does.
+        await OnBothAsync("""
+            cp -p /usr/sbin/apache2 /usr/sbin/apache2.new
+            mv /usr/sbin/apache2.new /usr/sbin/apache2
+            dpkg-reconfigure --frontend noninteractive apache2
+            """);
+        var updated = await _site.AssertServesAsync(First);
+        Assert.Equal("/usr/sbin/apache2", await First.ShellAsync($"readlink /proc/{updated}/exe", Cancellation));
+        await OnBothAsync("! systemctl is-enabled apache2");
+        Assert.DoesNotContain(await _site.Cluster.EventsAsync(First.Name), one => one.Code == "MonitorFailed");
+    }
+
+    [Fact]
     public async Task Backup_RestoredAsWritten_UndoesALaterChangeAndKeepsTheServiceRunning()
     {
         var page = new GuidePage("backup.md");

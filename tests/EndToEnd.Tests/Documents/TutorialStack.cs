@@ -28,7 +28,8 @@ internal sealed class TutorialStack : ClusterStack
     /// <summary>Gets the directory that the hosts see as <c>/srv/shared</c>.</summary>
     public string Shared => Path.Combine(Lab.Directory, "shared-disk");
 
-    public override Task InstallAsync() => Task.WhenAll(InstallAsync(First), InstallAsync(Second));
+    public override Task InstallAsync() =>
+        Task.WhenAll(InstallAsync(First), InstallAsync(Second), Lab["client"].TurnOnAsync(Cancellation));
 
     public override async Task FormAsync()
     {
@@ -54,7 +55,7 @@ internal sealed class TutorialStack : ClusterStack
     public async Task InstallAsync(SystemdHost host)
     {
         await host.TurnOnAsync(Cancellation);
-        await host.ShellAsync("cp -R /srv/packages /srv/microkernel", Cancellation);
+        await host.ShellAsync("cp -R /srv/packages /srv/microkernel; hostname >/var/www/html/host", Cancellation);
         await Tutorial.RunAsync(host, "apt update");
     }
 
@@ -70,7 +71,7 @@ internal sealed class TutorialStack : ClusterStack
             && status.Nodes.Count(node => node.State == NodeState.Online) == count,
         $"{count} voters online");
 
-    /// <summary>Waits until this host, and not the other, serves the page. Returns Apache's process ID.</summary>
+    /// <summary>Waits until this host, and not the other, serves the client. Returns Apache's process ID.</summary>
     public async Task<string> AssertServesAsync(SystemdHost host)
     {
         await Cluster.WaitForAsync(
@@ -78,8 +79,8 @@ internal sealed class TutorialStack : ClusterStack
             status => status is { Quorate: true, Transition: null } && status.Resources.Any(resource =>
                 resource is { Name: "site-web", State: RunState.Started } && resource.Nodes.Contains(host.Name)),
             $"the web server on {host.Name}");
-        var page = await host.ShellAsync($"curl --silent --show-error --fail http://{Address}/", Cancellation);
-        Assert.Contains("It works", page, StringComparison.Ordinal);
+        await Eventually.TrueAsync(async () => await FetchAsync("host") == host.Name, $"an answer from {host.Name}");
+        Assert.Contains("It works", await FetchAsync(""), StringComparison.Ordinal);
         var other = host == First ? Second : First;
         if (await other.IsOnAsync(Cancellation))
         {
@@ -89,7 +90,11 @@ internal sealed class TutorialStack : ClusterStack
         return await host.ShellAsync("pgrep --oldest apache2", Cancellation);
     }
 
+    private async Task<string> FetchAsync(string page) => (await Lab["client"].ExecuteAsync(
+        ["curl", "--silent", "--fail", "--noproxy", "*", "--connect-timeout", "5", $"http://{Address}/{page}"],
+        Cluster.Patience, Cancellation)).Output.Trim();
+
     // The hosts reach no mirror, so their image has Apache already, enabled as its installation leaves it.
     private static HostSpec Server(string name, int number) =>
-        new(name, number, [LabTopology.Service, Management]) { HasSystemd = true, Packages = ["apache2", "curl"] };
+        new(name, number, [LabTopology.Service, Management]) { HasSystemd = true, Packages = ["apache2", "logrotate"] };
 }

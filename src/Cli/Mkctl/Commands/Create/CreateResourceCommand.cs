@@ -62,7 +62,7 @@ internal sealed class CreateResourceCommand : CreateCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl create resource ip ocf:heartbeat:IPaddr2 ip=10.0.0.5 --group shop", "An address, first in a new group."),
-        ("mkctl create resource web ocf:heartbeat:apache --group shop --monitor 10s", "A web server that follows it."),
+        ("mkctl create resource web systemd:apache2 --group shop --monitor 10s", "A web server that follows it."),
         ("mkctl create resource db lsb:postgresql --limit start=2m --wait", "Ends when it runs."),
         ("mkctl create resource cache ocf:heartbeat:redis --promotable --notify", "A primary and its replicas."),
     ];
