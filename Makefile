@@ -134,14 +134,14 @@ docs: publish ## Write the generated reference pages, and build the manual as a 
 proto-lint: ## Check the protos, also against those of released versions.
 	@tests/protos
 
-console: ## Build the console for browsers, which the nodes of `make up` serve; it takes packages from the npm registry.
+console: deps-runner ## Build the console for browsers, which the nodes of `make up` serve; it takes packages from the npm registry.
 	@packaging/build-console
 
 publish: ## Publish the daemons and mkctl to artifacts/publish.
 	@packaging/publish
 
 deps-deb:
-	@packaging/deps debhelper help2man gcc libc6-dev nodejs npm $(filter arm64,$(ARCH))
+	@packaging/deps debhelper help2man gcc libc6-dev nodejs npm python3 $(filter arm64,$(ARCH))
 
 deb: deps-deb ## Build the Debian packages: artifacts/deb/*.deb; with ARCH=arm64, artifacts/arm64/deb/*.deb.
 	@packaging/build-deb

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { brotliCompressSync } from "node:zlib";
 import { defineConfig } from "vite";
@@ -8,14 +9,7 @@ const folder = new URL("../../artifacts/console/", import.meta.url).pathname;
 const licences = {
   name: "licences",
   closeBundle() {
-    const { packages } = JSON.parse(readFileSync("package-lock.json", "utf8"));
-    const texts = Object.keys(packages)
-      .filter((path) => path && !packages[path].dev)
-      .map((path) => {
-        const file = readdirSync(path).find((name) => /^licen[cs]e/i.test(name));
-        return `${path.replace("node_modules/", "")}: ${packages[path].license}\n\n${file ? readFileSync(`${path}/${file}`, "utf8") : ""}`;
-      });
-    writeFileSync(`${folder}licences.txt`, texts.join("\n\n"));
+    writeFileSync(`${folder}licences.txt`, execFileSync("../../packaging/supply-chain", ["console-notices"]));
   },
 };
 
