@@ -11,6 +11,9 @@ LOGS = ROOT / "artifacts/test"
 LINES_MAX = 25
 # The exit code of a test program that skipped all its tests. `judge` knows whether that was expected.
 NOTHING_RAN = 8
+LIST = ["--list-tests", "--explicit", "on", "--no-ansi"]
+# Cores outside of the lab keep their data in /tmp, which may be a tmpfs.
+VARIABLES = {"MICROKERNEL_DATA_DIR_IN_MEMORY": "false"}
 
 
 @dataclass
@@ -45,8 +48,12 @@ def list_methods(project, deadline):
     """Each as NAMESPACE.CLASS.METHOD; none where the program fails."""
     if not program(project).exists():
         return []
-    ended = steps.run([program(project), "--list-tests", "--explicit", "on", "--no-ansi"], LOGS / "lists" / f"{project}.log", deadline)
-    return sorted(set(re.findall(r"^  (\w+(?:[.+]\w+)+)(?:[(<].*)?$", ended.output(), re.M))) if ended.code == 0 else []
+    ended = steps.run([program(project), *LIST], LOGS / "lists" / f"{project}.log", deadline)
+    return methods_in(ended.output()) if ended.code == 0 else []
+
+
+def methods_in(listing):
+    return sorted(set(re.findall(r"^  (\w+(?:[.+]\w+)+)(?:[(<].*)?$", listing, re.M)))
 
 
 def filters(chosen, methods):

@@ -37,8 +37,7 @@ class Session:
     def run(self, named, further):
         """Runs all parts that are named, and of the further ones those that fit. Returns the exit code."""
         os.environ.update(MSBUILDDISABLENODEREUSE="1", DOTNET_CLI_TELEMETRY_OPTOUT="1", DOTNET_NOLOGO="1")
-        # Cores outside of the lab keep their data in /tmp, which may be a tmpfs.
-        os.environ.update(MICROKERNEL_DATA_DIR_IN_MEMORY="false")
+        os.environ.update(programs.VARIABLES)
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, self.interrupt)
         left = []

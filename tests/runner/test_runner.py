@@ -3,6 +3,7 @@ import contextlib
 import io
 import math
 import os
+import subprocess
 import tempfile
 import time
 import unittest
@@ -36,6 +37,16 @@ class PartsTests(unittest.TestCase):
                            ("Whole.Tests.Our.PowerTests.Host_KilledTwice_IsGone", "power"),
                            ("Whole.Tests.Our.MorePowerTests.Host_Killed_IsGone", "stories")]:
             self.assertEqual(part, self.table.part_of(test), test)
+
+    def test_dotnet_test_chooses_the_quick_tests_unless_it_has_a_filter(self):
+        with tempfile.TemporaryDirectory() as folder:
+            program = Path(folder, "EndToEnd.Tests")
+            program.write_text('#!/bin/sh\nprintf "%s\\n" "$*" "  A.HarmLogTests.It_Works" "  A.NewTests.It_Works"')
+            program.chmod(0o755)
+            for option, added in [("--list-tests", " --explicit on --filter-method A.HarmLogTests.*"),
+                                  ("--filter-class=A.NewTests", "")]:
+                printed = subprocess.check_output([parts.ROOT / "tests/dotnet-test", program, option], text=True)
+                self.assertEqual(option + added, printed.splitlines()[0])
 
     def test_a_name_that_no_test_has_is_a_fault(self):
         faults = list(self.table.faults(["Whole.Tests.Our.PowerTests.Host_Killed_IsGone"]))
