@@ -44,6 +44,18 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public void Retention_AfterABackupThatLostItsManifest_RemovesNothing()
+    {
+        var good = BackUp(day: 1);
+        var damaged = BackUp(day: 2);
+        File.WriteAllText($"{damaged}/manifest.json", "");
+
+        Assert.Throws<IOException>(() => Folder.Prune(keep: 1, damaged));
+
+        Assert.True(Directory.Exists(good));
+    }
+
+    [Fact]
     public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
     {
         var partial = Folder.Begin(Midnight);

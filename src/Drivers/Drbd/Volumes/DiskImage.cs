@@ -16,11 +16,40 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
         var image = File.Exists(path)
             ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
             : throw new ResourceActionException($"there is no file {path}");
-        // What is missing from the end of a file would be copied as zeros. Code 3 only means wasted space.
-        return image.Format == "qcow2" && (await QemuImg.TryRunAsync(deadline, "check", path)).ExitCode is not (0 or 3)
-            ? throw new ResourceActionException($"{path} is damaged or cut short: see 'qemu-img check'")
-            : image;
+        return await image.IsWholeAsync(deadline)
+            ? image
+            : throw new ResourceActionException($"{path} is damaged or cut short: see 'qemu-img check'");
     }
+
+    /// <summary>What a qcow2 image has lost would be copied as zeros.</summary>
+    private async Task<bool> IsWholeAsync(CancellationToken deadline)
+    {
+        const int LeakedClusters = 3;
+        var file = new FileInfo(Path);
+        if (!IsOfBackup(file))
+        {
+            // In an image that a guest has run on, leaked clusters only waste space.
+            return Format != "qcow2"
+                || (await QemuImg.TryRunAsync(deadline, "check", Path)).ExitCode is 0 or LeakedClusters;
+        }
+
+        // A backup is written once, so its leaked clusters are lost data. Without its header it would pass as raw.
+        var check = await QemuImg.TryRunAsync(deadline, "check", "-f", "qcow2", "--output=json", Path);
+        if (check.ExitCode != 0)
+        {
+            return false;
+        }
+
+        // The check accepts a file that ends within its last cluster, as an image without data does.
+        using var found = JsonDocument.Parse(check.StandardOutput);
+        var stored = (FileInfo?)file.ResolveLinkTarget(returnFinalTarget: true) ?? file;
+        return !found.RootElement.TryGetProperty("allocated-clusters", out _)
+            || found.RootElement.TryGetProperty("compressed-clusters", out _)
+            || stored.Length >= found.RootElement.GetProperty("image-end-offset").GetInt64();
+    }
+
+    private static bool IsOfBackup(FileInfo image) =>
+        image.Extension == ".qcow2" && File.Exists($"{image.DirectoryName}/manifest.json");
 
     private static bool HasOnlyExtentsIn(string path, JsonElement info) =>
         info.TryGetProperty("format-specific", out var more) && more.GetProperty("data").GetProperty("extents")

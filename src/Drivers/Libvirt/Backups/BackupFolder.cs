@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf.WellKnownTypes;
@@ -63,7 +64,10 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
                     .Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value))),
             },
         };
-        File.WriteAllText(Path.Combine(partial, Manifest), $"{manifest}\n");
+        // NFS would otherwise report a failed write when the file is closed, where .NET ignores it.
+        using var file = File.OpenHandle(
+            Path.Combine(partial, Manifest), FileMode.Create, FileAccess.Write, options: FileOptions.WriteThrough);
+        RandomAccess.Write(file, Encoding.UTF8.GetBytes($"{manifest}\n"), fileOffset: 0);
     }
 
     public string Complete(string partial, DateTimeOffset time)
@@ -75,6 +79,11 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
     /// <summary>Removes the oldest backups, but never the one that was just made, whatever the clocks say.</summary>
     public void Prune(int keep, string newest)
     {
+        if (Read(newest) is null)
+        {
+            throw new IOException($"the target has not stored {newest}/{Manifest} correctly");
+        }
+
         var expired = List().Where(backup => backup.Path != newest).SkipLast(keep - 1);
         foreach (var old in expired.Where(backup => !Directory.GetFiles(backup.Path, "*.qcow2").Any(IsInUse)))
         {

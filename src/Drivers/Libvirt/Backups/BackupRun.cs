@@ -7,12 +7,10 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 /// <summary>Makes one backup. Whatever the target does, the export ends as soon as this is cancelled.</summary>
 internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFolder folder, string progressFile)
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
-
     /// <summary>Longest time for one percent of a disk.</summary>
-    private static readonly TimeSpan StallTimeout = TimeSpan.FromHours(1);
+    public static readonly TimeSpan StallTimeout = TimeSpan.FromHours(1);
 
-    private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromDays(30));
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
     private static readonly HostTool Sync = new("sync", "coreutils", StallTimeout);
 
     /// <summary>Returns the backup's directory.</summary>
@@ -26,6 +24,11 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
             await target.CallAsync(() => folder.Describe(partial, guest, moment, isFrozen), ended);
             var written = await target.CallAsync(() => Directory.GetFiles(partial), ended);
             await Sync.RunAsync(ended, [.. written, partial]).WaitAsync(ended);
+            foreach (var image in written.Where(file => Path.GetExtension(file) == ".qcow2"))
+            {
+                await BackupImage.CheckAsync(image, ended).WaitAsync(ended);
+            }
+
             var path = await target.CallAsync(() => folder.Complete(partial, moment), ended);
             await Sync.RunAsync(ended, Path.GetDirectoryName(path)!).WaitAsync(ended);
             return path;
@@ -75,9 +78,8 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
 
     private async Task CopyAsync(string from, string format, string to, Action<int> progress, CancellationToken ended)
     {
-        const string Convert = "exec qemu-img convert -p -t writeback -f raw -O \"$@\" >\"$0\"";
         await File.WriteAllTextAsync(progressFile, "", ended);
-        var copy = Shell.TryRunAsync(ended, "-c", Convert, progressFile, format, from, to);
+        var copy = BackupImage.CopyAsync(from, format, to, progressFile, ended);
         for (var (percent, since) = (-1, 0L); await Task.WhenAny(copy, Task.Delay(LookInterval, ended)) != copy;)
         {
             ended.ThrowIfCancellationRequested();
@@ -93,10 +95,7 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
             }
         }
 
-        if (await copy is { ExitCode: not 0 } failed)
-        {
-            throw new ResourceActionException(failed.Output.Split('\n')[0] is [_, ..] words ? words : failed.Ending);
-        }
+        await copy;
     }
 
     /// <summary>qemu-img appends "(43.01/100%)" for each percent.</summary>
