@@ -13,6 +13,11 @@ public interface IClusterReader
     /// <summary>Puts a question to a resource's agent on one node.</summary>
     Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken cancellation);
 
+    /// <summary>Asks a node's drill sidecar about its host.</summary>
+    /// <exception cref="RpcException">It gives no answer.</exception>
+    Task<ExamineNodeResponse> ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation) =>
+        throw new RpcException(new Status(StatusCode.Unimplemented, "this caller cannot examine hosts"));
+
     /// <summary>Calls a node's libvirt driver; the answer is null if that is too old for the call.</summary>
     Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)

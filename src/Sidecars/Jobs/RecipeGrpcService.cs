@@ -25,6 +25,10 @@ internal sealed class RecipeGrpcService(CoreChannel core) : RecipeService.Recipe
         await new NodeDriverService.NodeDriverServiceClient(core.Invoker)
             .InstructResourceAsync(request, cancellationToken: cancellation);
 
+    public async Task<ExamineNodeResponse> ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation) =>
+        await new DrillService.DrillServiceClient(core.Invoker)
+            .ExamineNodeAsync(request, cancellationToken: cancellation);
+
     public async Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
         where T : class

@@ -10,7 +10,9 @@ internal static class NewPostgres
     private const int NameLengthMax = 32;
     private const int PortMin = 1024, PortDefault = 5432, GatewayPortFirst = 2379, ApiPortFirst = 8008;
 
-    public static List<V1.Object> Expand(PostgresRecipe recipe, IReadOnlyList<V1.Object> all, Func<string> newPassword)
+    public static async Task<List<V1.Object>> ExpandAsync(
+        PostgresRecipe recipe, IReadOnlyList<V1.Object> all, Func<string> newPassword, IClusterReader cluster,
+        CancellationToken cancellation)
     {
         var name = recipe.Name;
         if (name.Length is 0 or > NameLengthMax || !name.All(sign => char.IsAsciiLetterOrDigit(sign) || sign == '-'))
@@ -33,6 +35,7 @@ internal static class NewPostgres
         // The data of a deleted database is still on the hosts, and has the passwords of its Secret.
         objects.RemoveAll(made => made.Secret is not null && all.Any(o => o.Title() == made.Title()));
         NewNames.Require(all, objects);
+        await ExistingDatabases.RequireNoneAsync(settings, recipe.HasPort, all, cluster, cancellation);
         return objects;
     }
 

@@ -7,6 +7,8 @@ internal sealed record PatroniSettings(
 {
     public string Prefix => $"/service/{Name}/";
 
+    public static string DataDirectoryOf(string name) => $"/var/lib/postgresql/patroni/{name}";
+
     public string ToYaml() => $$"""
         # Patroni's settings. Each host adds its name, addresses and passwords, in /run/patroni/{{Name}}.yml.
         microkernel:
@@ -33,7 +35,7 @@ internal sealed record PatroniSettings(
               remove_data_directory_on_rewind_failure: true
               parameters: { wal_sender_timeout: 10s, wal_receiver_timeout: 20s }
         postgresql:
-          data_dir: /var/lib/postgresql/patroni/{{Name}}
+          data_dir: {{DataDirectoryOf(Name)}}
           use_unix_socket: true
           use_unix_socket_repl: true
           pg_hba:

@@ -45,7 +45,8 @@ public static class RecipeBook
             { RestoredGuest: { } guest } =>
                 await RestoredGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { Appliance: { } appliance } => NewAppliance.Expand(appliance, all, NewPassword()),
-            { Postgres: { } postgres } => NewPostgres.Expand(postgres, all, NewPassword),
+            { Postgres: { } postgres } =>
+                await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation),
             { Address: { } address } => NewAddress.Expand(address, all),
             { Service: { } service } => NewService.Expand(service, all),
             { DefinedGuest: { } guest } => NewDefinedGuest.Expand(guest, all),

@@ -92,6 +92,7 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
                     new Footprint(accounts, network, time).Of(ServiceProcesses.Find(question, ocfFolder)),
                 Kind.ConfigurationTest when ConfigurationTests.Knows(name) =>
                     ConfigurationTests.Run(question, accounts.Find(question.User)),
+                Kind.PostgresData => PostgresData.Look(question.Arguments),
                 Kind.Memory => Footprint.AvailableMemory(),
                 _ => throw new RpcException(new Status(
                     StatusCode.InvalidArgument,

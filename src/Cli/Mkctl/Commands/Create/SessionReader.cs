@@ -21,6 +21,21 @@ internal sealed class SessionReader(CommandSession session) : IClusterReader
         InstructResourceRequest request, CancellationToken cancellation) =>
         StorageCalls.TryInstructAsync(session, request, cancellation);
 
+    public async Task<ExamineNodeResponse> ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation)
+    {
+        try
+        {
+            return await session.ReadAsync(
+                "Asking a host",
+                (via, options) => new DrillService.DrillServiceClient(via).ExamineNodeAsync(request, options),
+                cancellation);
+        }
+        catch (CommandFailure e)
+        {
+            throw new RpcException(new Status(StatusCode.Unknown, e.Message));
+        }
+    }
+
     public async Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
         where T : class
