@@ -161,21 +161,9 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
             throw new ResourceActionException($"leader: got \"{leader}\", expected the name of a node");
         }
 
-        var last = LastLeaders.OfCluster(order);
-        if (last is not null && last != leader && (IsAtHand(order, last) || leader.Length == 0))
-        {
-            throw new ResourceActionException(
-                $"{last} is the last leader that a gateway has seen, so other members may lack its newest "
-                + $"data. Use --leader {last}; another is accepted only while {last} is offline, or once you "
-                + "have stopped its running gateway by a standby");
-        }
-
+        LastLeaders.RequireNewest(order, leader);
         await new PrefixHistory(settings, gateways.Core.Channel).ResumeAsync(leader, gateways.Core.OptionsOf(ct));
     }
-
-    /// <summary>A stop withdraws what a node remembers, but a standby that came with the backup does not.</summary>
-    private static bool IsAtHand(ResourceOperation order, string name) =>
-        RunsOn(order, name) || LastLeaders.IsReportedBy(order, name);
 
     private static bool RunsOn(ResourceOperation operation, string name) => operation.Nodes.Any(
         node => node.Name == name && node.State is ResourceState.Started or ResourceState.Promoted);
