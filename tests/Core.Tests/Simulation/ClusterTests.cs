@@ -128,7 +128,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Scenario_OfEachKind_EndsAsItShould() => Assert.Equal(0, await SimulateAsync(
         "--seeds", "1", "--scenario", "Actions.Driver_Killed", "TwoNodes.SoleVoter_Returns",
         "FailingCores.Core_IsCutOffWhile", "Certificates.Two", "Mistakes", "Controllers", "Clones.",
-        "Boards.Switch", "Pauses.SpareLevel", "Costs"));
+        "Boards.Switch", "Pauses.SpareLevel", "Costs", "StrayCopies"));
 
     [Fact]
     public async Task Fields_OfManifests_HaveTheirEffects() =>

@@ -46,6 +46,18 @@ internal static class MonitorPolicy
         };
 
     /// <summary>
+    /// Whether a driver's doubt calls for a probe, because a stopped resource may have been started. What people may
+    /// start by hand is probed when the cluster takes it over.
+    /// </summary>
+    public static bool NeedsProbe(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record)
+    {
+        var resource = InstanceNames.ResourceOf(at.Resource);
+        return InstanceState.Of(record).Phase == InstancePhase.Stopped && snapshot.DeclarationOf(resource) is not null
+            && !snapshot.NotProbedOn(at.Node).Contains(resource)
+            && Refreshes.InPeoplesHands(snapshot, at.Node).All(one => one.Name() != resource);
+    }
+
+    /// <summary>
     /// Whether a step of a clone's change announces an action on this node, before which no monitor may run. MariaDB's
     /// agent gives up its role when it is notified of the demotion, and stands for election in the next monitor.
     /// </summary>

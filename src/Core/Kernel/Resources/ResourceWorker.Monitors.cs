@@ -33,6 +33,18 @@ internal sealed partial class ResourceWorker
     /// <summary>A driver has reported a state. Only what a monitor then finds is recorded.</summary>
     public void Verify(ResourceChange change, IEnumerable<string> agentClasses)
     {
+        if (change.State == ResourceState.Unspecified)
+        {
+            // In its turn, because the report may overtake the result of a stop or a probe.
+            context.Spawn(HandleAsync(() =>
+            {
+                if (Own is { } own && MonitorPolicy.NeedsProbe(tracker.Current, new(self.Node, Name), own))
+                {
+                    Write(ResourceOutcome.NotKnown(own));
+                }
+            }));
+        }
+
         if (!IsNews())
         {
             return;

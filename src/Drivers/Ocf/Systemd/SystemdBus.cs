@@ -133,11 +133,11 @@ internal sealed class SystemdBus(string address)
         }
     }
 
-    /// <summary>Reports each unit that stops or fails, until the connection to the bus ends.</summary>
+    /// <summary>Reports the state of each unit that changes, until the connection to the bus ends.</summary>
     /// <param name="subscribed">Called when no further signal will be missed.</param>
-    /// <param name="ended">Takes the unit and its state, "inactive" or "failed".</param>
+    /// <param name="changed">Takes the unit and its ActiveState.</param>
     /// <param name="ct">Ends it.</param>
-    public async Task FollowAsync(Action subscribed, Action<string, string> ended, CancellationToken ct)
+    public async Task FollowAsync(Action subscribed, Action<string, string> changed, CancellationToken ct)
     {
         using var connection = await ConnectAsync(ct);
         var rule = new MatchRule
@@ -152,9 +152,9 @@ internal sealed class SystemdBus(string address)
             rule, ReadActive,
             (Notification<(string Unit, string State)> notification) =>
             {
-                if (notification is { HasValue: true, Value: (var unit, ("inactive" or "failed") and var state) })
+                if (notification is { HasValue: true, Value: (var unit, not "" and var state) })
                 {
-                    ended(unit, state);
+                    changed(unit, state);
                 }
             },
             emitOnCapturedContext: false).AsTask().WaitAsync(ct);

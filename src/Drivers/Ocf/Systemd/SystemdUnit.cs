@@ -97,6 +97,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
         var job = before.All(unit => unit.IsAtRest) ? "done" : await bus.RunJobAsync("StopUnit", name, ct);
         // A part that runs and has a job waits for its turn to stop.
         var after = await WaitAsync(withParts: true, unit => unit.Judge() is not null && !unit.HasJob, ct);
+        Names = [.. after.Take(IsTarget ? after.Count : 1).Select(one => one.Id)];
         if (after.FirstOrDefault(unit => unit.Runs) is not { } left)
         {
             return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
@@ -123,6 +124,20 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
         }
 
         return found;
+    }
+
+    /// <summary>Whether systemd says in time that the unit, or a part of a target, runs or is about to.</summary>
+    public async Task<bool> HasBegunAsync(TimeSpan patience)
+    {
+        using var limit = new CancellationTokenSource(patience);
+        try
+        {
+            return (await WaitAsync(withParts: IsTarget, _ => true, limit.Token)).Exists(one => !one.IsAtRest);
+        }
+        catch (Exception e) when (e is DBusExceptionBase or OperationCanceledException)
+        {
+            return false;
+        }
     }
 
     public async Task<ResourceResult> ReloadAsync(CancellationToken ct)

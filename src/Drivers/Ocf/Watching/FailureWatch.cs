@@ -10,8 +10,8 @@ namespace Microkernel.Drivers.Ocf;
 /// one monitor. A monitor that meets a <see cref="Disturbance"/> waits for its end.
 /// </summary>
 /// <remarks>
-/// A resource is watched from its first monitor, which follows each start, until its stop begins. It is reported once
-/// between two monitors, however many events there are. Thread-safe.
+/// A resource is watched from its first monitor, which follows each start, until its stop begins. A unit is also
+/// watched while it is stopped. Each is reported once between two monitors, however many events there are. Thread-safe.
 /// </remarks>
 internal sealed partial class FailureWatch : IDisposable
 {
@@ -50,14 +50,23 @@ internal sealed partial class FailureWatch : IDisposable
             return await act();
         }
 
-        if (operation.Action is ResourceAction.Stop or ResourceAction.MigrateTo)
+        if (operation.Action is ResourceAction.Stop or ResourceAction.MigrateTo || IsStopped(operation.Resource))
         {
             Forget(operation.Resource);
-            return await act();
         }
-        return operation.Action == ResourceAction.Monitor
-            ? await MonitorAsync(operation, () => LookAsync(operation, act, unit, start), unit)
-            : await ChangeAsync(operation, act);
+
+        var result = await (operation.Action switch
+        {
+            ResourceAction.Stop or ResourceAction.MigrateTo => act(),
+            ResourceAction.Monitor => MonitorAsync(operation, () => LookAsync(operation, act, unit, start), unit),
+            _ => ChangeAsync(operation, act),
+        });
+        if (unit is not null && result is { State: ResourceState.Stopped, Outcome: Outcome.Ok or Outcome.NotRunning })
+        {
+            await WatchStoppedAsync(operation.Resource, unit);
+        }
+
+        return result;
     }
 
     public void Dispose()

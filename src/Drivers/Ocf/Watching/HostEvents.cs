@@ -86,6 +86,12 @@ internal sealed class HostEvents(
         report(subject => subject == Subject.Address(address), $"the address {address} was deleted");
     }
 
+    private void OnUnitChanged(string unit, string state)
+    {
+        var affected = state is "inactive" or "failed" ? Subject.Unit(unit) : Subject.StoppedUnit(unit);
+        report(subject => subject == affected, $"{unit} is {state}");
+    }
+
     private async Task SubscribeAsync(CancellationToken ended)
     {
         var subscribed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -109,7 +115,7 @@ internal sealed class HostEvents(
                                 subject.Kind == SubjectKind.Unit, "systemd's signals were not received for a while");
                         }
                     },
-                    (unit, state) => report(subject => subject == Subject.Unit(unit), $"{unit} is {state}"),
+                    OnUnitChanged,
                     ended);
             }
             catch (DBusExceptionBase)

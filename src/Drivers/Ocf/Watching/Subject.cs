@@ -14,6 +14,9 @@ internal enum SubjectKind
 /// <summary>Something on this host without which a resource may have failed.</summary>
 internal readonly record struct Subject(SubjectKind Kind, string Name)
 {
+    /// <summary>Whether it is a unit that should stay stopped, so that its start is the event.</summary>
+    public bool IsStopped { get; private init; }
+
     public static Subject Address(IPAddress address) =>
         new(SubjectKind.Address, new IPAddress(address.GetAddressBytes()).ToString());
 
@@ -21,6 +24,8 @@ internal readonly record struct Subject(SubjectKind Kind, string Name)
         new(SubjectKind.Path, string.Join('/', path.Split('/', StringSplitOptions.RemoveEmptyEntries)));
 
     public static Subject Unit(string name) => new(SubjectKind.Unit, name);
+
+    public static Subject StoppedUnit(string name) => Unit(name) with { IsStopped = true };
 
     /// <summary>
     /// Returns the addresses and absolute paths among parameters, whatever their names: each agent has its own.

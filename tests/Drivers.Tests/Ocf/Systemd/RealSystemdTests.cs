@@ -106,6 +106,25 @@ public sealed class RealSystemdTests : IAsyncLifetime
         await reports.UntilAsync("my-app_1.service is failed");
     }
 
+    [Theory]
+    [InlineData("my-app_1", ResourceAction.Monitor, "job.target", "[Unit]\nRequires=my-app_1.service")]
+    [InlineData("alias", ResourceAction.Stop, "job.target", "[Unit]\nWants=my-app_1.service")]
+    [InlineData("app.target", ResourceAction.Stop, "job.target", "[Unit]\nBindsTo=my-app_1.service")]
+    [InlineData("alias", ResourceAction.Monitor, "my-app_1.timer", "[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms")]
+    [InlineData("my-app_1", ResourceAction.Stop, "my-app_1.path", "[Path]\nPathExists=/bin/sh")]
+    public async Task StoppedUnit_ThatAnotherUnitStarts_IsReportedUnasked(
+        string unit, ResourceAction last, string other, string text)
+    {
+        Assert.SkipWhen(UserManager.Obstacle is not null, UserManager.Obstacle ?? "");
+        await File.WriteAllTextAsync(Path.Combine(Units, other), text, Cancel);
+        Assert.Equal(ResourceState.Stopped, (await ActAsync(unit, last)).State);
+        using var reports = await Reports.OpenAsync(_driver!.Driver);
+
+        await new SystemdBus($"unix:path={_folder.File("bus")}").RunJobAsync("StartUnit", other, Cancel);
+
+        await reports.UntilAsync("my-app_1.service is activ");
+    }
+
     [Fact]
     public async Task Unit_OnItsWay_IsNeitherStartedNorStopped()
     {

@@ -1,0 +1,34 @@
+namespace Microkernel.Drivers.Ocf;
+
+internal sealed partial class FailureWatch
+{
+    /// <summary>A timer, a socket, a path or a dependency starts even a disabled unit, on any node.</summary>
+    /// <remarks>
+    /// A drop-in could forbid that, but would outlast the cluster's right to: a driver is not told when a stopped
+    /// resource is deleted, or is left to an operator.
+    /// </remarks>
+    private async Task WatchStoppedAsync(string name, SystemdUnit unit)
+    {
+        var resource = Add(name);
+        HashSet<Subject> subjects = [.. unit.Names.Select(Subject.StoppedUnit)];
+        lock (_lock)
+        {
+            resource.Subjects = subjects;
+        }
+
+        Save(resource);
+        await _host.ListenAsync(subjects);
+        if (await unit.HasBegunAsync(SearchPatience))
+        {
+            Report(resource, $"{unit.Name} was started before it was watched");
+        }
+    }
+
+    private bool IsStopped(string name)
+    {
+        lock (_lock)
+        {
+            return _resources.TryGetValue(name, out var resource) && resource.Subjects.Any(one => one.IsStopped);
+        }
+    }
+}
