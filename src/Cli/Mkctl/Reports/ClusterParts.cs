@@ -4,6 +4,7 @@ using Grpc.Core;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Output;
 using Microkernel.Manifests;
+using Microkernel.Model.History;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Reports;
@@ -20,7 +21,8 @@ internal static class ClusterParts
     public static IEnumerable<ReportPart> All(
         CommandSession session, GetStatusResponse status, IReadOnlyCollection<V1.Object> objects) =>
     [
-        new("cluster/status.json", _ => Task.FromResult(MessageText.Json(status))),
+        new("cluster/status.json", _ =>
+            Task.FromResult(MessageText.Json(AgentOutputs.Withhold(status, only: AgentTraces.IsIn)))),
         new("cluster/objects.yaml", _ => Task.FromResult(ManifestWriter.ToYaml(objects))),
         new("cluster/events.jsonl", cancel => EventsAsync(session, cancel)),
         Asked(session, "cluster/plan.json", (invoker, options) =>

@@ -2,12 +2,13 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.History;
 using Microkernel.Cli.Output;
+using Microkernel.Model.History;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Reports;
 
 /// <summary>
-/// What happened, with all that agents printed and all that plans were made from, so that these can be made again.
+/// What happened, with agents' output except traces, and all that plans were made from, for a replay.
 /// </summary>
 internal static class HistoryPart
 {
@@ -30,6 +31,7 @@ internal static class HistoryPart
             {
                 SecretFilter.Redact(
                     record.Change?.Changes.SelectMany(change => new[] { change.Old, change.New }) ?? []);
+                AgentOutputs.Withhold(record, only: AgentTraces.IsIn);
                 lines.Add(MessageText.JsonLine(record));
             }, cancel);
             lines.Reverse();

@@ -22,6 +22,9 @@ internal sealed record Caller(Role Role, string Name, string Serial, string Orig
     /// <summary>Number of the token that they showed; empty without one.</summary>
     public string Token { get; init; } = "";
 
+    /// <summary>Whether they may read the audit trail and what agents have printed.</summary>
+    public bool ReadsAll => (Role & (Role.Admin | Role.Node)) != 0;
+
     /// <summary>A caller who showed nothing.</summary>
     public static Caller Stranger(string origin) => new(Role.None, "", "", origin);
 

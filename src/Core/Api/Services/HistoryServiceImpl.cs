@@ -3,8 +3,8 @@ using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.History;
 using Microkernel.Kernel.State;
+using Microkernel.Model.History;
 using Microkernel.V1;
-using Role = Microkernel.Security.Identities.Role;
 
 namespace Microkernel.Api.Services;
 
@@ -20,7 +20,7 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
     {
         Check(request);
         var ct = context.CancellationToken;
-        var mayReadTrail = (Caller.Of(context).Role & (Role.Admin | Role.Node)) != 0;
+        var readsAll = Caller.Of(context).ReadsAll;
         if (request.OwnJournal)
         {
             await foreach (var record in sources.ReadOwnAsync(request, ct))
@@ -56,12 +56,17 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
 
         Task WriteAsync(ListHistoryResponse answer)
         {
-            if (!mayReadTrail && answer.Record?.Change is { } change)
+            if (!readsAll && answer.Record?.Change is { } change)
             {
                 change.Who = "";
                 change.Role = "";
                 change.Serial = "";
                 change.Origin = "";
+            }
+
+            if (!readsAll)
+            {
+                AgentOutputs.Withhold(answer.Record);
             }
 
             return responseStream.SendAsync(answer, ct);

@@ -1,5 +1,8 @@
+using System.Runtime.CompilerServices;
 using Grpc.Core;
+using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
+using Microkernel.Model.History;
 using Microkernel.V1;
 
 namespace Microkernel.Api.StatusReporting;
@@ -7,8 +10,11 @@ namespace Microkernel.Api.StatusReporting;
 /// <summary>Serves the status of the cluster.</summary>
 internal sealed class ClusterServiceImpl(StatusBuilder status, StatusFeed feed) : ClusterService.ClusterServiceBase
 {
-    public override Task<GetStatusResponse> GetStatus(GetStatusRequest request, ServerCallContext context) =>
-        status.BuildAsync();
+    /// <summary>One copy of a status serves all watchers.</summary>
+    private static readonly ConditionalWeakTable<GetStatusResponse, GetStatusResponse> Withheld = [];
+
+    public override async Task<GetStatusResponse> GetStatus(GetStatusRequest request, ServerCallContext context) =>
+        ShownTo(context, await status.BuildAsync());
 
     public override async Task WatchStatus(
         WatchStatusRequest request, IServerStreamWriter<WatchStatusResponse> responseStream, ServerCallContext context)
@@ -18,7 +24,8 @@ internal sealed class ClusterServiceImpl(StatusBuilder status, StatusFeed feed) 
         {
             await foreach (var now in feed.FollowAsync(context.CancellationToken))
             {
-                await responseStream.SendAsync(changes.Next(StatusView.Of(now)), context.CancellationToken);
+                var view = StatusView.Of(ShownTo(context, now));
+                await responseStream.SendAsync(changes.Next(view), context.CancellationToken);
             }
         }
         catch (OperationCanceledException) when (context.CancellationToken.IsCancellationRequested)
@@ -26,4 +33,7 @@ internal sealed class ClusterServiceImpl(StatusBuilder status, StatusFeed feed) 
             // The caller ended the stream.
         }
     }
+
+    private static GetStatusResponse ShownTo(ServerCallContext context, GetStatusResponse now) =>
+        Caller.Of(context).ReadsAll ? now : Withheld.GetValue(now, shared => AgentOutputs.Withhold(shared));
 }

@@ -103,8 +103,7 @@ internal sealed class NodeDriverServiceImpl(
 
         request.Arguments["trace"] = "false";
         var response = await InstructEachAsync(request, context.CancellationToken);
-        // Drivers up to 0.2.0 trace regardless.
-        response.Reason = AgentTraces.Without(response.Reason);
+        response.Reason = AgentOutputs.Withhold(response.Reason);
         return response;
     }
 

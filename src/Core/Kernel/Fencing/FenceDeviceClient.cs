@@ -36,7 +36,7 @@ internal sealed class FenceDeviceClient(
             .FirstOrDefault(one => one.Node == target
                 && one.Level.FencingLevel.Devices[one.Index].Equals(step)) is { } wrong)
         {
-            return new FenceStepResult(false, $"not used: {wrong.Reason}", "", Advisory: false);
+            return new FenceStepResult(false, $"not used: {wrong.Reason}", Advisory: false);
         }
 
         var answer = await UseAsync(snapshot, target, step, FenceAction.Off, operationId, token, ct, expires: expires);

@@ -80,7 +80,7 @@ internal sealed class FenceDeviceDispatcher(
             unfenced.Add(step.Device, UnfencingPolicy.Fingerprint(snapshot, self.Node, step));
         }
 
-        return ResponseOf(new FenceStepResult(answer.Succeeded, answer.Reason, answer.Output, Advisory: false));
+        return ResponseOf(new FenceStepResult(answer.Succeeded, answer.Reason, Advisory: false));
     }
 
     private async Task<ShootResponse> SendAsync(
@@ -107,8 +107,6 @@ internal sealed class FenceDeviceDispatcher(
     {
         Succeeded = result.Succeeded,
         Advisory = result.Advisory,
-        Reason = result.Succeeded ? ""
-            : result.Output.Length == 0 ? result.Reason
-            : $"{result.Reason} ({result.Output.Trim().ReplaceLineEndings(" / ")})",
+        Reason = result.Succeeded ? "" : result.Reason,
     };
 }

@@ -9,9 +9,8 @@ namespace Microkernel.Kernel.Fencing;
 /// <param name="Succeeded">Whether that is proof that the node is off; of an advisory device, whether it allows the
 /// others.</param>
 /// <param name="Reason">For people, where it did not succeed.</param>
-/// <param name="Output">What the agent wrote.</param>
 /// <param name="Advisory">Whether the device only allows or vetoes the others of its level.</param>
-internal sealed record FenceStepResult(bool Succeeded, string Reason, string Output, bool Advisory)
+internal sealed record FenceStepResult(bool Succeeded, string Reason, bool Advisory)
 {
     /// <summary>Says what a driver's answer to OFF comes to. Pure.</summary>
     /// <param name="snapshot">The store.</param>
@@ -26,7 +25,7 @@ internal sealed record FenceStepResult(bool Succeeded, string Reason, string Out
         FenceResponse? access)
     {
         FenceStepResult Of(bool succeeded, string? reason = null) =>
-            new(succeeded, reason ?? answer.Reason, answer.Output, answer.Advisory);
+            new(succeeded, reason ?? answer.Reason, answer.Advisory);
         if (answer.Advisory)
         {
             return Of(answer.Succeeded);

@@ -121,12 +121,12 @@ internal sealed class FenceProgram(
         }
         if (result.TimedOut || result.ExitCode is < 0 or > ExitCodeMax)
         {
-            throw new AgentMetadataException($"metadata {result.Ending}: {result.Output}", new TimeoutException());
+            throw new AgentMetadataException($"metadata {result.Ending}: {result.LastLine}", new TimeoutException());
         }
 
         if (result.ExitCode != 0)
         {
-            throw new AgentMetadataException($"metadata {result.Ending}: {result.Output}");
+            throw new AgentMetadataException($"metadata {result.Ending}: {result.LastLine}");
         }
 
         var agent = AgentMetadata.Parse(name, result.StandardOutput);

@@ -35,14 +35,14 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
     /// <summary>Lines of standard output; data, not masked.</summary>
     public IEnumerable<string> Lines => result.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>What it wrote, for people; secrets masked.</summary>
+    /// <summary>What it wrote, for the log; secrets masked, and nothing of a trace.</summary>
     public string Output
     {
         get
         {
             var tail = new OutputTail();
             tail.Append(System.Text.Encoding.UTF8.GetBytes(result.StandardOutput + result.Output));
-            return tail.Text(mask);
+            return result.IsTraced ? "" : tail.Text(mask);
         }
     }
 

@@ -65,7 +65,7 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
     private string LastLine(ToolResult result)
     {
         // A bar separates a problem from its remedy, and the message of a Nagios plugin from its figures.
-        var line = PrintableText.Of(result.Output.Trim().Split('\n')[^1].Split('|')[0].Trim());
+        var line = PrintableText.Of(result.LastLine.Split('|')[0].Trim());
         var isShown = line.Length > 0 && !given.SecretValues.Any();
         return isShown ? $" ({string.Concat(line.EnumerateRunes().Take(ShownLengthMax))})" : "";
     }

@@ -49,9 +49,9 @@ internal static class LsbOutcome
             (Outcome.Ok, _) => ResourceState.Stopped,
             _ => ResourceState.Failed,
         };
-        if (outcome is not (Outcome.Ok or Outcome.TimedOut) && result.Output.Length > 0)
+        if (outcome is not (Outcome.Ok or Outcome.TimedOut) && result.LastLine.Length > 0)
         {
-            reason += ": " + result.Output.Split('\n')[^1];
+            reason += ": " + result.LastLine;
         }
 
         return new ResourceResult(outcome, state, reason)

@@ -181,7 +181,7 @@ internal sealed class OcfAgent(
         }
         if (result.TimedOut || result.StandardOutput.Length == 0)
         {
-            throw new AgentMetadataException($"meta-data {result.Ending}: {result.Output}");
+            throw new AgentMetadataException($"meta-data {result.Ending}: {result.LastLine}");
         }
 
         // Some agents print their metadata and exit with an error where their program is not installed.

@@ -38,7 +38,7 @@ internal static class OcfOutcome
             : OcfExitCode.Meaning(result.ExitCode);
         var lines = result.Output.Split('\n');
         var said = lines.LastOrDefault(line => line.StartsWith(ReasonPrefix, StringComparison.Ordinal));
-        said = said is null ? lines[^1] : said[ReasonPrefix.Length..].Trim();
+        said = said is null ? result.LastLine : said[ReasonPrefix.Length..].Trim();
         if (said.Length > ReasonLengthMax)
         {
             said = string.Concat(said.AsSpan(0, ReasonLengthMax), "…");

@@ -76,9 +76,12 @@ internal sealed partial class FencingGrpcService(
         var level = _results.LevelOf(
             $"{operation.Device} {operation.Node}", operation.Action is FenceAction.Monitor or FenceAction.Status,
             $"{result.Succeeded} {result.Powered} {result.Reason}");
+        var output = result.Succeeded || result.Output.Length == 0
+            ? ""
+            : $" ({PrintableText.Of(result.Output).ReplaceLineEndings(" / ")})";
         LogEnded(
             logger, level, operation.Action, operation.Node, operation.Device, operation.Agent, result.Succeeded,
-            result.Verdict, duration.TotalMilliseconds, result.Reason);
+            result.Verdict, duration.TotalMilliseconds, result.Reason + output);
         var response = new FenceResponse
         {
             Succeeded = result.Succeeded,

@@ -21,6 +21,15 @@ public sealed class ToolResult
     /// <summary>All of its output, at most 60 KiB, secrets masked.</summary>
     public string WholeOutput { get; init; } = "";
 
+    /// <summary>
+    /// Whether a shell has traced its commands, as after <c>set -x</c>. Any line may then be a part of a secret that
+    /// the script has read, so none may be quoted in a reason, which every role can read.
+    /// </summary>
+    public bool IsTraced => $"\n{WholeOutput}\n{Output}\n{StandardOutput}".Contains("\n+", StringComparison.Ordinal);
+
+    /// <summary>The line of its output that a reason may quote; empty if there is none.</summary>
+    public string LastLine => IsTraced ? "" : Output.Split('\n')[^1];
+
     /// <summary>Standard output when it was kept apart; not masked, since it is data.</summary>
     public string StandardOutput { get; init; } = "";
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Microkernel.V1;
 
 namespace Microkernel.Model.History;
@@ -7,14 +6,10 @@ namespace Microkernel.Model.History;
 /// The trace of a tested agent shows every value that its shell handled, in forms that no mask recognizes. Only the
 /// administrator who asks for the test may see it.
 /// </summary>
-public static partial class AgentTraces
+public static class AgentTraces
 {
-    /// <summary>Returns only the first line of a test's answer if a trace follows it.</summary>
-    public static string Without(string answer)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return TracedLine().IsMatch(answer) ? answer.Split('\n', 2)[0] : answer;
-    }
+    /// <summary>Whether output has a line that a shell's trace would have.</summary>
+    public static bool IsIn(string output) => $"\n{output}".Contains("\n+", StringComparison.Ordinal);
 
     /// <summary>Empties the output in the record of an OCF agent's test.</summary>
     public static void Remove(HistoryRecord? record)
@@ -24,7 +19,4 @@ public static partial class AgentTraces
             run.Output = "";
         }
     }
-
-    [GeneratedRegex(@"^\++ ", RegexOptions.Multiline)]
-    private static partial Regex TracedLine();
 }

@@ -31,7 +31,7 @@ internal static class AlertScript
                 Secrets = receiver.Secrets.Values,
             };
             var result = await Tool.RunAsync(run, limit.Token);
-            var output = result.Output.Trim() is { Length: > 0 } text ? $": {text}" : "";
+            var output = result.LastLine is { Length: > 0 } text ? $": {text}" : "";
             return new DeliveryResult(result is { ExitCode: 0, TimedOut: false }, Senders.OneLine(
                 $"{script.Path} {result.Ending}{output}", receiver));
         }

@@ -21,8 +21,20 @@ public sealed class AgentTracesTests
         Assert.Empty(HistoryRecords.Unpack(new JournalRecord { Content = _test.ToByteString() }).Operation.Output);
 
     [Theory]
-    [InlineData("exit code 1\nx1234'\n++ 03:00:00: main:7: exit 1", "exit code 1")]
-    [InlineData("exit code 1\nno such file", "exit code 1\nno such file")]
-    public void Answer_ForAnOperator_KeepsItsOutputUnlessThatIsATrace(string answer, string shown) =>
-        Assert.Equal(shown, AgentTraces.Without(answer));
+    [InlineData("exit code 1\nx1234'\n++ 03:00:00: main:7: exit 1")]
+    [InlineData("exit code 1\nthe password is x1234")]
+    public void Answer_ForAnOperator_HasNoOutput(string answer) =>
+        Assert.Equal($"exit code 1\n{AgentOutputs.Notice}", AgentOutputs.Withhold(answer));
+
+    [Theory]
+    [InlineData("starting\n+ KEY=x1234", AgentOutputs.Notice)]
+    [InlineData("no such file", "no such file")]
+    public void Record_ForAReport_KeepsItsOutputUnlessThatIsATrace(string output, string shown)
+    {
+        _test.Operation.Output = output;
+
+        AgentOutputs.Withhold(_test, only: AgentTraces.IsIn);
+
+        Assert.Equal(shown, _test.Operation.Output);
+    }
 }
