@@ -41,17 +41,13 @@ public static class Holds
         var kept = new List<string>();
         if (before is not null && meta.Revision > 0)
         {
-            owned.AddRange(On(next).Except(earlier));
+            owned.AddRange(On(next).Except(earlier).Union(meta.Holds));
         }
         else if (before is not null)
         {
             // A hold of an earlier version is in neither list.
             kept.AddRange(earlier.Except(ofManifests).Intersect(Unset(next)).Except(meta.EndedHolds));
-            foreach (var field in FieldsOf(next).Where(one => kept.Contains(one.JsonName)))
-            {
-                field.Accessor.SetValue(next.Spec(), Values[field.JsonName]);
-            }
-
+            Set(next, kept);
             KeepQuarantine(meta, before.Metadata);
         }
 
@@ -61,6 +57,27 @@ public static class Holds
         meta.ManifestHolds.Clear();
         meta.ManifestHolds.Add(On(next).Except(owned).Except(earlier.Except(ofManifests)));
         return kept;
+    }
+
+    /// <summary>Has an edit take over a hold that a manifest has set, so that no later manifest ends it.</summary>
+    public static void TakeOver(V1.Object edited, string hold) =>
+        edited.Metadata.Holds.Add(edited.Metadata.ManifestHolds.Intersect([hold]));
+
+    /// <summary>Returns a copy of a resource that has some holds as if a command had set them.</summary>
+    public static V1.Object With(V1.Object resource, IReadOnlyCollection<string> holds)
+    {
+        var held = resource.Clone();
+        Set(held, holds);
+        held.Metadata.Holds.Add(holds);
+        return held;
+    }
+
+    private static void Set(V1.Object item, IReadOnlyCollection<string> holds)
+    {
+        foreach (var field in FieldsOf(item).Where(one => holds.Contains(one.JsonName)))
+        {
+            field.Accessor.SetValue(item.Spec(), Values[field.JsonName]);
+        }
     }
 
     /// <summary>Whether a node is in quarantine, or was released from it, is no part of a manifest.</summary>

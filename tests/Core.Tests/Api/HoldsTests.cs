@@ -27,6 +27,16 @@ public sealed class HoldsTests
         Assert.False(Apply(Node(), held).Node.Standby);
     }
 
+    [Fact]
+    public void Hold_OfAManifestThatACommandHasRepeated_OutlastsSilentManifests()
+    {
+        var stored = Apply(Node(standby: true), null);
+        var edited = new V1.Object(stored) { Metadata = { Revision = 1 } };
+        Holds.TakeOver(edited, "standby");
+
+        Assert.True(Apply(Node(), Apply(edited, stored)).Node.Standby);
+    }
+
     private static V1.Object Node(bool standby = false) =>
         new() { Metadata = new() { Name = "n1" }, Node = new() { Standby = standby } };
 

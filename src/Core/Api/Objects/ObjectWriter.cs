@@ -99,11 +99,14 @@ internal sealed class ObjectWriter(
 
             after[ObjectCodec.Key(next)] = next;
             changed.Add(next);
-            changes.Add(Tables.Objects.Put(ObjectCodec.Key(next), next));
         }
         var gone = prunedKeys.Where(after.Remove).Select(key => snapshot.Objects[key]).ToList();
         response.Results.Add(request.Prune.Select(one =>
             new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
+        var heirs = InheritedHolds.PassOn(snapshot, after, request.Objects);
+        response.FieldWarnings.Add(heirs.Select(InheritedHolds.WarningOf));
+        changed = [.. heirs.UnionBy(changed, ObjectCodec.Key)];
+        changes.AddRange(changed.Select(Put));
         changes.AddRange(Deleting(snapshot, gone, changed));
         var learnt = await lookup.FindNewTraitsAsync(snapshot, changed, ct);
         changes.AddRange(learnt.Select(one => Tables.AgentTraits.Put(one.Key, one.Value)));
@@ -133,9 +136,7 @@ internal sealed class ObjectWriter(
             ? Warnings.ByField([.. after.Values], planned.Agents)
             : Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
         response.Warnings.Add(response.FieldWarnings.Select(FieldWarnings.Sentence));
-        var made = changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one })
-            .Concat(gone.Select(found => new AuditChange { Old = found }));
-        return new(changes, [.. made], (revision, plan) => new ApplyResponse(response)
+        return new(changes, AuditOf(snapshot, changed, gone), (revision, plan) => new ApplyResponse(response)
         {
             Revision = revision,
             Obstacles = { AppliedObstacles.Find(request.Objects, planned, plan ?? plans.TryPlan(planned)) },
@@ -162,13 +163,15 @@ internal sealed class ObjectWriter(
                 $"another object refers to it; first remove the reference in {problems[0].Field}");
         }
 
+        var heirs = InheritedHolds.PassOn(snapshot, after, []);
         var warnings = WarningsOf(snapshot, snapshot with { Objects = after.ToImmutable() })
+            .Concat(heirs.Select(InheritedHolds.WarningOf))
             .Select(FieldWarnings.Sentence)
             .Concat(Warnings.Find([.. after.Values], snapshot.Agents))
             .Except(Warnings.Find([.. snapshot.Objects.Values], snapshot.Agents)).ToList();
         var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
         return new(
-            Deleting(snapshot, gone, []), gone.ConvertAll(found => new AuditChange { Old = found }),
+            [.. Deleting(snapshot, gone, []), .. heirs.Select(Put)], AuditOf(snapshot, heirs, gone),
             (revision, _) => new DeleteResponse { Warnings = { warnings }, Revision = revision });
     }
 
@@ -219,6 +222,14 @@ internal sealed class ObjectWriter(
             before.OfKind(Object.SpecOneofCase.Ring).Any() && !after.OfKind(Object.SpecOneofCase.Ring).Any()
                 ? [FieldWarnings.General("no Ring is left: without heartbeats the loss of a node is noticed late")]
                 : []);
+
+    private static RequestOp Put(Object next) => Tables.Objects.Put(ObjectCodec.Key(next), next);
+
+    private static List<AuditChange> AuditOf(ClusterSnapshot snapshot, List<Object> changed, List<Object> gone) =>
+    [
+        .. changed.Select(one => new AuditChange { Old = snapshot.Find(one.SpecCase, one.Name()), New = one }),
+        .. gone.Select(found => new AuditChange { Old = found }),
+    ];
 
     private static List<RequestOp> Deleting(ClusterSnapshot snapshot, List<Object> gone, List<Object> applied)
     {

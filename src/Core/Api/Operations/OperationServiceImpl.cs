@@ -60,7 +60,8 @@ internal sealed class OperationServiceImpl(
     {
         var node = NodeOf(tracker.Current, request.Node).Clone();
         var target = request.Standby ? NodeTarget.Standby : NodeTarget.Unstandby;
-        if (node.Node.Standby == request.Standby)
+        Holds.TakeOver(node, "standby");
+        if (node.Node.Standby == request.Standby && !node.Metadata.ManifestHolds.Contains("standby"))
         {
             return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
         }

@@ -39,7 +39,9 @@ internal static class WhatIf
             objects = objects.SetItem(ObjectCodec.Key(node), node);
         }
         var deleted = request.Deleted.Select(reference => Deleted(snapshot, reference)).ToList();
-        objects = objects.RemoveRange(deleted.Select(ObjectCodec.Key));
+        var remaining = objects.RemoveRange(deleted.Select(ObjectCodec.Key)).ToBuilder();
+        InheritedHolds.PassOn(snapshot, remaining, request.Objects);
+        objects = remaining.ToImmutable();
         if (request.Objects.Count > 0 &&
             ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. objects.Values], [], snapshot.Agents)
                 is [{ } problem, ..])

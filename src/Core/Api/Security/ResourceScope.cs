@@ -98,6 +98,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
         copy.Metadata.Generation = 0;
         copy.Metadata.Created = null;
         copy.Metadata.ManifestHolds.Clear();
+        copy.Metadata.Holds.Remove("targetRole");
         if (copy.Resource is { TargetRole: TargetRole.Started or TargetRole.Stopped })
         {
             copy.Resource.TargetRole = TargetRole.Unspecified;

@@ -88,6 +88,7 @@ internal sealed class MaintenanceCommand : ChangeCommand
 
     private static void Set(V1.Object item, bool on)
     {
+        Holds.TakeOver(item, "maintenance");
         switch (item.SpecCase)
         {
             case SpecCase.Cluster:

@@ -1,4 +1,5 @@
 using Microkernel.Cli.Goals;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Changes;
@@ -40,7 +41,11 @@ internal sealed record ResourceSwitch(
             ("mkctl disable web", "Stops web and the resources that depend on it."),
             ("mkctl disable web --dry-run", "Shows what else would stop or move."),
         ],
-        changed => changed.SetTargetRole(TargetRole.Stopped),
+        changed =>
+        {
+            changed.SetTargetRole(TargetRole.Stopped);
+            Holds.TakeOver(changed, "targetRole");
+        },
         names => new EndGoal($"Stopping {string.Join(", ", names)}", (resource, _) => names.Contains(resource.Name)
             || names.Contains(resource.Group))
         {
@@ -58,5 +63,9 @@ internal sealed record ResourceSwitch(
         "unmanage", "Keep monitoring a resource or group, but do not start, stop or move it.",
         "unmanaged",
         [("mkctl unmanage web", "Before you start or stop web by hand.")],
-        changed => changed.SetManaged(false));
+        changed =>
+        {
+            changed.SetManaged(false);
+            Holds.TakeOver(changed, "managed");
+        });
 }
