@@ -6,7 +6,7 @@ using Microkernel.Scheduling.Plans;
 namespace Microkernel.Kernel.Transitions;
 
 /// <summary>
-/// Keeps a healthy resource sticky between its stop and its start, if a plan has both on one node. The next plan would
+/// Keeps a resource sticky between its stop and its start, if a plan has both on one node. The next plan would
 /// otherwise place it afresh, perhaps on a node that neither the preview nor admission has looked at.
 /// </summary>
 internal sealed class RestartsInPlace
@@ -17,7 +17,8 @@ internal sealed class RestartsInPlace
     {
         var stopped = plan.Actions.Where(action => action.Kind == ActionKind.Stop)
             .Select(action => new ResourceOnNode(action.Node, action.Resource))
-            .Where(at => snapshot.Resources.GetValueOrDefault(at)?.State == RecordedState.Started);
+            .Where(at => snapshot.Resources.GetValueOrDefault(at)
+                is { State: RecordedState.Started } or { State: RecordedState.Failed, Unconfirmed: false });
         var placed = plan.Placements.Select(place => new ResourceOnNode(place.Node ?? "", place.Resource));
 
         // A changed definition is probed between the stop and the start, and has no start in the plan meanwhile.
