@@ -85,7 +85,14 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
     private MemberTransition? OfLeader() =>
         node.Report is { Left: true } ? HasLeft : node.Report is not null && IsUnfenced ? Joined("it leads") : null;
 
-    private MemberTransition? Declaration() => IsNeverSeen && node.Spec is { Addresses.Count: > 0 }
+    /// <summary>
+    /// A host that is declared together with its services may run them under another cluster manager. One that is
+    /// declared after this cluster has begun to start them is yet to be installed.
+    /// </summary>
+    private bool IsDeclaredLate => node.Spec is { Id: 0 } && !Snapshot.Cluster.Maintenance
+        && ActiveState.Anywhere(Snapshot).Any(pair => pair.Value is { StartSequence: > 0, Found: false });
+
+    private MemberTransition? Declaration() => IsNeverSeen && (node.Spec is { Addresses.Count: > 0 } || IsDeclaredLate)
         ? new(MemberEvent.Added, "its host has yet to boot and join")
         : null;
 
