@@ -35,7 +35,8 @@ internal static class HeartbeatProblems
 
     /// <summary>Whether a node is offline because it left by an operator's wish.</summary>
     public static bool HasLeft(NodeStatus node, ClusterSnapshot snapshot) => node.State == NodeState.Offline &&
-        snapshot.Find(Object.SpecOneofCase.Node, node.Name) is { Node.Leave: true };
+        snapshot.Find(Object.SpecOneofCase.Node, node.Name) is { Node.Leave: true }
+        && snapshot.Members.GetValueOrDefault(node.Name)?.Proof is null or { WasOff: true };
 
     /// <summary>Adds each node whose heartbeat driver misses the core beside it.</summary>
     /// <param name="problems">Gets them.</param>
