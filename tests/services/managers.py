@@ -57,6 +57,7 @@ spec:
   operations:
     - { operation: monitor, interval: 3s, role: promoted }
     - { operation: monitor, interval: 4s, role: unpromoted }
+    - { operation: stop, onFail: Fence }
   clone: { notify: true, promotable: {} }
 """)
 

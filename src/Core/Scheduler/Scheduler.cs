@@ -29,22 +29,28 @@ public static class Scheduler
         return new Explainer(target, plan).Explain(resource);
     }
 
+    internal static (Plan Plan, TargetPlacement Target) Decide(SchedulerInput input)
+    {
+        ArgumentNullException.ThrowIfNull(input);
+        var (target, transition) = LastResort.Choose(escalation => Solve(input, escalation));
+        return (PlanWriter.Write(target, transition), target);
+    }
+
     /// <summary>
     /// Repeats the three steps until the transition contradicts nothing that the placement assumed. Only the
     /// corrections pass from one round to the next; <see cref="Corrections.RoundsMax"/> says why the rounds end.
     /// </summary>
-    internal static (Plan Plan, TargetPlacement Target) Decide(SchedulerInput input)
+    private static Solution Solve(SchedulerInput input, Escalation? escalation)
     {
-        ArgumentNullException.ThrowIfNull(input);
         var corrections = Corrections.None;
         for (var round = 1; ; round++)
         {
-            var state = ClusterStateReader.Read(input, corrections);
+            var state = ClusterStateReader.Read(input, corrections, escalation);
             var target = new TargetPlacement(state);
             var transition = new Transition(target);
             if (CorrectionFinder.Find(corrections, target, transition) is not { } next)
             {
-                return (PlanWriter.Write(target, transition), target);
+                return new Solution(target, transition);
             }
 
             Invariant.Holds(round < Corrections.RoundsMax(state), "each round adds a correction");

@@ -123,7 +123,7 @@ public sealed class FailureCountsTests
     [InlineData(Outcome.Failed, Outcome.FailedHere, false)]
     [InlineData(Outcome.FailedHere, Outcome.TimedOut, false)]
     public void Resource_NeverRan_OnlyWhereItsAgentRefusedStartAndStop(Outcome start, Outcome stop, bool neverRan) =>
-        Assert.Equal(neverRan, ResourceOutcome.NeverRan(
+        Assert.Equal(neverRan, ResourceOutcome.IsRefusedLikeItsStart(
             Fail(null, Order.Start, outcome: start), new ExecuteResponse { Outcome = stop }));
 
     private static ResourceRecord Fail(

@@ -87,7 +87,7 @@ internal static class ClaimRules
         Invariant.Holds(action != Order.Start || begun.Agent.Length > 0, "a start claims its definition");
     }
 
-    private static bool IsRefusal(OperationFailure? failure) =>
+    public static bool IsRefusal(OperationFailure? failure) =>
         (Outcome?)failure?.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere;
 
     /// <summary>A record of 0.1.0 names no boot, so its failure may have ended long ago.</summary>

@@ -159,7 +159,7 @@ internal sealed class FencingCoordinator(
             }
 
             await recorder.RecordProofAsync(request, level, record.Took, hasOutlasted ? null : switching, ct);
-            if (level.FencingLevel.PowerOn || isBooting)
+            if (level.FencingLevel.PowerOn || isBooting || IsOnlyToReboot(snapshot, request, level))
             {
                 await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);
             }
@@ -174,6 +174,11 @@ internal sealed class FencingCoordinator(
             await power.Ended();
         }
     }
+
+    /// <summary>A port that is opened again would give what failed to stop its disks back.</summary>
+    private static bool IsOnlyToReboot(ClusterSnapshot snapshot, FencingRequest request, Object level) =>
+        (request.TakeOver is null || snapshot.InFlightFencings.ContainsKey(request.Node))
+        && StopLadder.EndsInFencing(snapshot, request.Node) && PowerDevices.AreAllOf(snapshot, level.FencingLevel);
 
     /// <summary>
     /// A board without power takes minutes to fail, so the wait for the watchdog runs beside it. The first proof

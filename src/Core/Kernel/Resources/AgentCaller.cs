@@ -30,6 +30,13 @@ internal sealed class AgentCaller(
         using var lease = await drivers.UseAsync(
             registry => registry.ActiveFor(definition.Agent), definition.InstanceName, ct)
             ?? throw new NoDriverException(self.Node, definition.Agent);
+        // A hold may have been set while the leader's action waited for its turn. A migration has to be completed.
+        if (call.Token is not null && !tracker.Current.IsManagedOn(definition.Name, self.Node)
+            && call.Action is not (ResourceAction.Monitor or ResourceAction.Notify or ResourceAction.MigrateFrom))
+        {
+            throw new NotBegunException(new Status(StatusCode.FailedPrecondition, "it is no longer managed there"));
+        }
+
         var driver = lease.Driver;
         var request = Completed(call, definition, driver);
         // The host may stand still meanwhile, which its driver does not count against the agent.

@@ -41,6 +41,7 @@ internal static class MonitorOutcome
 
         next.Since = context.Now.ToTimestamp();
         next.Unconfirmed &= response.Outcome != Outcome.Ok;
+        next.NeverRan &= response.Outcome != Outcome.Ok;
         if (!context.IsManaged)
         {
             next.Kept = ClaimRules.Kept(before, next, context.BootId);

@@ -52,6 +52,8 @@ internal static class ResourceOutcome
         next.Unconfirmed = state is RecordedState.Failed or RecordedState.StopFailed
             && (kind == Order.Probe ? !mayHaveRun || before.Unconfirmed : before.Unconfirmed)
             && response.State is not (ResourceState.Started or ResourceState.Promoted);
+        next.NeverRan = (kind == Order.Start || before.NeverRan) && state != RecordedState.Started
+            && !(isStopped && context.IsManaged);
         if (!failed && kind is Order.Start or Order.MigrateTo or Order.MigrateFrom)
         {
             next.MayHaveLeftFor = "";
@@ -107,7 +109,7 @@ internal static class ResourceOutcome
     /// Whether the agent refused a stop as it had refused the start before: a program is missing, or a parameter is
     /// wrong. If it also reports "not running", nothing is there to stop, and no node is fenced for it.
     /// </summary>
-    public static bool NeverRan(ResourceRecord before, ExecuteResponse stop) =>
+    public static bool IsRefusedLikeItsStart(ResourceRecord before, ExecuteResponse stop) =>
         stop.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere
         && before.State == RecordedState.Failed && FailureCounts.LastOperation(before) == V1.Operation.Start
         && (Outcome)before.LastFailure.Outcome is Outcome.FailedHere or Outcome.FailedEverywhere;
@@ -149,6 +151,7 @@ internal static class ResourceOutcome
             next = InstanceState.Of(next).Reboot().AppliedTo(next);
             next.UnmanagedFinding = "";
             next.NeedsStop = false;
+            next.NeverRan = false;
             next.Kept = KeptClaim.Unspecified;
             if (isDeclared)
             {

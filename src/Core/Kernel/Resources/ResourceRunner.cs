@@ -150,7 +150,7 @@ internal sealed partial class ResourceRunner(
             response = await CallAsync(stop.Then(Order.Stop, "stand-in-stop", standIn));
         }
 
-        if (other is not null || !ResourceOutcome.NeverRan(record, response))
+        if (other is not null || !ResourceOutcome.IsRefusedLikeItsStart(record, response))
         {
             return other ?? response;
         }

@@ -116,12 +116,12 @@ internal sealed partial class ResourceWorker
         {
             return await (step.Kind switch
             {
-                Order.Stop => runner.StopAsync(step, Record),
+                Order.Stop => StopWithinTimeoutAsync(step),
                 Order.Demote => runner.DemoteAsync(step),
                 _ => runner.CallAsync(step),
             });
         }
-        catch (NoDriverException) when (!before.Promoted)
+        catch (NotBegunException) when (!before.Promoted)
         {
             Write(before, ClaimEvent.NeverBegan);
             throw;

@@ -139,6 +139,7 @@ internal sealed partial class ResourceWorker(
     public void Reconfigure()
     {
         ScheduleMonitors();
+        ScheduleRetries();
         if (claims.HasOldKey(instance) || AddedFiles.Count > 0)
         {
             context.Spawn(HandleAsync(() => { }));
@@ -187,6 +188,7 @@ internal sealed partial class ResourceWorker(
         record.NeedsStop = cause != ClaimEvent.Stopped && ClaimRules.StillNeedsStop(Record, record, self.BootId);
         local.Set(instance, record, flush);
         ScheduleMonitors();
+        ScheduleRetries();
     }
 
     /// <summary>Until this core has reported, the host's claim may be newer than a restored record.</summary>

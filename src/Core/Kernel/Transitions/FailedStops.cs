@@ -21,7 +21,8 @@ internal static class FailedStops
             return false;
         }
 
-        if (ClaimRules.StateOf(record) == ClaimState.Refused || IsOfUntriedDefinition(snapshot, at, record))
+        if (ClaimRules.StateOf(record) == ClaimState.Refused || IsOfUntriedDefinition(snapshot, at, record)
+            || IsOfRemovedVersion(snapshot, at, record))
         {
             return true;
         }
@@ -45,7 +46,23 @@ internal static class FailedStops
     /// it, and not to a fault of the host.
     /// </summary>
     public static bool IsOfUntriedDefinition(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
-        record is { State: RecordedState.StopFailed, Unconfirmed: true } && !snapshot.Members.Keys.Any(node =>
+        record is { State: RecordedState.StopFailed, Unconfirmed: true } && !HasRunAnywhere(snapshot, at, record);
+
+    /// <summary>
+    /// Whether nothing shows that it has run on its node. An agent that has worked before and now hangs does not count
+    /// as that: it points to a stalled host, on which the start may yet complete.
+    /// </summary>
+    public static bool NeverRan(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
+        (record.NeverRan || record.Unconfirmed)
+        && !(record.LastFailure?.Outcome == (int)Driver.V1.Outcome.TimedOut && HasRunAnywhere(snapshot, at, record));
+
+    /// <summary>Whether the agent refuses a definition that has been replaced, as after an upgrade by hand.</summary>
+    private static bool IsOfRemovedVersion(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
+        StopLadder.Blocks(snapshot, at, record) && ClaimRules.IsRefusal(record.LastFailure)
+        && snapshot.DeclarationOf(at.Resource) is { } declared && snapshot.DigestOf(declared) != record.Digest;
+
+    private static bool HasRunAnywhere(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
+        snapshot.Members.Keys.Any(node =>
             snapshot.Resources.GetValueOrDefault(at with { Node = node }) is { Unconfirmed: false } other
             && other is { State: RecordedState.Started } or { StartSequence: > 0 } && other.Digest == record.Digest);
 

@@ -57,6 +57,8 @@ internal static class ResourceObservations
                 : LocalFiles.WhyUnfit(snapshot, at.Node, at.Resource) ?? DriverReports.WhyUnfit(snapshot, at)),
             DependsOn = record.DependsOn.Count == 0 ? [] : snapshot.Renamed.NamesOf(record.DependsOn),
             MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
+            FencesAsLastResort = StopLadder.Blocks(snapshot, at, record),
+            NeverRan = StopLadder.Blocks(snapshot, at, record) && FailedStops.NeverRan(snapshot, at, record),
             Doubtful = isGone || (record.State == RecordedState.Failed
                 && record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe)),
             Utilization = record.Utilization.Count > 0

@@ -75,6 +75,8 @@ public static class PlanInputReader
         MigratingTo = seen.HasMigratingTo ? seen.MigratingTo : null,
         DependsOn = seen.DependsOn,
         MayNotFence = seen.MayNotFence,
+        FencesAsLastResort = seen.FencesAsLastResort,
+        NeverRan = seen.NeverRan,
         Claimed = seen.Claimed,
         Reloadable = seen.Reloadable,
         MustRestart = seen.MustRestart,

@@ -84,6 +84,8 @@ public static class PlanInputs
             Pending = seen.Pending is { } pending ? PlanEnumNames.Write(pending) : PlanEnumNames.None,
             DependsOn = { seen.DependsOn },
             MayNotFence = seen.MayNotFence,
+            FencesAsLastResort = seen.FencesAsLastResort,
+            NeverRan = seen.NeverRan,
             Claimed = seen.Claimed,
             Reloadable = seen.Reloadable,
             MustRestart = seen.MustRestart,

@@ -85,6 +85,12 @@ public sealed record ResourceObservation
     /// </summary>
     public bool MayNotFence { get; init; }
 
+    /// <summary>Gets whether its failed stop has the node fenced only if that gains something.</summary>
+    public bool FencesAsLastResort { get; init; }
+
+    /// <summary>Gets whether what failed to stop was never seen running there, so that no node is fenced.</summary>
+    public bool NeverRan { get; init; }
+
     /// <summary>
     /// Gets whether its state is unknown, and it may have been active when it was last seen. It is probed there, or
     /// waits for that node, whatever is declared.

@@ -49,7 +49,7 @@ internal enum ReasonKind
 
     // Of failures.
     Failed, Doubtful, FailureFences, FailureCausesStandby, FailureStops, FailureBlocks, HasCostANode, FailedAndPinned,
-    Unfit, Threshold,
+    Unfit, Threshold, LastResort, DrainedForFencing, DrainComesFirst, NoTakeover, NotWantedElsewhere, NeverRan,
     FailedHardOnNode, FailedFatally, StartFailureIsFatal, StartRetriedLater, PromotionRetriedLater, ActiveTwice,
     MigrationInterrupted,
 

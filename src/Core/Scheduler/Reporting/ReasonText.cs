@@ -76,10 +76,16 @@ internal static class ReasonText
         ReasonKind.FailureCausesStandby => $"{r.Resource} failed on {r.Node}, and its on-fail is standby",
         ReasonKind.FailureStops => $"it failed on {r.Node}, and its on-fail is stop",
         ReasonKind.FailureBlocks => $"it {r.Text} on {r.Node}; "
-            + (r.Cause is null ? "its on-fail is block" : $"node {r.Node} should be fenced, but {r.Cause}")
+            + (r.Cause is null ? "its on-fail is block" : $"node {r.Node} is not fenced, because {r.Cause}")
             + (r.Cause?.Kind == ReasonKind.HasCostANode
                 ? $"; when it is fixed: mkctl cleanup {r.Cause.Resource}"
                 : "; clean up when it is fixed"),
+        ReasonKind.LastResort => $"{r.Resource} failed to stop there, and can then start on another node",
+        ReasonKind.DrainedForFencing => $"{r.Node} is about to be fenced, because {r.Resource} failed to stop there",
+        ReasonKind.DrainComesFirst => "its other services move away first",
+        ReasonKind.NoTakeover => "no other node could take over this resource and all else that runs there",
+        ReasonKind.NotWantedElsewhere => "the resource is not to run anywhere else",
+        ReasonKind.NeverRan => "the resource has not been seen running there",
         ReasonKind.StopRefused => "its agent refuses to act, which a fencing would not change",
         ReasonKind.HasCostANode => $"a failed stop of {r.Resource} has cost one node already",
         ReasonKind.FailedAndPinned => $"it may have failed on {r.Node}, and is unmanaged or blocked there",

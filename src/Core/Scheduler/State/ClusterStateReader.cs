@@ -10,7 +10,7 @@ namespace Microkernel.Scheduling.State;
 /// </summary>
 internal static class ClusterStateReader
 {
-    public static ClusterState Read(SchedulerInput input, Corrections corrections)
+    public static ClusterState Read(SchedulerInput input, Corrections corrections, Escalation? escalation = null)
     {
         if (input.Nodes.Count > NodeSet.Limit)
         {
@@ -32,6 +32,7 @@ internal static class ClusterStateReader
             Failures.ApplyToNodes(state, instance);
         }
 
+        escalation?.ApplyTo(state);
         ReadNodes(state);
         var reader = new InstanceReader(state);
         foreach (var instance in state.Instances)

@@ -29,7 +29,13 @@ internal static class Failures
                 continue;
             }
 
-            if (Response(state, instance, seen) == OnFail.Fence && AgainstFencing(state, instance, node) is null)
+            var mayFence =
+                Response(state, instance, seen) == OnFail.Fence && AgainstFencing(state, instance, node) is null;
+            if (mayFence && seen.FencesAsLastResort)
+            {
+                state.FailedStops.Add((instance, index));
+            }
+            else if (mayFence)
             {
                 node.Fencing ??= new Reason(ReasonKind.FailureFences, instance.Name)
                 {
@@ -67,10 +73,18 @@ internal static class Failures
         ClusterStateReader.AgainstFencing(state, node) ?? instance.On(node.Index) switch
         {
             _ when !instance.Declared.Managed => new Reason(ReasonKind.Unmanaged),
+            { MayNotFence: false, NeverRan: true } => new Reason(ReasonKind.NeverRan),
             { MayNotFence: false } => null,
             { LastFailure.Scope: not FailureScope.Passing } => new Reason(ReasonKind.StopRefused),
             _ => new Reason(ReasonKind.HasCostANode, instance.Name),
         };
+
+    /// <summary>Returns why a failure whose answer is a fencing blocks its resource instead.</summary>
+    public static Reason WhyBlocked(ClusterState state, Instance instance, Node node) =>
+        AgainstFencing(state, instance, node) ?? new Reason(
+            node.StandbyReason?.Kind == ReasonKind.DrainedForFencing ? ReasonKind.DrainComesFirst
+            : instance.StopReason is null ? ReasonKind.NoTakeover
+            : ReasonKind.NotWantedElsewhere);
 
     public static Operation OperationOf(ResourceObservation seen) => seen.State == ObservedState.StopFailed
         ? Operation.Stop : seen.LastFailure?.Operation ?? Operation.Monitor;
@@ -121,6 +135,11 @@ internal static class Failures
             instance.StopReason ??= node.Because(ReasonKind.FailureStops);
         }
 
+        if (failure.Operation == Operation.Start && seen.State is not (ObservedState.Started or ObservedState.Promoted))
+        {
+            instance.FailedToStartOn |= NodeSet.Of(node.Index);
+        }
+
         var retry = failure.Time + (FirstRetry * (1 << Math.Clamp(seen.FailureCount - 1, 0, Doublings)));
         switch (failure.Operation)
         {
@@ -143,6 +162,8 @@ internal static class Failures
                 instance.RoleBans = instance.RoleBans.With(
                     node.Index, new Reason(ReasonKind.PromotionRetriedLater) { Time = retry });
                 break;
+            case Operation.MigrateTo when seen.State == ObservedState.Started && !node.Seen.Leaving
+                && HasCompanions(instance):
             case Operation.MigrateTo or Operation.MigrateFrom when state.IsAhead(retry):
                 instance.MayMigrate = false;
                 break;
@@ -164,13 +185,18 @@ internal static class Failures
         }
 
         var node = state.Nodes[instance.Active.First];
-        var mayRestart = node.Seen.Leaving || instance.Declared.Spec.Operations.Any(
+        var goesDown = node.Seen.Leaving || node.StandbyReason?.Kind == ReasonKind.DrainedForFencing;
+        var mayRestart = goesDown || instance.Declared.Spec.Operations.Any(
             operation => operation is { Operation: Operation.MigrateTo, OnFail: not OnFail.Unspecified });
         if (!mayRestart && instance.On(node.Index).LastFailure is { Operation: Operation.MigrateTo })
         {
             instance.Frozen = instance.Frozen.With(node.Index, node.Because(ReasonKind.MigrationFailed));
         }
     }
+
+    /// <summary>Whether each attempt to migrate it would stop another resource that has to move with it.</summary>
+    private static bool HasCompanions(Instance instance) => instance.Declared.Followers.Any(link =>
+        link is { IsTogether: true, Follower: { Disabled: null, Spec.AllowMigrate: false } });
 
     /// <summary>A failed stop cannot be ignored, and a demotion does not repair it.</summary>
     private static OnFail PolicyOfFailedStop(Instance instance)

@@ -56,6 +56,9 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets or sets the reachable nodes where it has failed and has not been started again.</summary>
     public NodeSet FailedOn { get; set; }
 
+    /// <summary>Gets or sets where its last start has failed, so that the next one is a retry.</summary>
+    public NodeSet FailedToStartOn { get; set; }
+
     /// <summary>Gets or sets where it may have the promoted role.</summary>
     public NodeSet Promoted { get; set; }
 

@@ -223,7 +223,7 @@ internal sealed class InstanceReader(ClusterState state)
         {
             var blocked = Failed(ReasonKind.FailureBlocks) with
             {
-                Cause = response == OnFail.Fence ? Failures.AgainstFencing(state, instance, node) : null,
+                Cause = response == OnFail.Fence ? Failures.WhyBlocked(state, instance, node) : null,
             };
             instance.Frozen = instance.Frozen.With(here, blocked);
             state.Notices.Add(Notices.ResourceBlocked("failed-and-blocked", instance, node, blocked));

@@ -16,6 +16,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Actions that fail, each once.</summary>
     public List<(SimulatedHost Host, ResourceAction Action)> Failures { get; } = [];
 
+    /// <summary>Actions that fail each time, on every host.</summary>
+    public HashSet<(string Instance, ResourceAction Action)> Broken { get; } = [];
+
     /// <summary>Whether an action has failed since this was reset.</summary>
     public bool HasFailed { get; set; }
 
@@ -68,7 +71,7 @@ internal sealed class ServiceAgents(ClusterWorld world)
         var hasLostRace = Services.AreThings && request.Action == ResourceAction.Stop && isThere
             && Services.Find(host, request.Resource, id) is null;
         var response = Failures.Remove((host, request.Action)) || request.SecretParameters.Any(p => p.Value == Revoked)
-            || hasLostRace || !TryAct(host, request, id)
+            || Broken.Contains((request.Resource, request.Action)) || hasLostRace || !TryAct(host, request, id)
             ? new ExecuteResponse { Outcome = Outcome.Failed, ExitCode = 1 }
             : Describe(Services.Find(host, request.Resource, id), request);
         HasFailed |= response.Outcome == Outcome.Failed;

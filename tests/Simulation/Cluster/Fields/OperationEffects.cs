@@ -23,8 +23,8 @@ internal static class OperationEffects
             "Resource a = allowMigrate: true, operations: [{ operation: $, timeout: 7s }]",
             s => WithTimeout(s.Apply("Node n1 = standby: true").Rest()), ("MigrateTo", "MigrateTo"),
             ("MigrateFrom", "MigrateFrom")),
-        new("Resource.operations.timeout", "Resource a = operations: [{ operation: Stop, timeout: $ }]", s =>
-            s.Then("Node n1 = standby: true").Wait(3).Off,
+        new("Resource.operations.timeout", "Resource a = operations: [{ operation: Stop, timeout: $, onFail: Fence }]",
+            s => s.Then("Node n1 = standby: true").Wait(3).Off,
             ("~", "nothing"), ("2s", "n1")) { Before = s =>
                 s.Lead("n2").Bench.Milliseconds = request => request.Action == ResourceAction.Stop ? 3000 : null },
         new("Resource.operations.interval", "Resource a = operations: [{ operation: Monitor, interval: $ }]", s =>
@@ -72,7 +72,8 @@ internal static class OperationEffects
         new("Resource.operations.onFail", "Resource a = operations: [{ operation: Stop, onFail: $ }]",
             s =>
                 $"{s.Lead("n2").Fail(ResourceAction.Stop, "a", "n1").Then("Node n1 = standby: true").Places}; off: {s.Off}",
-            ("~", "a@n2; off: n1"), ("Block", "a@n1; off: nothing"), ("Ignore", Effect.Refused)),
+            ("~", "a@n2; off: nothing"), ("Fence", "a@n2; off: n1"), ("Block", "a@n1; off: nothing"),
+            ("Ignore", Effect.Refused)),
     ];
 
     private static IEnumerable<BenchCall<ExecuteRequest>> Monitors(Stage stage) =>

@@ -1,0 +1,73 @@
+using Microkernel.Scheduling.Placing;
+using Microkernel.Scheduling.Plans;
+using Microkernel.Scheduling.State;
+using Microkernel.Scheduling.Transitions;
+
+namespace Microkernel.Scheduling;
+
+/// <summary>
+/// Decides whether a node that answers is fenced for a failed stop, by comparing the outcomes with and without that
+/// (ADR 0070). The fencing must let the blocked resource run elsewhere, and must leave nothing else without a place.
+/// </summary>
+internal static class LastResort
+{
+    /// <summary>Returns the solution that blocks all such resources, or one that drains or fences a node.</summary>
+    public static Solution Choose(Func<Escalation?, Solution> solve)
+    {
+        var blocked = solve(null);
+        var state = blocked.Target.State;
+        // The next plan judges a second node by what the first fencing has left.
+        foreach (var stuck in state.Fenced.Any ? [] : state.FailedStops.GroupBy(one => one.Node, one => one.Instance))
+        {
+            var fenced = solve(new Escalation(stuck.Key, stuck.First().Name, Fences: true));
+            if (stuck.FirstOrDefault(instance => Gains(instance, blocked, fenced)) is not { } freed
+                || state.Resources.Exists(resource => Loses(resource, blocked.Target, fenced.Target)))
+            {
+                continue;
+            }
+
+            var drained = solve(new Escalation(stuck.Key, freed.Name, Fences: false));
+            return drained.Transition.Steps.Exists(step => IsPartOfDrain(step, stuck.Key)) ? drained : fenced;
+        }
+
+        return blocked;
+    }
+
+    private static bool Gains(Instance stuck, Solution blocked, Solution fenced) =>
+        ActivationsOf(stuck, fenced).Except(ActivationsOf(stuck, blocked)).Any();
+
+    /// <summary>Its starts and promotions that wait for nothing but the plan.</summary>
+    private static IEnumerable<(ActionKind, int)> ActivationsOf(Instance stuck, Solution solution) =>
+        from step in solution.Transition.Steps
+        where step is { Kind: ActionKind.Start or ActionKind.Promote, Obstacle: null, HeldBy: null }
+            && step.Instance!.Declared == stuck.Declared && step.Instance.Unprobed.IsEmpty
+        select (step.Kind, step.Node);
+
+    /// <summary>A clone can spare an instance, but not its last one, nor its last primary.</summary>
+    private static bool Loses(Resource resource, TargetPlacement blocked, TargetPlacement fenced)
+    {
+        var twin = fenced.State.Resources[resource.Index];
+        return !resource.IsOrphan && resource.Instances.Any(instance => instance.StopReason is null)
+            && (IsLost(isRole: false) || IsLost(isRole: true));
+
+        bool IsLost(bool isRole) =>
+            resource.Instances.Any(one => (blocked.NodesOf(one, isRole) - one.FailedToStartOn).Any)
+            && !twin.Instances.Any(one => (fenced.NodesOf(one, isRole) - Doubted(fenced.State, one, isRole)).Any);
+    }
+
+    /// <summary>Where it has failed to start, or a check says that it would.</summary>
+    private static NodeSet Doubted(ClusterState state, Instance instance, bool isRole) =>
+        (instance.FailedToStartOn | state.Where(node => node.Seen.Avoided.ContainsKey(instance.Declared.Name)))
+        - (isRole ? instance.Promoted : instance.Running);
+
+    /// <summary>
+    /// The drain is bounded by the timeouts of these steps, since what fails to stop is blocked, and what has failed to
+    /// start is not waited for. A start is waited for because its failure may show that the node is still needed.
+    /// </summary>
+    private static bool IsPartOfDrain(Step step, int node) => step is { Obstacle: null, HeldBy: null }
+        && (step.Node == node
+            || step is { Kind: ActionKind.Start or ActionKind.Promote, Instance.HasFailures: false });
+}
+
+/// <summary>A target placement, and the transition to it.</summary>
+internal sealed record Solution(TargetPlacement Target, Transition Transition);

@@ -1,0 +1,194 @@
+using Microkernel.V1;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Scenarios;
+using static Simulation.Cluster.Scenarios.Script;
+using ResourceAction = Microkernel.Driver.V1.ResourceAction;
+
+namespace Simulation.Cluster.Administration;
+
+/// <summary>The trouble of one resource, which must cost neither a healthy service nor a host's power.</summary>
+internal sealed partial class Mistakes
+{
+    private const string Report = "Resource report = parameters: { id: r }";
+    private const string ReportAtHome = $"{Report}; Location desk = resource: report, node: n1, score: 10";
+
+    private HashSet<(string, ResourceAction)> Broken => _site.World.Agents!.Broken;
+
+    private bool IsDbUntouched => IsNobodyFenced && StopsOf("db") == 0;
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_ThatFailsForAFewSeconds_IsRepeated(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.Failures.AddRange(Enumerable.Repeat((site.First, ResourceAction.Stop), 3));
+
+        Expect(site.Call(new MoveRequest { Resource = "db", Node = "n2" }));
+
+        script.Within(30, () => site.Places == "x@n2");
+        Expect(site.IsNobodyFenced);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_OfADisabledResourceFails_BlocksOnlyThatUntilARetrySucceeds(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+
+        Expect(site.Apply($"{Report}, targetRole: Stopped"));
+
+        script.Throughout(90, () => site.IsDbUntouched);
+        site.Services.End(site.Services.Find(site.First, "db", "x")!);
+        script.Within(30, () => site.Places == "r@n1 x@n1");
+        site.Broken.Clear();
+        script.Within(300, () => site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_OfWhatNeverStartedFails_FencesNobody(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Broken.UnionWith([("report", ResourceAction.Start), ("report", ResourceAction.Stop)]);
+
+        Expect(site.Apply($"{Report}; Group shop = members: [db, report]"));
+
+        script.Throughout(90, () => site.IsDbUntouched);
+        Expect(site.Call(new CleanupRequest { Resource = "report" }));
+        script.Throughout(90, () => site.IsDbUntouched);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_FailsAndTheOtherHostCanTakeAll_TheHostIsDrainedFencedAndPoweredOn(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+
+        script.Within(90, () => !site.IsNobodyFenced);
+        Expect(site.StopsOf("db") == 1 && site.Places == "x@n2");
+        script.Within(90, () => site.Places == "x@n2 r@n2" && site.First.Boots == 2 && site._site.IsSteady);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_FailsBesideAServiceThatCannotMove_CallsAPerson(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+        Expect(site.Apply("Location only = resource: db, node: n2, score: -INFINITY"));
+
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+
+        script.Throughout(120, () => site.IsDbUntouched);
+        Expect(Reports(site.Second, "MK-RESOURCE-FAILED"));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_FailsAndADrainedServiceCannotStartElsewhere_ItReturnsForGood(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+        script.World.Agents!.Failures.AddRange(Enumerable.Repeat((site.Second, ResourceAction.Start), 100));
+
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+
+        script.Throughout(180, () => site.IsNobodyFenced && site.StopsOf("db") <= 1);
+        Expect(site.Places == "r@n1 x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_OfAVersionThatWasReplacedInMaintenance_FencesNobody(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply("Resource db = parameters: { id: y }, maintenance: true"));
+        site.Services.End(site.Services.Copies.Single());
+        site.Services.Start(site.First, "db", "y");
+        script.World.Agents!.Refused = "x";
+
+        Expect(site.Apply("Resource db = parameters: { id: y }"));
+
+        script.Throughout(90, () => site.IsDbUntouched);
+        Expect(site.Call(new CleanupRequest { Resource = "db", Node = "n1", ConfirmStopped = true }));
+        script.Throughout(20, () => site.Places == "y@n1");
+        Expect(!Reports(site.First, "MK-RESOURCE-FAILED"));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Member_ThatStartsNowhere_MovesItsGroupAtMostOnce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Broken.Add(("report", ResourceAction.Start));
+
+        Expect(site.Apply($"{Report}; Group shop = members: [db, report]"));
+
+        script.Throughout(200, () => site.StopsOf("db") <= 1);
+        site.Broken.Clear();
+        script.Within(300, () => site.Services.Copies.Count() == 2);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Service_CrashesOnTheBusierHost_RestartsThere(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply(ReportAtHome) && site.Delete("Location home"));
+
+        site.Services.End(site.Services.Find(site.First, "db", "x")!);
+
+        script.Within(30, () => site.Places == "r@n1 x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Migration_ThatKeepsFailing_InterruptsItsCompanionOnce(Script script)
+    {
+        var site = new Mistakes(script, "parameters: { id: x }, allowMigrate: true");
+        Expect(site.Apply($"{Report}; Group shop = members: [db, report]"));
+        site.Broken.Add(("db", ResourceAction.MigrateTo));
+
+        Expect(site.Apply("Location home = resource: db, node: n2, score: 900"));
+
+        script.Throughout(150, () => site.IsDbUntouched && site.StopsOf("report") <= 1);
+        Expect(site.Places == "x@n1 r@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Node_DeclaredBeforeItsHostIsInstalled_HoldsUpNoRecovery(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply("Node future ="));
+
+        site.Services.End(site.Services.Copies.Single());
+
+        script.Within(30, () => site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Members_ThatLeaveADisabledGroup_StayDisabled(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply($"{Report}; Group shop = members: [db, report], targetRole: Stopped"));
+
+        Expect(site.Apply("Group shop = members: [db], targetRole: Stopped") && site.Delete("Group shop"));
+
+        script.Throughout(10, () => site.Places == "");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_ThatWaitsForItsTurnWhenMaintenanceBegins_DoesNotBegin(Script script)
+    {
+        var site = new Mistakes(script);
+        var throttle = site.First.Core!.Get<Microkernel.Kernel.Throttling.ActionThrottle>();
+        site.First.Core.Process.Do(() => _ = Task.WhenAll(Enumerable.Range(0, 2 * throttle.Limit)
+            .Select(_ => throttle.EnterAsync(Microkernel.Kernel.Throttling.ActionUrgency.AtOnce, default))));
+        Expect(site._commands.Call(site.First.Core, new MoveRequest { Resource = "db", Node = "n2" }));
+        script.Wait(1);
+
+        Expect(site.Apply("Resource db = parameters: { id: x }, maintenance: true", force: true));
+
+        script.Throughout(20, () => site.Places == "x@n1");
+    }
+
+    private static Mistakes WithUnstoppableReport(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply(ReportAtHome) && site.Places == "x@n1 r@n1");
+        site.Broken.Add(("report", ResourceAction.Stop));
+        return site;
+    }
+
+    private int StopsOf(string instance) => Services.Stopped.Count(copy => copy.Instance == instance);
+}
