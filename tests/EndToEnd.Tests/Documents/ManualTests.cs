@@ -99,6 +99,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         Assert.Equal(server, await _site.AssertServesAsync(First));
         Assert.Empty(await First.ShellAsync("mkctl get resources --selector added=later -o name", Cancellation));
         Assert.Empty(First.BootEnds.Concat(Second.BootEnds));
+        await _site.AssertFailsOverAsync();
         page.AssertAllBlocksRan();
     }
 
@@ -122,9 +123,8 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         Assert.Matches("start +site-web +vapp1", await GuidePage.TypeAsync(First, "mkctl resume --dry-run"));
         await OnBothAsync("! pidof apache2");
         await page.RunAsync(First, "mkctl resume");
-        await _site.AssertServesAsync(First);
-        // The fence device's password was decrypted.
-        await GuidePage.TypeAsync(First, "mkctl fence vapp2");
+        // This also shows that the fence device's password was decrypted.
+        await _site.AssertFailsOverAsync();
     }
 
     [Fact]
@@ -192,6 +192,50 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     }
 
     [Fact]
+    public async Task Recover_AfterTheOtherRanAlone_TheOtherDropsItsHistoryAndCanTakeOver()
+    {
+        await _site.LoseAsync(First);
+        await GuidePage.TypeAsync(Second, "mkctl label site-ip changed=alone");
+        await Second.KillAsync(Cancellation);
+
+        await First.TurnOnAsync(Cancellation);
+        await _site.WaitForAsync(status => Has(status, "MK-TWO-NODES"), "vapp1 waiting for vapp2");
+        await new GuidePage("two-nodes.md").RunAsync(First, "mkctl recover");
+        var server = await _site.AssertServesAsync(First);
+        await GuidePage.TypeAsync(First, "mkctl label site-web changed=alone");
+
+        await Second.TurnOnAsync(Cancellation);
+        await _site.WaitForNodesAsync(2);
+        await WaitForEventAsync("HistoryDropped");
+        await Second.ShellAsync("test -d /var/lib/microkernel/raft/dropped-*", Cancellation);
+        Assert.Empty(await Second.ShellAsync("journalctl --quiet --boot --unit apache2", Cancellation));
+        Assert.Equal(server, await _site.AssertServesAsync(First));
+
+        await _site.AssertFailsOverAsync();
+        await OnBothAsync(async host => Assert.Matches(
+            @"^\S*site-web$",
+            await host.ShellAsync("mkctl get resources --selector changed=alone -o name", Cancellation)));
+    }
+
+    [Fact]
+    public async Task Rejoin_WithAnEmptyDataDirectory_TheHostVotesAgainAndCanTakeOver()
+    {
+        var server = await _site.AssertServesAsync(First);
+        // The next boot empties the directory before the core starts.
+        await Second.ShellAsync("echo 'R! /var/lib/microkernel/*' >/etc/tmpfiles.d/new-disk.conf", Cancellation);
+        await Second.KillAsync(Cancellation);
+        await _site.WaitForAsync(
+            status => status is { Quorate: true, Nodes: [_, { State: NodeState.Offline }] }, "vapp1 running alone");
+
+        await Second.TurnOnAsync(Cancellation);
+        await WaitForEventAsync("NodeRejoined");
+        await _site.WaitForNodesAsync(2);
+
+        Assert.Equal(server, await _site.AssertServesAsync(First));
+        await _site.AssertFailsOverAsync();
+    }
+
+    [Fact]
     public async Task Disasters_HandledAsWritten_BringTheServiceBack()
     {
         var page = new GuidePage("disasters.md");
@@ -219,13 +263,12 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await _site.InstallAsync(Second);
         await _site.Tutorial.RunAsync(Second, "apt install apache2");
         await Task.WhenAll(page.RunAsync(First, "mkctl node replace"), _site.JoinAsync(Second));
-        await _site.WaitForNodesAsync(2);
+        await _site.AssertFailsOverAsync();
 
         await _site.InstallAsync(_site.Third);
         await GuidePage.TypeAsync(First, "mkctl node add witness --witness");
         await _site.JoinAsync(_site.Third);
         await _site.WaitForNodesAsync(3);
-        await GuidePage.TypeAsync(First, "mkctl move site --to vapp2 --wait");
         await Task.WhenAll(Second.KillAsync(Cancellation), _site.Third.KillAsync(Cancellation));
         await _site.WaitForAsync(status => !status.Quorate, "no quorum");
         Assert.Matches("(?s)fence +- +vapp2.*start +site-web +vapp1", await page.RunAsync(First, "mkctl restore"));
@@ -234,11 +277,22 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
             status => status.Problems.Count(one => one.Remedy.Contains("old cluster", StringComparison.Ordinal)) == 2,
             "a warning against starting either lost host");
         await GuidePage.TypeAsync(First, "mkctl status");
-        await GuidePage.TypeAsync(First, "mkctl node remove vapp2 --with-references");
+        await GuidePage.TypeAsync(First, "mkctl node remove witness --with-references");
+
+        await Second.TurnOnAsync(Cancellation);
+        await _site.WaitForAsync(status => Has(status, "MK-SUPERSEDED"), "vapp2 kept out with its old log");
+        await _site.AssertServesAsync(First);
+        await _site.Tutorial.RunAsync(Second, "apt purge");
+        await _site.Tutorial.RunAsync(Second, "apt update");
+        await Task.WhenAll(page.RunAsync(First, "mkctl node replace"), _site.JoinAsync(Second));
+        await _site.AssertFailsOverAsync();
         page.AssertAllBlocksRan();
     }
 
     private static bool Has(GetStatusResponse status, string code) => status.Problems.Any(one => one.Code == code);
+
+    private Task WaitForEventAsync(string code) => Eventually.TrueAsync(
+        async () => (await _site.Cluster.EventsAsync(First.Name)).Any(one => one.Code == code), $"the event {code}");
 
     private Task OnBothAsync(string script) => OnBothAsync(host => host.ShellAsync(script, Cancellation));
 

@@ -81,7 +81,7 @@ internal sealed class TutorialStack : ClusterStack
             $"the web server on {host.Name}");
         await Eventually.TrueAsync(async () => await FetchAsync("host") == host.Name, $"an answer from {host.Name}");
         Assert.Contains("It works", await FetchAsync(""), StringComparison.Ordinal);
-        var other = host == First ? Second : First;
+        var other = Beside(host);
         if (await other.IsOnAsync(Cancellation))
         {
             Assert.Empty(await other.ShellAsync($"ip address show to {Address}; pidof apache2 || true", Cancellation));
@@ -89,6 +89,33 @@ internal sealed class TutorialStack : ClusterStack
 
         return await host.ShellAsync("pgrep --oldest apache2", Cancellation);
     }
+
+    /// <summary>Cuts the power of the serving host of a whole pair, and waits until the other one serves.</summary>
+    public async Task LoseAsync(SystemdHost active)
+    {
+        const string CoreLog = "journalctl _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID microkerneld)";
+        var survivor = Beside(active);
+        await WaitForNodesAsync(2);
+        await AssertServesAsync(active);
+        await Eventually.TrueAsync(
+            async () => (await survivor.ShellAsync(CoreLog, Cancellation))
+                .Contains("Both voters have met", StringComparison.Ordinal),
+            $"{survivor.Name} to know that it votes");
+
+        await active.KillAsync(Cancellation);
+        await AssertServesAsync(survivor);
+    }
+
+    /// <summary>Ends each repair: both hosts are back, the second takes over, and the first returns again.</summary>
+    public async Task AssertFailsOverAsync()
+    {
+        await LoseAsync(First);
+        await First.TurnOnAsync(Cancellation);
+        await WaitForNodesAsync(2);
+        await AssertServesAsync(Second);
+    }
+
+    private SystemdHost Beside(SystemdHost host) => host == First ? Second : First;
 
     private async Task<string> FetchAsync(string page) => (await Lab["client"].ExecuteAsync(
         ["curl", "--silent", "--fail", "--noproxy", "*", "--connect-timeout", "5", $"http://{Address}/{page}"],
