@@ -38,7 +38,7 @@ internal static class ServiceSection
                     rm,
                     "<rm>",
                     "where a stop failed, rgmanager left the service failed until an operator came; here the node is"
-                        + " fenced and the service continues elsewhere (onFail of Stop)");
+                        + " fenced if the service can then continue elsewhere (onFail of Stop)");
             }
         }
     }
