@@ -24,6 +24,9 @@ internal sealed class ClusterState(SchedulerInput input, Node[] nodes)
 
     public List<Notice> Notices { get; } = [];
 
+    /// <summary>Gets or sets whether every node is leaving.</summary>
+    public bool IsStopping { get; set; }
+
     /// <summary>Gets the failed stops for which a node may be fenced, if that gains something.</summary>
     public List<(Instance Instance, int Node)> FailedStops { get; } = [];
 

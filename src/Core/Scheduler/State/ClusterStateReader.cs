@@ -129,6 +129,7 @@ internal static class ClusterStateReader
             }
         }
 
+        state.IsStopping = Array.TrueForAll(state.Nodes, node => node.Seen.Leaving);
         state.Fenced = state.Where(node => node.Fencing is not null);
         state.Reachable =
             state.Where(node => node.Seen.Condition is NodeCondition.Online or NodeCondition.Joining) - state.Fenced;

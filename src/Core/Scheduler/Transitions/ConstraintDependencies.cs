@@ -207,7 +207,7 @@ internal sealed class ConstraintDependencies(ClusterState state, InstanceChange[
 
         if (!activates)
         {
-            step.AwaitProbes(then, scope);
+            step.AwaitProbes(then, scope & (then.ProbesBeforeStops | NodeSet.Of(step.Node)));
         }
 
         // A dependent that also migrates does so afterwards, and finds this resource on the target node.

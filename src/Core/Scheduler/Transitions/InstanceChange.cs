@@ -22,10 +22,18 @@ internal sealed class InstanceChange
         Probes = instance.Unprobed | (instance.Pending(ActionKind.Probe) & state.Reachable);
         IsLive = instance.CanMigrate && Target.Any && Target != instance.Steady;
         var allowed = target.Model.CandidatesOf(instance, false).Allowed;
-        IsForced = instance.Unprobed.IsEmpty && (instance.Active - instance.Pinned - (instance.Steady & allowed)).Any;
+        ProbesBeforeStops = state.IsStopping ? Probes & instance.Claimed : Probes;
+        IsForced = (instance.Unprobed & ProbesBeforeStops).IsEmpty
+            && (instance.Active - instance.Pinned - (instance.Steady & allowed)).Any;
     }
 
     public Instance Instance { get; }
+
+    /// <summary>
+    /// Gets the probes that stops wait for. When the whole cluster stops, a node that cannot be probed must not keep
+    /// the others running, unless it has a claim.
+    /// </summary>
+    public NodeSet ProbesBeforeStops { get; }
 
     public NodeSet Target { get; }
 

@@ -1,5 +1,6 @@
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 using static Simulation.Cluster.Scenarios.Script;
 using ResourceAction = Microkernel.Driver.V1.ResourceAction;
@@ -180,6 +181,23 @@ internal sealed partial class Mistakes
         Expect(site.Apply("Resource db = parameters: { id: x }, maintenance: true", force: true));
 
         script.Throughout(20, () => site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration | Hazards.SeparateDrivers)]
+    public static void ClusterStop_WhileTheOtherHostsDriverIsDown_StopsWhatItCan(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply($"{Report}; Location desk = resource: report, node: n2, score: 10"));
+        Expect(site.Apply("Resource spare = targetRole: Stopped"));
+        Expect(site.Apply("Resource web = parameters: { id: w }; Order after = first: db, then: web; "
+            + "Location near = resource: web, node: n1, score: 10"));
+        site.Second.BreakDriver(DriverKind.Agents);
+        script.Wait(20);
+
+        Expect(site.Call(new SetLeaveRequest { AllNodes = true, Leave = true, Force = true }));
+
+        script.Within(20, () => site.Places == "r@n2");
+        script.Throughout(120, () => site.IsNobodyFenced);
     }
 
     private static Mistakes WithUnstoppableReport(Script script)
