@@ -73,7 +73,8 @@ public static class Program
         LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup));
 
         SystemdAgentClass Units(DriverSetup setup) => units ??= new SystemdAgentClass(
-            setup.Value(systemdDirectory), new SystemdBus(setup.Value(systemBus)), Watch(setup));
+            setup.Value(systemdDirectory), new SystemdBus(setup.Value(systemBus)), Watch(setup),
+            setup.Value(stateDirectory), setup.Session);
 
         FailureWatch Watch(DriverSetup setup) => watch ??= new FailureWatch(
             Path.Combine(setup.Value(stateDirectory), "daemons"), new SystemdBus(setup.Value(systemBus)), setup);

@@ -18,6 +18,7 @@ public static class OcfDriver
                 Path.GetTempPath(), "microkernel-ocf-tests",
                 $"{Environment.ProcessId}-{Interlocked.Increment(ref _drivers)}");
         FailureWatch? watch = null;
+        SystemdAgentClass? units = null;
         var driver = await TestDriver.StartAsync(builder => builder
             .AddResources(setup => new OcfAgentClass(
                 ocfRoot, new ClusterFolder(state, setup.State, setup.Session), Watch(setup)))
@@ -30,7 +31,7 @@ public static class OcfDriver
         return driver;
 
         SystemdAgentClass Units(DriverSetup setup) =>
-            new(systemdDirectory, new SystemdBus(systemBus), Watch(setup));
+            units ??= new(systemdDirectory, new SystemdBus(systemBus), Watch(setup), state, setup.Session);
 
         FailureWatch Watch(DriverSetup setup) =>
             watch ??= new(Path.Combine(state, "daemons"), new SystemdBus(systemBus), setup);

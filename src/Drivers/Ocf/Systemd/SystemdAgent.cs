@@ -104,14 +104,17 @@ internal sealed class SystemdAgent(string name, SystemdUnit unit, FailureWatch w
     private Task<ResourceResult> ActAsync(ResourceOperation operation, CancellationToken ct) => operation.Action switch
     {
         ResourceAction.Start => unit.StartAsync(ct),
-        ResourceAction.Stop => unit.StopAsync(ct),
+        ResourceAction.Stop => unit.StopAsync(IsManaged(operation), ct),
         // Only a recurring monitor shows that the cluster keeps the unit on this node.
-        ResourceAction.Monitor =>
-            unit.MonitorAsync(operation.Meta.GetValueOrDefault("interval", "") is not ("" or "0"), ct),
+        ResourceAction.Monitor => unit.MonitorAsync(
+            operation.Meta.GetValueOrDefault("interval", "") is not ("" or "0"), IsManaged(operation), ct),
         ResourceAction.Reload => unit.ReloadAsync(ct),
         _ => Task.FromResult(new ResourceResult(
             Outcome.FailedHere, ResourceState.Unspecified, $"units of systemd have no action {operation.Action}")),
     };
+
+    private static bool IsManaged(ResourceOperation operation) =>
+        operation.Meta.GetValueOrDefault("is-managed") == "true";
 
     /// <summary>Repeats what fails because systemd is off the bus, as during `systemctl daemon-reexec`.</summary>
     private static async Task<T> RetryAsync<T>(

@@ -7,7 +7,7 @@ namespace Microkernel.Drivers.Ocf;
 /// Agents "systemd:NAME", the units of this host: services, and with their endings sockets, mounts, timers, paths and
 /// targets.
 /// </summary>
-internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
+internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposable
 {
     private static readonly TimeSpan QuestionPatience = TimeSpan.FromSeconds(2);
 
@@ -15,11 +15,15 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
     private readonly SystemdBus _bus;
     private readonly UnitOverride _override;
     private readonly FailureWatch _watch;
+    private readonly StartQuestions _questions;
+    private readonly StartGuard _guard;
 
     /// <param name="folder">Folder of units that last until the next boot.</param>
     /// <param name="bus">Where systemd is found.</param>
     /// <param name="watch">Watches the units that run.</param>
-    public SystemdAgentClass(string folder, SystemdBus bus, FailureWatch watch)
+    /// <param name="state">The driver's own folder, which is emptied when the host boots.</param>
+    /// <param name="session">Knows this node and its core.</param>
+    public SystemdAgentClass(string folder, SystemdBus bus, FailureWatch watch, string state, IDriverSession session)
     {
         if (!Path.IsPathRooted(folder))
         {
@@ -27,6 +31,8 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
         }
 
         (_files, _bus, _override, _watch) = (new UnitFiles(folder), bus, new UnitOverride(folder), watch);
+        _questions = new StartQuestions(Path.Combine(state, "starts"), session, bus, _files, watch);
+        _guard = new StartGuard(folder, _questions);
     }
 
     public string Name => "systemd";
@@ -36,8 +42,10 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>
     public IResourceAgent? Find(string agent) =>
         _files.FullName(agent[(agent.IndexOf(':', StringComparison.Ordinal) + 1)..]) is { } unit
         && (_files.Has(unit) || !IsUnknownToSystemd(unit))
-            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override, _files), _watch)
+            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override, _guard, _files), _watch)
             : null;
+
+    public void Dispose() => _questions.Dispose();
 
     /// <summary>
     /// A missing file proves nothing: each reload removes the generated units and makes them again. systemd answers

@@ -46,8 +46,24 @@ internal sealed class SystemdBus(string address)
             Description = Text("Description"),
             DropIns = Texts("DropInPaths"),
             Parts = Texts("ConsistsOf"),
+            Triggers = Texts("TriggeredBy"),
             Wanted = [.. Texts("Wants"), .. Texts("Requires"), .. Texts("BindsTo")],
         };
+    }
+
+    /// <summary>Gets a unit, and then the units that systemd stops with it.</summary>
+    public async Task<List<UnitState>> ReadWithPartsAsync(string unit, CancellationToken ct)
+    {
+        List<UnitState> all = [await ReadAsync(unit, ct)];
+        for (var next = 0; next < all.Count; next++)
+        {
+            foreach (var part in all[next].Parts.Where(part => all.All(known => known.Name != part)))
+            {
+                all.Add(await ReadAsync(part, ct));
+            }
+        }
+
+        return all;
     }
 
     /// <summary>Gets how long systemd gives a unit; nothing for the kinds that run no program.</summary>

@@ -10,7 +10,7 @@ namespace Microkernel.Drivers.Ocf;
 /// <remarks>
 /// The job of a target, or of Debian's postgresql.service, ends while the parts that do the work still stop.
 /// </remarks>
-internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own, UnitFiles files)
+internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own, StartGuard guard, UnitFiles files)
 {
     /// <summary>Time between two looks at a unit that is on its way.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
@@ -31,7 +31,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     /// <summary>Returns its text for people, and how long the cluster should wait for it.</summary>
     public async Task<(UnitState Own, UnitTimeouts Timeouts)> DescribeAsync(CancellationToken ct)
     {
-        var all = await ReadWithPartsAsync(ct);
+        var all = await bus.ReadWithPartsAsync(name, ct);
         var timeouts = UnitTimeouts.Margin;
         foreach (var unit in all)
         {
@@ -46,7 +46,8 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     {
         var state = await bus.ReadAsync(name, ct);
         List<string> warnings = BootWarning(state) is { } atBoot ? [atBoot] : [];
-        if (IsTarget && state.Wanted.Except(state.Parts).ToList() is [_, ..] loose)
+        if (IsTarget
+            && state.Wanted.Except(state.Parts).Where(one => !StartGuard.IsOwn(one)).ToList() is [_, ..] loose)
         {
             warnings.Add(
                 $"{name} starts {string.Join(", ", loose)} and does not stop them: add PartOf={name} to those that must move");
@@ -57,8 +58,9 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
 
     public async Task<ResourceResult> StartAsync(CancellationToken ct)
     {
-        var before = await bus.ReadAsync(name, ct);
-        if (own.Write(before))
+        var before = await bus.ReadWithPartsAsync(name, ct);
+        var wasGuarded = guard.Remove(before);
+        if (own.Write(before[0]) || wasGuarded)
         {
             await bus.ReloadAsync(ct);
         }
@@ -83,12 +85,13 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
             $"{name} is {state.Active} after its start: {why}; see 'journalctl -u {name}'");
     }
 
-    public async Task<ResourceResult> StopAsync(CancellationToken ct)
+    public async Task<ResourceResult> StopAsync(bool isManaged, CancellationToken ct)
     {
-        var before = await ReadWithPartsAsync(ct);
+        var before = await bus.ReadWithPartsAsync(name, ct);
+        var isNewlyGuarded = isManaged && guard.Write(before);
         // First: while the host shuts down, the drop-in makes the unit's stop wait for the cluster's, which waits for
         // this one.
-        if (own.Remove(before[0]))
+        if (own.Remove(before[0]) || isNewlyGuarded)
         {
             await TryReloadAsync(ct);
         }
@@ -114,11 +117,19 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     }
 
     /// <param name="isKept">Whether the cluster keeps it here; it may have run before the cluster took it over.</param>
+    /// <param name="isManaged">Whether the cluster may act on it here.</param>
     /// <param name="ct">Ends the wait for a unit that is on its way.</param>
-    public async Task<ResourceResult> MonitorAsync(bool isKept, CancellationToken ct)
+    public async Task<ResourceResult> MonitorAsync(bool isKept, bool isManaged, CancellationToken ct)
     {
         var (found, state) = await JudgeAsync(ct);
-        if (isKept && found.State == ResourceState.Started && own.Write(state))
+        var isChanged = found.State switch
+        {
+            ResourceState.Started => isKept && own.Write(state),
+            // The report of a crash does not wait for a reload: the stop that follows guards the unit.
+            ResourceState.Stopped => isManaged && !isKept && guard.Write(await bus.ReadWithPartsAsync(name, ct)),
+            _ => false,
+        };
+        if (isChanged)
         {
             await TryReloadAsync(ct);
         }
@@ -189,7 +200,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     {
         while (true)
         {
-            var all = withParts ? await ReadWithPartsAsync(ct) : [await bus.ReadAsync(name, ct)];
+            var all = withParts ? await bus.ReadWithPartsAsync(name, ct) : [await bus.ReadAsync(name, ct)];
             if (all.All(hasSettled))
             {
                 return all;
@@ -197,19 +208,5 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
 
             await Task.Delay(LookInterval, ct);
         }
-    }
-
-    private async Task<List<UnitState>> ReadWithPartsAsync(CancellationToken ct)
-    {
-        List<UnitState> all = [await bus.ReadAsync(name, ct)];
-        for (var next = 0; next < all.Count; next++)
-        {
-            foreach (var part in all[next].Parts.Where(part => all.All(known => known.Name != part)))
-            {
-                all.Add(await bus.ReadAsync(part, ct));
-            }
-        }
-
-        return all;
     }
 }

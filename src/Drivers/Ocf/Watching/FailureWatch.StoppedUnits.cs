@@ -3,10 +3,7 @@ namespace Microkernel.Drivers.Ocf;
 internal sealed partial class FailureWatch
 {
     /// <summary>A timer, a socket, a path or a dependency starts even a disabled unit, on any node.</summary>
-    /// <remarks>
-    /// A drop-in could forbid that, but would outlast the cluster's right to: a driver is not told when a stopped
-    /// resource is deleted, or is left to an operator.
-    /// </remarks>
+    /// <remarks>This finds the starts that <see cref="StartGuard"/> does not prevent.</remarks>
     private async Task WatchStoppedAsync(string name, SystemdUnit unit)
     {
         var resource = Add(name);

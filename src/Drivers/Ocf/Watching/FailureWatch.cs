@@ -37,6 +37,21 @@ internal sealed partial class FailureWatch : IDisposable
         setup.Session.Deactivated += LetGo;
     }
 
+    /// <summary>Raised before an action that may start something, once <see cref="IsChanging"/> holds.</summary>
+    public event Action? Changing;
+
+    /// <summary>Whether such an action is under way, for any resource.</summary>
+    public bool IsChanging
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _resources.Values.Any(resource => resource.Change.Until == long.MaxValue);
+            }
+        }
+    }
+
     /// <summary>Carries out an action, and learns from it whether and how the resource is to be watched.</summary>
     /// <param name="operation">The action.</param>
     /// <param name="act">Calls the agent.</param>
@@ -86,6 +101,7 @@ internal sealed partial class FailureWatch : IDisposable
 
         try
         {
+            Changing?.Invoke();
             var result = await act();
             return result.Outcome == Outcome.Failed && Disturbance.IsOfNetwork(operation.Agent)
                 ? await Disturbance.OutlastAsync(operation, result, act, _setup.Time)

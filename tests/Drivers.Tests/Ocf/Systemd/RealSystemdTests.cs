@@ -5,7 +5,7 @@ using Microkernel.Drivers.Ocf.Tests.Watching;
 namespace Microkernel.Drivers.Ocf.Tests.Systemd;
 
 /// <summary>What the stand-in of the other tests does is what systemd does.</summary>
-public sealed class RealSystemdTests : IAsyncLifetime
+public sealed partial class RealSystemdTests : IAsyncLifetime
 {
     private readonly TestFolder _folder = new();
     private UserManager? _systemd;

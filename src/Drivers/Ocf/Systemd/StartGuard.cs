@@ -1,0 +1,102 @@
+using Microkernel.Driver;
+
+namespace Microkernel.Drivers.Ocf;
+
+/// <summary>
+/// Makes systemd ask before it starts a stopped unit, as a timer or a dependency does even if the unit is disabled.
+/// Each start asks again, and proceeds unless <see cref="StartQuestions"/> refuses it, because a driver is not told
+/// when a stopped resource is deleted or left to an operator.
+/// </summary>
+/// <remarks>
+/// A separate unit asks. An ExecCondition= would run as root with the service's environment, which its user may be able
+/// to edit, and a refusal would run ExecStopPost=. An assertion would fail the scripts of the service's package.
+/// </remarks>
+/// <param name="folder">Folder of units that last until the next boot.</param>
+/// <param name="questions">Answers.</param>
+internal sealed class StartGuard(string folder, StartQuestions questions)
+{
+    private const string Template = "microkernel-guard@";
+
+    /// <summary>Whether a unit is one of those that ask.</summary>
+    public static bool IsOwn(string unit) => unit.StartsWith(Template, StringComparison.Ordinal);
+
+    /// <summary>Whether the start of a unit and its parts can be skipped without harm.</summary>
+    /// <remarks>
+    /// A socket or a path would trigger until it fails. What requires a mount would write into the bare mount point.
+    /// </remarks>
+    public static bool Suits(IReadOnlyList<UnitState> withParts) => StartedTogether(withParts).All(unit =>
+        Path.GetExtension(unit.Name) is UnitFiles.Service or UnitFiles.Target
+        && unit.Triggers.All(trigger => Path.GetExtension(trigger) == ".timer"));
+
+    /// <summary>Guards a unit and its parts, if possible; returns whether systemd has yet to read that.</summary>
+    public bool Write(IReadOnlyList<UnitState> withParts)
+    {
+        if (withParts[0].Load != "loaded" || !Suits(withParts) || !questions.TryListen())
+        {
+            return false;
+        }
+
+        var name = withParts[0].Name;
+        var unguarded = StartedTogether(withParts).Where(unit => !HasRead(unit, name)).ToList();
+        try
+        {
+            unguarded.ForEach(unit => Write(unit, name));
+            return unguarded.Count > 0;
+        }
+        catch (IOException)
+        {
+            // A full file system must not fail a stop or a probe. The unit is still watched.
+            return false;
+        }
+    }
+
+    /// <summary>Removes the guard of a unit and its parts; returns whether systemd still applies it.</summary>
+    public bool Remove(IReadOnlyList<UnitState> withParts)
+    {
+        var name = withParts[0].Name;
+        foreach (var path in withParts.Select(unit => PathOf(unit, name)).Where(File.Exists))
+        {
+            File.Delete(path);
+        }
+
+        return withParts.Any(unit => HasRead(unit, name));
+    }
+
+    /// <summary>systemd starts what a unit wants even if it skips the unit, such as postgresql.service.</summary>
+    private static IEnumerable<UnitState> StartedTogether(IReadOnlyList<UnitState> withParts) =>
+        withParts.Where((part, index) => index == 0 || withParts.Any(unit => unit.Wanted.Contains(part.Name)));
+
+    /// <summary>The drill ignores drop-ins with this ending when it compares hosts.</summary>
+    private static string DropInOf(string name) => $"zzz-guard-{name}-microkernel.conf";
+
+    private static bool HasRead(UnitState unit, string name) =>
+        unit.DropIns.Any(path => Path.GetFileName(path) == DropInOf(name));
+
+    private void Write(UnitState unit, string name)
+    {
+        WholeFile.Write(Path.Combine(folder, Template + UnitFiles.Service), $"""
+            [Unit]
+            Description=Microkernel's check whether %i may start on this node
+            DefaultDependencies=no
+            StartLimitIntervalSec=0
+
+            [Service]
+            Type=oneshot
+            SyslogIdentifier=microkernel-guard
+            LogExtraFields=OBJECT_SYSTEMD_UNIT=%i
+            ExecStart=-/bin/sh "{questions.ScriptPath}" %i
+
+            """);
+        var path = PathOf(unit, name);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        WholeFile.Write(path, $"""
+            [Unit]
+            Wants={Template}{name}.service
+            After={Template}{name}.service
+            ConditionPathExists=!{questions.RefusalOf(name)}
+
+            """);
+    }
+
+    private string PathOf(UnitState unit, string name) => Path.Combine(folder, unit.Name + ".d", DropInOf(name));
+}
