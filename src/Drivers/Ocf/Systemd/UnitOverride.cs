@@ -20,18 +20,29 @@ internal sealed class UnitOverride(string folder)
     public bool Write(UnitState unit)
     {
         var path = PathOf(unit, Name);
-        if (!File.Exists(path))
+        // Not before the core: restarted together with a slow unit, it would stay away until its host is fenced.
+        var text = "[Unit]\nBefore=microkernel-node.service\n";
+        if (unit.Name.EndsWith(UnitFiles.Service, StringComparison.Ordinal))
+        {
+            text += "\n[Service]\nRestart=no\nRestartForceExitStatus=\n";
+        }
+
+        if (File.Exists(path) && File.ReadAllText(path) == text)
+        {
+            return !HasRead(unit, Name);
+        }
+
+        try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            var text = "[Unit]\nBefore=microkerneld.service microkernel-node.service\n";
-            if (unit.Name.EndsWith(UnitFiles.Service, StringComparison.Ordinal))
-            {
-                text += "\n[Service]\nRestart=no\nRestartForceExitStatus=\n";
-            }
-
             WholeFile.Write(path, text);
+            return true;
         }
-        return !HasRead(unit, Name);
+        catch (IOException) when (HasRead(unit, Name))
+        {
+            // The file system is full, so the drop-in of an earlier driver stays for now.
+            return false;
+        }
     }
 
     /// <summary>Removes the drop-in of a unit; returns whether systemd still applies it.</summary>

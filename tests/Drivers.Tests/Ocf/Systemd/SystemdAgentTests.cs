@@ -176,6 +176,18 @@ public sealed class SystemdAgentTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Unit_ThatAnEarlierDriverOrderedBeforeTheCore_HoldsUpOnlyTheDrain()
+    {
+        Write(Web, "");
+        Directory.CreateDirectory(Path.Combine(Units, Web + ".d"));
+        Write($"{Web}.d/zzz-microkernel.conf", "Before=microkerneld.service microkernel-node.service");
+
+        await ExpectAsync(ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+
+        Assert.Equal("microkernel-node.service", _systemd.Unit(Web)["Before"]);
+    }
+
+    [Fact]
     public async Task Declaration_OfAUnitThatSystemdStartsAtBoot_NamesTheProblem()
     {
         Write(Web, "X-FileState=enabled");
