@@ -126,6 +126,28 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     }
 
     [Fact]
+    public async Task Reboot_WithDaemonsThatResourcesNeed_KeepsThoseThatAreNoResources()
+    {
+        const string Look = "systemctl is-active docker containerd blk-availability >/srv/shared/seen";
+        var prepare = $"""
+            for unit in docker containerd blk-availability; do
+                printf '[Service]\nExecStart=sleep infinity\n' >/etc/systemd/system/$unit.service
+            done
+            {Edit("counter.service", $"[Service]\nExecStopPost=-sh -c '{Look}'")}
+            systemctl start containerd blk-availability
+            """;
+        await using var cluster = await TestCluster.StartAsync(new UnitStack(prepare));
+        await cluster.Admin.ShellAsync("mkctl create resource docker systemd:docker --group site --wait");
+        var first = await cluster.Stack.ServingAsync();
+
+        await first.RebootAsync(Cancellation);
+
+        var next = await cluster.Stack.ServingAsync(other: first);
+        Assert.Equal("inactive\nactive\nactive", await next.ShellAsync("cat /srv/shared/seen", Cancellation));
+        await cluster.AssertUnhurtAsync(next);
+    }
+
+    [Fact]
     public async Task Unit_WithATypo_FailsOnEachNodeAndFencesNobody()
     {
         await using var cluster = await TestCluster.StartAsync(new UnitStack("""

@@ -46,6 +46,7 @@ internal sealed class SystemdBus(string address)
             Description = Text("Description"),
             DropIns = Texts("DropInPaths"),
             Parts = Texts("ConsistsOf"),
+            Before = Texts("Before"),
             Triggers = Texts("TriggeredBy"),
             Wanted = [.. Texts("Wants"), .. Texts("Requires"), .. Texts("BindsTo")],
         };
@@ -98,7 +99,14 @@ internal sealed class SystemdBus(string address)
     /// <param name="unit">Full name of the unit.</param>
     /// <param name="ct">Ends the wait, not the job.</param>
     /// <returns>How it ended: "done", "failed", "dependency", "timeout", "canceled" or "skipped".</returns>
-    public async Task<string> RunJobAsync(string method, string unit, CancellationToken ct)
+    public Task<string> RunJobAsync(string method, string unit, CancellationToken ct) =>
+        RunJobAsync(method, unit, "replace", ct);
+
+    /// <summary>Stops a unit without waiting for those that are ordered to stop first.</summary>
+    public Task<string> StopOutOfTurnAsync(string unit, CancellationToken ct) =>
+        RunJobAsync("StopUnit", unit, "ignore-dependencies", ct);
+
+    private async Task<string> RunJobAsync(string method, string unit, string mode, CancellationToken ct)
     {
         using var connection = await ConnectAsync(ct);
         // Before the job is there: it may end before its path is known here.
@@ -120,7 +128,7 @@ internal sealed class SystemdBus(string address)
         // Without a subscriber systemd keeps its signals to itself.
         await connection.CallMethodAsync(Call(connection, Path, Manager, "Subscribe")).WaitAsync(ct);
         var job = await connection.CallMethodAsync(
-            Call(connection, Path, Manager, method, unit, "replace"),
+            Call(connection, Path, Manager, method, unit, mode),
             (message, _) => message.GetBodyReader().ReadObjectPathAsString()).WaitAsync(ct);
         for (var isQueued = true; ;)
         {

@@ -97,7 +97,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
         }
 
         // systemd refuses to stop what it could not load. A start that waits is no rest: the stop replaces it.
-        var job = before.All(unit => unit.IsAtRest) ? "done" : await bus.RunJobAsync("StopUnit", name, ct);
+        var job = before.All(unit => unit.IsAtRest) ? "done" : await RunStopAsync(ct);
         // A part that runs and has a job waits for its turn to stop.
         var after = await WaitAsync(withParts: true, unit => unit.Judge() is not null && !unit.HasJob, ct);
         Names = [.. after.Take(IsTarget ? after.Count : 1).Select(one => one.Id)];
@@ -158,6 +158,16 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
             ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
             : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
     }
+
+    /// <summary>
+    /// At a shutdown, a daemon such as Docker waits for the drain even without the drop-in. If it is a resource itself,
+    /// the drain waits for it too.
+    /// </summary>
+    private async Task<string> RunStopAsync(CancellationToken ct) =>
+        await bus.ReadAsync(name, ct) is { Runs: true, HasJob: true } unit && unit.Before.Contains(UnitOverride.Drain)
+            && await bus.ReadAsync(UnitOverride.Drain, ct) is { Active: "deactivating" }
+            ? await bus.StopOutOfTurnAsync(name, ct)
+            : await bus.RunJobAsync("StopUnit", name, ct);
 
     private string? BootWarning(UnitState state) =>
         (state.StartsAtBoot ? $"run 'systemctl disable {name}'" : files.GeneratorRemedy(name)) is { } remedy

@@ -9,6 +9,9 @@ namespace Microkernel.Drivers.Ocf;
 /// <param name="folder">Folder of units that last until the next boot, /run/systemd/system.</param>
 internal sealed class UnitOverride(string folder)
 {
+    /// <summary>The unit whose stop moves the host's resources away.</summary>
+    public const string Drain = "microkernel-node.service";
+
     // Drop-ins apply in the order of their names, whatever their folder: this one must follow `systemctl edit`'s
     // override.conf.
     private const string Name = "zzz-microkernel.conf";
@@ -21,7 +24,7 @@ internal sealed class UnitOverride(string folder)
     {
         var path = PathOf(unit, Name);
         // Not before the core: restarted together with a slow unit, it would stay away until its host is fenced.
-        var text = "[Unit]\nBefore=microkernel-node.service\n";
+        var text = $"[Unit]\nBefore={Drain}\n";
         if (unit.Name.EndsWith(UnitFiles.Service, StringComparison.Ordinal))
         {
             text += "\n[Service]\nRestart=no\nRestartForceExitStatus=\n";
