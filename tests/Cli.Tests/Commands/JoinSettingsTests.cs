@@ -28,6 +28,23 @@ public sealed class JoinSettingsTests : IDisposable
         Assert.DoesNotContain("vapp2", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("[fd00::2]:7400", "", "listen: '[::]:7400'")]
+    [InlineData("10.0.0.2:7400,[fd00::2]:7400", "listen: 0.0.0.0:7400", "listen: '[::]:7400'")]
+    [InlineData("[fd00::2]:7400", "listen: '[fd00::2]:7400'", "listen: '[fd00::2]:7400'")]
+    [InlineData("10.0.0.2:7400", "", null)]
+    public void Join_WithAnIPv6Address_ListensThere(string addresses, string former, string? expected)
+    {
+        File.WriteAllText(Settings, $"cluster: office\n{former}\n");
+
+        new NodeSetup(Settings, new PkiDirectory(PkiDirectory.Default)).WriteConfiguration(
+            "office", "n2", ["n1=1@[fd00::1]:7400", $"n2=2@{addresses}"], joins: true, listen: null);
+
+        Assert.Equal(
+            expected,
+            File.ReadLines(Settings).SingleOrDefault(line => line.StartsWith("listen:", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Join_ToAnotherCluster_KeepsNothing() =>
         Assert.DoesNotContain("store:", Join("shop", "store: etcd://10.0.0.7\n"), StringComparison.Ordinal);

@@ -21,7 +21,7 @@ internal static class HostAddresses
             return Own() is { Count: > 0 } own
                 ? own
                 : throw new CommandFailure(
-                    ExitCodes.Usage, "This host has no address but 127.0.0.1: name one with --address.");
+                    ExitCodes.Usage, "This host has no IPv4 address but 127.0.0.1: name an address with --address.");
         }
 
         string[] addresses = [.. wanted.Split(

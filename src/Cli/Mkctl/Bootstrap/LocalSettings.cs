@@ -32,7 +32,8 @@ internal static class LocalSettings
     private static bool Accepts(string listen, string address)
     {
         var port = address[(address.LastIndexOf(':') + 1)..];
-        return listen == address || listen == $"0.0.0.0:{port}" || listen == $"[::]:{port}";
+        return listen == address || listen == $"[::]:{port}"
+            || (listen == $"0.0.0.0:{port}" && !address.StartsWith('['));
     }
 
     private static Dictionary<string, Match> Entries(string text) =>

@@ -1,3 +1,4 @@
+using Microkernel.Cli.Connection;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.Security.Bootstrap;
@@ -12,6 +13,13 @@ internal sealed record NodeSetup(string ConfigurationFile, PkiDirectory Pki)
 {
     /// <summary>Where the core's settings are, unless somebody says otherwise.</summary>
     public const string DefaultFile = "/etc/microkernel/microkerneld.yaml";
+
+    /// <summary>Returns the addresses of one node among members, each <c>name=ID@host:port,host:port</c>.</summary>
+    public static List<string> AddressesOf(string node, IEnumerable<string> members) =>
+    [
+        .. members.Where(member => member.StartsWith($"{node}=", StringComparison.Ordinal))
+            .SelectMany(member => member.Split('@')[^1].Split('!')[0].Split(',')),
+    ];
 
     /// <summary>Refuses to go over what is there.</summary>
     /// <exception cref="CommandFailure">This host belongs to a cluster.</exception>
@@ -70,13 +78,21 @@ internal sealed record NodeSetup(string ConfigurationFile, PkiDirectory Pki)
 
         lines.Add("initial-cluster:");
         lines.AddRange(members.Select(member => $"  - '{member}'"));
+        var addresses = AddressesOf(node, members);
         if (joins && File.Exists(ConfigurationFile))
         {
-            var addresses = members.Where(member => member.StartsWith($"{node}=", StringComparison.Ordinal))
-                .SelectMany(member => member.Split('@', '!')[1].Split(',')).ToList();
             using var former = SettingsFile.Open(ConfigurationFile);
             var kept = LocalSettings.Kept(former.ReadToEnd(), string.Join('\n', lines), addresses);
             lines.InsertRange(lines.IndexOf("initial-cluster:"), kept);
+        }
+
+        // The core's default accepts only IPv4. The mark lets scripts still append a setting of their own.
+        if (addresses.Exists(address => address.StartsWith('['))
+            && SettingsFile.Entries(string.Join('\n', lines)).All(entry => entry.Groups["name"].Value != "listen"))
+        {
+            lines.Insert(
+                lines.IndexOf("initial-cluster:"),
+                $"{SettingsFile.KeptMark}listen: '[::]:{ServerAddress.DefaultPort}'");
         }
 
         PemFiles.WritePublic(ConfigurationFile, string.Join('\n', lines) + "\n");

@@ -45,7 +45,8 @@ internal sealed class NodeOptions
 
     private readonly Option<string?> _listen = new("--listen")
     {
-        Description = "Address and port that the core listens on. Default: 0.0.0.0:7400.",
+        Description =
+            "Address and port that the core listens on. Default: 0.0.0.0:7400, or [::]:7400 with an IPv6 address.",
         HelpName = "ADDRESS",
     };
 
