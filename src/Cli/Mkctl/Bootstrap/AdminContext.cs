@@ -1,6 +1,7 @@
 using System.Net;
 using Microkernel.Cli.Connection;
 using Microkernel.Cli.Contexts;
+using Microkernel.Cli.Doctor;
 using Microkernel.Security.Bootstrap;
 
 namespace Microkernel.Cli.Bootstrap;
@@ -38,7 +39,9 @@ internal static class AdminContext
     }
 
     /// <summary>Tells whether a context names this host's administrator, and no other host.</summary>
-    public static bool LeadsHere(ClusterTarget context, Func<IReadOnlyList<IPAddress>> ownAddresses)
+    /// <remarks>The context that <c>mkctl init</c> saved still means this host after its addresses changed.</remarks>
+    public static bool LeadsHere(
+        ClusterTarget context, Func<IReadOnlyList<IPAddress>> ownAddresses, string settings = NodeSetup.DefaultFile)
     {
         var pki = new PkiDirectory(PkiDirectory.Default);
         if (context.Credentials != new ClientCredentials(pki.Authorities, pki.AdminCertificate, pki.AdminKey))
@@ -48,6 +51,7 @@ internal static class AdminContext
 
         var own = ownAddresses();
         return context.Servers.All(server =>
-            server.EndPoint is IPEndPoint { Port: ServerAddress.DefaultPort } at && own.Contains(at.Address));
+            server.EndPoint is IPEndPoint { Port: ServerAddress.DefaultPort } at
+            && (own.Contains(at.Address) || NodeSettings.Read(settings).FirstAddresses.Contains(at.ToString())));
     }
 }

@@ -9,6 +9,7 @@ namespace Microkernel.Cli.Doctor;
 internal sealed class NodeSettings
 {
     private readonly Dictionary<string, string> _texts = [];
+    private readonly List<string> _members = [];
 
     /// <summary>Gets the file; null where this host has none yet.</summary>
     public string? File { get; private init; }
@@ -33,6 +34,10 @@ internal sealed class NodeSettings
 
     /// <summary>Gets the addresses of the members that the file names, <c>host:port</c>.</summary>
     public IReadOnlyList<string> Members { get; private set; } = [];
+
+    /// <summary>Gets the addresses with which this node founded or joined its cluster, <c>host:port</c>.</summary>
+    public IReadOnlyList<string> FirstAddresses =>
+        NodeSetup.AddressesOf(_texts.GetValueOrDefault("node", string.Empty), _members);
 
     /// <summary>Reads them; what is not said has the core's defaults.</summary>
     /// <param name="file">The file.</param>
@@ -74,11 +79,11 @@ internal sealed class NodeSettings
             }
             else if (key.ToString() == "initial-cluster" && value is YamlSequenceNode members)
             {
+                _members.AddRange(members.Children.Select(member => member.ToString()));
                 Members =
                 [
-                    .. members.Children.Select(member => member.ToString())
-                        .SelectMany(member => member[(member.IndexOf('@', StringComparison.Ordinal) + 1)..]
-                            .Split('!')[0].Split(',')),
+                    .. _members.SelectMany(member => member[(member.IndexOf('@', StringComparison.Ordinal) + 1)..]
+                        .Split('!')[0].Split(',')),
                 ];
             }
         }
