@@ -1,3 +1,4 @@
+using Microkernel.Cli.Bootstrap;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Output;
 using Microkernel.V1;
@@ -23,6 +24,7 @@ internal static class HostChecks
             .. WatchdogCheck.Look(settings), .. PriorityCheck.Look(settings), .. DiskCheck.Look(settings),
             .. await LvmCheck.LookAsync(cancellation),
             .. await PacemakerCheck.LookAsync(session, status, cancellation),
+            .. AddressCheck.Look(settings.FirstAddresses, HostAddresses.All(), status),
             .. ClusterCheck.Look(status, now),
         ];
     }
