@@ -17,6 +17,8 @@ internal static partial class ScriptIdentity
         ["galera"] = ["datadir"],
         ["redis"] = ["config", "rundir"],
         ["anything"] = ["pidfile"],
+        ["Raid1"] = ["raiddev"],
+        ["mdraid"] = ["md_dev"],
         ["docker"] = ["name"],
         ["podman"] = ["name"],
         ["db2"] = ["instance", "dblist", "dbpartitionnum"],
@@ -67,7 +69,7 @@ internal static partial class ScriptIdentity
     }
 
     /// <summary>A wrapper may leave that to the agent that it executes.</summary>
-    [GeneratedRegex(@"RESOURCE_INSTANCE|\bexec\s.*\$[@*1]")]
+    [GeneratedRegex(@"RESOURCE_INSTANCE|^[^""\n]*\bexec\s.*\$[@*1]", RegexOptions.Multiline)]
     private static partial Regex ReadsName();
 
     [GeneratedRegex(@"basename\W+0|\$\{0[#%/]|=""?\$0|argv\[0\]")]

@@ -28,10 +28,11 @@ public static partial class ServiceIdentity
                    ?? resource.SecretParameters.GetValueOrDefault(name)?.ToString()
                    ?? traits.IdentifyingParameters[name]
                where value.Length > 0
-               select $"{name}={(value[0] == '/' ? IdleSlashes().Replace(value, "") : value)}",
+               select $"{name}={(value[0] == '/' ? Detours().Replace(value, "") : value)}",
         ];
     }
 
-    [GeneratedRegex(@"/\.?(?=/|\z)")]
-    private static partial Regex IdleSlashes();
+    /// <summary>What a path means the same without. /var/run is a link to /run.</summary>
+    [GeneratedRegex(@"^/var(?=/run/)|/\.?(?=/|\z)")]
+    private static partial Regex Detours();
 }

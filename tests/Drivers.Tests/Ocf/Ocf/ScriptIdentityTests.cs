@@ -21,6 +21,8 @@ public sealed class ScriptIdentityTests : IDisposable
     [InlineData(IgnoresName, false, "port=1", "port=1", true)]
     [InlineData(IgnoresName, false, "port=1", "port=2", false)]
     [InlineData("exec other \"$@\"", false, "port=1", "port=1", false)]
+    [InlineData("sed \"s/a/exec $@/\"", false, "port=1", "port=1", true)]
+    [InlineData(ReadsName, true, "config=/run/a", "config=/var/run/a", true)]
     public void Resources_OfOneAgent_AreOneServiceByWhatTheAgentReads(
         string script, bool isUnique, string one, string other, bool areOne)
     {
