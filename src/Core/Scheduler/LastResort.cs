@@ -1,5 +1,6 @@
 using Microkernel.Scheduling.Placing;
 using Microkernel.Scheduling.Plans;
+using Microkernel.Scheduling.Reporting;
 using Microkernel.Scheduling.State;
 using Microkernel.Scheduling.Transitions;
 
@@ -16,21 +17,29 @@ internal static class LastResort
     {
         var blocked = solve(null);
         var state = blocked.Target.State;
+        Escalation? spared = null;
         // The next plan judges a second node by what the first fencing has left.
         foreach (var stuck in state.Fenced.Any ? [] : state.FailedStops.GroupBy(one => one.Node, one => one.Instance))
         {
-            var fenced = solve(new Escalation(stuck.Key, stuck.First().Name, Fences: true));
-            if (stuck.FirstOrDefault(instance => Gains(instance, blocked, fenced)) is not { } freed
-                || state.Resources.Exists(resource => Loses(resource, blocked.Target, fenced.Target)))
+            var node = state.Nodes[stuck.Key];
+            var names = string.Join(", ", stuck.Select(instance => instance.Name));
+            var fenced = solve(new(node.Index, Fencing: new Reason(ReasonKind.LastResort, names)));
+            if (!stuck.Any(instance => Gains(instance, blocked, fenced)))
             {
                 continue;
             }
 
-            var drained = solve(new Escalation(stuck.Key, freed.Name, Fences: false));
-            return drained.Transition.Steps.Exists(step => IsPartOfDrain(step, stuck.Key)) ? drained : fenced;
+            if (state.Resources.Find(resource => Loses(resource, blocked.Target, fenced.Target)) is { } lost)
+            {
+                spared ??= new(node.Index, Reprieve: new Reason(ReasonKind.NoTakeover, lost.Name));
+                continue;
+            }
+
+            var drained = solve(new(node.Index, Drain: new Reason(ReasonKind.DrainedForFencing, names, node.Name)));
+            return drained.Transition.Steps.Exists(step => IsPartOfDrain(step, node.Index)) ? drained : fenced;
         }
 
-        return blocked;
+        return spared is null ? blocked : solve(spared);
     }
 
     private static bool Gains(Instance stuck, Solution blocked, Solution fenced) =>

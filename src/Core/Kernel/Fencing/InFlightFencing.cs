@@ -21,6 +21,7 @@ internal sealed class InFlightFencing(ClusterTracker tracker, StateWriter writer
             Reason = reason,
             Bound = Duration.FromTimeSpan(bound),
             LeaderRevision = leader.Revision,
+            IsLastResort = StopLadder.EndsInFencing(tracker.Current, node),
         };
         var beginning = new Transaction().If(leader.Comparison).Put(Tables.InFlightFencings, node, record);
         return await writer.CommitAsync(beginning, ct) is not null;

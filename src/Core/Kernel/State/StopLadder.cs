@@ -25,11 +25,11 @@ internal static class StopLadder
     public static bool Blocks(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
         record.State == RecordedState.StopFailed && Applies(snapshot, at);
 
-    /// <summary>Whether a leader that fences this node does so as the last resort.</summary>
-    public static bool EndsInFencing(ClusterSnapshot snapshot, string node) =>
-        snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online
-        && !snapshot.FenceRequests.ContainsKey(node)
-        && snapshot.Resources.NotableOn(node).Any(pair => Blocks(snapshot, pair.Key, pair.Value));
+    /// <summary>Whether a leader that fences this node does so as the last resort, or continues with that.</summary>
+    public static bool EndsInFencing(ClusterSnapshot snapshot, string node) => !snapshot.FenceRequests.ContainsKey(node)
+        && (snapshot.InFlightFencings.GetValueOrDefault(node) is { IsLastResort: true }
+            || (snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online
+                && snapshot.Resources.NotableOn(node).Any(pair => Blocks(snapshot, pair.Key, pair.Value))));
 
     private static bool Applies(ClusterSnapshot snapshot, ResourceOnNode at) =>
         snapshot.IsManagedOn(at.Resource, at.Node) && snapshot.DeclarationOf(at.Resource)?.Resource.Operations

@@ -49,7 +49,8 @@ internal enum ReasonKind
 
     // Of failures.
     Failed, Doubtful, FailureFences, FailureCausesStandby, FailureStops, FailureBlocks, HasCostANode, FailedAndPinned,
-    Unfit, Threshold, LastResort, DrainedForFencing, DrainComesFirst, NoTakeover, NotWantedElsewhere, NeverRan,
+    Unfit, Threshold, LastResort, DrainedForFencing, DrainComesFirst, NoTakeover, NoGain, NotWantedElsewhere,
+    NeverRan,
     FailedHardOnNode, FailedFatally, StartFailureIsFatal, StartRetriedLater, PromotionRetriedLater, ActiveTwice,
     MigrationInterrupted,
 

@@ -2,19 +2,14 @@ using Microkernel.Scheduling.Reporting;
 
 namespace Microkernel.Scheduling.State;
 
-/// <summary>Supposes that a node is drained, or fenced, because a resource has failed to stop there.</summary>
-internal sealed record Escalation(int Node, string Resource, bool Fences)
+/// <summary>Supposes what becomes of a node on which a resource has failed to stop.</summary>
+internal sealed record Escalation(int Node, Reason? Fencing = null, Reason? Drain = null, Reason? Reprieve = null)
 {
     public void ApplyTo(ClusterState state)
     {
         var node = state.Nodes[Node];
-        if (Fences)
-        {
-            node.Fencing = new Reason(ReasonKind.LastResort, Resource);
-        }
-        else
-        {
-            node.StandbyReason = new Reason(ReasonKind.DrainedForFencing, Resource, node.Name);
-        }
+        node.Fencing ??= Fencing;
+        node.StandbyReason = Drain ?? node.StandbyReason;
+        node.Reprieve = Drain is null ? Reprieve : new Reason(ReasonKind.DrainComesFirst);
     }
 }

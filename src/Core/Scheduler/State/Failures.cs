@@ -81,10 +81,8 @@ internal static class Failures
 
     /// <summary>Returns why a failure whose answer is a fencing blocks its resource instead.</summary>
     public static Reason WhyBlocked(ClusterState state, Instance instance, Node node) =>
-        AgainstFencing(state, instance, node) ?? new Reason(
-            node.StandbyReason?.Kind == ReasonKind.DrainedForFencing ? ReasonKind.DrainComesFirst
-            : instance.StopReason is null ? ReasonKind.NoTakeover
-            : ReasonKind.NotWantedElsewhere);
+        AgainstFencing(state, instance, node) ?? node.Reprieve
+        ?? new Reason(instance.StopReason is null ? ReasonKind.NoGain : ReasonKind.NotWantedElsewhere);
 
     public static Operation OperationOf(ResourceObservation seen) => seen.State == ObservedState.StopFailed
         ? Operation.Stop : seen.LastFailure?.Operation ?? Operation.Monitor;

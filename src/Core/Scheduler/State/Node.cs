@@ -21,6 +21,9 @@ internal sealed class Node(int index, NodeObservation seen, ClusterSpec cluster)
     /// <summary>Gets or sets why it is fenced; null where it is not.</summary>
     public Reason? Fencing { get; set; }
 
+    /// <summary>Gets or sets why it is not fenced, or not yet, although that would end a block.</summary>
+    public Reason? Reprieve { get; set; }
+
     /// <summary>Gets or sets the failure that has put it in standby.</summary>
     public Reason? StandbyReason { get; set; }
 

@@ -69,6 +69,20 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(2, Hazards.Administration)]
+    public static void Stop_IsCleanedUpWhileASlowBoardFencesForIt_TheHostIsStillPoweredOn(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+        var boards = new SimulatedBoards(script.World) { ActsAfterMs = { [site.First] = 4000 } };
+        script.World.Moods.Boards = boards;
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+        script.Within(90, () => boards.LastAcceptedMs > 0);
+
+        Expect(site.Call(new CleanupRequest { Resource = "report" }));
+
+        script.Within(90, () => site.Places == "x@n2 r@n2" && site.First.Boots == 2);
+    }
+
+    [Scenario(2, Hazards.Administration)]
     public static void Stop_FailsBesideAServiceThatCannotMove_CallsAPerson(Script script)
     {
         var site = WithUnstoppableReport(script);
@@ -77,7 +91,7 @@ internal sealed partial class Mistakes
         Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
 
         script.Throughout(120, () => site.IsDbUntouched);
-        Expect(Reports(site.Second, "MK-RESOURCE-FAILED"));
+        Expect(Status(site.Second).Problems.Any(one => one.Message.Contains("take db over", StringComparison.Ordinal)));
     }
 
     [Scenario(2, Hazards.Administration)]
