@@ -11,6 +11,12 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
     private const int ShownLengthMax = 200;
     private const int NotExecutable = 126, NotFound = 127;
 
+    // runuser would open a session of PAM, which logs two lines for each run.
+    private const string AsUser = """
+        exec setpriv --reuid="$1" --regid="${2:-$(id -g -- "$1" 2>/dev/null)}" --init-groups --reset-env \
+            env PATH="$PATH" LANG="$LANG" LC_ALL="$LC_ALL" sh
+        """;
+
     public static string Quoted(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     /// <summary>Runs it, and returns why it has failed; null if it has succeeded.</summary>
@@ -31,12 +37,7 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
         var run = new ToolRun
         {
             Path = "/usr/bin/env",
-            Arguments = user?.Split(':', 2) switch
-            {
-                [var name] => ["runuser", "-u", name, "--", "sh"],
-                [var name, var group] => ["runuser", "-u", name, "-g", group, "--", "sh"],
-                _ => ["sh"],
-            },
+            Arguments = user is null ? ["sh"] : ["sh", "-c", AsUser, "sh", .. user.Split(':', 2)],
             // It is on no command line, where pgrep -f would find itself.
             Input = $"{{ {text}\n}} </dev/null\n",
         };
@@ -48,7 +49,7 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
                 throw new OperationCanceledException(deadline);
             }
 
-            var lacksUser = result.ExitCode == 1 && result.Output.StartsWith("runuser:", StringComparison.Ordinal);
+            var lacksUser = result.ExitCode == 1 && result.Output.StartsWith("setpriv:", StringComparison.Ordinal);
             if (lacksUser || result.ExitCode is NotExecutable or NotFound)
             {
                 throw new CommandNotRunException($"the command could not be run{LastLine(result)}");

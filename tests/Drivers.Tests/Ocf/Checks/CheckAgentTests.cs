@@ -207,7 +207,24 @@ public sealed class CheckAgentTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("daemon", "daemon")]
+    [InlineData("daemon:bin", "bin")]
+    public async Task Command_WithAUser_RunsAsThatUserWithoutALoginSession(string user, string group)
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root to change the user");
+
+        var told = await ActAsync(
+            "command", ResourceAction.Start, ("command", "echo $(id -un) $(id -gn) $USER $HOME $PPID; false"),
+            ("user", user));
+
+        Assert.Contains(
+            $"(daemon {group} daemon /usr/sbin {Environment.ProcessId})", told["problem:command"],
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("false", "no-such-user")]
+    [InlineData("false", "daemon:no-such-group")]
     [InlineData("/no/such/program", "")]
     public async Task Command_ThatCannotBeRun_FailsEvenIfInverted(string command, string user)
     {
