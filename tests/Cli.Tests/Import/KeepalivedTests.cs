@@ -22,6 +22,19 @@ public class KeepalivedTests
     }
 
     [Theory]
+    [InlineData("keepalived_script", "", "keepalived_script")]
+    [InlineData("keepalived_script", "user root", null)]
+    [InlineData("daemon", "", null)]
+    public void Script_WithoutAUser_RunsAsKeepalivedScriptIfThatExists(string existing, string setting, string? user)
+    {
+        var text = $"vrrp_script alive {{\nscript /bin/true\n{setting}\n}}\n" + Conf("track_script {\nalive\n}");
+
+        var result = Importer.Import(text, "keepalived.conf", new ImportOptions { Users = [existing] });
+
+        Assert.Equal(user, result.Get("track-alive").Resource.Parameters.GetValueOrDefault("user"));
+    }
+
+    [Theory]
     [InlineData("", 1)]
     [InlineData("nopreempt", Scores.Infinity)]
     [InlineData("nopreempt\nstate MASTER", 1)]
