@@ -28,7 +28,7 @@ internal sealed record GuestHost(
         _ when OwnGuests.Contains(guest.Name) => $"its libvirt has its own {guest.Name} (see 'virsh undefine')",
         { Machine: { HasState: true } or { IsWindows: true } } when IsXen =>
             "it runs Xen, and UEFI, a TPM and the profile for Windows need KVM",
-        _ when !HasProgram("genisoimage") => "genisoimage is not installed there",
+        _ when !CloudInitSeed.Programs.Any(HasProgram) => "neither genisoimage nor xorriso is installed there",
         { Machine.HasTpm: true } when !HasProgram("swtpm_setup") => "swtpm-tools is not installed there",
         _ => Capabilities?.Against(guest.Machine),
     };

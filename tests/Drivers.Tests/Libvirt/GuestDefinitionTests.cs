@@ -91,6 +91,17 @@ public sealed class GuestDefinitionTests
     public void Host_ThatLacksWhatAGuestNeeds_NamesIt(string name, string value, bool hasKvm, string? reason) =>
         Assert.Equal(reason, new GuestHost(4096, ["br0"], [], hasKvm, HasLibvirt: true).Against(Guest(name, value)));
 
+    [Theory]
+    [InlineData("genisoimage", null)]
+    [InlineData("xorrisofs", null)]
+    [InlineData("tar", "neither genisoimage nor xorriso is installed there")]
+    public void Host_WithEitherProgramForTheSeed_CanRunAGuest(string program, string? reason)
+    {
+        var host = new GuestHost(4096, ["br0"], [], true, HasLibvirt: true) { HasProgram = name => name == program };
+
+        Assert.Equal(reason, host.Against(Guest("accelerator", "kvm")));
+    }
+
     [Fact]
     public async Task Guest_WhoseVolumeCannotTakeOver_HasThatObstacle()
     {

@@ -7,7 +7,8 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 /// <summary>Makes the disk that cloud-init's NoCloud data source looks for.</summary>
 internal static class CloudInitSeed
 {
-    private static readonly HostTool Genisoimage = new("genisoimage", "genisoimage", TimeSpan.FromMinutes(5));
+    /// <summary>Both take the same options. RHEL 10 has only the second.</summary>
+    public static readonly string[] Programs = ["genisoimage", "xorrisofs"];
 
     public static string MetadataOf(GuestSpec guest)
     {
@@ -29,7 +30,8 @@ internal static class CloudInitSeed
         }
 
         files.Write(files.SeedOf(guest.Name), []);
-        await Genisoimage.RunAsync(
+        var program = Programs.FirstOrDefault(name => ToolEnvironment.Find(name) is not null, Programs[0]);
+        await new HostTool(program, "genisoimage or xorriso", TimeSpan.FromMinutes(5)).RunAsync(
             deadline,
             ["-quiet", "-volid", "cidata", "-joliet", "-rock", "-output", files.SeedOf(guest.Name), .. paths]);
     }
