@@ -9,12 +9,13 @@ internal static class FirewallCheck
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     /// <summary>Asks those that are installed for their rules.</summary>
-    public static async Task<IReadOnlyList<Finding>> LookAsync(NodeSettings settings, CancellationToken cancellation) =>
+    public static async Task<IReadOnlyList<Finding>> LookAsync(
+        NodeSettings settings, IEnumerable<V1.Object> resources, CancellationToken cancellation) =>
     [
         .. Judge(
             await AskAsync("firewall-cmd", "--list-all-zones", cancellation),
             await AskAsync("ufw", "status", cancellation),
-            settings.ApiPort, settings.RingPort),
+            settings.ApiPort, settings.RingPort, resources),
     ];
 
     /// <summary>Names the ports that the rules of an active firewall do not mention.</summary>
@@ -22,10 +23,17 @@ internal static class FirewallCheck
     /// <param name="ufw">The status of ufw; empty where there is none.</param>
     /// <param name="apiPort">The core's port.</param>
     /// <param name="ringPort">That of the heartbeats.</param>
+    /// <param name="resources">The declared resources.</param>
     public static IEnumerable<Finding> Judge(
-        string firewalld, string ufw, int apiPort, int ringPort = Defaults.RingPort)
+        string firewalld, string ufw, int apiPort, int ringPort = Defaults.RingPort,
+        IEnumerable<V1.Object>? resources = null)
     {
-        string[] ports = [$"{apiPort}/tcp", $"{ringPort}/udp"];
+        List<NeededPorts> ports =
+        [
+            new(apiPort, apiPort, "microkernel"),
+            new(ringPort, ringPort, ringPort == Defaults.RingPort ? "microkernel" : null, "udp"),
+            .. (resources ?? []).SelectMany(NeededPorts.Of).Distinct(),
+        ];
         if (firewalld.Length > 0)
         {
             yield return Of("firewalld", firewalld, closed =>
@@ -34,15 +42,14 @@ internal static class FirewallCheck
 
         if (ufw.Contains("Status: active", StringComparison.Ordinal))
         {
-            yield return Of("ufw", ufw, closed => string.Join(" && ", closed.Select(port => $"ufw allow {port}")));
+            yield return Of("ufw", ufw, closed =>
+                string.Join(" && ", closed.Select(port => $"ufw allow {port.Replace('-', ':')}")));
         }
 
         Finding Of(string name, string rules, Func<List<string>, string> remedy)
         {
             var words = rules.Split([' ', '\n', '\t', '"']);
-            // The RPM packages bring a service of this name with both default ports.
-            var closed = ports.Where(port => !words.Intersect([port, port.Split('/')[0]]).Any()
-                && !(words.Contains("microkernel") && (port == ports[0] || ringPort == Defaults.RingPort))).ToList();
+            var closed = ports.Where(port => !words.Any(port.IsCoveredBy)).Select(port => $"{port}").ToList();
             return closed.Count == 0
                 ? Finding.Good("firewall", $"{name} has rules for {string.Join(" and ", ports)}.")
                 : Finding.Warning(

@@ -1,5 +1,6 @@
 using Microkernel.Cli.Bootstrap;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Output;
 using Microkernel.V1;
 
@@ -16,11 +17,14 @@ internal static class HostChecks
         var settings = NodeSettings.Read();
         var status = await WaitOption.TryStatusAsync(session, cancellation);
         var now = session.Terminal.Time.GetUtcNow();
+        var resources = status is { Quorate: true }
+            ? await DeclaredObjects.ListAsync(session, "Resource", cancellation)
+            : [];
         return
         [
             .. ToolCheck.Look(), .. ModuleCheck.Look(), .. ClockCheck.Look(), .. MulticastCheck.Look(),
             .. await PortCheck.LookAsync(settings, cancellation),
-            .. await FirewallCheck.LookAsync(settings, cancellation),
+            .. await FirewallCheck.LookAsync(settings, resources, cancellation),
             .. WatchdogCheck.Look(settings), .. PriorityCheck.Look(settings), .. DiskCheck.Look(settings),
             .. await LvmCheck.LookAsync(cancellation),
             .. await PacemakerCheck.LookAsync(session, status, cancellation),
@@ -32,7 +36,7 @@ internal static class HostChecks
     /// <summary>Says what to fix on a host that is to become a node, a line each.</summary>
     public static async Task<IEnumerable<string>> WarnNewNodeAsync(
         NodeSettings settings, CancellationToken cancellation) =>
-        Warnings([.. await FirewallCheck.LookAsync(settings, cancellation), .. ClockCheck.Look()]);
+        Warnings([.. await FirewallCheck.LookAsync(settings, [], cancellation), .. ClockCheck.Look()]);
 
     /// <summary>
     /// Prints that for a host that has just become one, and what protects its resources when it fails.

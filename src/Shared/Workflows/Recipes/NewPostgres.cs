@@ -8,7 +8,7 @@ namespace Microkernel.Workflows.Recipes;
 internal static class NewPostgres
 {
     private const int NameLengthMax = 32;
-    private const int PortMin = 1024, PortDefault = 5432, GatewayPortFirst = 2379, ApiPortFirst = 8008;
+    private const int PortMin = 1024, PortDefault = 5432;
 
     public static async Task<List<V1.Object>> ExpandAsync(
         PostgresRecipe recipe, IReadOnlyList<V1.Object> all, Func<string> newPassword, IClusterReader cluster,
@@ -24,11 +24,11 @@ internal static class NewPostgres
         var address = NewAddress.ReadAddress(recipe.Address);
         var gateways = all.Where(o => o.Resource?.Agent == PostgresObjects.GatewayAgent).ToList();
         var offset = Enumerable.Range(0, gateways.Count + 1).First(number => gateways.TrueForAll(other =>
-            other.Resource.Parameters.GetValueOrDefault("port", $"{GatewayPortFirst}")
-                != $"{GatewayPortFirst + number}"));
+            other.Resource.Parameters.GetValueOrDefault("port", $"{PostgresPorts.GatewayFirst}")
+                != $"{PostgresPorts.GatewayFirst + number}"));
         var settings = new PatroniSettings(
             name, HostsOf(recipe, all), ClientsOf(recipe), recipe.HasPort ? recipe.Port : PortDefault,
-            GatewayPortFirst + offset, ApiPortFirst + offset);
+            PostgresPorts.GatewayFirst + offset, PostgresPorts.ApiFirst + offset);
         RequireFree(settings, gateways);
 
         var objects = PostgresObjects.Of(settings, address, newPassword);
