@@ -6,6 +6,16 @@ namespace Microkernel.Drill.Tests;
 public sealed class HostHealthTests
 {
     [Fact]
+    public void OldLibraries_AreAFindingAboutVersions_WhichDoesNotHoldUpAPatch()
+    {
+        var view = new HostView(new() { Problems = { new Problem { Code = "MK-OLD-LIBRARIES", About = new() } } });
+
+        var found = HostHealth.Judge(Surveys.Of("a", ""), new Dictionary<string, HostView> { ["a"] = view });
+
+        Assert.Equal(DrillCheck.Version, Assert.Single(found).Check);
+    }
+
+    [Fact]
     public void Resource_ThatAHostStartsAtBoot_IsAWarningWithTheRemedyOfTheStatus()
     {
         var snapshot = Surveys.Of("a", "");

@@ -60,6 +60,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Drill = new("MK-DRILL", Severity.Warning),
         DrillWarning = new("MK-DRILL-WARNING", Severity.Warning),
         DrillUnknown = new("MK-DRILL-UNKNOWN", Severity.Warning),
+        OldLibraries = new("MK-OLD-LIBRARIES", Severity.Info),
         NodeQuarantined = new("MK-NODE-QUARANTINED", Severity.Warning),
         Backup = new("MK-BACKUP", Severity.Warning),
         Superseded = new("MK-SUPERSEDED", Severity.Warning),

@@ -82,9 +82,9 @@ internal static class DrillSummary
             && finding.About.Equals(known.About)))
             // The drill has these from the status, which knows of a repair sooner.
             .Where(finding => finding.Problem != ProblemKind.StartsAtBoot.Code)
-            .GroupBy(finding => finding.Weight)
+            .GroupBy(KindOf)
             .SelectMany(alike => alike.GroupBy(finding => finding.About).Take(ProblemsMax)
-                .Select(same => KindOf(alike.Key).About(same.Key.Kind, same.Key.Name,
+                .Select(same => alike.Key.About(same.Key.Kind, same.Key.Name,
                     $"{Message([.. same])}", $"{same.First().Remedy} Then: mkctl drill")));
 
     private static string Message(List<DrillFinding> same) =>
@@ -96,8 +96,9 @@ internal static class DrillSummary
     /// <summary>
     /// What cannot be checked stays so, as a site's own fence script: that must not hide real warnings for ever.
     /// </summary>
-    private static ProblemKind KindOf(DrillWeight weight) => weight switch
+    private static ProblemKind KindOf(DrillFinding finding) => finding.Weight switch
     {
+        _ when finding.Problem == ProblemKind.OldLibraries.Code => ProblemKind.OldLibraries,
         DrillWeight.Obstacle => ProblemKind.Drill,
         DrillWeight.Unchecked => ProblemKind.DrillUnknown with { Severity = Severity.Info },
         _ => ProblemKind.DrillWarning,

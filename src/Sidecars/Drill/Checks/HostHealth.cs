@@ -1,3 +1,4 @@
+using Microkernel.Drill.Hosts.Services;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -27,9 +28,11 @@ internal static class HostHealth
 
             foreach (var problem in view.Seen.Problems.Where(one => one.Code != RivalPacemaker.Code || !isMigrating))
             {
+                // Findings about versions do not hold up a patch, which is the remedy.
+                var check = problem.Code == ReplacedLibraries.Code ? DrillCheck.Version : DrillCheck.Host;
                 yield return new DrillFinding(
                     Finding.Of(
-                        DrillWeight.Warning, DrillCheck.Host, problem.About.Kind, problem.About.Name, problem.Message,
+                        DrillWeight.Warning, check, problem.About.Kind, problem.About.Name, problem.Message,
                         problem.Remedy))
                 { Problem = problem.Code };
             }

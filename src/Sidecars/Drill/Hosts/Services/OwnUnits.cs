@@ -17,7 +17,7 @@ internal static class OwnUnits
 
         var shown = await Systemctl.TryRunAsync(
             ct, "show", "--property=Id,ActiveState,UnitFileState", "microkerneld.service", "microkernel-driver-*");
-        return Judge(node, shown.StandardOutput);
+        return [.. Judge(node, shown.StandardOutput), .. await ReplacedLibraries.ProblemsAsync(node, Systemctl, ct)];
     }
 
     /// <param name="node">This node.</param>
