@@ -29,8 +29,14 @@ internal static class Disturbance
     /// <summary>Whether what a monitor has found may be over in a moment.</summary>
     public static bool MayPass(string agent, Outcome found, Signs signs) => IsOfNetwork(agent)
         // These agents report an error, rather than "not running", while their interface is down.
-        ? signs.HasFlag(Signs.NetworkChanged) || found != Outcome.NotRunning
+        ? signs.HasFlag(Signs.NetworkChanged) || found != Outcome.NotRunning || RunsNetworkd()
         : !signs.HasFlag(Signs.Killed) && (signs != Signs.None || IsRestartUnderWay());
+
+    /// <summary>When networkd configures a link, it removes only the addresses and routes of others.</summary>
+    private static bool RunsNetworkd() => HostProcess.All().Exists(process =>
+        // The kernel keeps 15 characters of a name.
+        process.Name == "systemd-network"
+        && Inode.At($"/proc/{process.Key.Id}/ns/net") == Inode.At("/proc/self/ns/net"));
 
     /// <summary>Whether a program that restarts services is at work on this host.</summary>
     private static bool IsRestartUnderWay() => HostProcess.All().Exists(process =>

@@ -173,10 +173,11 @@ public sealed class FailureWatchTests : IDisposable
 
     [Theory]
     [InlineData("address delete 10.99.7.150/24 dev svc0", "true", Outcome.NotRunning)]
+    [InlineData("address delete 10.99.7.150/24 dev svc0", "true", Outcome.Ok, "systemd-networkd")]
     [InlineData(RestartOfInterface, "true", Outcome.Ok)]
     [InlineData(RestartOfInterface, "false", Outcome.NotRunning)]
-    public async Task Address_Lost_IsPutBackOnlyAfterARestartOfItsInterface(
-        string commands, string isManaged, Outcome expected)
+    public async Task Address_Lost_IsPutBackOnlyAfterWorkOnItsInterface(
+        string commands, string isManaged, Outcome expected, string daemon = "other")
     {
         const string Agent = "ocf:heartbeat:IPaddr2";
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root for a network namespace");
@@ -184,6 +185,13 @@ public sealed class FailureWatchTests : IDisposable
         await using var driver = await DriverProcess.StartAsync(
             "ocf", _folder.Path, network.Name, 1, "--state-dir", _folder.File("state"));
         using var reports = await Reports.OpenAsync(driver.Driver);
+        var program = _folder.Script(daemon, "#!/bin/sh\nread -r line\n");
+        using var running = Subprocess.Start(
+            new ProcessStartInfo("/usr/sbin/ip", ["netns", "exec", network.Name, program])
+            {
+                RedirectStandardInput = true,
+            });
+        await using var input = running.StandardInput;
         (string, string)[] parameters = [("ip", "10.99.7.150"), ("cidr_netmask", "24"), ("arp_count", "1")];
         Subprocess.Run("/usr/sbin/ip", "-n", network.Name, "address", "add", "10.99.7.150/24", "dev", "svc0")
             .Succeeded();
