@@ -70,7 +70,7 @@ public static class Program
             setup => new FileGrpcService(setup, new FileRecords(setup.Value(filesDirectory), setup.Time)));
         return await builder.AllowIdle().RunAsync(args);
 
-        LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup));
+        LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup), Units(setup));
 
         SystemdAgentClass Units(DriverSetup setup) => units ??= new SystemdAgentClass(
             setup.Value(systemdDirectory), new SystemdBus(setup.Value(systemBus)), Watch(setup),

@@ -22,10 +22,10 @@ public static class OcfDriver
         var driver = await TestDriver.StartAsync(builder => builder
             .AddResources(setup => new OcfAgentClass(
                 ocfRoot, new ClusterFolder(state, setup.State, setup.Session), Watch(setup)))
-            .AddResources(setup => new LsbAgentClass(initDirectory, Watch(setup)))
+            .AddResources(setup => new LsbAgentClass(initDirectory, Watch(setup), Units(setup)))
             .AddResources(Units)
             .AddResources(setup => new ServiceAgentClass(
-                new LsbAgentClass(initDirectory, Watch(setup)), Units(setup))));
+                new LsbAgentClass(initDirectory, Watch(setup), Units(setup)), Units(setup))));
         await driver.GreetAsync();
         await driver.ActivateAsync(1);
         return driver;

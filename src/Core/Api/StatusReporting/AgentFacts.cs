@@ -38,6 +38,7 @@ internal static class AgentFacts
         var active = snapshot.Resources.Notable
             .Where(pair => CloneInstanceLists.RoleOf(snapshot, pair.Key) is CloneRole.Promoted or CloneRole.Unpromoted)
             .ToLookup(pair => pair.Key.Resource);
+        var stopsAll = snapshot.Find(Kind.Cluster, Defaults.ClusterName) is { Cluster.StopAllResources: true };
         return
             from declared in snapshot.Planned
             where declared.SpecCase == Kind.Resource
@@ -53,6 +54,7 @@ internal static class AgentFacts
                         .ToDictionary(),
                     { "is-managed", snapshot.IsManaged(declared) ? "true" : "false" },
                     { "target-role", snapshot.IsDisabled(declared) ? "Stopped" : "Started" },
+                    { "stop-all-resources", stopsAll ? "true" : "false" },
                 },
                 States = { active[name].ToDictionary(one => one.Key.Node, one => AgentClusterView.StateOf(one.Value)) },
             };

@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Tmds.DBus.Protocol;
 
 namespace Microkernel.Drivers.Ocf;
 
@@ -8,15 +9,51 @@ namespace Microkernel.Drivers.Ocf;
 /// The standard says that starting what runs and stopping what does not are successes. Many scripts answer with an
 /// error all the same; then the script's own status decides, since what counts is the state that is reached.
 /// </remarks>
-internal sealed class LsbAgent(string name, string path, FailureWatch watch) : IResourceAgent
+internal sealed class LsbAgent(string name, string path, FailureWatch watch, SystemdUnit? unit) : IResourceAgent
 {
     public string Name => name;
 
     public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) =>
         ValueTask.FromResult(LsbHeader.Describe(name, path));
 
-    public Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken) =>
-        watch.RunAsync(operation, () => ActAsync(operation, cancellationToken));
+    public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        if (unit is not null && operation.Action == ResourceAction.Start)
+        {
+            await TryAsync(unit.UnguardAsync, operation, cancellationToken);
+        }
+
+        var result = await watch.RunAsync(operation, () => ActAsync(operation, cancellationToken));
+        // The report of a crash does not wait for a reload: the stop that follows guards the unit.
+        if (unit is not null && result.State == ResourceState.Stopped
+            && operation.Action is ResourceAction.Stop or ResourceAction.Monitor
+            && operation.Meta.GetValueOrDefault("interval", "") is "" or "0")
+        {
+            if (operation.Meta.GetValueOrDefault("is-managed") == "true")
+            {
+                await TryAsync(unit.GuardAsync, operation, cancellationToken);
+            }
+
+            await watch.WatchStoppedAsync(operation.Resource, unit);
+        }
+
+        return result;
+    }
+
+    private static async Task TryAsync(
+        Func<CancellationToken, Task> ask, ResourceOperation operation, CancellationToken cancellationToken)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        patience.CancelAfter(operation.Timeout / 4);
+        try
+        {
+            await ask(patience.Token);
+        }
+        catch (Exception e) when (e is DBusExceptionBase or OperationCanceledException)
+        {
+            // A script works without D-Bus.
+        }
+    }
 
     private async Task<ResourceResult> ActAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {

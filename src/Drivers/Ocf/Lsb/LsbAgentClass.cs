@@ -7,8 +7,9 @@ internal sealed class LsbAgentClass : IAgentClass<IResourceAgent>
 {
     private readonly string _folder;
     private readonly FailureWatch _watch;
+    private readonly SystemdAgentClass _units;
 
-    public LsbAgentClass(string folder, FailureWatch watch)
+    public LsbAgentClass(string folder, FailureWatch watch, SystemdAgentClass units)
     {
         if (!Path.IsPathRooted(folder))
         {
@@ -16,6 +17,7 @@ internal sealed class LsbAgentClass : IAgentClass<IResourceAgent>
         }
 
         (_folder, _watch) = (folder, watch);
+        _units = units;
     }
 
     public string Name => "lsb";
@@ -39,6 +41,7 @@ internal sealed class LsbAgentClass : IAgentClass<IResourceAgent>
             return null;
         }
 
-        return AgentFiles.IsExecutable(path) ? new LsbAgent(agent, path, _watch) : null;
+        var unit = path == Path.Combine(_folder, Path.GetFileName(path)) ? _units.OfScript(path) : null;
+        return AgentFiles.IsExecutable(path) ? new LsbAgent(agent, path, _watch, unit) : null;
     }
 }

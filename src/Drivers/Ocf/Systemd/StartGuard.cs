@@ -4,7 +4,7 @@ namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
 /// Makes systemd ask before it starts a stopped unit, as a timer or a dependency does even if the unit is disabled.
-/// Each start asks again, and proceeds unless <see cref="StartQuestions"/> refuses it, because a driver is not told
+/// Each start asks again, and proceeds unless <see cref="StartPolicy"/> refuses it, because a driver is not told
 /// when a stopped resource is deleted or left to an operator.
 /// </summary>
 /// <remarks>
@@ -20,18 +20,10 @@ internal sealed class StartGuard(string folder, StartQuestions questions)
     /// <summary>Whether a unit is one of those that ask.</summary>
     public static bool IsOwn(string unit) => unit.StartsWith(Template, StringComparison.Ordinal);
 
-    /// <summary>Whether the start of a unit and its parts can be skipped without harm.</summary>
-    /// <remarks>
-    /// A socket or a path would trigger until it fails. What requires a mount would write into the bare mount point.
-    /// </remarks>
-    public static bool Suits(IReadOnlyList<UnitState> withParts) => StartedTogether(withParts).All(unit =>
-        Path.GetExtension(unit.Name) is UnitFiles.Service or UnitFiles.Target
-        && unit.Triggers.All(trigger => Path.GetExtension(trigger) == ".timer"));
-
     /// <summary>Guards a unit and its parts, if possible; returns whether systemd has yet to read that.</summary>
     public bool Write(IReadOnlyList<UnitState> withParts)
     {
-        if (withParts[0].Load != "loaded" || !Suits(withParts) || !questions.TryListen())
+        if (withParts[0].Load != "loaded" || !questions.TryListen())
         {
             return false;
         }
@@ -89,11 +81,13 @@ internal sealed class StartGuard(string folder, StartQuestions questions)
             """);
         var path = PathOf(unit, name);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        // A mount must fail, because what requires a skipped one would write into the bare mount point.
+        var check = Path.GetExtension(unit.Name) == ".mount" ? "Assert" : "Condition";
         WholeFile.Write(path, $"""
             [Unit]
             Wants={Template}{name}.service
             After={Template}{name}.service
-            ConditionPathExists=!{questions.RefusalOf(name)}
+            {check}PathExists=!{questions.RefusalOf(name)}
 
             """);
     }

@@ -1,14 +1,9 @@
-using Grpc.Core;
 using Microkernel.Driver;
-using Microkernel.Driver.V1;
 using Tmds.DBus.Protocol;
 
 namespace Microkernel.Drivers.Ocf;
 
-/// <summary>
-/// Answers the questions of <see cref="StartGuard"/>. It refuses a start only if the core confirms that the cluster is
-/// in charge of the unit and runs it on another node. <see cref="FailureWatch"/> reports all other starts.
-/// </summary>
+/// <summary>Brings the questions of <see cref="StartGuard"/> to <see cref="StartPolicy"/>, and answers them.</summary>
 internal sealed class StartQuestions : IDisposable
 {
     // The lock ends with the driver's program, so nothing waits for a driver that is stopped, idle or an older one.
@@ -26,22 +21,16 @@ internal sealed class StartQuestions : IDisposable
 
     private readonly Lock _lock = new();
     private readonly string _folder;
-    private readonly IDriverSession _session;
-    private readonly SystemdBus _bus;
-    private readonly UnitFiles _files;
-    private readonly FailureWatch _watch;
-    private readonly HashSet<string> _refusals = [];
+    private readonly StartPolicy _policy;
+    private readonly PausedTriggers _triggers;
     private FileSystemWatcher? _watcher;
     private FileStream? _answering;
 
-    public StartQuestions(string folder, IDriverSession session, SystemdBus bus, UnitFiles files, FailureWatch watch)
+    public StartQuestions(string folder, IDriverSession session, StartPolicy policy, PausedTriggers triggers)
     {
         _folder = folder;
-        _session = session;
-        _bus = bus;
-        _files = files;
-        _watch = watch;
-        watch.Changing += Withdraw;
+        _policy = policy;
+        _triggers = triggers;
         session.Deactivated += Dispose;
         session.Activated += Resume;
     }
@@ -111,66 +100,20 @@ internal sealed class StartQuestions : IDisposable
         var unit = Path.GetFileName(question);
         try
         {
-            var refusal = await FindRefusalAsync(unit);
-            lock (_lock)
+            using var patience = new CancellationTokenSource(Patience);
+            if (await _policy.FindRefusalAsync(unit, patience.Token) is { } refusal)
             {
-                // What the cluster is starting may require this unit, or be an agent that calls systemctl.
-                if (refusal is not null && !_watch.IsChanging)
-                {
-                    WholeFile.Write(RefusalOf(unit), refusal);
-                    _refusals.Add(RefusalOf(unit));
-                }
+                WholeFile.Write(RefusalOf(unit), refusal);
+                await _triggers.PauseAsync(unit, patience.Token);
             }
         }
-        catch (Exception e) when (e is RpcException or DBusExceptionBase or OperationCanceledException or IOException)
+        catch (Exception e) when (e is DBusExceptionBase or OperationCanceledException or IOException)
         {
-            // The start proceeds.
+            // The start proceeds, unless it was refused already.
         }
         finally
         {
             File.Delete(question);
-        }
-    }
-
-    private async Task<string?> FindRefusalAsync(string unit)
-    {
-        using var patience = new CancellationTokenSource(Patience);
-        if (_session.CoreSocket.Length == 0 || !StartGuard.Suits(await _bus.ReadWithPartsAsync(unit, patience.Token)))
-        {
-            return null;
-        }
-
-        using var core = DriverSocketChannel.Open(_session.CoreSocket);
-        var facts = await new FactsService.FactsServiceClient(core).GetFactsAsync(
-            new() { WithResources = true }, cancellationToken: patience.Token);
-        var resources = facts.Resources.Where(resource =>
-            resource.Agent.Split(':', 2) is ["systemd" or "service", var name] && _files.FullName(name) == unit);
-        return resources.ToList() is [var first, ..] all && all.TrueForAll(one => IsKeptElsewhere(facts, one))
-            ? $"{unit} is not started here, because the cluster runs it on {string.Join(", ", first.States.Keys)}. "
-                + $"To start it by hand, first run: mkctl unmanage {first.Name}\n"
-            : null;
-    }
-
-    private bool IsKeptElsewhere(GetFactsResponse facts, ResourceFacts resource) =>
-        facts is { Quorate: true, Maintenance: false }
-        && resource.Meta.GetValueOrDefault("is-managed") == "true"
-        && resource.Meta.GetValueOrDefault("target-role") == "Started"
-        && resource.States.Count > 0 && !resource.States.ContainsKey(_session.Node)
-        && facts.Hosts.Any(host => host.Name == _session.Node && host is { Online: true, Maintenance: false })
-        // An operator may move a service by hand from a node that is in maintenance.
-        && !facts.Hosts.Any(host => host.Maintenance && resource.States.ContainsKey(host.Name));
-
-    /// <summary>systemd would merge the cluster's start into a refused one that still waits for its turn.</summary>
-    private void Withdraw()
-    {
-        lock (_lock)
-        {
-            foreach (var refusal in _refusals.Where(File.Exists))
-            {
-                File.Delete(refusal);
-            }
-
-            _refusals.Clear();
         }
     }
 }

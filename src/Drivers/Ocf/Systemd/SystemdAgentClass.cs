@@ -15,6 +15,8 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
     private readonly SystemdBus _bus;
     private readonly UnitOverride _override;
     private readonly FailureWatch _watch;
+    private readonly StartPolicy _policy;
+    private readonly PausedTriggers _triggers;
     private readonly StartQuestions _questions;
     private readonly StartGuard _guard;
 
@@ -31,7 +33,9 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
         }
 
         (_files, _bus, _override, _watch) = (new UnitFiles(folder), bus, new UnitOverride(folder), watch);
-        _questions = new StartQuestions(Path.Combine(state, "starts"), session, bus, _files, watch);
+        _policy = new StartPolicy(session, bus, _files);
+        _triggers = new PausedTriggers(Path.Combine(state, "paused"), bus);
+        _questions = new StartQuestions(Path.Combine(state, "starts"), session, _policy, _triggers);
         _guard = new StartGuard(folder, _questions);
     }
 
@@ -42,10 +46,15 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
     public IResourceAgent? Find(string agent) =>
         _files.FullName(agent[(agent.IndexOf(':', StringComparison.Ordinal) + 1)..]) is { } unit
         && (_files.Has(unit) || !IsUnknownToSystemd(unit))
-            ? new SystemdAgent(agent, new SystemdUnit(unit, _bus, _override, _guard, _files), _watch)
+            ? new SystemdAgent(agent, UnitOf(unit), _watch)
             : null;
 
+    /// <summary>Returns the unit through which systemd would run an init script; null without systemd.</summary>
+    public SystemdUnit? OfScript(string path) => _files.OfScript(path) is { } unit ? UnitOf(unit) : null;
+
     public void Dispose() => _questions.Dispose();
+
+    private SystemdUnit UnitOf(string name) => new(name, _bus, _override, _guard, _policy, _triggers, _files);
 
     /// <summary>
     /// A missing file proves nothing: each reload removes the generated units and makes them again. systemd answers

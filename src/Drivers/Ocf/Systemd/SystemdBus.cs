@@ -46,21 +46,27 @@ internal sealed class SystemdBus(string address)
             Description = Text("Description"),
             DropIns = Texts("DropInPaths"),
             Parts = Texts("ConsistsOf"),
-            Before = Texts("Before"),
+            Sub = Text("SubState"),
             Triggers = Texts("TriggeredBy"),
             Wanted = [.. Texts("Wants"), .. Texts("Requires"), .. Texts("BindsTo")],
+            WantedBy = [.. Texts("WantedBy"), .. Texts("RequiredBy"), .. Texts("BoundBy")],
         };
     }
 
     /// <summary>Gets a unit, and then the units that systemd stops with it.</summary>
-    public async Task<List<UnitState>> ReadWithPartsAsync(string unit, CancellationToken ct)
+    public Task<List<UnitState>> ReadWithPartsAsync(string unit, CancellationToken ct) =>
+        ReadWithAsync(unit, one => one.Parts, ct);
+
+    /// <summary>Gets a unit, and then all units that a relation leads to.</summary>
+    public async Task<List<UnitState>> ReadWithAsync(
+        string unit, Func<UnitState, IEnumerable<string>> related, CancellationToken ct)
     {
         List<UnitState> all = [await ReadAsync(unit, ct)];
         for (var next = 0; next < all.Count; next++)
         {
-            foreach (var part in all[next].Parts.Where(part => all.All(known => known.Name != part)))
+            foreach (var other in related(all[next]).Where(other => all.All(known => known.Name != other)))
             {
-                all.Add(await ReadAsync(part, ct));
+                all.Add(await ReadAsync(other, ct));
             }
         }
 
@@ -102,8 +108,8 @@ internal sealed class SystemdBus(string address)
     public Task<string> RunJobAsync(string method, string unit, CancellationToken ct) =>
         RunJobAsync(method, unit, "replace", ct);
 
-    /// <summary>Stops a unit without waiting for those that are ordered to stop first.</summary>
-    public Task<string> StopOutOfTurnAsync(string unit, CancellationToken ct) =>
+    /// <summary>Stops a unit at once, and leaves alone the units that require it.</summary>
+    public Task<string> StopAloneAsync(string unit, CancellationToken ct) =>
         RunJobAsync("StopUnit", unit, "ignore-dependencies", ct);
 
     private async Task<string> RunJobAsync(string method, string unit, string mode, CancellationToken ct)

@@ -10,7 +10,9 @@ namespace Microkernel.Drivers.Ocf;
 /// <remarks>
 /// The job of a target, or of Debian's postgresql.service, ends while the parts that do the work still stop.
 /// </remarks>
-internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own, StartGuard guard, UnitFiles files)
+internal sealed class SystemdUnit(
+    string name, SystemdBus bus, UnitOverride own, StartGuard guard, StartPolicy policy, PausedTriggers triggers,
+    UnitFiles files)
 {
     /// <summary>Time between two looks at a unit that is on its way.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
@@ -19,7 +21,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     public string Name => name;
 
     /// <summary>
-    /// The names under which systemd reports on what was last judged: an alias is not among them, a target's parts are.
+    /// The names under which systemd reports on what was last judged: an alias is not among them, its parts are.
     /// </summary>
     public IReadOnlyList<string> Names { get; private set; } = [name];
 
@@ -65,8 +67,9 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
             await bus.ReloadAsync(ct);
         }
 
+        await triggers.ResumeAsync(name, ct);
         var job = await bus.RunJobAsync("StartUnit", name, ct);
-        var (found, state) = await JudgeAsync(ct);
+        var (found, state) = await JudgeAsync(isProbe: false, ct);
         if (found.State == ResourceState.Started)
         {
             return found with { Reason = BootWarning(state) ?? "" };
@@ -96,11 +99,11 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
             await TryReloadAsync(ct);
         }
 
+        using var mark = own.MarkStopping(before[0]);
         // systemd refuses to stop what it could not load. A start that waits is no rest: the stop replaces it.
-        var job = before.All(unit => unit.IsAtRest) ? "done" : await RunStopAsync(ct);
-        // A part that runs and has a job waits for its turn to stop.
-        var after = await WaitAsync(withParts: true, unit => unit.Judge() is not null && !unit.HasJob, ct);
-        Names = [.. after.Take(IsTarget ? after.Count : 1).Select(one => one.Id)];
+        var job = before.All(unit => unit.IsAtRest) ? "done" : await bus.RunJobAsync("StopUnit", name, ct);
+        var after = await WaitForJobsAsync(ct);
+        Names = [.. Judged(after).Select(one => one.Id)];
         if (after.FirstOrDefault(unit => unit.Runs) is not { } left)
         {
             return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
@@ -121,7 +124,7 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     /// <param name="ct">Ends the wait for a unit that is on its way.</param>
     public async Task<ResourceResult> MonitorAsync(bool isKept, bool isManaged, CancellationToken ct)
     {
-        var (found, state) = await JudgeAsync(ct);
+        var (found, state) = await JudgeAsync(isProbe: isManaged && !isKept, ct);
         var isChanged = found.State switch
         {
             ResourceState.Started => isKept && own.Write(state),
@@ -137,13 +140,35 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
         return found;
     }
 
-    /// <summary>Whether systemd says in time that the unit, or a part of a target, runs or is about to.</summary>
+    /// <summary>Guards the unit of an init script that is stopped.</summary>
+    public async Task GuardAsync(CancellationToken ct)
+    {
+        var all = await bus.ReadWithPartsAsync(name, ct);
+        Names = [.. Judged(all).Select(one => one.Id)];
+        if (guard.Write(all))
+        {
+            await bus.ReloadAsync(ct);
+        }
+    }
+
+    /// <summary>Lets an init script start its unit.</summary>
+    public async Task UnguardAsync(CancellationToken ct)
+    {
+        if (guard.Remove(await bus.ReadWithPartsAsync(name, ct)))
+        {
+            await bus.ReloadAsync(ct);
+        }
+
+        await triggers.ResumeAsync(name, ct);
+    }
+
+    /// <summary>Whether systemd says in time that the unit, or a part of it, runs or is about to.</summary>
     public async Task<bool> HasBegunAsync(TimeSpan patience)
     {
         using var limit = new CancellationTokenSource(patience);
         try
         {
-            return (await WaitAsync(withParts: IsTarget, _ => true, limit.Token)).Exists(one => !one.IsAtRest);
+            return Judged(await bus.ReadWithPartsAsync(name, limit.Token)).Exists(one => !one.IsAtRest);
         }
         catch (Exception e) when (e is DBusExceptionBase or OperationCanceledException)
         {
@@ -158,16 +183,6 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
             ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
             : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
     }
-
-    /// <summary>
-    /// At a shutdown, a daemon such as Docker waits for the drain even without the drop-in. If it is a resource itself,
-    /// the drain waits for it too.
-    /// </summary>
-    private async Task<string> RunStopAsync(CancellationToken ct) =>
-        await bus.ReadAsync(name, ct) is { Runs: true, HasJob: true } unit && unit.Before.Contains(UnitOverride.Drain)
-            && await bus.ReadAsync(UnitOverride.Drain, ct) is { Active: "deactivating" }
-            ? await bus.StopOutOfTurnAsync(name, ct)
-            : await bus.RunJobAsync("StopUnit", name, ct);
 
     private string? BootWarning(UnitState state) =>
         (state.StartsAtBoot ? $"run 'systemctl disable {name}'" : files.GeneratorRemedy(name)) is { } remedy
@@ -188,11 +203,38 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     }
 
     /// <summary>
-    /// A target does nothing itself, and stays active whatever becomes of its parts: it is judged by them.
+    /// A target does nothing itself, and stays active whatever becomes of its parts: it is judged by them. Another unit
+    /// is not stopped while a service runs that starts and stops with it, unless that is a resource too.
     /// </summary>
-    private async Task<(ResourceResult Found, UnitState State)> JudgeAsync(CancellationToken ct)
+    private List<UnitState> Judged(List<UnitState> withParts) =>
+    [
+        .. withParts.Where((part, index) => index == 0 || IsTarget
+            || (!withParts[0].Runs && withParts[0].Wanted.Contains(part.Name) && !UnitOverride.Applies(part)
+                && Path.GetExtension(part.Name) == UnitFiles.Service)),
+    ];
+
+    /// <summary>Waits for a unit that is on its way, except for a second copy, which may never get ready.</summary>
+    private async Task<(ResourceResult Found, UnitState State)> JudgeAsync(bool isProbe, CancellationToken ct)
     {
-        var all = await WaitAsync(withParts: IsTarget, one => one.Judge() is not null, ct);
+        for (; ; await Task.Delay(LookInterval, ct))
+        {
+            var all = Judged(await bus.ReadWithPartsAsync(name, ct));
+            if (all.TrueForAll(one => one.Judge() is not null))
+            {
+                return Judge(all);
+            }
+
+            if (isProbe && all.Find(one => one.Active == "activating") is { } second
+                && await policy.RunsElsewhereAsync(name, ct))
+            {
+                var reason = $"systemd is starting {second.Name} here, while the cluster runs it on another node";
+                return (new ResourceResult(Outcome.Failed, ResourceState.Failed, reason), all[0]);
+            }
+        }
+    }
+
+    private (ResourceResult Found, UnitState State) Judge(List<UnitState> all)
+    {
         Names = [.. all.Select(one => one.Id)];
         var unit = all[0];
         IsInactive = unit.Active == "inactive";
@@ -205,13 +247,13 @@ internal sealed class SystemdUnit(string name, SystemdBus bus, UnitOverride own,
     }
 
     /// <summary>Returns the unit and then its parts, once all have settled.</summary>
-    private async Task<List<UnitState>> WaitAsync(
-        bool withParts, Func<UnitState, bool> hasSettled, CancellationToken ct)
+    private async Task<List<UnitState>> WaitForJobsAsync(CancellationToken ct)
     {
         while (true)
         {
-            var all = withParts ? await bus.ReadWithPartsAsync(name, ct) : [await bus.ReadAsync(name, ct)];
-            if (all.All(hasSettled))
+            var all = await bus.ReadWithPartsAsync(name, ct);
+            // A part that runs and has a job waits for its turn to stop.
+            if (all.TrueForAll(unit => unit.Judge() is not null && !unit.HasJob))
             {
                 return all;
             }

@@ -40,6 +40,10 @@ internal sealed partial class UnitFiles(string folder)
         return Name().IsMatch(unit) && !unit.Contains("@.", StringComparison.Ordinal) && Search.Any() ? unit : null;
     }
 
+    /// <summary>Gets the unit that stands for an init script (systemd-sysv-generator(8)).</summary>
+    public string? OfScript(string path) =>
+        FullName(Path.GetExtension(path) == ".sh" ? Path.GetFileNameWithoutExtension(path) : Path.GetFileName(path));
+
     /// <summary>Whether a unit or its template has a file. Generated ones have none while systemd reloads.</summary>
     public bool Has(string unit) =>
         Search.Any(place => Exists(place, unit) || Exists(place, Instance().Replace(unit, "@")));

@@ -10,7 +10,7 @@ namespace Microkernel.Drivers.Ocf;
 internal sealed class UnitOverride(string folder)
 {
     /// <summary>The unit whose stop moves the host's resources away.</summary>
-    public const string Drain = "microkernel-node.service";
+    private const string Drain = "microkernel-node.service";
 
     // Drop-ins apply in the order of their names, whatever their folder: this one must follow `systemctl edit`'s
     // override.conf.
@@ -18,6 +18,25 @@ internal sealed class UnitOverride(string folder)
 
     // An earlier driver may have left it.
     private const string EarlierName = "50-microkernel.conf";
+
+    /// <summary>Whether the cluster is starting or running a unit on this node.</summary>
+    public static bool Applies(UnitState unit) => HasRead(unit, Name);
+
+    /// <summary>Marks a unit for the script drain-at-shutdown, which then lets its stop pass.</summary>
+    /// <returns>What removes the mark; null if the file system is full.</returns>
+    public IDisposable? MarkStopping(UnitState unit)
+    {
+        var path = PathOf(unit, "microkernel-stopping");
+        try
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            return File.Create(path, bufferSize: 0, FileOptions.DeleteOnClose);
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Writes the drop-in of a unit; returns whether systemd has yet to read it.</summary>
     public bool Write(UnitState unit)

@@ -30,8 +30,11 @@ internal sealed record UnitState(string Name, string Load, string Active)
     /// <summary>The units that start when it is started.</summary>
     public IReadOnlyList<string> Wanted { get; init; } = [];
 
-    /// <summary>The units that start after it, and stop before it.</summary>
-    public IReadOnlyList<string> Before { get; init; } = [];
+    /// <summary>The units whose start starts it.</summary>
+    public IReadOnlyList<string> WantedBy { get; init; } = [];
+
+    /// <summary>SubState, as "listening" or "running".</summary>
+    public string Sub { get; init; } = "";
 
     /// <summary>The timers, sockets and paths that start it.</summary>
     public IReadOnlyList<string> Triggers { get; init; } = [];

@@ -4,7 +4,7 @@ internal sealed partial class FailureWatch
 {
     /// <summary>A timer, a socket, a path or a dependency starts even a disabled unit, on any node.</summary>
     /// <remarks>This finds the starts that <see cref="StartGuard"/> does not prevent.</remarks>
-    private async Task WatchStoppedAsync(string name, SystemdUnit unit)
+    public async Task<WatchedResource> WatchStoppedAsync(string name, SystemdUnit unit)
     {
         var resource = Add(name);
         HashSet<Subject> subjects = [.. unit.Names.Select(Subject.StoppedUnit)];
@@ -15,10 +15,7 @@ internal sealed partial class FailureWatch
 
         Save(resource);
         await _host.ListenAsync(subjects);
-        if (await unit.HasBegunAsync(SearchPatience))
-        {
-            Report(resource, $"{unit.Name} was started before it was watched");
-        }
+        return resource;
     }
 
     private bool IsStopped(string name)

@@ -37,21 +37,6 @@ internal sealed partial class FailureWatch : IDisposable
         setup.Session.Deactivated += LetGo;
     }
 
-    /// <summary>Raised before an action that may start something, once <see cref="IsChanging"/> holds.</summary>
-    public event Action? Changing;
-
-    /// <summary>Whether such an action is under way, for any resource.</summary>
-    public bool IsChanging
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _resources.Values.Any(resource => resource.Change.Until == long.MaxValue);
-            }
-        }
-    }
-
     /// <summary>Carries out an action, and learns from it whether and how the resource is to be watched.</summary>
     /// <param name="operation">The action.</param>
     /// <param name="act">Calls the agent.</param>
@@ -78,7 +63,11 @@ internal sealed partial class FailureWatch : IDisposable
         });
         if (unit is not null && result is { State: ResourceState.Stopped, Outcome: Outcome.Ok or Outcome.NotRunning })
         {
-            await WatchStoppedAsync(operation.Resource, unit);
+            var resource = await WatchStoppedAsync(operation.Resource, unit);
+            if (await unit.HasBegunAsync(SearchPatience))
+            {
+                Report(resource, $"{unit.Name} was started before it was watched");
+            }
         }
 
         return result;
@@ -101,7 +90,6 @@ internal sealed partial class FailureWatch : IDisposable
 
         try
         {
-            Changing?.Invoke();
             var result = await act();
             return result.Outcome == Outcome.Failed && Disturbance.IsOfNetwork(operation.Agent)
                 ? await Disturbance.OutlastAsync(operation, result, act, _setup.Time)
