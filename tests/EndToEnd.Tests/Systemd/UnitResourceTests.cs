@@ -128,22 +128,36 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     [Fact]
     public async Task Reboot_WithDaemonsThatResourcesNeed_KeepsThoseThatAreNoResources()
     {
-        const string Look = "systemctl is-active docker containerd blk-availability >/srv/shared/seen";
+        const string Look = "systemctl is-active engine front old store mnt.mount >/srv/shared/seen";
         var prepare = $"""
-            for unit in docker containerd blk-availability; do
+            for unit in engine front old store hanging; do
                 printf '[Service]\nExecStart=sleep infinity\n' >/etc/systemd/system/$unit.service
             done
+            printf '#!/bin/sh\n. /lib/lsb/init-functions\n' | install /dev/stdin /etc/init.d/old
+            {Edit("front.service", "[Unit]\nRequires=engine.service\nAfter=engine.service")}
+            {Edit("store.service", "[Unit]\nAfter=engine.service microkernel-node.service multi-user.target")}
+            {Edit("hanging.service", "[Service]\nType=oneshot")}
             {Edit("counter.service", $"[Service]\nExecStopPost=-sh -c '{Look}'")}
-            systemctl start containerd blk-availability
             """;
         await using var cluster = await TestCluster.StartAsync(new UnitStack(prepare));
-        await cluster.Admin.ShellAsync("mkctl create resource docker systemd:docker --group site --wait");
+        await cluster.Admin.ShellAsync("""
+            mkctl create resource engine systemd:engine --group site --wait
+            mkctl create resource old lsb:old --group site --wait
+            """);
         var first = await cluster.Stack.ServingAsync();
+        await first.ShellAsync("""
+            systemctl start --no-block hanging
+            systemctl restart microkernel-node
+            systemctl start front store
+            systemd-mount --type tmpfs --options nofail tmpfs /mnt
+            """, Cancellation);
 
         await first.RebootAsync(Cancellation);
 
         var next = await cluster.Stack.ServingAsync(other: first);
-        Assert.Equal("inactive\nactive\nactive", await next.ShellAsync("cat /srv/shared/seen", Cancellation));
+        Assert.Equal(
+            "inactive\ninactive\ninactive\nactive\nactive",
+            await next.ShellAsync("cat /srv/shared/seen", Cancellation));
         await cluster.AssertUnhurtAsync(next);
     }
 
