@@ -42,6 +42,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration,Routine", "--seeds", "60"));
 
     [Fact]
+    public async Task BrokenScript_GetsAHostFencedOnlyForAGain_AndInterruptsOthersSeldom() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "Administration,BrokenScripts", "--seeds", "100"));
+
+    [Fact]
     public async Task Start_ThatWaitsForAPredecessorDuringARefresh_IsNoFaultOfThePlan() => Assert.Equal(0,
         await SimulateAsync(
             "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));

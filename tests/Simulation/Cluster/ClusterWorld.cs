@@ -150,7 +150,8 @@ internal sealed class ClusterWorld : IDisposable
     /// <summary>What the cluster is first told to run.</summary>
     public IReadOnlyList<Microkernel.V1.Object> Manifest => field ??=
         !Has(Hazards.Administration) ? ClusterManifest.Of(this)
-        : _options.Scenario is null && !Has(Hazards.Routine) ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
+        : _options.Scenario is null && !Has(Hazards.Routine) && !Has(Hazards.BrokenScripts)
+            ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
         : GeneratedConfiguration.Infrastructure(Hosts);
 
     public Judgments Judgments => _options.Judgments;
@@ -182,6 +183,13 @@ internal sealed class ClusterWorld : IDisposable
         {
             Harm.ExcuseAll();
             scenario.Play(new Script(this));
+            return;
+        }
+
+        if (Has(Hazards.BrokenScripts))
+        {
+            Harm.ExcuseAll();
+            new BrokenScripts(new Script(this)).Play();
             return;
         }
 

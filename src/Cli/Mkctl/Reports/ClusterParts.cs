@@ -21,8 +21,7 @@ internal static class ClusterParts
     public static IEnumerable<ReportPart> All(
         CommandSession session, GetStatusResponse status, IReadOnlyCollection<V1.Object> objects) =>
     [
-        new("cluster/status.json", _ =>
-            Task.FromResult(MessageText.Json(AgentOutputs.Withhold(status, only: AgentTraces.IsIn)))),
+        new("cluster/status.json", _ => Task.FromResult(MessageText.Json(AgentOutputs.Withhold(status)))),
         new("cluster/objects.yaml", _ => Task.FromResult(ManifestWriter.ToYaml(objects))),
         new("cluster/events.jsonl", cancel => EventsAsync(session, cancel)),
         Asked(session, "cluster/plan.json", (invoker, options) =>

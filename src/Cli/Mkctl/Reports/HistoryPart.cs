@@ -31,7 +31,7 @@ internal static class HistoryPart
             {
                 SecretFilter.Redact(
                     record.Change?.Changes.SelectMany(change => new[] { change.Old, change.New }) ?? []);
-                AgentOutputs.Withhold(record, only: AgentTraces.IsIn);
+                AgentOutputs.Withhold(record);
                 lines.Add(MessageText.JsonLine(record));
             }, cancel);
             lines.Reverse();

@@ -19,8 +19,11 @@ export function changed(before: Declared, change: Change): Declared {
 /** Sets fields of a spec, of whatever kind has them. */
 export const setting =
   (fields: Record<string, unknown>): Change =>
-  ({ spec }) =>
-    void Object.assign(spec.value!, fields);
+  ({ metadata, spec }) => {
+    Object.assign(spec.value!, fields);
+    // A hold that a manifest has set becomes the operator's, so that no later manifest ends it.
+    metadata?.holds.push(...metadata.manifestHolds.filter((hold) => hold in fields));
+  };
 
 /** Returns objects, named as "Resource/web", as they would be after a change: to ask what would follow. */
 export const supposed = (titles: readonly string[], change: Change): Declared[] =>

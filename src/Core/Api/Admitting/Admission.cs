@@ -75,6 +75,8 @@ internal sealed class Admission(
                 ? null
                 : await new TakeoverRule(plan, earlierPlan).CheckAsync(after, sources, tracker, time, ct));
 
+            Enforce(plan is null ? null : await MissingAgentRule.CheckAsync(after, plan, earlierPlan, survey, ct));
+
             // The wait for a node that does not answer is long enough for it to be declared lost.
             var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
                 && before.Members.GetValueOrDefault(now.Key)?.State == MemberState.Online).ToList();

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -7,7 +8,8 @@ using Microkernel.Node.V1;
 namespace Microkernel.Api.Admitting;
 
 /// <summary>Asks the other cores directly. The store learns only after a timeout that a node is gone.</summary>
-internal sealed class NodeSurvey(INodeClients nodes, MemberDirectory members, NodeIdentity self, TimeProvider time)
+internal sealed class NodeSurvey(
+    INodeClients nodes, NodeAgentCatalogue agents, MemberDirectory members, NodeIdentity self, TimeProvider time)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
@@ -23,6 +25,23 @@ internal sealed class NodeSurvey(INodeClients nodes, MemberDirectory members, No
         var answers = await Task.WhenAll(asked.Select(node => AskAsync(node, request, ct)));
         return asked.Append(self.Node).Zip(answers.Append(own)).Where(one => one.Second is not null)
             .ToDictionary(one => one.First, one => one.Second!);
+    }
+
+    /// <summary>Whether a node answers that it does not have an agent.</summary>
+    public async Task<bool> LacksAsync(string node, string agent, CancellationToken ct)
+    {
+        try
+        {
+            _ = node == self.Node
+                ? await agents.DescribeAsync(agent, ct)
+                : await new V1.NodeDriverService.NodeDriverServiceClient(nodes.To(node)).GetAgentAsync(
+                    new() { Agent = agent }, deadline: time.DeadlineAfter(Timeout), cancellationToken: ct);
+            return false;
+        }
+        catch (Exception e) when (e is RpcException or KeyNotFoundException)
+        {
+            return e is RpcException { StatusCode: StatusCode.NotFound };
+        }
     }
 
     private async Task<CheckResponse?> AskAsync(string node, CheckRequest request, CancellationToken ct)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
+using Microkernel.Api.Calls;
 using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;

@@ -62,7 +62,7 @@ internal sealed class IdentityServiceImpl(
     public override Task<LeaveResponse> Leave(LeaveRequest request, ServerCallContext context) => OnLeaderAsync(
         async () =>
         {
-            await removal.LeaveAsync(request.Node, [], context.CancellationToken);
+            await removals.RemoveIdleAsync(request.Node, context.CancellationToken);
             return new LeaveResponse();
         },
         (leader, options) => leader.LeaveAsync(request, options), context);

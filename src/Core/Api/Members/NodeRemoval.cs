@@ -145,7 +145,7 @@ internal sealed class NodeRemoval(
         }
     }
 
-    private static void CheckIdle(ClusterSnapshot snapshot, string node)
+    public static void CheckIdle(ClusterSnapshot snapshot, string node)
     {
         CheckNotLost(snapshot, node);
         if (ActiveState.On(snapshot, node).ToList() is { Count: > 0 } running)

@@ -53,6 +53,16 @@ internal sealed class RemovalRequests(
         return record is { Begun: true };
     }
 
+    /// <summary>Removes a node only if it runs nothing. The request keeps a start away meanwhile.</summary>
+    public Task RemoveIdleAsync(string node, CancellationToken ct)
+    {
+        var snapshot = tracker.Current;
+        NodeRemoval.CheckIdle(snapshot, node);
+        return snapshot.Find(Object.SpecOneofCase.Node, node) is null
+            ? removal.LeaveAsync(node, [], ct)
+            : RemoveAsync(new RemoveNodeRequest { Node = node, Force = true }, ct);
+    }
+
     public async Task<RemoveNodeResponse> RemoveAsync(RemoveNodeRequest request, CancellationToken ct)
     {
         var snapshot = tracker.Current;

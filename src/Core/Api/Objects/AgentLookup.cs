@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microkernel.Api.Calls;
 using Microkernel.Kernel;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;

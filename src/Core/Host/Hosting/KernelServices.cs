@@ -83,6 +83,7 @@ internal static class KernelServices
             .AddSingleton<StoreHistory>().AddSingleton<WaitingHosts>().AddAlias<IReportSource, WaitingHosts>()
             .AddSingleton<SecretVault>();
         services.AddSingleton<KernelContext>().AddSingleton<InternalErrors>();
+        services.AddScoped<DepartedNodes>();
         services.AddSingleton<TransitionPublisher>().AddScoped<ActionDispatcher>().AddScoped<CloneNotifier>()
             .AddScoped<TransitionExecutor>().AddScoped<LeaderPlanner>().AddSingleton<PlanHistory>()
             .AddSingleton<PlanFaults>().AddAlias<IReportSource, PlanFaults>();

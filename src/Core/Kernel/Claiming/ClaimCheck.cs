@@ -138,7 +138,7 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
         return reason is null ? null : new Refusal(_at, reason);
     }
 
-    /// <summary>Returns the claim of the same resource that is in the way, whoever manages it.</summary>
+    /// <summary>Returns the claim of the same resource that is in the way, even an unmanaged one.</summary>
     public Refusal? AgainstClaim()
     {
         if (Limit is not { } limit)

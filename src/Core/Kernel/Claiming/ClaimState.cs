@@ -54,4 +54,7 @@ internal enum ClaimEvent
 
     /// <summary>The resource was deleted.</summary>
     Deleted,
+
+    /// <summary>The host has put its own copy of the claim into a restored store.</summary>
+    Reclaimed,
 }

@@ -64,7 +64,8 @@ internal sealed partial class HostClaims(
         {
             _entries.Remove(instance);
         }
-        else if (known is null || !Claims.IsSameDefinition(known.Claim.Record, record))
+        else if (known is null || !Claims.IsSameDefinition(known.Claim.Record, record)
+            || known.Claim.Record.NeedsStop != NeedsStop(record))
         {
             _entries[instance] = Capture(snapshot, instance, record, known);
         }
@@ -84,9 +85,11 @@ internal sealed partial class HostClaims(
         }
     }
 
+    private bool NeedsStop(ResourceRecord record) => ClaimRules.StillNeedsStop(record, record, self.BootId);
+
     private Entry Capture(ClusterSnapshot snapshot, string instance, ResourceRecord record, Entry? reloaded)
     {
-        var claim = new HostClaim { Record = new ResourceRecord(record) { BootId = self.BootId } };
+        var claim = new HostClaim { Record = new(record) { BootId = self.BootId, NeedsStop = NeedsStop(record) } };
         var declared = snapshot.FilesOf(snapshot.Renamed.NameOf(instance));
         foreach (var digest in record.Files)
         {

@@ -116,8 +116,7 @@ internal sealed class FencingCoordinator(
         var began = time.GetTimestamp();
         var record = recorder.NewRecord(node, request.Reason);
         record.Requested = snapshot.FenceRequests.ContainsKey(node);
-        var isBooting = snapshot.Members.GetValueOrDefault(node) is { MayBeBooting: true } && !record.Requested
-            && await inquiry.IsOnAsync(snapshot, node, ct);
+        var isBooting = MayBeBooting(snapshot, node) && !record.Requested && await inquiry.IsOnAsync(snapshot, node, ct);
         var shots = new List<FenceShot>();
         var isOver = false;
         Func<bool>? isWanted = request.IsWanted is null ? null : () => !isOver && request.IsWanted();
@@ -175,9 +174,16 @@ internal sealed class FencingCoordinator(
         }
     }
 
+    /// <summary>It was never heard, or has gone in the middle of its drain, as in a reboot that cannot wait.</summary>
+    private static bool MayBeBooting(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node) is { MayBeBooting: true }
+        || (snapshot.Find(Object.SpecOneofCase.Node, node) is { Node.Leave: true }
+            && snapshot.FencingLevelsOf(node).All(level => PowerDevices.AreAllOf(snapshot, level.FencingLevel)));
+
     /// <summary>A port that is opened again would give what failed to stop its disks back.</summary>
     private static bool IsOnlyToReboot(ClusterSnapshot snapshot, FencingRequest request, Object level) =>
-        (request.TakeOver is null || snapshot.InFlightFencings.ContainsKey(request.Node))
+        (request.TakeOver is null || snapshot.InFlightFencings.ContainsKey(request.Node)
+            || snapshot.FenceResults.GetValueOrDefault(request.Node)?.Failures > 0)
         && StopLadder.EndsInFencing(snapshot, request.Node) && PowerDevices.AreAllOf(snapshot, level.FencingLevel);
 
     /// <summary>

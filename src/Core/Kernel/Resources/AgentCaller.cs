@@ -30,8 +30,10 @@ internal sealed class AgentCaller(
         using var lease = await drivers.UseAsync(
             registry => registry.ActiveFor(definition.Agent), definition.InstanceName, ct)
             ?? throw new NoDriverException(self.Node, definition.Agent);
-        // A hold may have been set while the leader's action waited for its turn. A migration has to be completed.
-        if (call.Token is not null && !tracker.Current.IsManagedOn(definition.Name, self.Node)
+        // A hold may have been set while the action waited for its turn. A migration has to be completed.
+        var isRetry = tracker.Current.Resources.GetValueOrDefault(new(self.Node, definition.Name))
+            is { State: Node.V1.RecordedState.StopFailed, Pending: Node.V1.PendingOrder.Unspecified };
+        if ((call.Token is not null || isRetry) && !tracker.Current.IsManagedOn(definition.Name, self.Node)
             && call.Action is not (ResourceAction.Monitor or ResourceAction.Notify or ResourceAction.MigrateFrom))
         {
             throw new NotBegunException(new Status(StatusCode.FailedPrecondition, "it is no longer managed there"));

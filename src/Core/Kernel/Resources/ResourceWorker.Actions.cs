@@ -63,6 +63,11 @@ internal sealed partial class ResourceWorker
         }
 
         var response = await runner.FindAsync(probe);
+        if (probe.Request.OnlyIfRunning && response.Outcome != Outcome.Ok)
+        {
+            return Answer(failure: null, response);
+        }
+
         if (response.Outcome != Outcome.NotRunning)
         {
             return End(probe, response);

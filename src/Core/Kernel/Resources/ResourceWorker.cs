@@ -127,9 +127,10 @@ internal sealed partial class ResourceWorker(
     {
         await HandleAsync(() =>
         {
-            if (Record.Agent.Length == 0 || !Claims.IsSameDefinition(Record, claim))
+            if (Record.Agent.Length == 0 || !Claims.IsSameDefinition(Record, claim) || claim.NeedsStop)
             {
-                Write(ResourceOutcome.Reclaimed(claim, isDeclared: tracker.Current.DeclarationOf(Name) is not null));
+                var isDeclared = tracker.Current.DeclarationOf(Name) is not null;
+                Write(ResourceOutcome.Reclaimed(claim, isDeclared), ClaimEvent.Reclaimed);
             }
         });
         await local.FlushAsync(instance, stopping);
@@ -185,7 +186,8 @@ internal sealed partial class ResourceWorker(
     {
         Invariant.Holds(_isHandling, "a record changes only while its worker handles a message");
         ClaimRules.AssertChange(Record, cause, record, self.BootId);
-        record.NeedsStop = cause != ClaimEvent.Stopped && ClaimRules.StillNeedsStop(Record, record, self.BootId);
+        record.NeedsStop = cause != ClaimEvent.Stopped
+            && ClaimRules.StillNeedsStop(cause == ClaimEvent.Reclaimed ? record : Record, record, self.BootId);
         local.Set(instance, record, flush);
         ScheduleMonitors();
         ScheduleRetries();

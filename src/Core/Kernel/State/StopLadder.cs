@@ -28,7 +28,8 @@ internal static class StopLadder
     /// <summary>Whether a leader that fences this node does so as the last resort, or continues with that.</summary>
     public static bool EndsInFencing(ClusterSnapshot snapshot, string node) => !snapshot.FenceRequests.ContainsKey(node)
         && (snapshot.InFlightFencings.GetValueOrDefault(node) is { IsLastResort: true }
-            || (snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online
+            || ((snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Online
+                    || snapshot.FenceResults.GetValueOrDefault(node)?.Failures > 0)
                 && snapshot.Resources.NotableOn(node).Any(pair => Blocks(snapshot, pair.Key, pair.Value))));
 
     private static bool Applies(ClusterSnapshot snapshot, ResourceOnNode at) =>

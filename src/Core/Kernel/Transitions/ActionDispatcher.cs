@@ -49,7 +49,9 @@ internal sealed class ActionDispatcher(
             OperationId = $"{token.Term}-{token.Step}",
             Term = token.Term,
             Step = token.Step,
-            Incarnation = snapshot.Members.GetValueOrDefault(node)?.Incarnation ?? "",
+            Incarnation = action.Incarnation.Length > 0
+                ? action.Incarnation
+                : snapshot.Members.GetValueOrDefault(node)?.Incarnation ?? "",
             Revision = snapshot.Revision,
             LeaderRevision = leader.Revision,
         };

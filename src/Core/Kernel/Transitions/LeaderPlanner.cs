@@ -65,6 +65,7 @@ internal sealed class LeaderPlanner(
         try
         {
             var input = _inputs.Build(_records.Correct(snapshot, now), quorate, underWay, now, time.Uptime());
+            _restarts.Resume(snapshot);
             input = _restarts.ApplyTo(input) with { Holds = [.. holds] };
             var plan = planner(input);
             _restarts.Planned(plan, snapshot);

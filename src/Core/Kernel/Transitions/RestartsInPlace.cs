@@ -12,6 +12,28 @@ namespace Microkernel.Kernel.Transitions;
 internal sealed class RestartsInPlace
 {
     private readonly HashSet<ResourceOnNode> _open = [];
+    private bool _hasResumed;
+
+    /// <summary>
+    /// Takes over the restarts of the previous leader from the records. If a stop was part of a move instead, then the
+    /// reason for that move has outweighed the same stickiness before.
+    /// </summary>
+    public void Resume(ClusterSnapshot snapshot)
+    {
+        if (_hasResumed)
+        {
+            return;
+        }
+
+        _hasResumed = true;
+        _open.UnionWith(
+            from pair in snapshot.Resources
+            where pair.Value.StartSequence > 0 || ActiveState.IsPossible(pair.Value)
+            group pair by pair.Key.Resource into copies
+            let last = copies.MaxBy(copy => copy.Value.Since)
+            where last.Value.LeftAt is null && copies.All(copy => copy.Value.State == RecordedState.Stopped)
+            select last.Key);
+    }
 
     public void Planned(Plan plan, ClusterSnapshot snapshot)
     {
@@ -22,7 +44,9 @@ internal sealed class RestartsInPlace
         var placed = plan.Placements.Select(place => new ResourceOnNode(place.Node ?? "", place.Resource));
 
         // A changed definition is probed between the stop and the start, and has no start in the plan meanwhile.
-        _open.IntersectWith(plan.Actions.Select(action => new ResourceOnNode(action.Node, action.Resource)));
+        var probed = plan.Actions.Where(action => action.Kind == ActionKind.Probe).Select(action => action.Resource);
+        var waiting = _open.Join(probed, at => at.Resource, resource => resource, (at, _) => at).ToList();
+        _open.IntersectWith(plan.Actions.Select(one => new ResourceOnNode(one.Node, one.Resource)).Concat(waiting));
         _open.UnionWith(stopped.Intersect(placed));
     }
 

@@ -22,7 +22,7 @@ namespace Microkernel.Kernel.Transitions;
 internal sealed partial class TransitionExecutor(
     ActionDispatcher dispatcher, CloneNotifier notifier, FencingCoordinator fencing, TransitionPublisher publisher,
     PlanFaults faults, LeaderToken leader, IQuorum quorum, NodeIdentity self, KernelContext context,
-    FencingRecorder fencings, MemberRecorder members, InternalErrors errors, TimeProvider time,
+    FencingRecorder fencings, MemberRecorder members, DepartedNodes departed, InternalErrors errors, TimeProvider time,
     ILogger<TransitionExecutor> logger)
 {
     private static readonly Dictionary<string, string> NoLists = [];
@@ -263,6 +263,11 @@ internal sealed partial class TransitionExecutor(
                 faults.Refused(ActionKey.Of(action), refusal.Reason);
             }
             throw new RpcException(new Status(StatusCode.FailedPrecondition, refusal.Reason));
+        }
+
+        if (action.Kind == ActionKind.Start)
+        {
+            await departed.ProbeBeforeAsync(new(action.Node, action.Resource), snapshot, ct);
         }
 
         await Task.WhenAll(check.ToProbeFirst.Select(at => dispatcher.SendAsync(

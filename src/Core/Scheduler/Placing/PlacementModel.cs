@@ -329,16 +329,11 @@ internal sealed class PlacementModel
             : new Preference(follower, leader, equivalence, link);
         problem.Rules.Add(rule);
         // A running resource is not moved for another's finite score, nor displaced by one that has failed.
-        if (!link.Influence || rule is Preference || IsRetried(link.Follower) || (link.IsApart
+        if (!link.Influence || rule is Preference || (link.IsApart
             && link.Follower.TopLevel.Members.Any(
                 member => _state[member].Instances.Any(instance => instance.HasFailures))))
         {
             problem.WithoutInfluence.Add(rule);
         }
     }
-
-    /// <summary>Whether it has failed to start on several nodes, and on all that are left to it.</summary>
-    private bool IsRetried(DeclaredResource follower) => _state[follower].Instances is [var one]
-        && one is { FailedToStartOn.Count: > 1, Running.IsEmpty: true }
-        && (CandidatesOf(one, false).Allowed - one.FailedToStartOn).IsEmpty;
 }

@@ -112,6 +112,7 @@ internal static class ReasonText
         ReasonKind.RequiredByPinned => $"{r.Resource}, which needs it, is unmanaged or blocked ({r.Constraint})",
         ReasonKind.PinnedFollower =>
             $"{r.Resource} must be with it and is unmanaged or blocked on a node other than {r.Node} ({r.Constraint})",
+        ReasonKind.RetryWouldMove => $"it failed to start on {r.Node}, and {r.Resource} is not moved for another try",
         ReasonKind.NeedsBroken =>
             $"it cannot start on {r.Node} without {r.Resource}, which may have failed and is unmanaged or blocked ({r.Constraint})",
         ReasonKind.Apart =>
@@ -156,7 +157,7 @@ internal static class ReasonText
         ReasonKind.BetterForOthers => "that is better for the resources that it is placed with",
         ReasonKind.MigratesElsewhere => $"it is being migrated to another node than {r.Node}",
         ReasonKind.MovedByOperator => $"an operator asked to move it away from {r.Node}",
-        ReasonKind.RestartedByOperator => "an operator asked for its restart",
+        ReasonKind.RestartedByOperator => "its restart was requested",
         ReasonKind.CloneHasNoPlace => "it is a clone, and has no one place",
         ReasonKind.NoSuchNode => "there is no such node",
         ReasonKind.WouldStop => $"{r.Resource} could not run then" + (r.Cause is null ? "" : $", as {r.Cause}"),

@@ -15,16 +15,16 @@ public static class AgentOutputs
         answer.Split('\n', 2) is [var ending, _] ? $"{ending}\n{Notice}" : answer;
 
     /// <summary>Changes the record itself.</summary>
-    public static void Withhold(HistoryRecord? record, Func<string, bool>? only = null)
+    public static void Withhold(HistoryRecord? record)
     {
-        if (record?.Operation is { } run && Applies(run.Output, only))
+        if (record?.Operation is { Output.Length: > 0 } run)
         {
             run.Output = Notice;
         }
     }
 
     /// <summary>Returns a copy if there is output, because callers share a status.</summary>
-    public static GetStatusResponse Withhold(GetStatusResponse status, Func<string, bool>? only = null)
+    public static GetStatusResponse Withhold(GetStatusResponse status)
     {
         var shown = FailuresOf(status).Any() ? status.Clone() : status;
         foreach (var failure in FailuresOf(shown))
@@ -34,10 +34,7 @@ public static class AgentOutputs
 
         return shown;
 
-        IEnumerable<ResourceFailure> FailuresOf(GetStatusResponse one) =>
-            one.Resources.SelectMany(resource => resource.Failures).Where(failure => Applies(failure.Output, only));
+        static IEnumerable<ResourceFailure> FailuresOf(GetStatusResponse one) =>
+            one.Resources.SelectMany(resource => resource.Failures).Where(failure => failure.Output.Length > 0);
     }
-
-    private static bool Applies(string output, Func<string, bool>? only) =>
-        output.Length > 0 && (only is null || only(output));
 }

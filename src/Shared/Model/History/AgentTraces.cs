@@ -8,9 +8,6 @@ namespace Microkernel.Model.History;
 /// </summary>
 public static class AgentTraces
 {
-    /// <summary>Whether output has a line that a shell's trace would have.</summary>
-    public static bool IsIn(string output) => $"\n{output}".Contains("\n+", StringComparison.Ordinal);
-
     /// <summary>Empties the output in the record of an OCF agent's test.</summary>
     public static void Remove(HistoryRecord? record)
     {

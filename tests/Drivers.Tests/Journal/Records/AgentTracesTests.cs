@@ -27,14 +27,14 @@ public sealed class AgentTracesTests
         Assert.Equal($"exit code 1\n{AgentOutputs.Notice}", AgentOutputs.Withhold(answer));
 
     [Theory]
-    [InlineData("starting\n+ KEY=x1234", AgentOutputs.Notice)]
-    [InlineData("no such file", "no such file")]
-    public void Record_ForAReport_KeepsItsOutputUnlessThatIsATrace(string output, string shown)
+    [InlineData("starting\n+ KEY=x1234")]
+    [InlineData("03:00:00 debug: KEY=x1234")]
+    public void Record_ForAReport_HasNoOutput(string output)
     {
         _test.Operation.Output = output;
 
-        AgentOutputs.Withhold(_test, only: AgentTraces.IsIn);
+        AgentOutputs.Withhold(_test);
 
-        Assert.Equal(shown, _test.Operation.Output);
+        Assert.Equal(AgentOutputs.Notice, _test.Operation.Output);
     }
 }

@@ -3,6 +3,8 @@ using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using Simulation.Cluster.Scenarios;
 using static Simulation.Cluster.Scenarios.Script;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+using RecordedState = Microkernel.Node.V1.RecordedState;
 using ResourceAction = Microkernel.Driver.V1.ResourceAction;
 
 namespace Simulation.Cluster.Administration;
@@ -212,6 +214,70 @@ internal sealed partial class Mistakes
 
         script.Within(20, () => site.Places == "r@n2");
         script.Throughout(120, () => site.IsNobodyFenced);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Stop_FailsAndTheBoardActsAfterItsTimeout_TheHostIsStillPoweredOn(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+        script.World.Moods.Boards = new SimulatedBoards(script.World);
+        script.World.Moods.Boards.ActsAfterMs[site.First] = script.World.Random.Next(5000, 20_000);
+
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+
+        script.Within(150, () => site.Places == "x@n2 r@n2" && site.First.Boots == 2);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Reboot_ThatCannotFinishItsDrain_LeavesTheHostOnAfterItsFencing(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.Hanging = "db";
+        Expect(site.Call(new SetLeaveRequest { Node = "n1", Leave = true }));
+
+        site.First.Pause(200_000);
+        script.World.Agents.Hanging = null;
+
+        script.Within(90, () => site.Places == "x@n2" && site.First.Boots == 2);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Edit_WhoseRestartANewLeaderFinishes_StaysOnItsHost(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Call(new MoveRequest { Resource = "db", Node = "n2" }));
+        script.World.Agents!.Slow = "db";
+        site._commands.Change(Kind.Resource, "db", found => found.Resource.Parameters["id"] = "y");
+        script.Within(30, () => site._site.Leader!.Snapshot.Resources[new("n2", "db")].State == RecordedState.Stopped);
+
+        script.Leader.KillCore();
+
+        script.Within(60, () => site.Places != "");
+        Expect(site.Places == "y@n2");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Standby_AfterTheAgentWasRemovedFromTheOtherHost_IsRefused(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Second.Missing.Add("model:plain");
+
+        Expect(!site.Apply("Node n1 = standby: true") && site.IsDbUntouched);
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Leave_AtTheInstantOfAStartOnThatHost_FencesNobody(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.AreQuick = true;
+        var leader = site._site.Leader!;
+        leader.Process.Do(() => _ = leader.Operations.Move(new() { Resource = "db", Node = "n2" }, Script.Call));
+        site._site.Wait(script.World.Random.Next(150));
+
+        site.Call(new LeaveRequest { Node = "n2" });
+
+        script.Throughout(60, () => site.IsNobodyFenced);
+        Expect(site.Services.Copies.Count() == 1);
     }
 
     private static Mistakes WithUnstoppableReport(Script script)

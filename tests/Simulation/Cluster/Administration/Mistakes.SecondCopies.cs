@@ -44,10 +44,7 @@ internal sealed partial class Mistakes
     [Scenario(2, Hazards.Administration)]
     public static void ClusterStart_WhileOneCoreIsSlow_FindsWhatWasStartedThereByHand(Script script)
     {
-        var site = new Mistakes(script);
-        Expect(site.Call(new SetLeaveRequest { AllNodes = true, Leave = true }));
-        script.Within(30, () => site._site.Leader is not null && script.World.Hosts.All(IsDown));
-        script.Wait(5);
+        var site = Stopped(script);
         var slow = script.World.Hosts.Single(host => host != script.Leader);
         site.Services.Start(slow, "db", "x");
         slow.Pause(1000);
@@ -56,6 +53,43 @@ internal sealed partial class Mistakes
 
         script.Throughout(30, () => site.Places == $"x@{slow.Name}");
         Expect(site._site.IsSteady);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void NodeUp_AfterAClusterStop_FindsWhatWasStartedByHandOnTheOtherHost(Script script)
+    {
+        var site = Stopped(script);
+        site.Services.Start(site.Second, "db", "x");
+
+        Expect(site.Call(new SetLeaveRequest { Node = "n1", Leave = false }));
+
+        script.Within(40, () => site.Places == "x@n1" && IsDown(site.Second));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void NodeUp_WhileTheAgentFailsOnAHostThatStaysDown_StartsTheService(Script script)
+    {
+        var site = Stopped(script);
+        script.World.Agents!.Failures.AddRange(Enumerable.Repeat((site.Second, ResourceAction.Monitor), 100));
+        script.World.Agents.Failures.AddRange(Enumerable.Repeat((site.Second, ResourceAction.Stop), 100));
+
+        Expect(site.Call(new SetLeaveRequest { Node = "n1", Leave = false }));
+
+        script.Within(10, () => site.Places == "x@n1" && IsDown(site.Second));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Restore_AfterAFailedStopWhoseRemainsNoMonitorSees_RepeatsTheStop(Script script)
+    {
+        var site = new Mistakes(script, Blocking);
+        var disasters = new Disasters(site._site, site._commands);
+        disasters.BackUp();
+        site.FailToStopUnseen();
+
+        disasters.Restore(_ => 0);
+
+        script.Throughout(60, () => site.Places == "");
+        Expect(site._site.Leader is not null);
     }
 
     [Scenario(2, Hazards.Administration)]
@@ -127,6 +161,15 @@ internal sealed partial class Mistakes
         Expect(site.Call(new MoveRequest { Resource = "other", Node = "n2" }));
 
         script.Within(20, () => site.Places == "x@n1 x@n2");
+    }
+
+    private static Mistakes Stopped(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Call(new SetLeaveRequest { AllNodes = true, Leave = true }));
+        script.Within(30, () => site._site.Leader is not null && script.World.Hosts.All(IsDown));
+        script.Wait(5);
+        return site;
     }
 
     private static Mistakes WithStoredAlias(Script script, bool isOneService)

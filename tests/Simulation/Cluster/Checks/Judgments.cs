@@ -11,6 +11,8 @@ internal sealed class Judgments
 {
     public const string NoHostLost = "no command costs a host";
     public const string AdviceHelps = "the advice is enough";
+    public const string FencingGains = "the fencing of a host that answers gains something";
+    public const string FewInterruptions = "interruptions are bounded";
     public const string HoldStays = "a hold stays";
     public const string StopAnnounced = "a command stops only what it announced";
 
@@ -38,6 +40,7 @@ internal sealed class Judgments
     private static (string Rule, int InTenSeeds)[] FloorsOf(Hazards? hazards) => hazards switch
     {
         Hazards.Administration | Hazards.Routine => [(NoHostLost, 50), (HoldStays, 10), (AdviceHelps, 5)],
+        Hazards.Administration | Hazards.BrokenScripts => [(FencingGains, 1), (FewInterruptions, 9)],
         Hazards.Administration => [(StopAnnounced, 5)],
         _ => [],
     };

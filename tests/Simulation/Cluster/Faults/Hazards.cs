@@ -69,4 +69,7 @@ internal enum Hazards
 
     /// <summary>Only with <see cref="Administration"/>: ordinary work with slips, and the status's advice.</summary>
     Routine = 1 << 20,
+
+    /// <summary>Only with <see cref="Administration"/>: all hosts answer, and one agent keeps failing.</summary>
+    BrokenScripts = 1 << 21,
 }

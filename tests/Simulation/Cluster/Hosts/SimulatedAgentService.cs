@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Microkernel.Api.Objects;
+using Microkernel.Api.Calls;
 using Microkernel.V1;
 
 namespace Simulation.Cluster.Hosts;

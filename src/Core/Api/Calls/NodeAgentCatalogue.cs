@@ -6,7 +6,7 @@ using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
 
-namespace Microkernel.Api.Objects;
+namespace Microkernel.Api.Calls;
 
 /// <summary>Lists and describes the agents of this node's drivers.</summary>
 internal sealed class NodeAgentCatalogue(DriverRegistry drivers, NodeIdentity self, TimeProvider time)
