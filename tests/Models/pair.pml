@@ -2,10 +2,12 @@
  * Two healthy hosts without an arbiter, whose BMCs are slow and can be out of reach together with the rings.
  * Host 0 wins the race. There is one outage, of any length. The BMCs may return before the rings, unless only the winner
  * had lost them: it could then begin its turn while the loser's request is on its way.
+ * The ports of a restarted switch return one by one. ARP passes a firewall, but no dead or isolated port. Instead of an
+ * outage, the hosts may freeze twice in all. Neither host needs its own BMC, so that may be out of its reach.
  * Time passes in ticks, in each of which both hosts take a step.
  */
 #define GRACE 2
-#define ACTS_MAX 4  /* a BMC acts up to so long after it has accepted a request */
+#define ACTS_MAX 7  /* a BMC acts up to so long after it has accepted a request */
 #define HEARD_MAX 1 /* a host hears the other up to so long after the rings have returned */
 
 #ifdef NO_LAST_LOOK
@@ -20,21 +22,56 @@
 #define LOSERS_WAIT (ACTS_MAX + 1)
 #endif
 
+#define PORTS_APART (2 * LOSERS_WAIT)
+#ifdef OUTAGE_IGNORED
+#define OUTAGE_WAIT 0
+#else
+#define OUTAGE_WAIT PORTS_APART
+#endif
+
+#define hears (rings && on[1 - me] && !frozen[1 - me])
+#define gone (!rings && !arp_passes)
+
+#ifdef ACCEPTED_CONNECTION_SUFFICES
+#define seems_frozen ((rings && frozen[1 - me]) || handshake_passes)
+#else
+#define seems_frozen (rings && frozen[1 - me])
+#endif
+
+#ifdef SILENT_ARP_SUFFICES
+#define goes_first (seems_frozen || (gone && reaches_own[me] && !was_out[me]))
+#define goes_last false
+#else
+#define goes_first (seems_frozen || (gone && loser_idle && me == 1 && !was_out[me]))
+#define goes_last (gone && loser_idle && me == 0)
+#endif
+
+#ifdef OWN_FREEZE_IGNORED
+#define may_be_hit false
+#else
+#define may_be_hit (thawed[me] > 0)
+#endif
+
+#define turn (me * LOSERS_WAIT + (goes_last || may_be_hit) * 2 * LOSERS_WAIT + was_out[me] * OUTAGE_WAIT)
+
 mtype = { member, suspecting, asking, waiting, sending, verifying, alone };
 
 mtype phase[2] = member;
 byte timer[2], lands[2], deaf[2];
 bool on[2] = true, reaches[2] = true, serves[2];
 bool rings = true, outage_over, shared_switch, needless;
+bool arp_passes, handshake_passes, loser_idle, reaches_own[2], was_out[2], frozen[2];
+byte thawed[2], freezes, last_port;
 
 inline step(me) {
     if
-    :: !on[me] || phase[me] == alone
+    :: !on[me] || frozen[me] || phase[me] == alone
     :: else ->
+        thawed[me] = (thawed[me] > 0 -> thawed[me] - 1 : 0);
         if
-        :: !rings || !on[1 - me] -> deaf[me] = HEARD_MAX + 1
-        :: rings && on[1 - me] -> deaf[me] = 0
-        :: rings && on[1 - me] && deaf[me] > 0 -> deaf[me]--
+        :: !hears -> deaf[me] = HEARD_MAX + 1
+        :: hears -> deaf[me] = 0
+        :: hears && deaf[me] > 0 -> deaf[me]--
         fi;
         if
 #ifndef DECISION_NEVER_EXPIRES
@@ -56,11 +93,11 @@ inline step(me) {
 #else
             :: phase[me] == asking && reaches[me] ->
 #endif
-                phase[me] = waiting; timer[me] = (on[1 - me] -> LAST_LOOK + me * LOSERS_WAIT : 0)
-            :: else
+                phase[me] = waiting; timer[me] = LAST_LOOK + (goes_first && !may_be_hit -> 0 : turn)
+            :: else -> was_out[me] = was_out[me] || phase[me] == asking
             fi;
             if
-            :: phase[me] == waiting && timer[me] == 0 -> phase[me] = sending
+            :: phase[me] == waiting && (timer[me] == 0 || (reaches[me] && !on[1 - me])) -> phase[me] = sending
             :: else
             fi;
             if
@@ -86,12 +123,26 @@ inline land(host) {
     fi
 }
 
+inline freeze_or_thaw(host) {
+    if
+    :: frozen[host] -> frozen[host] = false; thawed[host] = ACTS_MAX + 1
+    :: !frozen[host] && freezes > 0 && phase[host] != alone ->
+        /* When it runs again, it reads the heartbeats that have arrived before an agent can send anything. */
+        frozen[host] = true; freezes--; phase[host] = member; timer[host] = 0
+    fi
+}
+
 init {
     atomic {
         serves[0] = true;
         rings = false;
+        if :: skip :: loser_idle = true fi;
+        if :: skip :: reaches_own[0] = true; reaches_own[1] = true fi;
         if
         :: skip
+        :: arp_passes = true
+        :: arp_passes = true; handshake_passes = true
+        :: rings = true; freezes = 2
         :: reaches[0] = false
         :: reaches[1] = false
         :: reaches[0] = false; reaches[1] = false
@@ -101,8 +152,15 @@ init {
     do
     :: atomic {
         if
-        :: skip
-        :: rings = true; reaches[0] = true; reaches[1] = true; outage_over = true
+        :: last_port == 0
+        :: last_port > 1 -> last_port--
+        :: shared_switch && was_out[0] && !reaches[0] && !reaches[1] ->
+            last_port = PORTS_APART;
+            if :: reaches[0] = true :: reaches[1] = true fi
+        :: freeze_or_thaw(0)
+        :: freeze_or_thaw(1)
+        :: !frozen[0] && !frozen[1] ->
+            rings = true; reaches[0] = true; reaches[1] = true; outage_over = true; freezes = 0; last_port = 0
         :: !shared_switch && !reaches[1] -> reaches[0] = true; reaches[1] = true
         fi;
         land(0); land(1); step(0); step(1)

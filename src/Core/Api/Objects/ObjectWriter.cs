@@ -40,6 +40,15 @@ internal sealed class ObjectWriter(
             planned);
     }
 
+    /// <summary>Validates objects, and returns the store as they would leave it.</summary>
+    public async Task<(ClusterSnapshot After, ApplyResponse Answer)> ValidateAsync(
+        ClusterSnapshot snapshot, ApplyRequest request, CancellationToken ct)
+    {
+        RefuseTwice(request.Objects);
+        var change = await PrepareAsync(snapshot, request, [], ct);
+        return (snapshot.With(change.Writes), change.Answer(0, null));
+    }
+
     public Task<DeleteResponse> DeleteAsync(
         IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
         bool force = false, Action<Plan?>? planned = null) => ChangeAsync(

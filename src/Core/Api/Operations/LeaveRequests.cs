@@ -22,7 +22,7 @@ namespace Microkernel.Api.Operations;
 /// </summary>
 internal sealed class LeaveRequests(
     StateWriter writer, ObjectWriter objects, IQuorum quorum, PendingLeave pendingLeave, AuditTrail trail,
-    EventRecorder events, NodeIdentity self, KernelContext kernel) : Controller
+    ClusterTracker tracker, EventRecorder events, NodeIdentity self, KernelContext kernel) : Controller
 {
     /// <summary>Has some nodes leave, or join, in one transaction.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
@@ -35,7 +35,8 @@ internal sealed class LeaveRequests(
         }
 
         // A kept request ends with the core. A node that is known to have left is refused, so its host asks again.
-        var mayWait = isOwn && (leave || !nodes[0].Node.Leave);
+        var isDraining = tracker.Current.HasReportOf(self) && !tracker.Current.Reports[self.Node].Left;
+        var mayWait = isOwn && (leave || !nodes[0].Node.Leave || isDraining);
         if (mayWait && !quorum.HasQuorum)
         {
             await KeepAsync(leave);

@@ -41,6 +41,12 @@ internal static partial class Wording
                 : $"Bring {node} back. If it is broken, see that it is off, then on {self}")
                 + ": mkctl recover --i-know-the-others-are-off");
 
+    public static Problem TwoNodesUnfenced(string self, string node, string reason) =>
+        ProblemKind.TwoNodes.About("Node", node,
+            $"{self} does not continue without {node}: {reason}.",
+            $"Bring {node} back, or fence it with 'mkctl fence {node}'. If its fence device fails, see that {node} is "
+            + $"off, then on {self}: mkctl fence confirm {node}");
+
     public static Problem Forming(IEnumerable<string> nodes) =>
         ProblemKind.WaitingForAll.About("Cluster", "cluster",
             $"The cluster forms, and starts nothing before all its members were online at the same time: waiting "

@@ -38,10 +38,12 @@ internal static partial class Wording
         return problem;
     }
 
-    public static Problem ResourceFailed(string resource, IEnumerable<string> nodes, string reason) =>
+    public static Problem ResourceFailed(string resource, IEnumerable<string> nodes, string reason, bool isOfStop) =>
         ProblemKind.ResourceFailed.About("Resource", resource,
             $"{resource} failed on {nodes}: {reason}",
-            $"Fix the cause, then: mkctl cleanup {resource}", Advice.CleanUp);
+            (isOfStop ? "It may still be running. If its agent cannot stop it, end it by hand and clean up with --node "
+                + "and --i-know-it-is-stopped. " : "") + $"Fix the cause, then: mkctl cleanup {resource}",
+            Advice.CleanUp);
 
     public static Problem ResourceFailures(string resource, IEnumerable<ResourceFailure> failures) =>
         ProblemKind.ResourceFailures.About("Resource", resource,

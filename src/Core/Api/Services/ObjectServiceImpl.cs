@@ -17,7 +17,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Applies, reads and deletes objects.</summary>
 internal sealed class ObjectServiceImpl(
     ClusterTracker tracker, ObjectWriter writer, ResourceRenamer renamer, DrillWarnings drill, AuditTrail trail,
-    ManifestParser manifests)
+    ManifestParser manifests, FenceCorrections corrections)
     : ObjectService.ObjectServiceBase
 {
     public override async Task<ApplyResponse> Apply(ApplyRequest request, ServerCallContext context)
@@ -34,6 +34,13 @@ internal sealed class ObjectServiceImpl(
         {
             throw CallErrors.Invalid(
                 $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time");
+        }
+
+        if (corrections.Takes(request))
+        {
+            var kept = await corrections.KeepAsync(request, trail.Begin(context, "", ""), context.CancellationToken);
+            AuditInterceptor.MarkWritten(context);
+            return kept;
         }
 
         Plan? plan = null;

@@ -17,7 +17,7 @@ namespace Microkernel.Api.StatusReporting;
 /// <param name="Takeover">The other one of two nodes, if this one waits for it.</param>
 internal sealed record LocalView(
     ClusterSnapshot Snapshot, DateTimeOffset? QuorumLost, string Outlook, bool MayPowerOff, List<string> BeingFenced,
-    (string Other, string Reason, bool ContinuesByItself)? Takeover);
+    (string Other, string Reason, bool ContinuesByItself, bool HasAll)? Takeover);
 
 /// <summary>Reads what only this node's kernel knows. It runs on the kernel's context.</summary>
 internal sealed class LocalStatus(
@@ -40,7 +40,9 @@ internal sealed class LocalStatus(
         var nodes = snapshot.OfKind(V1.Object.SpecOneofCase.Node).Select(node => node.Metadata.Name);
         var view = new LocalView(
             snapshot, QuorumLost: null, Outlook: "", MayPowerOff: false, [.. nodes.Where(fencing.MayLosePower)],
-            takeover?.Waiting is ({ } other, { } reason) ? (other, reason, takeover.ContinuesByItself) : null);
+            takeover?.Waiting is ({ } other, { } reason)
+                ? (other, reason, takeover.ContinuesByItself, takeover.CanContinueWithout(other))
+                : null);
         return ObserveQuorum() is not { } alone ? view : view with
         {
             Snapshot = AddTo(snapshot),

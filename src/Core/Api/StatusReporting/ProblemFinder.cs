@@ -232,7 +232,8 @@ internal static class ProblemFinder
         if (resource.State == RunState.Failed)
         {
             var failed = resource.Instances.Where(one => one.State == RunState.Failed).Select(one => one.Node);
-            problems.Add(Wording.ResourceFailed(resource.Name, failed, resource.Reason));
+            var isBlocked = failures.Exists(one => one.Operation == "stop" && failed.Contains(one.Node));
+            problems.Add(Wording.ResourceFailed(resource.Name, failed, resource.Reason, isBlocked));
         }
         else if (failures.Count > 0)
         {

@@ -88,10 +88,12 @@ internal sealed class StatusBuilder(
             response.Problems.Add(problem);
         }
 
-        if (view.Takeover is ({ } other, { } reason, { } continuesByItself))
+        if (view.Takeover is ({ } other, { } reason, { } continuesByItself, { } hasAll))
         {
-            response.Problems.Add(Wording.TwoNodes(
-                self.Node, other, reason, continuesByItself, peers.Find(other)?.Change.State == PeerState.Heard));
+            var isHeard = peers.Find(other)?.Change.State == PeerState.Heard;
+            response.Problems.Add(hasAll && !continuesByItself && !isHeard
+                ? Wording.TwoNodesUnfenced(self.Node, other, reason)
+                : Wording.TwoNodes(self.Node, other, reason, continuesByItself, isHeard));
         }
 
         response.Problems.Add(ProblemFinder.Find(response, snapshot, MissingCore)

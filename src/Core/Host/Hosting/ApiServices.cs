@@ -30,6 +30,7 @@ internal static class ApiServices
         services.AddController<AlertFeeder>();
         services.AddController<HistoryRecorder>();
         services.AddController<LeaveRequests>();
+        services.AddController<FenceCorrections>();
         services.AddController<Sessions>();
         services.AddController<DataKeyHolder>();
         services.AddController<StatusFeed>();

@@ -13,6 +13,7 @@ using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.SelfFencing;
@@ -77,6 +78,7 @@ internal static class CoreServices
         });
         services.AddSingleton<Planner>(Scheduling.Scheduler.Plan);
         services.AddSingleton(provider => ThrottleOf(provider, time));
+        services.AddSingleton<IHostProbe, HostProbe>();
         services.AddSingleton<IClaimFolder>(
             new ClaimFolder(Path.Join(Path.GetDirectoryName(options.Socket), "claims", self.Node)));
         services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));

@@ -31,6 +31,7 @@ internal static class KernelServices
         services.AddController<EventRecorder>();
         services.AddController<StorageFencedGuard>();
         services.AddController<LateRequests>();
+        services.AddController<RivalProbe>().AddAlias<IReportSource, RivalProbe>();
         services.AddController<WatchdogSuspension>();
         services.AddController<HeartbeatConfigurator>();
         services.AddController<CoreHealthMonitor>();
@@ -38,6 +39,7 @@ internal static class KernelServices
         services.AddController<LeadershipTransferGuard>();
         services.AddController<NodeObserver>();
         services.AddController<QuorumGuard>();
+        services.AddController<LoneRecovery>();
         services.AddController<NodeReporter>();
         services.AddController<LocalResources>();
         services.AddController<GrantRenewer>();

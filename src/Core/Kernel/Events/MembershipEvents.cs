@@ -51,14 +51,21 @@ internal static class MembershipEvents
     public static Event FencingStarted(string node, string reason) => EventFactory.About(
         "Node", node, "FencingStarted", Severity.Warning, $"fencing {node}: {reason}");
 
-    public static Event FencingSucceeded(string node, string device, TimeSpan took) => EventFactory.About(
+    public static Event FencingSucceeded(string node, string device, TimeSpan took, TimeSpan wait) => EventFactory.About(
         "Node", node, "FencingSucceeded", Severity.Warning,
-        $"{node} is verified off by {device} after {EventFactory.Milliseconds(took)} ms",
+        $"{node} is verified off by {device} after {EventFactory.Milliseconds(took)} ms"
+            + (wait > TimeSpan.Zero ? $", of which the cluster itself waited {wait.TotalSeconds:F0} s" : ""),
         ("device", device), ("duration_ms", EventFactory.Milliseconds(took)));
 
     public static Event FencingFailed(string node, string reason) => EventFactory.About(
         "Node", node, "FencingFailed", Severity.Critical,
         $"{node} could not be fenced, nothing of it is recovered: {reason}");
+
+    public static Event FencingDelayed(string node, TimeSpan wait, bool followsOutage) => EventFactory.About(
+        "Node", node, "FencingDelayed", Severity.Info,
+        $"the cluster waits {wait.TotalSeconds:F0} s before it fences {node}, " + (followsOutage
+            ? "whose fence device was out of reach too: its network port may be about to return"
+            : "which may be alive and fencing this node"));
 
     public static Event FencingAbandoned(string node) => EventFactory.About(
         "Node", node, "FencingAbandoned", Severity.Info, $"the fencing of {node} was stopped: it is no longer needed");

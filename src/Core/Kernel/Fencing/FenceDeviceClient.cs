@@ -19,6 +19,9 @@ internal sealed class FenceDeviceClient(
     /// <summary>Whether this node has a fencing driver that acts.</summary>
     public bool IsAvailable => drivers.Active(Capability.Fencing) is not null;
 
+    /// <summary>Devices and Secrets that an operator has corrected on this node, while it cannot store them.</summary>
+    public IReadOnlyDictionary<string, Object> Corrections { get; set; } = new Dictionary<string, Object>();
+
     /// <summary>Whether an answer to OFF is proof that the node is off.</summary>
     public static bool IsProof(ClusterSnapshot snapshot, FencingStep step, FenceResponse answer) =>
         answer.Verdict == FenceVerdict.VerifiedOff ||
@@ -89,6 +92,11 @@ internal sealed class FenceDeviceClient(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)
             ?? throw new RpcException(new Status(StatusCode.Unavailable, "no fencing driver acts on this node"));
         var driver = lease.Driver;
+        if (Corrections.Count > 0)
+        {
+            snapshot = snapshot with { Objects = snapshot.Objects.SetItems(Corrections) };
+        }
+
         var device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice
             ?? throw new RpcException(new Status(StatusCode.NotFound, $"fence device {step.Device} is not declared"));
         var declared = FencingTimeouts.Of(snapshot, step).Timeout;

@@ -20,6 +20,25 @@ internal static class FenceRace
     /// <summary>How much later than the loser the winner may get its device's answer.</summary>
     private static readonly TimeSpan Skew = AskInterval + TimeSpan.FromSeconds(1);
 
+    /// <summary>How far apart the ports of a switch may return, with link negotiation and a spanning tree.</summary>
+    private static readonly TimeSpan PortSpread = TimeSpan.FromMinutes(1);
+
+    /// <summary>A level that takes longer than this to answer was out of reach.</summary>
+    public static TimeSpan LongestAnswer(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
+        TimeSpan.FromSeconds(10) + (3 * level.Devices.Max(step =>
+            snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason: "", Took: { } took }
+                ? took.ToTimeSpan()
+                : TimeSpan.Zero));
+
+    /// <summary>What both add after that. It covers the whole turn of a loser that has reached its device.</summary>
+    public static TimeSpan OutageWait(ClusterSnapshot snapshot, string self, string other) => Waits.Longest(
+        PortSpread,
+        Handicap(snapshot, self, other).Duration() + TimeToLand(snapshot, self) + TimeToLand(snapshot, other));
+
+    /// <summary>Whether a loser holds nothing, so that the winner gains nothing by fencing it quickly.</summary>
+    public static bool IsIdleLoser(ClusterSnapshot snapshot, string node, string other) =>
+        !ActiveState.On(snapshot, node).Any() && ActiveState.On(snapshot, other).Any() && Yields(snapshot, node, other);
+
     /// <summary>
     /// How long after a device has answered the other node must have been heard, if a network has just returned. Linux
     /// repeats an ARP request after a second.

@@ -147,7 +147,8 @@ internal sealed class FencingCoordinator(
 
             // Told before it is written: what the record sets going must not appear to come first.
             var devices = FencingLevels.DevicesOf(level);
-            events.Record(MembershipEvents.FencingSucceeded(node, devices, record.Took.ToTimeSpan()));
+            var waited = (request.Decision as FencingTurn)?.Waited ?? TimeSpan.Zero;
+            events.Record(MembershipEvents.FencingSucceeded(node, devices, record.Took.ToTimeSpan(), waited));
             if (hasOutlasted)
             {
                 record.Shots.Add(WatchdogWait(level, record.Took));
@@ -181,10 +182,14 @@ internal sealed class FencingCoordinator(
             && snapshot.FencingLevelsOf(node).All(level => PowerDevices.AreAllOf(snapshot, level.FencingLevel)));
 
     /// <summary>A port that is opened again would give what failed to stop its disks back.</summary>
-    private static bool IsOnlyToReboot(ClusterSnapshot snapshot, FencingRequest request, Object level) =>
-        (request.TakeOver is null || snapshot.InFlightFencings.ContainsKey(request.Node)
-            || snapshot.FenceResults.GetValueOrDefault(request.Node)?.Failures > 0)
-        && StopLadder.EndsInFencing(snapshot, request.Node) && PowerDevices.AreAllOf(snapshot, level.FencingLevel);
+    private static bool IsOnlyToReboot(ClusterSnapshot snapshot, FencingRequest request, Object level)
+    {
+        var isOfLeader = request.TakeOver is null || snapshot.InFlightFencings.ContainsKey(request.Node)
+            || snapshot.FenceResults.GetValueOrDefault(request.Node)?.Failures > 0;
+        var mayBeHealthy = request.Decision is FencingTurn { FollowsOutage: true }
+            || (isOfLeader && StopLadder.EndsInFencing(snapshot, request.Node));
+        return mayBeHealthy && PowerDevices.AreAllOf(snapshot, level.FencingLevel);
+    }
 
     /// <summary>
     /// A board without power takes minutes to fail, so the wait for the watchdog runs beside it. The first proof

@@ -122,7 +122,7 @@ internal sealed class FencingLevels(
     {
         if (seen != Power.Off && request.Decision is FencingTurn { HasExpired: false } turn)
         {
-            var answer = await turn.AwaitAsync(snapshot, level.FencingLevel, ct);
+            var answer = await turn.AwaitAsync(snapshot, level.FencingLevel, wasSeenOn: seen == Power.On, ct);
             seen = answer.Power;
             if (seen == Power.Unknown && !turn.HasExpired)
             {

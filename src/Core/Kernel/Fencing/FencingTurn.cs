@@ -1,40 +1,84 @@
+using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.V1;
 
 namespace Microkernel.Kernel.Fencing;
 
+/// <summary>How a device has answered since the other node was lost.</summary>
+internal enum DeviceReach
+{
+    Unclear,
+
+    /// <summary>It has said "on" within the grace period, so the switch in between has not restarted.</summary>
+    Steady,
+
+    /// <summary>It was out of reach too, and the other node's port may be about to return.</summary>
+    Regained,
+}
+
 /// <summary>
 /// One attempt of one of two nodes that have no arbiter. Its wait begins when a level's devices have answered, and it
 /// expires as soon as the other node is no longer lost (ADR 0061).
 /// </summary>
-/// <param name="wait">How long the other may fence first.</param>
+/// <param name="wait">How long the other may fence first, by what this turn finds.</param>
 /// <param name="isWanted">Whether the other is still lost.</param>
-/// <param name="power">Asks the devices.</param>
-/// <param name="time">The clock.</param>
-internal sealed class FencingTurn(TimeSpan wait, Func<bool> isWanted, PowerInquiry power, TimeProvider time)
-    : FencingDecision(isWanted, time)
+/// <param name="earlier">The attempt that has failed before this one in the same loss, if any.</param>
+internal sealed class FencingTurn(
+    Func<RivalSign, DeviceReach, TimeSpan> wait, Func<bool> isWanted, FencingTurn? earlier, PowerInquiry power,
+    RivalProbe rival, EventRecorder events, TimeProvider time) : FencingDecision(isWanted, time)
 {
+    private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>By level: when the first of the questions was asked that have had no answer.</summary>
+    private readonly Dictionary<FencingLevelSpec, TimeSpan> _askingSince = earlier?._askingSince ?? [];
     private readonly List<FencingLevelSpec> _unanswered = [];
-    private TimeSpan _wait = wait;
+    private bool _hasWaited;
     private TimeSpan _askedAt;
+
+    /// <summary>How long this node has let the other go first.</summary>
+    public TimeSpan Waited { get; private set; }
+
+    /// <summary>Whether the other had power after a network outage, which may be all that is wrong with it.</summary>
+    public bool FollowsOutage { get; private set; }
 
     /// <summary>Waits until a level may be used, unless its devices give no answer; returns what they said.</summary>
     public async Task<(Power Power, string Device, string Reason)> AwaitAsync(
-        ClusterSnapshot snapshot, FencingLevelSpec level, CancellationToken ct)
+        ClusterSnapshot snapshot, FencingLevelSpec level, bool wasSeenOn, CancellationToken ct)
     {
+        _askingSince.TryAdd(level, Time.Uptime());
         var answer = await AskAsync(snapshot, level, ct);
         if (answer.Power == Power.Unknown)
         {
             _unanswered.Add(level);
-        }
-        else if (answer.Power != Power.Off)
-        {
-            await DelayAsync(answer.Power == Power.On ? _wait + FenceRace.LastLook(snapshot) : _wait, ct);
-            _wait = TimeSpan.Zero;
+            return answer;
         }
 
-        return answer;
+        _askingSince.Remove(level, out var since);
+        if (answer.Power == Power.Off)
+        {
+            return answer;
+        }
+
+        var reach = _askedAt - since > FenceRace.LongestAnswer(snapshot, level) ? DeviceReach.Regained
+            : wasSeenOn ? DeviceReach.Steady
+            : DeviceReach.Unclear;
+        var sign = answer.Power == Power.On || RivalProbe.UsesArp(snapshot)
+            ? await ListenAsync(snapshot, level.Node, ct)
+            : RivalSign.None;
+        FollowsOutage = reach == DeviceReach.Regained && sign != RivalSign.Frozen;
+        if (_hasWaited || HasExpired || wait(sign, reach) is not { Ticks: > 0 } length)
+        {
+            return answer;
+        }
+
+        events.Record(MembershipEvents.FencingDelayed(level.Node, length, FollowsOutage));
+        var began = Time.Uptime();
+        var isOff = answer.Power == Power.On && await GoesOffAsync(snapshot, level, began + length, ct);
+        await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(began + length - Time.Uptime(), TimeSpan.Zero), ct);
+        _hasWaited = !isOff;
+        Waited = Time.Uptime() - began;
+        return isOff ? answer with { Power = Power.Off } : answer;
     }
 
     /// <summary>Whether a level that did not answer does so now. Both nodes must then begin again at once.</summary>
@@ -46,6 +90,38 @@ internal sealed class FencingTurn(TimeSpan wait, Func<bool> isWanted, PowerInqui
             {
                 return true;
             }
+        }
+
+        return false;
+    }
+
+    private async Task<RivalSign> ListenAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)
+    {
+        var length = FenceRace.LastLook(snapshot);
+        var sign = UntilExpiredAsync(end => rival.ProbeAsync(snapshot, node, length, end), ct);
+        await Task.WhenAll(sign, DelayAsync(length, ct));
+        return await sign;
+    }
+
+    /// <summary>Keeps asking during the wait, as long as no question can be in the way of a fence action.</summary>
+    private async Task<bool> GoesOffAsync(
+        ClusterSnapshot snapshot, FencingLevelSpec level, TimeSpan until, CancellationToken ct)
+    {
+        var isShared = snapshot.Members.Keys.Except([level.Node]).Any(node =>
+            PowerDevices.AddressesOf(snapshot, node).Intersect(PowerDevices.AddressesOf(snapshot, level.Node)).Any());
+        var took = TimeSpan.Zero;
+        while (!isShared && !HasExpired && until - Time.Uptime() > 2 * (took + WatchInterval))
+        {
+            await DelayAsync(WatchInterval, ct);
+            var began = Time.Uptime();
+            var limit = Waits.Longest(until - began, WatchInterval);
+            var (state, _, _) = await UntilExpiredAsync(end => power.AskAsync(snapshot, level, end, limit), ct);
+            if (state != Power.On)
+            {
+                return state == Power.Off;
+            }
+
+            took = Time.Uptime() - began;
         }
 
         return false;

@@ -14,6 +14,14 @@ internal static class PowerDevices
     public static bool AreAllOf(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
         level.Devices.All(step => SwitchesPower(snapshot, step.Device));
 
+    /// <summary>The host names or IP addresses of the devices that fence a node.</summary>
+    public static IEnumerable<string> AddressesOf(ClusterSnapshot snapshot, string node) =>
+        from step in FencingLevels.StepsOf(snapshot, node)
+        let device = snapshot.Find(Kind.FenceDevice, step.Device)?.FenceDevice ?? new()
+        from parameter in FenceTarget.Parameters(device, step, node)
+        where parameter.Key is "ip" or "ipaddr"
+        select parameter.Value;
+
     private static bool SwitchesPower(ClusterSnapshot snapshot, string device) =>
         snapshot.Find(Kind.FenceDevice, device)?.FenceDevice.Agent is { } agent
         && !BuiltInDevices.Has(agent) && !FabricAgents.Contains(agent.Split(':')[^1])

@@ -77,11 +77,11 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
 
     /// <summary>Asks all devices of a level now; returns the answer that counts, and whose it is.</summary>
     public async Task<(Power Power, string Device, string Reason)> AskAsync(
-        ClusterSnapshot snapshot, V1.FencingLevelSpec level, CancellationToken ct)
+        ClusterSnapshot snapshot, V1.FencingLevelSpec level, CancellationToken ct, TimeSpan? limit = null)
     {
         var answers = await Task.WhenAll(level.Devices.Select(async step =>
         {
-            var (power, reason) = await devices.AskAsync(snapshot, level.Node, step, ct);
+            var (power, reason) = await devices.AskAsync(snapshot, level.Node, step, ct, limit);
             // These can fence even though their status fails.
             var needsNone = UnfencingPolicy.IsNeeded(snapshot, step.Device)
                 || snapshot.Find(V1.Object.SpecOneofCase.FenceDevice, step.Device) is { FenceDevice.TrustAgent: true };

@@ -40,6 +40,11 @@ internal sealed class PendingLeave(ClusterTracker tracker, NodeIdentity self)
                 return snapshot;
             }
 
+            if (Leaves == false)
+            {
+                return snapshot with { Objects = With(snapshot.Objects, node, copy => copy.Node.Leave = false) };
+            }
+
             var objects = With(snapshot.Objects, node, copy => copy.Node.Leave = true);
             foreach (var cluster in snapshot.OfKind(Object.SpecOneofCase.Cluster))
             {

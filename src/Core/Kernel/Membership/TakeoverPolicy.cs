@@ -5,7 +5,6 @@ using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
-using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Membership;
 
@@ -22,6 +21,12 @@ internal sealed record TakeoverInput(RaftStatus Status, string Self, NodeEvidenc
 
     /// <summary>Whether this core has had no quorum since it started.</summary>
     public bool HasRestartedAlone { get; init; }
+
+    /// <summary>Whether this core has lately been frozen for long enough that the other may have fenced it.</summary>
+    public bool HasStoodStill { get; init; }
+
+    /// <summary>Whether it was leaving, and an operator has asked it to stay since the quorum was lost.</summary>
+    public bool HasWithdrawnLeave { get; init; }
 
     /// <summary>Where this node stands with the arbiter.</summary>
     public TwoNodeState Standing { get; init; }
@@ -91,7 +96,7 @@ internal static class TakeoverPolicy
     /// Says why this node does not take over by itself, though the other may be lost; null when it does.
     /// </summary>
     public static string? Objection(TakeoverInput input) => Obstacle(input) ?? Restraint(input) ??
-        (input.Status.MayTakeOver && input.Snapshot.Find(Object.SpecOneofCase.Node, input.Self) is { Node.Leave: true }
+        (input.Status.MayTakeOver && GracefulLeave.IsWantedOf(input.Snapshot, input.Self) && !input.HasWithdrawnLeave
             ? "it is being shut down itself"
             : !input.Status.MayTakeOver && input.Snapshot.Cluster.WaitForAll
                 ? "after a start it waits for all nodes (waitForAll)"
@@ -131,11 +136,31 @@ internal static class TakeoverPolicy
     }
 
     /// <summary>How long the other may fence first, apart from the delays of its devices.</summary>
-    public static TimeSpan Wait(TakeoverInput input) => PriorityFencing.Of(input.Snapshot, input.Self, input.Other)
-        + (!MayFenceBack(input) ? TimeSpan.Zero
-            : input.HasRestartedAlone || IsAimedAt(input.Snapshot, input.Self)
-                ? FenceRace.LateWait(input.Snapshot, input.Self, input.Other)
-            : FenceRace.ExtraWait(input.Snapshot, input.Self, input.Other));
+    public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach)
+    {
+        var (snapshot, self, other) = (input.Snapshot, input.Self, input.Other);
+        var declared = PriorityFencing.Of(snapshot, self, other);
+        if (!MayFenceBack(input))
+        {
+            return declared;
+        }
+
+        // Where ARP fails, the two change places: the idle node goes first, and the other after a loser's whole turn.
+        var goesFirst = sign == RivalSign.Frozen
+            || (sign == RivalSign.Gone && reach == DeviceReach.Steady && FenceRace.IsIdleLoser(snapshot, self, other));
+        var goesLast = sign == RivalSign.Gone && FenceRace.IsIdleLoser(snapshot, other, self);
+        var mayBeHit = input.HasStoodStill || IsAimedAt(snapshot, self);
+        if (goesFirst && !mayBeHit && !input.Evidence.IsHeard)
+        {
+            return TimeSpan.Zero;
+        }
+
+        var turn = goesLast || mayBeHit || input.HasRestartedAlone || input.HasWithdrawnLeave
+            ? FenceRace.LateWait(snapshot, self, other)
+            : FenceRace.ExtraWait(snapshot, self, other);
+        var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(snapshot, self, other) : TimeSpan.Zero;
+        return declared + turn + outage;
+    }
 
     private static bool IsAimedAt(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
         || snapshot.InFlightFencings.ContainsKey(node)

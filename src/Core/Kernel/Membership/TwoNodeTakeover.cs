@@ -22,8 +22,8 @@ namespace Microkernel.Kernel.Membership;
 internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, PeerTable peers, FencingRecorder fencings,
     ClusterTracker tracker, NodeObserver observer, FencingCoordinator fencing, ArbiterLease lease,
-    ArbitratedTakeover arbitrated, PowerInquiry power, EventRecorder events, TimeProvider time,
-    ILogger<TwoNodeTakeover> logger) : Controller
+    ArbitratedTakeover arbitrated, PowerInquiry power, RivalProbe rival, PendingLeave leave, EventRecorder events,
+    TimeProvider time, ILogger<TwoNodeTakeover> logger) : Controller
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -38,6 +38,8 @@ internal sealed partial class TwoNodeTakeover(
     private bool _wasReady;
     private bool _hadQuorum;
     private TimeSpan _nextQuestionAt;
+    private TimeSpan? _dueAt;
+    private TimeSpan _mayBeHitUntil;
     private Failure? _failure;
     private LeaderToken? _authority;
 
@@ -146,6 +148,12 @@ internal sealed partial class TwoNodeTakeover(
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         var status = raft.Status;
+        if (time.Uptime() - _dueAt > snapshot.Cluster.Tolerance)
+        {
+            _mayBeHitUntil = time.Uptime() + FenceRace.TimeToAct(snapshot, self.Node);
+        }
+
+        _dueAt = null;
         var isPair = TakeoverPolicy.Other(status) is not null;
         var isReady = isPair && TakeoverPolicy.HasAll(status);
         if (isReady && !_wasReady)
@@ -170,9 +178,11 @@ internal sealed partial class TwoNodeTakeover(
         else if (status.HasQuorum)
         {
             _failure = null;
+            _lastTurn = null;
             await fencings.RecordUnwrittenAsync(ct);
         }
 
+        _dueAt = isPair ? time.Uptime() + IdleInterval : null;
         return isPair && !status.HasQuorum ? PollInterval : isPair || status.Voters.Count <= 2 ? IdleInterval : null;
     }
 
@@ -251,7 +261,8 @@ internal sealed partial class TwoNodeTakeover(
 
         var needsLease = input.Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease;
         bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
-        _lastTurn = needsLease ? null : new FencingTurn(TakeoverPolicy.Wait(input), isWanted, power, time);
+        _lastTurn = needsLease ? null : new FencingTurn(
+            (sign, reach) => TakeoverPolicy.Wait(input, sign, reach), isWanted, _lastTurn, power, rival, events, time);
         async Task VerifiedAsync(string device)
         {
             if (needsLease)
@@ -329,6 +340,8 @@ internal sealed partial class TwoNodeTakeover(
         return new TakeoverInput(status, self.Node, observer.Of(tracker.Current, other), _apart.Elapsed)
         {
             HasRestartedAlone = !_hadQuorum,
+            HasStoodStill = time.Uptime() < _mayBeHitUntil,
+            HasWithdrawnLeave = leave.Leaves == false && GracefulLeave.IsWantedOf(tracker.Current, self.Node),
             Standing = lease.Standing,
             LeaseRefusal = lease.Refusal,
         };

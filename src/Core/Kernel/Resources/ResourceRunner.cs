@@ -102,6 +102,23 @@ internal sealed partial class ResourceRunner(
             : (declared, await FindAsync(declared));
     }
 
+    /// <summary>
+    /// Finds the declared version running where the agent refuses the one that was started, as after an upgrade by
+    /// hand. Nothing could stop the old one any more, and the node keeps its claim.
+    /// </summary>
+    public async Task<(ActionStep, ExecuteResponse)?> FindReplacementAsync(ActionStep probe, ExecuteResponse old)
+    {
+        if (old is not { Outcome: Outcome.FailedHere or Outcome.FailedEverywhere, ExitCode: not 0 }
+            || ResourceDefinition.Declared(probe.Began, vault, probe.Request.Resource) is not { } definition
+            || definition.Digest == probe.Definition.Digest)
+        {
+            return null;
+        }
+
+        var declared = probe.Then(Order.Probe, "declared", definition);
+        return await FindAsync(declared) is { Outcome: Outcome.Ok } found ? (declared, found) : null;
+    }
+
     /// <summary>An agent that does not see the copy with today's Files and secret values has demoted nothing.</summary>
     public async Task<ExecuteResponse> DemoteAsync(ActionStep demote)
     {
@@ -181,7 +198,9 @@ internal sealed partial class ResourceRunner(
             Action = ActionKindMap.Of(step.Kind).Action,
             OperationId = request.OperationId,
             Timeout = TimeoutOf(step).ToDuration(),
-            Token = step.IsOfLeader ? new FencingToken { Term = request.Term, Step = request.Step } : null,
+            Token = step.IsOfLeader || step.Kind == Order.Start
+                ? new FencingToken { Term = request.Term, Step = request.Step }
+                : null,
             PeerNode = request.Peer,
             Meta = { request.Notification },
         };

@@ -14,14 +14,46 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Actions and probes. An action is recorded before it begins, and again with its result.</summary>
 internal sealed partial class ResourceWorker
 {
+    private (ulong Term, ulong Step) _lastToken;
+
     /// <summary>Carries out an action of the leader, or one that this node takes by itself.</summary>
     /// <exception cref="RpcException">It was refused and nothing has begun; or no driver answered, and the state is
     /// recorded as unknown.</exception>
     public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, bool isOfLeader) =>
         HandleAsync(() => RunAsync(request, isOfLeader));
 
+    /// <summary>Stops or starts a claimed instance without a leader. Returns whether that was done.</summary>
+    public Task<bool> RunKeepingClaimAsync(Order order, ulong term, Func<bool> isWanted) => HandleAsync(async () =>
+    {
+        if (!isWanted() || Own is not { Agent.Length: > 0 } claim || !Claims.IsMade(claim))
+        {
+            return false;
+        }
+
+        var request = new ExecuteRequest
+        {
+            Resource = Name,
+            Order = order,
+            Reason = "it or one of its dependencies has failed, and is restarted in place without a quorum",
+            OperationId = $"{Guid.NewGuid():N}",
+            // A start needs a token. This one is neither outdated, nor does it outdate the next of a leader.
+            Term = term,
+            Step = _lastToken.Term == term ? _lastToken.Step : 0,
+        };
+        var step = await runner.PrepareAsync(request, Record, isOfLeader: false);
+        var response = await ChangeAsync(step);
+        if (order != Order.Stop || response.Outcome is not (Outcome.Ok or Outcome.NotRunning))
+        {
+            return End(step, response).Succeeded;
+        }
+
+        Write(ResourceOutcome.NotKnown(claim), ClaimEvent.Stopped);
+        return true;
+    });
+
     private async Task<Node.V1.ExecuteResponse> RunAsync(ExecuteRequest request, bool isOfLeader)
     {
+        _lastToken = new[] { _lastToken, (request.Term, request.Step) }.Max();
         if (Name != request.Resource)
         {
             throw new RpcException(
@@ -66,6 +98,11 @@ internal sealed partial class ResourceWorker
         if (probe.Request.OnlyIfRunning && response.Outcome != Outcome.Ok)
         {
             return Answer(failure: null, response);
+        }
+
+        if (!hasFailed && await runner.FindReplacementAsync(probe, response) is var (declared, running))
+        {
+            return End(declared, running);
         }
 
         if (response.Outcome != Outcome.NotRunning)

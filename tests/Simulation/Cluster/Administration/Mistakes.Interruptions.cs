@@ -109,7 +109,7 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(2, Hazards.Administration)]
-    public static void Stop_OfAVersionThatWasReplacedInMaintenance_FencesNobody(Script script)
+    public static void Version_ThatWasReplacedInMaintenance_IsAdopted(Script script)
     {
         var site = new Mistakes(script);
         Expect(site.Apply("Resource db = parameters: { id: y }, maintenance: true"));
@@ -119,9 +119,7 @@ internal sealed partial class Mistakes
 
         Expect(site.Apply("Resource db = parameters: { id: y }"));
 
-        script.Throughout(90, () => site.IsDbUntouched);
-        Expect(site.Call(new CleanupRequest { Resource = "db", Node = "n1", ConfirmStopped = true }));
-        script.Throughout(20, () => site.Places == "y@n1");
+        script.Throughout(90, () => site.IsDbUntouched && site.Places == "y@n1");
         Expect(!Reports(site.First, "MK-RESOURCE-FAILED"));
     }
 

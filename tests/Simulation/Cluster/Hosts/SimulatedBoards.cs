@@ -25,6 +25,12 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The hosts whose board has no power.</summary>
     public HashSet<SimulatedHost> Dead { get; } = [];
 
+    /// <summary>Whether the cuts of the network are those of a firewall, and not of cables or ports.</summary>
+    public bool CutsPassArp { get; set; }
+
+    /// <summary>The password that the boards ask for, if any.</summary>
+    public string? Password { get; set; }
+
     /// <summary>When a board last accepted "off".</summary>
     public long LastAcceptedMs { get; private set; }
 
@@ -52,6 +58,11 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         }
 
         await ReachAsync(from, request.Node, time, ct);
+        if (Password is not null && request.SecretParameters.GetValueOrDefault("password") != Password)
+        {
+            return new FenceResponse { Verdict = FenceVerdict.NotVerified, ExitCode = 1, Reason = "wrong password" };
+        }
+
         if (world.Hosts.FirstOrDefault(host => host.Name == request.Node) is not { } target)
         {
             return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified };

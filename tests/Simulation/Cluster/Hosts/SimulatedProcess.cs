@@ -17,6 +17,8 @@ internal sealed class SimulatedProcess(ClusterWorld world, string name) : Synchr
 
     public bool IsAlive => !_ended.IsCancellationRequested;
 
+    public bool IsPaused => PauseLeftMs > 0;
+
     /// <summary>Cancelled when the process ends, however it does.</summary>
     public CancellationToken Ended => _ended.Token;
 

@@ -82,6 +82,9 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
     /// <summary>What is heard is told this often, changed or not.</summary>
     private double ToldEveryMs => Configuration?.ReportInterval?.ToTimeSpan().TotalMilliseconds ?? 1000;
 
+    /// <summary>Without boards, a host that stands still is heard and deaf, which is no evidence about it.</summary>
+    private bool IsFrozen => driver.Process.IsPaused && world.Moods.Boards is not null;
+
     private bool BeatsWith(SimulatedHost other) =>
         Configuration?.Rings.Any(ring => ring.Members.Any(member => member.Node == other.Name)) == true;
 
@@ -103,7 +106,7 @@ internal sealed class SimulatedRings(ClusterWorld world, SimulatedHost host, Sim
             {
                 peer.SaidGoodbye = true;
             }
-            else if (rings.IsBeating && rings.BeatsWith(host))
+            else if (rings.IsBeating && rings.BeatsWith(host) && !rings.IsFrozen)
             {
                 (peer.HeardMs, peer.SaidGoodbye) = (world.NowMs, false);
                 peer.HearsUs = rings._peers.GetValueOrDefault(host) is { HeardMs: { } heard }

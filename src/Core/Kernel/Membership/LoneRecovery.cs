@@ -1,0 +1,116 @@
+using Grpc.Core;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.Runtime;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Node.V1;
+using OnFail = Microkernel.V1.OnFail;
+
+namespace Microkernel.Kernel.Membership;
+
+/// <summary>
+/// Restarts a failed service in place, with what depends on it, on one of two nodes that keeps its services without a
+/// quorum. It never gives a claim up in between, so no other node can have started the service.
+/// </summary>
+internal sealed class LoneRecovery(
+    IQuorum quorum, ILeaseHolder lease, PendingLeave leave, LocalResources local, ResourceWorkers workers,
+    NodeIdentity self, TimeProvider time) : Controller
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1), LongestPause = TimeSpan.FromMinutes(5);
+
+    /// <summary>What this controller has begun to restart, whatever its record says by now.</summary>
+    private readonly HashSet<string> _stopped = [];
+    private readonly Dictionary<string, (int Count, TimeSpan NotBefore)> _attempts = [];
+    private TimeSpan? _aloneSince;
+
+    private bool KeepsServices => !quorum.HasQuorum && lease.Standing == TwoNodeState.Unarbitrated
+        && leave.Snapshot is { Cluster.FencingEnabled: true } now
+        && QuorumLossPolicy.TimeoutOf(now, self.Node, lease.Standing) == TimeSpan.MaxValue;
+
+    public override void Watch(Triggers on) => on.Quorum();
+
+    public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
+    {
+        if (quorum.HasQuorum)
+        {
+            _aloneSince = null;
+            _stopped.Clear();
+            _attempts.Clear();
+            return null;
+        }
+
+        // An election or a quick takeover brings a leader that knows more.
+        _aloneSince ??= time.Uptime();
+        if (KeepsServices && time.Uptime() - _aloneSince >= snapshot.Cluster.Tolerance)
+        {
+            await RecoverNextAsync(snapshot);
+        }
+
+        return PollInterval;
+    }
+
+    private async Task RecoverNextAsync(ClusterSnapshot snapshot)
+    {
+        var active = local.MaybeActive();
+        var down = active.Where(one => one.Record.State != RecordedState.Started).Select(one => one.Resource).ToList();
+        var sequence = StopSequence.Sort(snapshot, active);
+        foreach (var failed in down.Where(IsDue).Where(one => !down.Exists(other => StandsOn(one, other))))
+        {
+            var (count, _) = _attempts.GetValueOrDefault(failed);
+            _attempts[failed] = (count + 1, time.Uptime() + Waits.BackOff(PollInterval, count + 1, LongestPause));
+            var affected = sequence.Where(one => one == failed || StandsOn(one, failed)).ToList();
+            if (affected.TrueForAll(one => MayRestart(snapshot, one)))
+            {
+                await RestartAsync(affected);
+                return;
+            }
+        }
+
+        bool StandsOn(string one, string other) =>
+            StopSequence.Below(snapshot, active, [one]).Contains(InstanceNames.ResourceOf(other));
+    }
+
+    private bool IsDue(string instance) => time.Uptime() >= _attempts.GetValueOrDefault(instance).NotBefore;
+
+    /// <summary>Roles, notifications, changed definitions and other answers to a failure take a leader.</summary>
+    private bool MayRestart(ClusterSnapshot snapshot, string instance)
+    {
+        if (snapshot.DeclarationOf(instance) is not { } declared || local.Find(instance) is not { } record)
+        {
+            return false;
+        }
+
+        var hasRun = record is { State: RecordedState.Started, MigratedTo: "" }
+            or { State: RecordedState.Failed, LastFailure.Operation: "monitor" };
+        var isWanted = snapshot.IsManagedOn(instance, self.Node) && !snapshot.IsDisabled(declared)
+            && snapshot.FingerprintOf(declared) == Claims.FingerprintOf(record);
+        var isPlain = snapshot.CloneOf(declared.Metadata.Name) is null or { Promotable: null, Notify: false }
+            && declared.Resource.Operations.All(one =>
+                one is { Operation: V1.Operation.Stop } or { OnFail: OnFail.Unspecified or OnFail.Restart });
+        return (hasRun || _stopped.Contains(instance)) && isWanted && isPlain
+            && Claims.IsHeld(snapshot, new(self.Node, instance));
+    }
+
+    private async Task RestartAsync(List<string> lastFirst)
+    {
+        _stopped.UnionWith(lastFirst);
+        var steps = lastFirst.Select(one => (one, Order.Stop))
+            .Concat(Enumerable.Reverse(lastFirst).Select(one => (one, Order.Start)));
+        try
+        {
+            foreach (var (instance, order) in steps)
+            {
+                if (!await workers.Of(instance).RunKeepingClaimAsync(order, quorum.Term, () => KeepsServices))
+                {
+                    return;
+                }
+            }
+        }
+        catch (RpcException)
+        {
+            // No driver has answered. The record says so, and the next attempt begins with a stop.
+        }
+    }
+}
