@@ -1,0 +1,57 @@
+"""What an event is, and what it may cost."""
+from collections import Counter
+from dataclasses import dataclass, field
+from typing import Callable
+
+SERVICES = ("site", "shop", "ledger", "pg")
+EVERY_SERVICE = dict.fromkeys(SERVICES, 1)
+# In `interrupts`, this stands for each service that runs on the event's host when it begins.
+ITS_SERVICES = "its services"
+# A commit waits for the replica, so the database pauses whichever host goes.
+A_FAILOVER = {ITS_SERVICES: 1, "pg": 1}
+ALL = {}
+
+
+@dataclass(frozen=True)
+class Event:
+    name: str
+    play: Callable = None
+    # The service on whose host it happens; by default, the host is drawn.
+    on: str = None
+
+    # How often it may interrupt each service, and for how many seconds in all.
+    interrupts: dict = field(default_factory=dict)
+    seconds: int = 90
+    # Whether its host may lose its power, once.
+    power: bool = False
+    person: bool = False
+    # Planned work may page nobody.
+    planned: bool = False
+    # For how many seconds of an outage the status may stay green. A brief disturbance is tolerated for five.
+    unnoticed: int = 6
+    # The checks that this version is known to fail, each with the subject of the missing repair.
+    expected: dict = field(default_factory=dict)
+
+    # Its weight among the events that are drawn after each has had its turn.
+    often: int = 1
+    # A side event can happen during another one.
+    side: bool = False
+    # Whether it shuts its host down.
+    reboots: bool = False
+
+    @property
+    def takes_host(self):
+        return self.power or self.reboots
+
+    def interruptions(self, its_services):
+        named = Counter(self.interrupts)
+        each = named.pop(ITS_SERVICES, 0)
+        return named | Counter(dict.fromkeys(its_services, each))
+
+
+def event(**fields):
+    def register(play):
+        ALL[play.__name__] = Event(play.__name__, play, **fields)
+        return play
+
+    return register

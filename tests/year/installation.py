@@ -1,0 +1,70 @@
+"""Installs the pair as docs/operator-guide/getting-started.md says, and its services. No setting is changed."""
+import re
+from pathlib import Path
+
+from hardware import SUBNETS
+from services.lab import each
+from waiting import until
+
+FILES = Path(__file__).parent / "files"
+ADDRESSES = {"site": "10.1.4.152", "shop": "10.1.4.153", "ledger": "10.1.4.154", "pg": "10.1.4.164"}
+PORTS = {"site": 80, "shop": 8080, "ledger": 8081}
+PAGER = ("10.1.4.100", 8000)
+PASSWORD = "lab-password"
+LEDGER_AGENT = "/usr/lib/ocf/resource.d/office/ledger"
+MEMBERS = {
+    "site": "site-web systemd:apache2",
+    "shop": "shop-app ocf:heartbeat:docker image=localhost/shop:1 "
+            "run_opts='--network=host --volume=/var/www/html:/www'",
+    "ledger": "ledger-app ocf:office:ledger home=/opt/ledger-1",
+}
+
+
+def prepare(host):
+    host.run("systemctl is-system-running --wait || :")
+    for network, subnet in SUBNETS.items():
+        host.write(f"/etc/systemd/network/{network}.network",
+                   f"[Match]\nName={network}\n[Network]\nAddress={subnet}.{host.number}/24\nLinkLocalAddressing=no\n")
+    host.run("""ip address flush scope global; ip link set hb1 down; : >/etc/lab-network
+        systemctl enable systemd-networkd; systemctl restart systemd-networkd systemd-networkd-wait-online""")
+    host.write(LEDGER_AGENT, (FILES / "ledger").read_text(), 755)
+    host.write("/root/prepare-host", (FILES / "prepare-host").read_text(), 755)
+    host.run("/root/prepare-host")
+    host.run("apt-get update; apt-get install --yes --no-install-recommends microkernel microkernel-etcd-gateway")
+
+
+def form(first, second):
+    second.run(re.search(r"mkctl join mk1\S+", first.run("mkctl init office"))[0])
+    until("both nodes", lambda: first.run("mkctl status | grep '2 of 2 nodes online'"), pause=2)
+    for host in first, second:
+        first.run(f"mkctl create fence-device bmc{host.number} fence_ipmilan --node {host} "
+                  f"ip={host.bmc} lanplus=1 cipher=3 username=admin --secret password", "secret7")
+        first.run(f"mkctl set fencinglevel/{host}-1 powerOn=true")
+    first.run("mkctl apply -f -; mkctl notify test", f"""
+        kind: Alert
+        metadata: {{ name: pager }}
+        spec: {{ criticalOnly: true, webhook: {{ url: "http://{PAGER[0]}:{PAGER[1]}/" }} }}""")
+
+
+def declare_services(host):
+    host.run(f"mkctl create postgres pg {ADDRESSES['pg']}/24 --timeout 3m")
+    for group, member in MEMBERS.items():
+        address = f"{group}-ip ocf:heartbeat:IPaddr2 ip={ADDRESSES[group]} cidr_netmask=24"
+        for resource in address, member:
+            host.run(f"mkctl create resource {resource} --group {group} --wait")
+
+
+def create_table(hosts):
+    has_address = f"ip -oneline address | grep -F {ADDRESSES['pg']}/"
+    primary, = until("a primary", lambda: [host for host in hosts if host.succeeds(has_address)], pause=2)
+    primary.run("runuser -u postgres -- psql -v ON_ERROR_STOP=1", f"""
+        create role shop login password '{PASSWORD}' in role pg_monitor; create database shop owner shop;
+        \\c shop
+        set role shop; create table numbers (n bigint primary key)""")
+
+
+def install(hosts):
+    each(hosts, prepare)
+    form(*hosts)
+    declare_services(hosts[0])
+    create_table(hosts)

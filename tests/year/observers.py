@@ -1,0 +1,104 @@
+"""What is seen beside the clients: the hosts' processes, their power, the colour of the status, and the pager."""
+import json
+import re
+import time
+from contextlib import suppress
+from datetime import datetime
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import status
+from installation import PAGER
+from services.lab import Failure
+from verdict import Sighting
+
+# Only a primary has a WAL writer.
+COMMAND_LINES = re.compile(
+    rb"(?P<site>/usr/sbin/apache2\0-k\0start)|(?P<shop>/busybox\0httpd)|(?P<ledger>/opt/ledger-\d+/busybox\0httpd)"
+    rb"|(?P<pg>postgres: .*walwriter)")
+
+
+def services_on(host):
+    found = set()
+    for process in host.processes():
+        with suppress(OSError), open(f"/proc/{process}/cmdline", "rb", buffering=0) as file:
+            match = COMMAND_LINES.match(file.read(80))
+            if match:
+                found.add(match.lastgroup)
+    return found
+
+
+class Processes:
+    def __init__(self, hosts, note):
+        self.hosts = hosts
+        self.note = note
+        self.running = {}
+        self.twice = []
+
+    def look(self):
+        first, second = self.hosts
+        running = {host: services_on(host) for host in self.hosts}
+        if running != self.running:
+            self.note("; ".join(f"{host} runs {' '.join(sorted(running[host])) or 'nothing'}" for host in running))
+        self.running = running
+        for service in running[first] & running[second]:
+            # It may have moved between the two looks.
+            if service in services_on(first):
+                self.twice.append(Sighting(time.time(), service))
+
+
+class Power:
+    def __init__(self, hosts, note):
+        self.known = dict.fromkeys(hosts, 0)
+        self.note = note
+        self.cuts = []
+
+    def look(self):
+        for host, known in self.known.items():
+            for end in host.boot_ends[known:]:
+                self.known[host] += 1
+                self.note(f"{host} is down: {end}")
+                if end == "power cut":
+                    self.cuts.append(Sighting(time.time(), host.name))
+
+
+class Colour:
+    """Reads the status while a client waits. Old warnings do not count, or one forgotten failure would hide all."""
+
+    def __init__(self, clients):
+        self.clients = clients
+        self.old_warnings = set()
+        self.green = []
+
+    def look(self, host):
+        if any(client.is_waiting and time.time() - client.served > 3 for client in self.clients):
+            with suppress(Failure):
+                shown = status.read(host)
+                if not status.is_critical(shown) and status.warnings(shown) <= self.old_warnings:
+                    self.green.append(Sighting(datetime.fromisoformat(shown["time"]).timestamp(), host.name))
+
+
+class Pager(HTTPServer):
+    """Receives the critical notifications."""
+
+    class Request(BaseHTTPRequestHandler):
+        timeout = 5
+
+        def do_POST(self):
+            self.server.receive(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
+            self.send_response_only(204)
+            self.end_headers()
+
+    def __init__(self, note):
+        super().__init__(PAGER, self.Request)
+        self.note = note
+        self.pages = []
+
+    def server_bind(self):
+        """Does without a name server, which the lab does not have."""
+        self.socket.bind(self.server_address)
+
+    def receive(self, message):
+        self.note(f"the pager shows ({message['state']}): {message['summary']}")
+        if status.means(message["state"], "open"):
+            # A message can be delivered long after it was written.
+            self.pages.append(Sighting(datetime.fromisoformat(message["time"]).timestamp(), message["summary"]))
