@@ -114,14 +114,14 @@ class Pair:
     def find_unrest(self):
         yield from (f"{host} is off" for host in self.hosts if not host.is_on)
         yield from (f"{one.service} does not serve" for one in self.clients if not one.is_steady(STEADY_SECONDS))
+        if not self.writer.has_replica():
+            yield "pg has no synchronous replica"
         warnings = set()
         for host in self.hosts:
             shown = status.read(host)
             self.end_quarantine(host, shown)
             yield from status.unrest(shown)
             warnings |= status.warnings(shown)
-        if not self.writer.has_replica():
-            yield "pg has no synchronous replica"
         self.colour.old_warnings = warnings
 
     def is_whole(self):
