@@ -86,6 +86,12 @@ internal sealed class OcfAgent(
             return AgentTest.Report(tested, result);
         }
 
+        if (operation.Action is ResourceAction.Start or ResourceAction.Monitor && result.ExitCode == OcfExitCode.Success
+            && ServiceAddress.Of(name, operation.Parameters) is { } address)
+        {
+            NetworkdOverride.Write(address);
+        }
+
         return Judge(operation, CrashedPrimary.Judge(type, operation, OcfOutcome.Of(operation, result))) with
         {
             Attributes = cluster.Attributes.Since(began),
