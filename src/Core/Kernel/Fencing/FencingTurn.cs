@@ -36,6 +36,13 @@ internal sealed class FencingTurn(
     private bool _hasWaited;
     private TimeSpan _askedAt;
 
+    /// <summary>The devices of a level whose answer is overdue; null for none.</summary>
+    public string? Overdue(ClusterSnapshot snapshot) => (
+        from asked in _askingSince
+        where Time.Uptime() - asked.Value > FenceRace.LongestAnswer(snapshot, asked.Key)
+            && !_unanswered.Contains(asked.Key)
+        select string.Join(" or ", asked.Key.Devices.Select(step => step.Device))).FirstOrDefault();
+
     /// <summary>How long this node has let the other go first.</summary>
     public TimeSpan Waited { get; private set; }
 

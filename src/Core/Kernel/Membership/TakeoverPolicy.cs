@@ -28,6 +28,8 @@ internal sealed record TakeoverInput(RaftStatus Status, string Self, NodeEvidenc
     /// <summary>Whether it was leaving, and an operator has asked it to stay since the quorum was lost.</summary>
     public bool HasWithdrawnLeave { get; init; }
 
+    public bool BeginsLate => HasRestartedAlone || HasWithdrawnLeave;
+
     /// <summary>Where this node stands with the arbiter.</summary>
     public TwoNodeState Standing { get; init; }
 
@@ -138,7 +140,9 @@ internal static class TakeoverPolicy
     /// <summary>How long the other may fence first, apart from the delays of its devices.</summary>
     public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach)
     {
-        var (snapshot, self, other) = (input.Snapshot, input.Self, input.Other);
+        var snapshot = input.Snapshot;
+        var self = input.Self;
+        var other = input.Other;
         var declared = PriorityFencing.Of(snapshot, self, other);
         if (!MayFenceBack(input))
         {
@@ -146,16 +150,20 @@ internal static class TakeoverPolicy
         }
 
         // Where ARP fails, the two change places: the idle node goes first, and the other after a loser's whole turn.
-        var goesFirst = sign == RivalSign.Frozen
-            || (sign == RivalSign.Gone && reach == DeviceReach.Steady && FenceRace.IsIdleLoser(snapshot, self, other));
+        var goesFirst = (sign, reach) switch
+        {
+            _ when input.Evidence.IsHeard => false,
+            (RivalSign.Gone, DeviceReach.Steady) => FenceRace.IsIdleLoser(snapshot, self, other),
+            _ => sign == RivalSign.Frozen,
+        };
         var goesLast = sign == RivalSign.Gone && FenceRace.IsIdleLoser(snapshot, other, self);
         var mayBeHit = input.HasStoodStill || IsAimedAt(snapshot, self);
-        if (goesFirst && !mayBeHit && !input.Evidence.IsHeard)
+        if (goesFirst && !mayBeHit)
         {
             return TimeSpan.Zero;
         }
 
-        var turn = goesLast || mayBeHit || input.HasRestartedAlone || input.HasWithdrawnLeave
+        var turn = goesLast || mayBeHit || input.BeginsLate
             ? FenceRace.LateWait(snapshot, self, other)
             : FenceRace.ExtraWait(snapshot, self, other);
         var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(snapshot, self, other) : TimeSpan.Zero;

@@ -54,6 +54,7 @@ internal sealed partial class TwoNodeTakeover(
             ? (input.Other,
                 $"it holds the arbiter's lease, and waits {Math.Ceiling(left.TotalSeconds)} s more for the watchdog of {input.Other}")
         : _failure is { } failure ? (input.Other, $"fencing failed: {failure.Problem}")
+        : _lastTurn?.Overdue(input.Snapshot) is { } device ? (input.Other, $"{device} does not answer")
         : null;
 
     /// <summary>Whether this node only waits for the other's watchdog, so that nobody has anything to do.</summary>

@@ -100,16 +100,19 @@ internal sealed partial class ResourceWorker
             return Answer(failure: null, response);
         }
 
-        if (!hasFailed && await runner.FindReplacementAsync(probe, response) is var (declared, running))
+        if (response.Outcome == Outcome.NotRunning)
         {
-            return End(declared, running);
+            return await EndNotFoundAsync(probe, response, hasFailed);
         }
 
-        if (response.Outcome != Outcome.NotRunning)
-        {
-            return End(probe, response);
-        }
+        var replacement = hasFailed ? null : await runner.FindReplacementAsync(probe, response);
+        var (last, found) = replacement ?? (probe, response);
+        return End(last, found);
+    }
 
+    private async Task<Node.V1.ExecuteResponse> EndNotFoundAsync(
+        ActionStep probe, ExecuteResponse response, bool hasFailed)
+    {
         // A failure, or a start or stop that broke off, may have left what no monitor sees.
         var needsStop = (hasFailed || Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop)
             && tracker.Current.IsManagedOn(Name, self.Node);

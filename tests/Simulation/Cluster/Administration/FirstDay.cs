@@ -172,6 +172,8 @@ internal sealed class FirstDay
 
         script.Within(30, () => pair.Serves(pair._serving));
         Expect(pair._site.Services.Stopped is [{ Instance: "web" }]);
+        script.Within(15, () => Status(pair._serving).Problems
+            .Any(problem => problem.Remedy.Contains("mkctl fence confirm", StringComparison.Ordinal)));
         script.Repair(pair._idle);
         script.Throughout(30, () => pair.Serves(pair._serving));
         Expect(pair._commands.Call(pair._site.Leader!, new MoveRequest { Resource = "shop" }));
