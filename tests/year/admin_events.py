@@ -147,4 +147,4 @@ def standby(pair, host):
 def patch(pair, host):
     pair.lift_bans()
     with host.ending_its_boot():
-        pair.do(host.other, f"mkctl node patch --node {host} --allow-warnings -- dpkg --install /srv/libssl.deb")
+        pair.do(host.other, f"mkctl node patch --node {host} --allow-warnings --yes -- dpkg --install /srv/libssl.deb")

@@ -89,7 +89,7 @@ def service_switch(pair, host):
         sleep(15)
 
 
-@event(interrupts=EVERY_SERVICE, often=0, expected={"power": "a host whose ports return late is fenced"})
+@event(interrupts=EVERY_SERVICE, often=0)
 def both_switches(pair, host):
     """They restart together, and the ports of one host return 12 s after the others."""
     with host.unplugged(SERVICE, ADMIN):

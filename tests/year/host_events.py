@@ -1,7 +1,7 @@
 """What a host does by itself."""
 from time import sleep
 
-from event import A_FAILOVER, event
+from event import A_FAILOVER, ITS_SERVICES, event
 from person import LARGE_FILE
 from waiting import until
 
@@ -44,6 +44,15 @@ def docker_upgrade(pair, host):
 def networkd_restart(pair, host):
     pair.do(host, "systemctl restart systemd-networkd")
     pair.let_monitors_run()
+
+
+@event(on="site", interrupts={ITS_SERVICES: 1}, seconds=5, planned=True)
+def networkd_drops_addresses(pair, host):
+    """Without the tutorial's setting, a restart removes the services' addresses, and the cluster puts them back."""
+    setting = "/run/systemd/network/service.network.d/default.conf"
+    host.write(setting, "[Network]\nKeepConfiguration=no\n")
+    networkd_restart(pair, host)
+    pair.do(host, f"rm {setting}; systemctl restart systemd-networkd")
 
 
 @event(on="site", planned=True, side=True, often=2)

@@ -23,8 +23,12 @@ MEMBERS = {
 def prepare(host):
     host.run("systemctl is-system-running --wait || :")
     for network, subnet in SUBNETS.items():
-        host.write(f"/etc/systemd/network/{network}.network",
-                   f"[Match]\nName={network}\n[Network]\nAddress={subnet}.{host.number}/24\nLinkLocalAddressing=no\n")
+        host.write(f"/etc/systemd/network/{network}.network", f"""[Match]
+            Name={network}
+            [Network]
+            Address={subnet}.{host.number}/24
+            LinkLocalAddressing=no
+            KeepConfiguration=static\n""")
     host.run("""ip address flush scope global; ip link set hb1 down; : >/etc/lab-network
         systemctl enable systemd-networkd; systemctl restart systemd-networkd systemd-networkd-wait-online""")
     host.write(LEDGER_AGENT, (FILES / "ledger").read_text(), 755)
