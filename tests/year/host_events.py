@@ -8,6 +8,11 @@ from waiting import until
 OUR_DAEMONS = "$(systemctl list-units --quiet --plain --state=running 'microkernel*' | cut -d' ' -f1 | grep -v @)"
 
 
+def systemctl(pair, host, words):
+    """An overlapping update makes systemd execute itself again. That ends the wait for a job, but not the job."""
+    pair.do(host, f'said=$(systemctl {words} 2>&1) || {{ echo "$said"; [[ $said = *"Connection reset"* ]]; }}')
+
+
 @event(planned=True, side=True, often=3)
 def security_update(pair, host):
     pair.do(host, "NEEDRESTART_MODE=a apt-get install -qq -o Dpkg::Use-Pty=0 --reinstall /srv/libssl.deb")
@@ -16,7 +21,7 @@ def security_update(pair, host):
 
 @event(planned=True, often=2)
 def our_daemons_restart(pair, host):
-    pair.do(host, f"systemctl restart {OUR_DAEMONS}")
+    systemctl(pair, host, f"restart {OUR_DAEMONS}")
     pair.let_monitors_run()
 
 
@@ -31,13 +36,15 @@ def restart_with_slow_unit(pair, host):
 
 @event(on="shop", interrupts={"shop": 1}, unnoticed=16, often=2)
 def docker_restart(pair, host):
-    pair.do(host, "systemctl restart docker")
+    systemctl(pair, host, "restart docker")
 
 
 @event(on="shop", interrupts={"shop": 1}, unnoticed=16)
 def docker_upgrade(pair, host):
     """The daemon is away for longer than the interval of a monitor."""
-    pair.do(host, "systemctl stop docker.socket docker containerd; sleep 12; systemctl start docker")
+    systemctl(pair, host, "stop docker.socket docker containerd")
+    sleep(12)
+    systemctl(pair, host, "start docker")
 
 
 @event(planned=True, side=True, often=2)
@@ -51,8 +58,9 @@ def networkd_drops_addresses(pair, host):
     """Without the tutorial's setting, a restart removes the services' addresses, and the cluster puts them back."""
     setting = "/run/systemd/network/service.network.d/default.conf"
     host.write(setting, "[Network]\nKeepConfiguration=no\n")
-    networkd_restart(pair, host)
-    pair.do(host, f"rm {setting}; systemctl restart systemd-networkd")
+    pair.do(host, f"systemctl restart systemd-networkd; rm {setting}")
+    pair.let_monitors_run()
+    systemctl(pair, host, "restart systemd-networkd")
 
 
 @event(on="site", planned=True, side=True, often=2)
@@ -92,7 +100,7 @@ def disk_full(pair, host):
     """A job's temporary file takes all space for 30 s. A core that cannot write exits, and its host is fenced."""
     with host.small_disk(free_bytes=50 << 20):
         pair.attempt(host, f"exec 3>{LARGE_FILE}; rm {LARGE_FILE}; "
-                           "for _ in {1..30}; do cat /dev/zero >&3 2>/dev/null || sleep 1; done")
+                           "for _ in {1..30}; do cat /dev/zero >&3 2>/dev/null || sleep 1; done; df /")
 
 
 @event(planned=True, side=True, often=0)

@@ -42,6 +42,7 @@ class Pair:
         keep_doing(self.pager.handle_request, 0)
         installation.install(self.hosts)
         for client in self.clients:
+            client.served = time.time()
             keep_doing(client.ask, PAUSE_SECONDS)
         keep_doing(self.processes.look, 0.5)
         keep_doing(self.power.look, 0.5)
@@ -53,7 +54,7 @@ class Pair:
 
     def note(self, text):
         with open(self.folder / "diary", "a", encoding="utf-8") as diary:
-            diary.write(f"{datetime.now():%T} [{time.monotonic():.1f}] {text}\n")
+            diary.write(f"{datetime.now():%T} {text}\n")
 
     def do(self, host, command):
         """Runs a command that has to succeed."""
