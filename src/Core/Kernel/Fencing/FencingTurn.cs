@@ -1,6 +1,7 @@
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Kernel.Fencing;
@@ -53,7 +54,8 @@ internal sealed class FencingTurn(
     public async Task<(Power Power, string Device, string Reason)> AwaitAsync(
         ClusterSnapshot snapshot, FencingLevelSpec level, bool wasSeenOn, CancellationToken ct)
     {
-        _askingSince.TryAdd(level, Time.Uptime());
+        // The questions of the grace period have then gone unanswered too.
+        _askingSince.TryAdd(level, Time.Uptime() - (wasSeenOn ? TimeSpan.Zero : Defaults.GracePeriod));
         var answer = await AskAsync(snapshot, level, ct);
         if (answer.Power == Power.Unknown)
         {

@@ -137,7 +137,7 @@ internal sealed class FirstDay
         var pair = new FirstDay(script);
         pair.Unplug(pair._serving);
         pair.Unplug(pair._idle);
-        script.Wait(pair.Random.Next(20, 90));
+        script.Wait(pair.Random.Next(14, 90));
 
         pair._boards.Unplugged.Remove(pair.Random.Pick(script.World.Hosts));
         script.Wait(pair.Random.Next(55));
