@@ -161,6 +161,13 @@ internal sealed class Statements(World world)
 
     private void Node(string name, string condition, Dictionary<string, string> options)
     {
+        Dictionary<string, string> avoided = options.Remove("avoided") ? new() { [""] = "is at risk" } : [];
+        if (options.Remove("no-link", out var address))
+        {
+            avoided[address] = "has no link";
+            avoided[NodeObservation.EvenIfRunning(address)] = "has no link";
+        }
+
         world.Nodes[name] = new NodeObservation
         {
             Name = name,
@@ -172,7 +179,7 @@ internal sealed class Statements(World world)
             Unfenced = !options.Remove("shut-out"),
             FenceUnderWay = options.Remove("fencing"),
             FenceRequested = options.Remove("fence-requested"),
-            Avoided = options.Remove("avoided") ? new() { [""] = "is at risk" } : new Dictionary<string, string>(),
+            Avoided = avoided,
             Capacity = options.Remove("memory", out var memory)
                 ? new Dictionary<string, int> { ["memory"] = Score(memory) }
                 : new Dictionary<string, int>(),

@@ -7,6 +7,9 @@ namespace Microkernel.Kernel.Attributes;
 /// <summary>What drivers and sidecars have found against a resource taking over on a node (ADR 0063). Pure.</summary>
 internal static class TakeoverObstacles
 {
+    /// <summary>By this code a driver says that clients cannot reach a resource there, so it should leave.</summary>
+    public const string NoLink = "MK-NO-LINK";
+
     /// <summary>Those that concern the present definitions, by node. A driver withdraws its own.</summary>
     public static ILookup<string, TakeoverObstacle> Of(ClusterSnapshot snapshot) =>
         snapshot.Obstacles.Values.SelectMany(found => found.Obstacles)

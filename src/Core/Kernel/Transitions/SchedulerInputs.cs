@@ -91,6 +91,11 @@ internal sealed class SchedulerInputs
     {
         var avoided = obstacles.DistinctBy(obstacle => obstacle.Resource)
             .ToDictionary(obstacle => obstacle.Resource, obstacle => $"cannot take it over: {obstacle.Reason}");
+        foreach (var obstacle in obstacles.Where(obstacle => obstacle.Code == TakeoverObstacles.NoLink))
+        {
+            avoided[NodeObservation.EvenIfRunning(obstacle.Resource)] = $"cannot serve it: {obstacle.Reason}";
+        }
+
         if (LateRequests.MayHit(snapshot, node))
         {
             avoided[""] = LateRequests.Reason;

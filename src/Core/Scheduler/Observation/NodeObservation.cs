@@ -58,6 +58,9 @@ public sealed record NodeObservation
     /// <summary>Gets what was seen of resources there, at most one for each; their order does not matter. A resource
     /// that is left out has not been probed there.</summary>
     public IReadOnlyList<ResourceObservation> Resources { get; init; } = [];
+
+    /// <summary>Returns the key in <see cref="Avoided"/> that counts even while the resource runs there.</summary>
+    public static string EvenIfRunning(string resource) => $"running:{resource}";
 }
 
 /// <summary>The state of a node.</summary>

@@ -1,4 +1,5 @@
 using Microkernel.Model;
+using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Placing.Search;
 using Microkernel.Scheduling.Reporting;
 using Microkernel.Scheduling.State;
@@ -7,7 +8,8 @@ namespace Microkernel.Scheduling.Placing;
 
 /// <summary>
 /// Lowers the score of nodes that are a bad place to move to. It bans no node, and drives nothing away: a node is not
-/// avoided by what runs there, is asked to move there, or must be with something that does.
+/// avoided by what runs there, is asked to move there, or must be with something that does. The exception is a
+/// resource that is of no use where it runs, while another node has nothing against it.
 /// </summary>
 internal sealed class Avoidance
 {
@@ -35,8 +37,15 @@ internal sealed class Avoidance
     public string? Why(Instance instance, int node)
     {
         var avoided = _state.Nodes[node].Seen.Avoided;
+        var name = instance.Declared.Name;
+        if (_doubted.Has(node) && avoided.TryGetValue(NodeObservation.EvenIfRunning(name), out var why)
+            && _state.Usable.Meets(_state.Where(other => !other.Seen.Avoided.ContainsKey(name))))
+        {
+            return why;
+        }
+
         return _doubted.Has(node) && !_settled[_together.Find(instance.Resource.Index)].Has(node)
-            ? avoided.GetValueOrDefault(instance.Declared.Name) ?? avoided.GetValueOrDefault("")
+            ? avoided.GetValueOrDefault(name) ?? avoided.GetValueOrDefault("")
             : null;
     }
 

@@ -75,6 +75,10 @@ internal sealed partial class HostChecker : IDisposable
                 var found = _resources.Find(name) is { } resource ? await _check.CheckAsync(resource, ended) : new();
                 _state.PublishEvenIfEmpty(ResourceObstacle.Attribute(name, found.Obstacle));
                 _state.PublishEvenIfEmpty(new() { Name = $"boot:{name}", Value = found.BootRemedy ?? "" });
+                if (found.Attribute is { } attribute)
+                {
+                    _state.PublishEvenIfEmpty(attribute);
+                }
             }
             catch (Exception e) when (!ended.IsCancellationRequested)
             {

@@ -23,4 +23,8 @@ public sealed record CheckedResource(string Name, string Agent, AgentParameters 
 /// <summary>What a check has found for one resource.</summary>
 /// <param name="Obstacle">Why it cannot take over here; null if nothing is known against that.</param>
 /// <param name="BootRemedy">How to keep this host from starting it at boot; null if the host does not.</param>
-public sealed record HostFindings(ResourceObstacle? Obstacle = null, string? BootRemedy = null);
+public sealed record HostFindings(ResourceObstacle? Obstacle = null, string? BootRemedy = null)
+{
+    /// <summary>A further attribute to set or withdraw, such as that of a <see cref="ResourceProblem"/>.</summary>
+    public V1.AttributeChange? Attribute { get; init; }
+}

@@ -61,6 +61,7 @@ public static class Headlines
         ["MK-NODE-LEFT"] = "% is out of service",
         ["MK-NODE-OFFLINE"] = "% is offline",
         ["MK-NODE-QUARANTINED"] = "% is in quarantine",
+        ["MK-NO-LINK"] = "% has no link",
         ["MK-OLD-LIBRARIES"] = "% has services that use old libraries",
         ["MK-NODE-SUSPECT"] = "% is silent",
         ["MK-NODE-UNCLEAN"] = "% is lost and not yet fenced",

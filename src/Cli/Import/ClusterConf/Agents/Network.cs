@@ -24,14 +24,11 @@ internal static class Network
             .Without("disable_rdisc", "nothing starts rdisc");
         if (Flags.IsYes(element.Definition.Find("monitor_link")?.Value))
         {
-            resource.Changed(
-                "monitor_link",
-                "IPaddr2 sees whether the address is there, not whether the link is up; an ocf:heartbeat:ethmonitor"
-                    + " resource watches links");
+            resource.Same("monitor_link", "an address leaves a host without a link, if another host has one");
         }
         else
         {
-            resource.Same("monitor_link", "IPaddr2 does not look at the link");
+            resource.Changed("monitor_link", "an address always leaves a host without a link, if another host has one");
         }
     }
 }

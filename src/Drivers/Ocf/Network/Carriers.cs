@@ -1,0 +1,69 @@
+using Microkernel.Driver;
+
+namespace Microkernel.Drivers.Ocf;
+
+/// <summary>Judges links by their carrier and its recent past. Each is to be asked about every second.</summary>
+/// <param name="time">The clock.</param>
+/// <param name="folder">The kernel's folder of interfaces.</param>
+internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/net")
+{
+    /// <summary>The core moves a running resource away from an obstacle with this code.</summary>
+    public const string Unreachable = "MK-NO-LINK";
+
+    private const string Unsteady = "MK-LINK-UNSTEADY";
+
+    /// <summary>When a switch restarts, all hosts must have reported their loss before an address leaves one.</summary>
+    private static readonly TimeSpan DownAfter = TimeSpan.FromSeconds(4);
+
+    /// <summary>A classic spanning tree blocks a port for 30 s after its link has returned.</summary>
+    private static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(45);
+
+    private readonly Dictionary<string, (bool IsUp, long? Since)> _seen = [];
+
+    /// <summary>Returns why an address should not be on a link; null if nothing is known against that.</summary>
+    public ResourceObstacle? Against(string link)
+    {
+        if (HasCarrier(link) is not { } isUp)
+        {
+            _seen.Remove(link);
+            return null;
+        }
+
+        var last = _seen.GetValueOrDefault(link, (IsUp: true, Since: null));
+        var since = last.IsUp == isUp ? last.Since : time.GetTimestamp();
+        _seen[link] = (isUp, since);
+        var age = since is { } changed ? time.GetElapsedTime(changed) : TimeSpan.MaxValue;
+        if (!isUp)
+        {
+            return new(age < DownAfter ? Unsteady : Unreachable, $"{link} has no link");
+        }
+
+        return age < SteadyAfter
+            ? new(Unsteady, $"the link of {link} returned less than {SteadyAfter.TotalSeconds} s ago")
+            : null;
+    }
+
+    /// <summary>Returns null for an interface that a start may yet create, switch on or give its first port.</summary>
+    private bool? HasCarrier(string link)
+    {
+        const int SwitchedOn = 1;
+        try
+        {
+            // Interfaces that cannot detect a link, such as tunnels, are "unknown" while they are up.
+            if (Read("operstate") is "up" or "unknown")
+            {
+                return true;
+            }
+
+            var ports = $"{folder}/{link}/brif";
+            var isUnused = (Convert.ToInt32(Read("flags"), 16) & SwitchedOn) == 0 && !_seen.ContainsKey(link);
+            return isUnused || (Directory.Exists(ports) && Directory.GetFileSystemEntries(ports) is []) ? null : false;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+
+        string Read(string file) => File.ReadAllText($"{folder}/{link}/{file}").Trim();
+    }
+}

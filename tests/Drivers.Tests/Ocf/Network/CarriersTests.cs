@@ -1,0 +1,40 @@
+namespace Microkernel.Drivers.Ocf.Tests.Network;
+
+public sealed class CarriersTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+    private readonly ManualTime _time = new();
+    private readonly Carriers _carriers;
+
+    public CarriersTests() => _carriers = new(_time, _folder.Path);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void Link_LostAndBack_DrivesAwayAfterFourSecondsAndCountsAfter45()
+    {
+        Assert.Null(After(0, "up"));
+        Assert.Equal("MK-LINK-UNSTEADY", After(1, "down"));
+        Assert.Equal("MK-NO-LINK", After(4, "down"));
+        Assert.Equal("MK-LINK-UNSTEADY", After(1, "up"));
+        Assert.Equal("MK-LINK-UNSTEADY", After(44, "up"));
+        Assert.Null(After(1, "up"));
+    }
+
+    [Fact]
+    public void Interface_ThatAStartMayYetBringUp_IsNoObstacle()
+    {
+        Assert.Null(_carriers.Against("eth0"));
+        Assert.Null(After(0, "down", flags: "0x1002"));
+        Directory.CreateDirectory(_folder.File("eth0/brif"));
+        Assert.Null(After(0, "down"));
+    }
+
+    private string? After(int seconds, string state, string flags = "0x1003")
+    {
+        _time.Advance(TimeSpan.FromSeconds(seconds));
+        _folder.Script("eth0/operstate", state);
+        _folder.Script("eth0/flags", flags);
+        return _carriers.Against("eth0")?.Code;
+    }
+}
