@@ -176,6 +176,7 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
             Level = level.Name(),
             DeviceIndex = (uint)index,
             Revision = _revision,
+            ReuseAnswer = drill.Periodic || drill.ReuseAnswers || drill.Preview,
         };
         var declared = EffectiveFenceDevice.Of(device.FenceDevice);
         try
@@ -185,19 +186,8 @@ internal sealed class ClusterQueries(CoreClients core, AnswerCache answers, RunD
                 $"device {node} {level.Name()} {index} {level.Metadata.Revision} {device.Metadata.Revision} {_secrets}",
                 // Many devices allow a single session.
                 ("device " + device.Name(), AtOnce: 1),
-                // As often as a fencing tries: the device may have been busy with the leader's own check.
-                async () =>
-                {
-                    for (var attempt = 1; ; attempt++)
-                    {
-                        var answer = await core.Drills.CheckFenceStepAsync(
-                            request, Options.WithDeadline(DateTime.UtcNow + CallTimeout + declared.Timeout));
-                        if (answer.Answer != Answer.Failed || attempt >= declared.Attempts)
-                        {
-                            return answer;
-                        }
-                    }
-                },
+                async () => await core.Drills.CheckFenceStepAsync(
+                    request, Options.WithDeadline(DateTime.UtcNow + CallTimeout + declared.Timeout)),
                 answer => answer.Answer == Answer.On, ct);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)

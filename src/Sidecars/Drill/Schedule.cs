@@ -102,7 +102,7 @@ internal sealed partial class Schedule(
         }
 
         var answer = await core.Drills.RunDrillAsync(
-            new RunDrillRequest { Node = session.Node, ReuseAnswers = !isOld },
+            new RunDrillRequest { Node = session.Node, ReuseAnswers = !isOld, Periodic = true },
             deadline: DateTime.UtcNow + DrillTimeout, cancellationToken: ct);
         var summary = answer.Report.Summary();
         if (summary != _lastSummary)

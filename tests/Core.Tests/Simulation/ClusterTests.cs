@@ -109,6 +109,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Boards")]
     [InlineData("WaysBack")]
     [InlineData("Pauses")]
+    [InlineData("DeviceChecks")]
     [InlineData("Watchdogs")]
     [InlineData("Shutdowns")]
     [InlineData("FailingCores")]

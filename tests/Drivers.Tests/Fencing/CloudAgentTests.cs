@@ -91,12 +91,31 @@ public sealed class CloudAgentTests : IDisposable
         Assert.Equal(verdict != FenceVerdict.Refused, File.Exists(_folder.File("calls")));
     }
 
+    [Theory]
+    [InlineData(0, FenceVerdict.Refused)]
+    [InlineData(1, FenceVerdict.NotVerified)]
+    public async Task Redfish_Status_ListsTheSystemsOnlyIfTheAgentCouldLogIn(int exitCode, FenceVerdict verdict)
+    {
+        using var controller = new RedfishController(systems: 2);
+
+        var status = await RunAsync(
+            FenceAction.Status, "fence_redfish", $"*) exit {exitCode};;", ("ip", controller.Address),
+            ("ssl_insecure", "1"));
+
+        Assert.Equal(verdict, status.Verdict);
+        Assert.Equal(exitCode == 0, controller.WasAsked);
+    }
+
     private static string Fail(string error) =>
         $"PYTHONPATH=/usr/share/fence exec /usr/bin/python3 -Bc 'import fencing; fencing.fail(fencing.{error})'";
 
     private string[] Calls() => File.ReadAllLines(_folder.File("calls"));
 
-    private async Task<FenceResponse> OffAsync(string agent, string cases, params (string, string)[] parameters)
+    private Task<FenceResponse> OffAsync(string agent, string cases, params (string, string)[] parameters) =>
+        RunAsync(FenceAction.Off, agent, cases, parameters);
+
+    private async Task<FenceResponse> RunAsync(
+        FenceAction action, string agent, string cases, params (string, string)[] parameters)
     {
         _folder.Script(agent, $"""
             #!/bin/sh
@@ -118,6 +137,6 @@ public sealed class CloudAgentTests : IDisposable
             }));
         await driver.GreetAsync();
         await driver.ActivateAsync(1);
-        return await driver.FenceAsync($"fence:{agent}", FenceAction.Off, parameters);
+        return await driver.FenceAsync($"fence:{agent}", action, parameters);
     }
 }

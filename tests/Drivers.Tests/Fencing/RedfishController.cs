@@ -21,6 +21,8 @@ internal sealed class RedfishController : IDisposable
 
     public string Address => $"{_listener.LocalEndpoint}";
 
+    public bool WasAsked { get; private set; }
+
     public void Dispose() => _listener.Dispose();
 
     private async Task AnswerAsync(string body)
@@ -29,6 +31,7 @@ internal sealed class RedfishController : IDisposable
         using var certificate = new CertificateRequest("CN=bmc", key, HashAlgorithmName.SHA256)
             .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UtcNow.AddDays(1));
         using var client = await _listener.AcceptTcpClientAsync();
+        WasAsked = true;
         await using var stream = new SslStream(client.GetStream());
         await stream.AuthenticateAsServerAsync(certificate);
         await stream.ReadAtLeastAsync(new byte[4096], 1);

@@ -28,6 +28,7 @@ public sealed class SiteScriptTests : IDisposable
         var answer = await driver.FenceAsync("fence:fence_site", action, ("machine", "n2"));
 
         Assert.False(answer.Succeeded || IsOff);
+        Assert.True(answer.OnlyToFence);
         Assert.Contains("action=metadata", answer.Reason, StringComparison.Ordinal);
     }
 

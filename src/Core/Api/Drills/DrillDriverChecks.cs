@@ -1,10 +1,7 @@
-using System.Collections.Concurrent;
-using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Objects;
-using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Drivers;
@@ -20,26 +17,13 @@ using Object = Microkernel.V1.Object;
 namespace Microkernel.Api.Drills;
 
 /// <summary>
-/// Runs a drill's checks of agents and fence devices on this node's drivers. They need secrets, which the sidecar never
-/// sees. It runs on the kernel's context.
+/// Runs a drill's checks of agents on this node's drivers, since they need secrets that the sidecar never sees, and
+/// gets the leader's checks of fence devices. It runs on the kernel's context.
 /// </summary>
 internal sealed class DrillDriverChecks(
-    DriverRegistry drivers, AgentChecker agents, NodeAgentCatalogue catalogue, FenceDeviceClient deviceClient,
-    FenceTargetCheck targets, ActionThrottle throttle, ClusterTracker tracker, KernelContext kernel, NodeIdentity self,
-    TimeProvider time)
+    DriverRegistry drivers, AgentChecker agents, DeviceCheck check, DeviceProbe probe, INodeClients nodes,
+    ActionThrottle throttle, ClusterTracker tracker, KernelContext kernel, NodeIdentity self)
 {
-    /// <summary>How the fencing driver refuses to ask a script that may ignore the action.</summary>
-    private const string OnlyToFence = "is run only to fence";
-
-    /// <summary>The leader checks a new device within a second.</summary>
-    private static readonly TimeSpan FirstCheckTimeout = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>
-    /// The agent of each device and, where that was changed, the time of the check that was of the one before.
-    /// </summary>
-    private readonly ConcurrentDictionary<string, (string Agent, Timestamp? Outdated)> _seen = new();
-
     public async Task<CheckAgentResponse> AskAgentAsync(CheckAgentRequest request, CancellationToken ct)
     {
         var snapshot = await tracker.WaitForAsync(request.Revision, ct);
@@ -70,110 +54,58 @@ internal sealed class DrillDriverChecks(
     public async Task<CheckFenceStepResponse> AskDeviceAsync(CheckFenceStepRequest request, CancellationToken ct)
     {
         var snapshot = await tracker.WaitForAsync(request.Revision, ct);
-        var level = snapshot.Find(Object.SpecOneofCase.FencingLevel, request.Level)?.FencingLevel;
-        if (level is null || request.DeviceIndex >= level.Devices.Count)
-        {
-            throw NotFound($"device {request.DeviceIndex} of level {request.Level}");
-        }
-
-        if (FenceTargetCheck.MustWait(snapshot))
+        var target = CheckTarget.Of(snapshot, request.Level, request.DeviceIndex);
+        if (snapshot.InFlightFencings.Count > 0 || snapshot.Members.Values.Any(one => one.State == MemberState.Unclean))
         {
             throw CallErrors.Precondition("a node is being fenced");
         }
 
-        var step = level.Devices[(int)request.DeviceIndex];
-        if (WatchdogFence.IsDevice(snapshot, step.Device))
+        if (WatchdogFence.IsDevice(snapshot, target.Device))
         {
-            var report = snapshot.Reports.GetValueOrDefault(level.Node);
+            var report = snapshot.Reports.GetValueOrDefault(target.Node);
             var flaw = report is null or { Watchdog: null, WatchdogSuspension: 0 }
                 ? "it has no armed watchdog"
-                : WatchdogTrust.Flaw(snapshot, step.Device, level.Node);
+                : WatchdogTrust.Flaw(snapshot, target.Device, target.Node);
             return flaw is null ? Of(Answer.On) : Of(Answer.Failed, flaw);
         }
 
-        if (!deviceClient.IsAvailable)
+        if (drivers.Active(Driver.V1.Capability.Fencing) is null)
         {
             return Of(Answer.NoDriver);
         }
 
-        // Even the question for its description runs a script. The leader's check has found out already whether that is
-        // safe.
-        var agent = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)!.FenceDevice.Agent;
-        if (await LeadersCheckAsync(step.Device, agent, ct) is not { } check)
-        {
-            return Of(Answer.Unspecified, "the leader has not checked its agent yet");
-        }
+        var result = snapshot.Leader?.Node is { } leader && leader != self.Node
+            ? await AskLeaderAsync(leader, target, request, ct)
+            : await check.GetAsync(target, self.Node, request.ReuseAnswer, ct);
+        return Of(result.Answer, result.Reason);
+    }
 
-        if (check.Reason.Contains(OnlyToFence, StringComparison.Ordinal))
-        {
-            return Of(Answer.OnlyToFence);
-        }
-
+    private async Task<AskDeviceResponse> AskLeaderAsync(
+        string leader, CheckTarget target, CheckFenceStepRequest question, CancellationToken ct)
+    {
         try
         {
-            if (!await HasStatusAsync(agent, ct))
+            var request = new GetDeviceCheckRequest { Question = new(question) { Node = self.Node } };
+            return (await nodes.For(leader).GetDeviceCheckAsync(request, cancellationToken: ct)).Result;
+        }
+        catch (KeyNotFoundException)
+        {
+            return new AskDeviceResponse { Reason = $"the leader {leader} is no longer a member" };
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented)
+        {
+            // A leader of an earlier version keeps no answers, but has found out whether the agent is safe to run.
+            var checks = target.Snapshot.DeviceChecks;
+            if (checks.RevisionOf(target.Device) < target.DeviceRevision)
             {
-                return Of(Answer.NoStatus);
+                return new AskDeviceResponse { Reason = "the leader has not checked its agent yet" };
             }
 
-            var answer = await deviceClient.UseAsync(
-                snapshot, level.Node, step, FenceAction.Status, Guid.NewGuid().ToString("N"), null, ct);
-            // What a drill reports must not wait for the leader's next check.
-            if (answer.HasPowered && answer.Powered == FenceTrust.IsLost(snapshot, level.Node, step))
-            {
-                await targets.RunAsync(snapshot, level.Node, step, ct);
-            }
-
-            return Of(answer);
-        }
-        catch (RpcException e) when (!ct.IsCancellationRequested)
-        {
-            return Of(Answer.Failed, e.Status.Detail);
+            return DeviceProbe.SaysOnlyToFence(checks[target.Device].Reason)
+                ? new AskDeviceResponse { Answer = Answer.OnlyToFence }
+                : await probe.AskInTurnAsync(target, ct);
         }
     }
-
-    private async Task<DeviceCheckRecord?> LeadersCheckAsync(string device, string agent, CancellationToken ct)
-    {
-        var began = time.GetTimestamp();
-        while (!tracker.Current.DeviceChecks.ContainsKey(device) && time.GetElapsedTime(began) < FirstCheckTimeout)
-        {
-            await Task.Delay(PollInterval, time, ct);
-        }
-
-        var check = tracker.Current.DeviceChecks.GetValueOrDefault(device);
-        var seen = _seen.AddOrUpdate(
-            device, (agent, null), (_, before) => before.Agent == agent ? before : (agent, check?.Time));
-        return Equals(check?.Time, seen.Outdated) ? null : check;
-    }
-
-    private async Task<bool> HasStatusAsync(string agent, CancellationToken ct)
-    {
-        // The "status" of a STONITH plugin is that of the device.
-        if (agent.StartsWith("external/", StringComparison.Ordinal))
-        {
-            return false;
-        }
-
-        try
-        {
-            var actions = (await catalogue.DescribeAsync("fence:" + agent, ct)).Agent.Actions;
-            return actions.Count == 0 || actions.Any(action => action.Name == "status");
-        }
-        catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
-        {
-            // It has no description. The driver knows whether it may be asked.
-            return true;
-        }
-    }
-
-    private static CheckFenceStepResponse Of(Microkernel.Driver.V1.FenceResponse answer) => answer switch
-    {
-        { Succeeded: true, HasPowered: true } => Of(answer.Powered ? Answer.On : Answer.Off),
-        // A refusal without an exit code is the driver's own: it has not run the agent.
-        { Verdict: FenceVerdict.Refused, ExitCode: 0 } =>
-            Of(answer.Reason.Contains(OnlyToFence, StringComparison.Ordinal) ? Answer.OnlyToFence : Answer.NoStatus),
-        _ => Of(Answer.Failed, answer.Reason),
-    };
 
     private static CheckFenceStepResponse Of(Answer answer, string reason = "") =>
         new() { Answer = answer, Reason = reason };

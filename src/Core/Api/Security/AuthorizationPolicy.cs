@@ -117,6 +117,8 @@ internal static class AuthorizationPolicy
         new("/microkernel.node.v1.NodeService/Execute", Nodes),
         new("/microkernel.node.v1.NodeService/Shoot", Nodes),
         new("/microkernel.node.v1.NodeService/Check", Nodes),
+        new("/microkernel.node.v1.NodeService/AskDevice", Nodes),
+        new("/microkernel.node.v1.NodeService/GetDeviceCheck", Nodes),
         new("/microkernel.node.v1.TrustService/PutDataKeys", Nodes),
         new("/microkernel.node.v1.TrustService/CompareHistory", Named, Anyone: true),
         new("/microkernel.node.v1.TrustService/GetDataKeys", Nodes),

@@ -13,7 +13,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Receives the actions that the leader dispatches to this node.</summary>
 internal sealed class NodeServiceImpl(
     LocalNode node, ClusterTracker tracker, FenceDeviceDispatcher devices, TermGuard terms, IQuorum quorum,
-    PeerTable peers, KernelContext kernel) : NodeService.NodeServiceBase
+    PeerTable peers, DeviceProbe probe, DeviceCheck check, KernelContext kernel) : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
         Microkernel.Node.V1.ExecuteRequest request, ServerCallContext context) =>
@@ -34,6 +34,26 @@ internal sealed class NodeServiceImpl(
 
         // A core whose kernel hangs must not seem to work.
         return kernel.InvokeAsync(() => response);
+    }
+
+    public override async Task<AskDeviceResponse> AskDevice(AskDeviceRequest request, ServerCallContext context)
+    {
+        var snapshot = await tracker.WaitForAsync(request.Revision, context.CancellationToken);
+        var target = CheckTarget.Of(snapshot, request.Level, request.DeviceIndex);
+        return await kernel.InvokeAsync(() => probe.AskInTurnAsync(target, context.CancellationToken));
+    }
+
+    public override async Task<GetDeviceCheckResponse> GetDeviceCheck(
+        GetDeviceCheckRequest request, ServerCallContext context)
+    {
+        var question = request.Question ?? throw CallErrors.Invalid("question: expected a value");
+        var snapshot = await tracker.WaitForAsync(question.Revision, context.CancellationToken);
+        var target = CheckTarget.Of(snapshot, question.Level, question.DeviceIndex);
+        return new GetDeviceCheckResponse
+        {
+            Result = await kernel.InvokeAsync(() =>
+                check.GetAsync(target, question.Node, question.ReuseAnswer, context.CancellationToken)),
+        };
     }
 
     public override async Task<ShootResponse> Shoot(ShootRequest request, ServerCallContext context)

@@ -51,7 +51,6 @@ internal static class KernelServices
         services.AddLeaderController<ArbiterController>();
         services.AddLeaderController<TableTrimmer>();
         services.AddLeaderController<FenceDeviceMonitor>();
-        services.AddLeaderController<FenceTargetMonitor>();
         services.AddLeaderController<HeldNodeMonitor>();
         services.AddLeaderController<LeaderHousekeeping>();
         services.AddLeaderController<GroupMemberEvictor>();
@@ -66,7 +65,8 @@ internal static class KernelServices
             .AddSingleton<FencingLevels>().AddSingleton<InFlightFencing>().AddSingleton<FencingHistory>()
             .AddSingleton<FencingMetrics>().AddSingleton<FencingCoordinator>().AddSingleton<FenceAgentMetadataStore>()
             .AddSingleton<FencingRecorder>().AddSingleton<PowerInquiry>().AddSingleton<SwitchingTimes>()
-            .AddSingleton<FenceTargetCheck>().AddAlias<IReportSource, LateRequests>()
+            .AddSingleton<DeviceCheck>().AddSingleton<DeviceProbe>().AddSingleton<DeviceCheckRecorder>()
+            .AddAlias<IReportSource, LateRequests>()
             .AddSingleton<UnfencedDevices>().AddScoped<Unfencer>().AddAlias<IReportSource, UnfencedDevices>();
         services.AddSingleton<PeerInquiry>().AddAlias<IHeartbeatHandover, HeartbeatConfigurator>()
             .AddAlias<IReportSource, HeartbeatConfigurator>();

@@ -19,11 +19,12 @@ internal sealed class FenceAgentMetadataStore(
 
     /// <summary>Asks this node's driver for an agent, by its name without the class; without an answer nothing
     /// changes.</summary>
-    public async Task LearnAsync(string agent, CancellationToken ct)
+    /// <returns>Its description, which is empty without a driver or the agent; null if the agent gives none.</returns>
+    public async Task<Agent?> LearnAsync(string agent, CancellationToken ct)
     {
         if (drivers.Active(Capability.Fencing) is not { } driver)
         {
-            return;
+            return new Agent();
         }
 
         try
@@ -32,10 +33,12 @@ internal sealed class FenceAgentMetadataStore(
                 new DescribeAgentRequest { Agent = "fence:" + agent }, deadline: time.DeadlineAfter(CallTimeout),
                 cancellationToken: ct);
             await KeepAsync(agent, answer.Agent, ct);
+            return answer.Agent;
         }
-        catch (RpcException) when (!ct.IsCancellationRequested)
+        catch (RpcException e) when (!ct.IsCancellationRequested)
         {
             // It is asked again with the next check of the device.
+            return e.StatusCode is StatusCode.FailedPrecondition or StatusCode.DeadlineExceeded ? null : new Agent();
         }
     }
 

@@ -16,6 +16,8 @@ namespace Microkernel.Kernel.Fencing;
 internal sealed class FenceDeviceClient(
     DriverRegistry drivers, DriverMetrics metrics, SecretVault vault, NodeIdentity self, TimeProvider time)
 {
+    public DeviceSessions Sessions { get; } = new(time);
+
     /// <summary>Whether this node has a fencing driver that acts.</summary>
     public bool IsAvailable => drivers.Active(Capability.Fencing) is not null;
 
@@ -52,9 +54,10 @@ internal sealed class FenceDeviceClient(
         return FenceStepResult.Judge(snapshot, target, step, answer, self.Node, access);
     }
 
-    /// <summary>Asks a device whether it answers.</summary>
-    public Task<FenceResponse> CheckAsync(ClusterSnapshot snapshot, string device, CancellationToken ct) => UseAsync(
-        snapshot, "", new FencingStep { Device = device }, FenceAction.Monitor, Guid.NewGuid().ToString("N"), null, ct);
+    /// <summary>Puts a question for a check, which has its session already. The agent ends with the call.</summary>
+    public Task<FenceResponse> CheckAsync(
+        ClusterSnapshot snapshot, string node, FencingStep step, FenceAction question, CancellationToken ct) =>
+        RunAsync(snapshot, node, step, question, Guid.NewGuid().ToString("N"), null, limit: null, expires: true, ct);
 
     /// <summary>Asks a device for a node's power state; with the reason if that stays unknown.</summary>
     public async Task<(Power Power, string Reason)> AskAsync(
@@ -87,6 +90,14 @@ internal sealed class FenceDeviceClient(
     public async Task<FenceResponse> UseAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
         FencingToken? token, CancellationToken ct, TimeSpan? limit = null, bool expires = false)
+    {
+        using var session = await Sessions.ClaimAsync(DeviceAddress.Of(snapshot, target, step));
+        return await RunAsync(snapshot, target, step, action, operationId, token, limit, expires, ct);
+    }
+
+    private async Task<FenceResponse> RunAsync(
+        ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
+        FencingToken? token, TimeSpan? limit, bool expires, CancellationToken ct)
     {
         using var lease = await drivers.UseAsync(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)

@@ -86,6 +86,7 @@ internal sealed class FenceDeviceDispatcher(
     private async Task<ShootResponse> SendAsync(
         ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, CancellationToken ct)
     {
+        using var session = await deviceClient.Sessions.ClaimAsync(DeviceAddress.Of(snapshot, request.Target, step));
         var timeout = FencingTimeouts.Of(snapshot, step).Timeout + FencingTimeouts.AnswerMargin
             + FencingTimeouts.RelayMargin;
         return by is null ? new ShootResponse { Reason = "no node with a fencing driver is online" }
@@ -98,7 +99,7 @@ internal sealed class FenceDeviceDispatcher(
         .Select(member => member.Key).OrderByDescending(node => CanFence(snapshot, node))
         .ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
 
-    private static bool CanFence(ClusterSnapshot snapshot, string node) =>
+    public static bool CanFence(ClusterSnapshot snapshot, string node) =>
         snapshot.Reports.GetValueOrDefault(node)?.Drivers.Any(driver =>
             driver.State == (int)Microkernel.V1.DriverState.Active
             && driver.Capabilities.Contains((int)Capability.Fencing)) == true;

@@ -25,29 +25,14 @@ internal sealed class FenceAgent(
             var traits = await program.TraitsAsync(operation.Timeout, cancellationToken);
             if (Refusal(operation.Action, traits) is { } refusal)
             {
-                return new FenceResult(false, FenceVerdict.Refused, refusal);
+                return new FenceResult(false, FenceVerdict.Refused, refusal) { OnlyToFence = !traits.KnowsActions };
             }
 
             var parameters = Parameters(operation, traits);
-            if (name == RedfishSystems.Agent && await redfish.FindAmbiguityAsync(
-                parameters, operation.Action != FenceAction.Status, cancellationToken) is { } ambiguity)
-            {
-                return new FenceResult(false, FenceVerdict.Refused, ambiguity);
-            }
-
-            var attempt = new FenceAttempt(program, parameters, operation.Parameters.SecretValues);
-            return traits.Registers && operation.Action is not (FenceAction.Monitor or FenceAction.List)
-                ? await RegisteringAsync(operation, attempt, parameters, cancellationToken)
-                : operation.Action switch
-                {
-                    FenceAction.Off => await OffAsync(attempt, traits, operation.Timeout, cancellationToken),
-                    FenceAction.Reboot => await RebootAsync(attempt, traits, operation.Timeout, cancellationToken),
-                    FenceAction.On => await OnAsync(attempt, traits, cancellationToken),
-                    FenceAction.Status => Status(await attempt.RunAsync("status", cancellationToken)),
-                    FenceAction.Monitor => Plain(await attempt.RunAsync("monitor", cancellationToken), "monitor"),
-                    FenceAction.List => Ports(await attempt.RunAsync("list", cancellationToken)),
-                    _ => new FenceResult(false, FenceVerdict.Refused, $"no such action: {operation.Action}"),
-                };
+            Task<FenceResult> RunAsync() => ActAsync(operation, traits, parameters, cancellationToken);
+            return name == RedfishSystems.Agent
+                ? await redfish.GuardAsync(operation.Action, parameters, RunAsync, cancellationToken)
+                : await RunAsync();
         }
         catch (Exception e) when (e is ToolStartException or AgentMetadataException)
         {
@@ -55,9 +40,28 @@ internal sealed class FenceAgent(
         }
     }
 
+    private async Task<FenceResult> ActAsync(
+        FenceOperation operation, FenceTraits traits, Dictionary<string, string> parameters, CancellationToken deadline)
+    {
+        var attempt = new FenceAttempt(program, parameters, operation.Parameters.SecretValues);
+        return traits.Registers && operation.Action is not (FenceAction.Monitor or FenceAction.List)
+            ? await RegisteringAsync(operation, attempt, parameters, deadline)
+            : operation.Action switch
+            {
+                FenceAction.Off => await OffAsync(attempt, traits, operation.Timeout, deadline),
+                FenceAction.Reboot => await RebootAsync(attempt, traits, operation.Timeout, deadline),
+                FenceAction.On => await OnAsync(attempt, traits, deadline),
+                FenceAction.Status => Status(await attempt.RunAsync("status", deadline)),
+                FenceAction.Monitor => Plain(await attempt.RunAsync("monitor", deadline), "monitor"),
+                FenceAction.List => Ports(await attempt.RunAsync("list", deadline)),
+                _ => new FenceResult(false, FenceVerdict.Refused, $"no such action: {operation.Action}"),
+            };
+    }
+
     /// <summary>Says why a question is not put to the agent; null when it is.</summary>
     private string? Refusal(FenceAction action, FenceTraits traits) => action switch
     {
+        // Released cores search for the words "is run only to fence".
         not (FenceAction.Off or FenceAction.Reboot) when !traits.KnowsActions =>
             $"{name} is run only to fence: it may ignore the action and switch a node off whenever it runs. Make it print"
             + $" its description for action=metadata ({traits.Undescribed})",

@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Text;
 using System.Text.Json;
+using Microkernel.Driver;
+using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Fencing.Agents;
 
@@ -14,30 +16,43 @@ internal sealed class RedfishSystems
     public const string Agent = "fence:fence_redfish";
 
     private const int AnswerBytesMax = 1 << 20;
+
+    /// <summary>A controller that never gives its list must not slow down every question.</summary>
+    private const int FailuresMax = 3;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<Uri, string[]> _listed = [];
+    private readonly ConcurrentDictionary<Uri, (string[]? Systems, int Failures)> _listed = [];
 
-    /// <summary>Says why the parameters select no single host; null if they do, or if that is not known.</summary>
-    /// <param name="parameters">Those of the agent.</param>
-    /// <param name="asksAgain">Whether an earlier answer is not enough.</param>
-    /// <param name="ct">Ends the question.</param>
-    public async Task<string?> FindAmbiguityAsync(
-        IReadOnlyDictionary<string, string> parameters, bool asksAgain, CancellationToken ct)
+    /// <summary>Runs an action of the agent, but refuses if the parameters are known to select several hosts.</summary>
+    public async Task<FenceResult> GuardAsync(
+        FenceAction action, IReadOnlyDictionary<string, string> parameters, Func<Task<FenceResult>> run,
+        CancellationToken ct)
     {
         if (ValueOf(parameters, "systems_uri") is not null || AddressOf(parameters) is not { } address)
         {
-            return null;
+            return await run();
         }
 
-        if (asksAgain || !_listed.ContainsKey(address))
+        // A question goes first, so that a wrong password costs one failed login and not two.
+        var answer = action is FenceAction.Status or FenceAction.Monitor ? await run() : null;
+        if (answer is { Succeeded: false })
         {
-            _listed[address] = await ListAsync(address, parameters, ct) ?? _listed.GetValueOrDefault(address, []);
+            return answer;
         }
 
-        return _listed[address] is { Length: > 1 } systems
-            ? $"{address.Host} controls {systems.Length} hosts. Set systems_uri to one of {string.Join(", ", systems)}"
-            : null;
+        var known = _listed.GetValueOrDefault(address);
+        if (action != FenceAction.Status || known is (null, < FailuresMax))
+        {
+            var listed = await ListAsync(address, parameters, ct);
+            _listed[address] = listed is null ? (known.Systems, known.Failures + 1) : (listed, 0);
+        }
+
+        return _listed[address].Systems is { Length: > 1 } all
+            ? new FenceResult(
+                false, FenceVerdict.Refused,
+                $"{address.Host} controls {all.Length} hosts. Set systems_uri to one of {string.Join(", ", all)}")
+            : answer ?? await run();
     }
 
     private static Uri? AddressOf(IReadOnlyDictionary<string, string> parameters)

@@ -19,6 +19,9 @@ public sealed record FenceResult(bool Succeeded, FenceVerdict Verdict, string Re
     /// </summary>
     public bool WasUnregistered { get; init; }
 
+    /// <summary>With REFUSED: the agent was not run, because it may switch a node off whatever the action.</summary>
+    public bool OnlyToFence { get; init; }
+
     /// <summary>For LIST: what the device knows.</summary>
     public IReadOnlyList<string> Ports { get; init; } = [];
 

@@ -94,6 +94,7 @@ internal sealed partial class FencingGrpcService(
             Duration = duration.ToDuration(),
             Advisory = result.Advisory,
             WasUnregistered = result.WasUnregistered,
+            OnlyToFence = result.OnlyToFence,
         };
         if (result.Powered is { } powered)
         {

@@ -19,6 +19,9 @@ internal sealed class Moods(ClusterWorld world)
     /// <summary>Takes the place of the power switch, where a scenario sets it.</summary>
     public SimulatedBoards? Boards { get; set; }
 
+    /// <summary>The login of the fence devices that have an address; null if they need none.</summary>
+    public SimulatedLogins? Logins { get; set; }
+
     /// <summary>
     /// Whether the first two hosts hang on one outlet. It ends with the faults: who fences the other goes off with it.
     /// </summary>
@@ -55,6 +58,7 @@ internal sealed class Moods(ClusterWorld world)
         Always.Clear();
         LongPercent = 0;
         Boards = null;
+        Logins = null;
         (Power, SharesOutlet, TroublePercent) = (PowerMood.Well, false, 0);
     }
 }

@@ -45,7 +45,8 @@ internal static class FencingEffects
         new("FenceDevice.randomDelay", "FenceDevice power = agent: fence_model, randomDelay: $", s =>
             Hang(s).Fencings, ("~", "power n3"), ("1h", "nothing")),
         new("FenceDevice.monitorInterval", "FenceDevice power = agent: fence_model, monitorInterval: $",
-            s => s.Wait(20).Bench.Shots.Count(call => call.Request.Action == FenceAction.Monitor) > 3
+            s => s.Wait(20).Bench.Shots
+                .Count(call => call.Request is { Action: FenceAction.Status, Node: "n3" }) > 3
                 ? "often"
                 : "seldom",
             ("~", "seldom"), ("2s", "often")),

@@ -107,8 +107,11 @@ internal sealed class Stage
         var (world, began) = (Script.World, Script.World.NowMs);
         Script.Within(200, () => world.NowMs - Math.Max(
             began, Math.Max(LastMs(Bench.Calls.Where(call => !AgentPrograms.Recurs(call.Request))),
-                LastMs(Bench.Shots.Where(call => call.Request.Action != FenceAction.Monitor)))) > QuietMs);
+                LastMs(Bench.Shots.Where(call => !IsCheck(call.Request))))) > QuietMs);
         return this;
+
+        static bool IsCheck(FenceRequest request) =>
+            request is { Action: FenceAction.Monitor or FenceAction.Status, EndsWithCall: true };
 
         long LastMs<T>(IEnumerable<BenchCall<T>> calls) =>
             calls.Select(call => call.EndedMs ?? (call.BeganMs + 60_000 > world.NowMs ? world.NowMs : 0))

@@ -22,6 +22,15 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
             world.Truth.Proven(off);
         }
 
+        if (world.Moods.Logins is { } logins && request.Parameters.ContainsKey("ip"))
+        {
+            var from = world.Hosts.Single(one => one.Drivers.Contains(driver));
+            if (await logins.LogInAsync(from, request, time, context.CancellationToken) is { } failure)
+            {
+                return failure;
+            }
+        }
+
         if (world.Moods.Boards is { } boards)
         {
             var host = world.Hosts.Single(one => one.Drivers.Contains(driver));
