@@ -273,6 +273,7 @@ spec:
 ---
 # From cluster.conf:63: <ip ref="10.0.0.10/24">
 # cluster.conf:54: sleeptime="2": nothing waits after the address is taken away
+# cluster.conf:54: monitor_link="0": an address always leaves a host without a link, if another host has one
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

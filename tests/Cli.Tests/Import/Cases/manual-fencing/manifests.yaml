@@ -73,8 +73,6 @@ spec:
   - device: porter
 ---
 # From cluster.conf:8: <ip monitor_link="1" address="198.51.100.31">
-# cluster.conf:8: monitor_link="1": IPaddr2 sees whether the address is there, not whether the link is up; an
-#   ocf:heartbeat:ethmonitor resource watches links
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

@@ -74,8 +74,6 @@ spec:
   - device: pretend
 ---
 # From cluster.conf:18: <ip monitor_link="on" address="192.0.2.77">
-# cluster.conf:18: monitor_link="on": IPaddr2 sees whether the address is there, not whether the link is up; an
-#   ocf:heartbeat:ethmonitor resource watches links
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

@@ -37,8 +37,6 @@ metadata:
     imported-from: cluster.conf:15
 ---
 # From cluster.conf:6: <ip monitor_link="on" address="198.51.100.53">
-# cluster.conf:6: monitor_link="on": IPaddr2 sees whether the address is there, not whether the link is up; an
-#   ocf:heartbeat:ethmonitor resource watches links
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
