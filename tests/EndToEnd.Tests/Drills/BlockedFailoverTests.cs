@@ -64,6 +64,9 @@ public sealed class BlockedFailoverTests : LabTest
                 () => cluster.ServesAsync(standby, "web"), $"the service once '{named}' is repaired");
             await lab[active].TurnOnAsync(Cancellation);
             await cluster.WaitUntilSoundAsync();
+            // A new leader leaves a device that has just failed alone for a minute, to protect its account.
+            await cluster.WaitForAsync(
+                standby, status => status.FenceDevices.All(device => device.Reason.Length == 0), "the next check");
             (active, standby) = (standby, active);
         }
 
