@@ -162,6 +162,27 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     }
 
     [Fact]
+    public async Task Timer_ThatIsDueAtBoot_StartsNoSecondCopy()
+    {
+        await using var cluster = await TestCluster.StartAsync(new UnitStack($"""
+            cd /etc/systemd/system
+            printf '[Unit]\nRequires=counter.service\nAfter=counter.service\n' >dump.service
+            printf '[Service]\nExecStart=touch /run/dumped\n' >>dump.service
+            printf '[Timer]\nOnBootSec=1ms\nAccuracySec=1ms\n[Install]\nWantedBy=timers.target\n' >dump.timer
+            systemctl enable dump.timer
+            {Edit("counter.service", "[Service]\nExecStartPre=+touch /run/counted")}
+            """));
+        var first = await cluster.Stack.ServingAsync();
+
+        await first.RebootAsync(Cancellation);
+
+        await cluster.Stack.ServingAsync(other: first);
+        Assert.Equal("/run/dumped", await first.ShellAsync(
+            "until [ -e /run/dumped ]; do sleep 0.1; done; ls /run/dumped /run/counted 2>&- || :",
+            Cancellation));
+    }
+
+    [Fact]
     public async Task Unit_WithATypo_FailsOnEachNodeAndFencesNobody()
     {
         await using var cluster = await TestCluster.StartAsync(new UnitStack("""
