@@ -70,7 +70,7 @@ def power_cut_with_bmc(pair, host):
 
 
 @event(on="site", interrupts=A_FAILOVER, seconds=15, often=0,
-       expected={"seconds": "an address stays on a link without a carrier"})
+       expected={"seconds pg": "a primary and its address stay on a link without a carrier"})
 def service_cable(pair, host):
     with host.unplugged(SERVICE):
         sleep(20)

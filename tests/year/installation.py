@@ -51,11 +51,11 @@ def form(first, second):
 
 
 def declare_services(host):
-    host.run(f"mkctl create postgres pg {ADDRESSES['pg']}/24 --timeout 3m")
     for group, member in MEMBERS.items():
         address = f"{group}-ip ocf:heartbeat:IPaddr2 ip={ADDRESSES[group]} cidr_netmask=24"
         for resource in address, member:
             host.run(f"mkctl create resource {resource} --group {group} --wait")
+    host.run(f"mkctl create postgres pg {ADDRESSES['pg']}/24 --timeout 3m")
 
 
 def create_table(hosts):

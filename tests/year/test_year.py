@@ -38,8 +38,8 @@ class VerdictTests(unittest.TestCase):
 
     def test_long_outage_fails_unless_a_ban_ties_the_service_to_a_lost_host(self):
         long = [Outage("site", 0, 100)]
-        self.assertEqual(["seconds"], checks(CUT, outages=long))
-        self.assertEqual(["seconds"], checks(CRASH, outages=long, pinned={"site"}))
+        self.assertEqual(["seconds site"], checks(CUT, outages=long))
+        self.assertEqual(["seconds site"], checks(CRASH, outages=long, pinned={"site"}))
         self.assertEqual([], checks(CUT, outages=long, pinned={"site"}))
 
     def test_power_may_go_only_on_the_named_host_and_once(self):

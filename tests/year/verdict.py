@@ -58,7 +58,7 @@ def outage_faults(played, seen):
         if len(lengths) > allowed[service]:
             yield f"interrupts {service}", f"interruptions of {service}: {len(lengths)}, allowed {allowed[service]}"
         if sum(lengths) > seconds and service not in stranded:
-            yield "seconds", f"{service} was down for {sum(lengths):.0f} s, allowed {seconds} s"
+            yield f"seconds {service}", f"{service} was down for {sum(lengths):.0f} s, allowed {seconds} s"
     unnoticed = max(one.event.unnoticed for one in played)
     for service, start, end in seen.outages:
         green = [look for look in seen.green if start + unnoticed < look.time < end - RETRY_SECONDS]
