@@ -36,7 +36,7 @@ class Pair:
         self.pinned = set()
         self.unrest = None
         self.number = 0
-        self.judged_until = None
+        self.judged_until = 0
 
     def install(self):
         keep_doing(self.pager.handle_request, 0)
@@ -106,21 +106,22 @@ class Pair:
         if not within(PATIENCE_SECONDS, helps):
             raise Failure(f"following the status did not help: {reason}")
 
-    def end_quarantine(self, desk, shown):
+    def end_quarantine(self, desk):
         """Three fencings in an hour put a host into standby. Ours stand for three in a year."""
-        for problem in shown.get("problems", []):
+        for problem in status.read(desk).get("problems", []):
             if problem["code"] == "MK-NODE-QUARANTINED":
                 self.attempt(desk, f"mkctl unstandby {problem['about']['name']}")
 
     def find_unrest(self):
         yield from (f"{host} is off" for host in self.hosts if not host.is_on)
+        if self.power.cuts and self.power.cuts[-1].time > self.judged_until:
+            self.end_quarantine(next(host for host in self.hosts if host.name != self.power.cuts[-1].subject))
         yield from (f"{one.service} does not serve" for one in self.clients if not one.is_steady(STEADY_SECONDS))
         if not self.writer.has_replica():
             yield "pg has no synchronous replica"
         warnings = set()
         for host in self.hosts:
             shown = status.read(host)
-            self.end_quarantine(host, shown)
             yield from status.unrest(shown)
             warnings |= status.warnings(shown)
         self.colour.old_warnings = warnings
