@@ -17,19 +17,20 @@ def install_ledger(pair, port="8081"):
 
 @contextmanager
 def new_script(pair, host, group, start=":", stop=":"):
-    """Adds an init script to a group. In the end, the administrator corrects it and takes it out again."""
+    """Adds a home-made agent to a group. In the end, the administrator corrects it and takes it out again."""
     def write(start, stop):
         for one in pair.hosts:
             until(f"{one} to run", lambda: one.succeeds("true"))
-            one.write("/opt/report", f"""#!/bin/sh -e
+            one.write("/usr/lib/ocf/resource.d/office/report", f"""#!/bin/sh -e
                 case $1 in
                 start) {start}; touch /run/report ;;
                 stop) {stop}; rm -f /run/report ;;
-                status) test -e /run/report || exit 3 ;;
+                monitor) test -e /run/report || exit 7 ;;
+                meta-data) echo '<resource-agent name="report"><parameters/><actions/></resource-agent>' ;;
                 esac\n""", 755)
 
     write(start, stop)
-    pair.attempt(host, f"mkctl create resource report lsb:/opt/report --group {group}")
+    pair.do(host, f"mkctl create resource report ocf:office:report --group {group}")
     try:
         yield
     finally:
