@@ -55,7 +55,7 @@ def networkd_restart(pair, host):
 
 @event(on="site", interrupts={ITS_SERVICES: 1}, seconds=5, planned=True)
 def networkd_drops_addresses(pair, host):
-    """Without the tutorial's setting, a restart removes the services' addresses, and the cluster puts them back."""
+    """With this setting, a restart removes the services' addresses, and the cluster puts them back."""
     setting = "/run/systemd/network/service.network.d/default.conf"
     host.write(setting, "[Network]\nKeepConfiguration=no\n")
     pair.do(host, f"systemctl restart systemd-networkd; rm {setting}")

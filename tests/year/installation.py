@@ -27,8 +27,7 @@ def prepare(host):
             Name={network}
             [Network]
             Address={subnet}.{host.number}/24
-            LinkLocalAddressing=no
-            KeepConfiguration=static\n""")
+            LinkLocalAddressing=no\n""")
     host.run("""ip address flush scope global; ip link set hb1 down; : >/etc/lab-network
         systemctl enable systemd-networkd; systemctl restart systemd-networkd systemd-networkd-wait-online""")
     host.write(LEDGER_AGENT, (FILES / "ledger").read_text(), 755)
