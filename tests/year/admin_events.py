@@ -35,9 +35,9 @@ def new_script(pair, host, group, start=":", stop=":"):
         yield
     finally:
         write(":", ":")
-        until("a quorum", lambda: host.succeeds("mkctl status | grep '^Quorum *yes'"), pause=2)
-        pair.do(host, f"mkctl disable report; mkctl cleanup report; mkctl set {group} "
-                      f"spec.members={group}-ip,{group}-app; mkctl delete resource report --wait")
+        # A stop of the faulty version may still be running, and fail after the first cleanup.
+        until("its stop", lambda: pair.attempt(host, "mkctl cleanup report; mkctl disable report --wait"), pause=5)
+        pair.do(host, f"mkctl set {group} spec.members={group}-ip,{group}-app; mkctl delete resource report --wait")
 
 
 @event(on="shop", interrupts={"shop": 1}, planned=True, often=4)

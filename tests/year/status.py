@@ -38,6 +38,6 @@ def unrest(shown):
         if not means(node["state"], "online") or node.get("standby") or node.get("maintenance"):
             yield f"{node['name']} is not in service"
     for resource in shown.get("resources", []):
-        if not means(resource["verdict"]["availability"], "available"):
+        if not resource.get("disabled") and not means(resource["verdict"]["availability"], "available"):
             yield f"{resource['name']} is not available"
     yield from (problem["message"] for problem in shown.get("problems", []) if problem["code"] in PASSING)
