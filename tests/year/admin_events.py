@@ -84,6 +84,7 @@ def typo_in_address(pair, host):
 @event(on="ledger", interrupts={"ledger": 1}, often=0)
 def new_member_cannot_start(pair, host):
     """The group may try the other host once. The retries after 15 and 45 s must leave it alone."""
+    pair.lift_bans()
     with new_script(pair, host, "ledger", start="exit 1"):
         sleep(50)
 
@@ -91,6 +92,7 @@ def new_member_cannot_start(pair, host):
 @event(on="ledger", interrupts={"ledger": 1}, often=0)
 def new_member_cannot_stop(pair, host):
     """It fails to start, and its stop exits with 1 because there is nothing to end."""
+    pair.lift_bans()
     with new_script(pair, host, "ledger", start="exit 1", stop="rm /run/report"):
         sleep(30)
 
