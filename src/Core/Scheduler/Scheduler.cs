@@ -32,7 +32,8 @@ public static class Scheduler
     internal static (Plan Plan, TargetPlacement Target) Decide(SchedulerInput input)
     {
         ArgumentNullException.ThrowIfNull(input);
-        var (target, transition) = LastResort.Choose(escalation => Solve(input, escalation));
+        var (target, transition) =
+            LastResort.Choose(escalation => Retries.Choose(withheld => Solve(input, escalation, withheld)));
         return (PlanWriter.Write(target, transition), target);
     }
 
@@ -40,12 +41,17 @@ public static class Scheduler
     /// Repeats the three steps until the transition contradicts nothing that the placement assumed. Only the
     /// corrections pass from one round to the next; <see cref="Corrections.RoundsMax"/> says why the rounds end.
     /// </summary>
-    private static Solution Solve(SchedulerInput input, Escalation? escalation)
+    private static Solution Solve(SchedulerInput input, Escalation? escalation, IReadOnlyList<Retry> withheld)
     {
         var corrections = Corrections.None;
         for (var round = 1; ; round++)
         {
             var state = ClusterStateReader.Read(input, corrections, escalation);
+            foreach (var retry in withheld)
+            {
+                retry.Withhold(state);
+            }
+
             var target = new TargetPlacement(state);
             var transition = new Transition(target);
             if (CorrectionFinder.Find(corrections, target, transition) is not { } next)

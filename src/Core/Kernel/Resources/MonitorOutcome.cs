@@ -9,6 +9,9 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Interprets the result of a recurring monitor. Pure.</summary>
 internal static class MonitorOutcome
 {
+    /// <summary>A script reports success as soon as it has forked. A daemon that ends so soon has not run.</summary>
+    private static readonly TimeSpan ShortestRun = TimeSpan.FromSeconds(3);
+
     /// <summary>
     /// The record after a monitor was answered, or was not: that says nothing of the resource, but nobody watches it.
     /// </summary>
@@ -66,6 +69,8 @@ internal static class MonitorOutcome
         if (context.IsManaged)
         {
             FailureCounts.Add(next, failure, definition.FailureTimeout);
+            next.NeverRan |= response.Outcome == Outcome.NotRunning && !before.Found
+                && context.Now - before.Since?.ToDateTimeOffset() < ShortestRun;
         }
         else
         {

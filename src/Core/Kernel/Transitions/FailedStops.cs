@@ -22,7 +22,7 @@ internal static class FailedStops
         }
 
         if (ClaimRules.StateOf(record) == ClaimState.Refused || IsOfUntriedDefinition(snapshot, at, record)
-            || IsOfRemovedVersion(snapshot, at, record))
+            || IsOfRemovedVersion(snapshot, at, record) || snapshot.Cleanups.ContainsKey(at))
         {
             return true;
         }

@@ -56,7 +56,7 @@ internal enum ReasonKind
 
     // Of other resources.
     UnmanagedOrBlocked, RequiredByPinned, PinnedFollower, NeedsBroken, Apart, LeaderNowhere, LeaderElsewhere,
-    RetryWouldMove,
+    RetryWouldInterrupt,
     FirstNowhere, FirstNotThere, NeedEachOther,
     FirstInterrupted, ColocatedIsBanned, AnotherInstance, TooMany, NoRoom, DoesNotRunThere, OthersComeFirst, NoNode,
     NoNodeToPromote,

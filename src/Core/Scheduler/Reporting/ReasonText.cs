@@ -112,7 +112,8 @@ internal static class ReasonText
         ReasonKind.RequiredByPinned => $"{r.Resource}, which needs it, is unmanaged or blocked ({r.Constraint})",
         ReasonKind.PinnedFollower =>
             $"{r.Resource} must be with it and is unmanaged or blocked on a node other than {r.Node} ({r.Constraint})",
-        ReasonKind.RetryWouldMove => $"it failed to start on {r.Node}, and {r.Resource} is not moved for another try",
+        ReasonKind.RetryWouldInterrupt =>
+            $"it has failed on {r.Node}, and another try there would interrupt what runs; clean up to allow it",
         ReasonKind.NeedsBroken =>
             $"it cannot start on {r.Node} without {r.Resource}, which may have failed and is unmanaged or blocked ({r.Constraint})",
         ReasonKind.Apart =>

@@ -138,6 +138,11 @@ internal static class Failures
             instance.FailedToStartOn |= NodeSet.Of(node.Index);
         }
 
+        if (failure.Operation == Operation.Promote)
+        {
+            instance.FailedToPromoteOn |= NodeSet.Of(node.Index);
+        }
+
         var retry = failure.Time + (FirstRetry * (1 << Math.Clamp(seen.FailureCount - 1, 0, Doublings)));
         switch (failure.Operation)
         {

@@ -59,6 +59,8 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Gets or sets where its last start has failed, so that the next one is a retry.</summary>
     public NodeSet FailedToStartOn { get; set; }
 
+    public NodeSet FailedToPromoteOn { get; set; }
+
     /// <summary>Gets or sets where it may have the promoted role.</summary>
     public NodeSet Promoted { get; set; }
 

@@ -105,7 +105,6 @@ internal sealed class InstanceReader(ClusterState state)
             {
                 var isLocal = colocation.Leader.Clone is not null;
                 BanStartWithout(colocation.Leader, isLocal, isBeside: true, colocation.Source);
-                KeepRetriesBeside(instance, colocation);
             }
         }
 
@@ -141,22 +140,6 @@ internal sealed class InstanceReader(ClusterState state)
                     BanStart(isAllBroken ? NodeSet.All : broken, reason);
                 }
             }
-        }
-    }
-
-    /// <summary>What has failed to start on several nodes is tried again only where that moves nothing.</summary>
-    private void KeepRetriesBeside(Instance instance, Colocation link)
-    {
-        if (instance is not { FailedToStartOn.Count: > 1, Running.IsEmpty: true }
-            || state.TiedTo(instance, link.Leader) is not [var leader])
-        {
-            return;
-        }
-
-        if ((link.LeaderIsRole ? leader.SteadyPromoted : leader.Steady) is { Any: true } beside)
-        {
-            var reason = new Reason(ReasonKind.RetryWouldMove, leader.Name);
-            instance.StartBans = instance.StartBans.With(instance.FailedToStartOn - beside, reason);
         }
     }
 

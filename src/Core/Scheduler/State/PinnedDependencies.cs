@@ -86,7 +86,9 @@ internal static class PinnedDependencies
         void Use(Instance user, Instance used, NodeSet nodes, bool inRole, string source)
         {
             var reason = new Reason(ReasonKind.RequiredByPinned, user.Name, Constraint: source);
-            used.Required = used.Required.With(nodes, reason);
+            // What has never run does not keep a failed dependency from its restart.
+            var isIdle = (user.Pinned & user.RecordedOn).Each().Any(node => user.On(node).NeverRan);
+            used.Required = used.Required.With(isIdle ? nodes - used.FailedOn : nodes, reason);
             if (visited.Add((used, nodes, false)))
             {
                 open.Enqueue((used, nodes, false));

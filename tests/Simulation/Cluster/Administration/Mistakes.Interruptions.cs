@@ -278,6 +278,89 @@ internal sealed partial class Mistakes
         Expect(site.Services.Copies.Count() == 1);
     }
 
+    [Scenario(2, Hazards.Administration)]
+    public static void Retry_OnAPreferredHostThatCannotStartIt_LeavesTheServiceRunning(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.Failures.AddRange(Enumerable.Repeat((site.Second, ResourceAction.Start), 100));
+
+        Expect(site.Apply("Location home = resource: db, node: n2, score: 1000"));
+
+        script.Throughout(100, () => site.StopsOf("db") == 1);
+        script.World.Agents.Failures.Clear();
+        Expect(site.Places == "x@n1" && site.Call(new CleanupRequest { Resource = "db" }));
+        script.Within(20, () => site.Places == "x@n2");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Retry_OfAPromotionOnAPreferredHost_LeavesThePrimaryAlone(Script script)
+    {
+        var site = new Mistakes(script, "parameters: { id: x }, clone: { promotable: {} }");
+        script.Within(30, () => site.Services.Copies.Any(copy => copy.IsPromoted) && site._site.IsSteady);
+        var primary = site.Services.Copies.Single(copy => copy.IsPromoted);
+        var other = script.World.Hosts.Single(host => host != primary.Host);
+        script.World.Agents!.Failures.AddRange(Enumerable.Repeat((other, ResourceAction.Promote), 100));
+
+        Expect(site.Apply($"Location lead = resource: db, node: {other.Name}, role: Promoted, score: 2000"));
+
+        script.Within(10, () => primary.IsPromoted);
+        script.Throughout(100, () => primary.IsPromoted);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Retry_OfABrokenResourceThatAnotherMustAvoid_DisplacesItNoMore(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Broken.Add(("report", ResourceAction.Start));
+
+        Expect(site.Apply($"{Report}; Colocation apart = resource: db, with: report, score: -INFINITY"));
+
+        script.Throughout(100, () => site.StopsOf("db") <= 2);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Retry_OfAFailedStopByACleanup_MovesNothingElse(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+        script.Within(150, () => site.Places == "x@n2 r@n2" && site.First.Boots == 2 && site._site.IsSteady);
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n1" }));
+        script.Wait(20);
+        site.Broken.Clear();
+
+        Expect(site.Call(new CleanupRequest { Resource = "report" }));
+
+        script.Throughout(20, () => site.StopsOf("db") == 1);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Member_WhoseDaemonDiesAtOnceAndCannotStop_FencesNobody(Script script)
+    {
+        var site = new Mistakes(script);
+        script.World.Agents!.AreQuick = true;
+        site.Broken.Add(("report", ResourceAction.Stop));
+        Expect(site.Apply($"{Report}, targetRole: Stopped; Group shop = members: [db, report]"));
+
+        site._commands.Change(Kind.Resource, "report", found => found.Resource.TargetRole = TargetRole.Started);
+        script.Within(10, () => site.Places == "x@n1 r@n1");
+        site.Services.End(site.Services.Copies.Last());
+
+        script.Throughout(90, () => site.IsDbUntouched);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Member_ThatNeverRanAndIsBlocked_LetsItsCrashedDependencyRestart(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Broken.UnionWith([("report", ResourceAction.Start), ("report", ResourceAction.Stop)]);
+        Expect(site.Apply($"{Report}; Group shop = members: [db, report]"));
+        script.Wait(20);
+
+        site.Services.End(site.Services.Copies.Single());
+
+        script.Within(30, () => site.Places == "x@n1");
+    }
+
     private static Mistakes WithUnstoppableReport(Script script)
     {
         var site = new Mistakes(script);

@@ -1,0 +1,33 @@
+using Microkernel.Scheduling.Plans;
+using Microkernel.Scheduling.Reporting;
+
+namespace Microkernel.Scheduling.State;
+
+/// <summary>Another start or promotion of an instance on a node where that has failed.</summary>
+internal readonly record struct Retry(string Instance, int Node, bool IsPromotion)
+{
+    /// <summary>An operator who moves a resource asks for the attempt, so that is no retry.</summary>
+    public static IEnumerable<Retry> AllDue(ClusterState state) =>
+        from one in state.Instances
+        where one.HasFailures && !state.Input.Moves.Any(move => move.Resource == one.Declared.TopLevel.Name
+            || one.Declared.TopLevel.Members.Any(member => member.Name == move.Resource))
+        let starts = one.FailedToStartOn - one.Bans.Nodes - one.StartBans.Nodes - one.Pending(ActionKind.Start)
+        let promotions = one.FailedToPromoteOn - one.RoleBans.Nodes - one.Promoted
+        from node in ((starts | promotions) & state.Usable).Each()
+        select new Retry(one.Name, node, promotions.Has(node));
+
+    public void Withhold(ClusterState state)
+    {
+        var name = Instance;
+        var one = state.Instances.First(instance => instance.Name == name);
+        var reason = new Reason(ReasonKind.RetryWouldInterrupt);
+        if (IsPromotion)
+        {
+            one.RoleBans = one.RoleBans.With(Node, reason);
+        }
+        else
+        {
+            one.StartBans = one.StartBans.With(Node, reason);
+        }
+    }
+}
