@@ -128,14 +128,18 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     [Fact]
     public async Task Reboot_WithDaemonsThatResourcesNeed_KeepsThoseThatAreNoResources()
     {
-        const string Look = "systemctl is-active engine front old store mnt.mount >/srv/shared/seen";
+        const string Look = "while systemctl -q is-active part helper; do sleep 0.1; done; "
+            + "systemctl is-active engine front old store mnt.mount >/srv/shared/seen";
         var prepare = $"""
-            for unit in engine front old store hanging; do
+            for unit in engine front old part helper store hanging; do
                 printf '[Service]\nExecStart=sleep infinity\n' >/etc/systemd/system/$unit.service
             done
             printf '#!/bin/sh\n. /lib/lsb/init-functions\n' | install /dev/stdin /etc/init.d/old
             {Edit("front.service", "[Unit]\nRequires=engine.service\nAfter=engine.service")}
             {Edit("store.service", "[Unit]\nAfter=engine.service microkernel-node.service multi-user.target")}
+            {Edit("old.service", "[Unit]\nWants=part.service helper.service")}
+            {Edit("part.service", "[Unit]\nPartOf=old.service\nBefore=old.service")}
+            {Edit("helper.service", "[Unit]\nStopWhenUnneeded=yes")}
             {Edit("hanging.service", "[Service]\nType=oneshot")}
             {Edit("counter.service", $"[Service]\nExecStopPost=-sh -c '{Look}'")}
             """;
