@@ -51,7 +51,8 @@ internal static class MembershipEvents
     public static Event FencingStarted(string node, string reason) => EventFactory.About(
         "Node", node, "FencingStarted", Severity.Warning, $"fencing {node}: {reason}");
 
-    public static Event FencingSucceeded(string node, string device, TimeSpan took, TimeSpan wait) => EventFactory.About(
+    public static Event FencingSucceeded(
+        string node, string device, TimeSpan took, TimeSpan wait) => EventFactory.About(
         "Node", node, "FencingSucceeded", Severity.Warning,
         $"{node} is verified off by {device} after {EventFactory.Milliseconds(took)} ms"
             + (wait > TimeSpan.Zero ? $", of which the cluster itself waited {wait.TotalSeconds:F0} s" : ""),

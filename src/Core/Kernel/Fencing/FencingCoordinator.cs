@@ -116,7 +116,8 @@ internal sealed class FencingCoordinator(
         var began = time.GetTimestamp();
         var record = recorder.NewRecord(node, request.Reason);
         record.Requested = snapshot.FenceRequests.ContainsKey(node);
-        var isBooting = MayBeBooting(snapshot, node) && !record.Requested && await inquiry.IsOnAsync(snapshot, node, ct);
+        var isBooting = MayBeBooting(snapshot, node) && !record.Requested
+            && await inquiry.IsOnAsync(snapshot, node, ct);
         var shots = new List<FenceShot>();
         var isOver = false;
         Func<bool>? isWanted = request.IsWanted is null ? null : () => !isOver && request.IsWanted();
