@@ -180,7 +180,7 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
 
         await first.RebootAsync(Cancellation);
 
-        await cluster.Stack.ServingAsync(other: first);
+        await cluster.WaitUntilWholeAsync();
         Assert.Equal("/run/dumped", await first.ShellAsync(
             "until [ -e /run/dumped ]; do sleep 0.1; done; ls /run/dumped /run/counted 2>&- || :",
             Cancellation));
