@@ -6,11 +6,10 @@ namespace Microkernel.Scheduling.State;
 /// <summary>Another start or promotion of an instance on a node where that has failed.</summary>
 internal readonly record struct Retry(string Instance, int Node, bool IsPromotion)
 {
-    /// <summary>An operator who moves a resource asks for the attempt, so that is no retry.</summary>
+    /// <summary>A requested move makes no exception, because it stays pending when its attempt fails.</summary>
     public static IEnumerable<Retry> AllDue(ClusterState state) =>
         from one in state.Instances
-        where one.HasFailures && !state.Input.Moves.Any(move => move.Resource == one.Declared.TopLevel.Name
-            || one.Declared.TopLevel.Members.Any(member => member.Name == move.Resource))
+        where one.HasFailures
         let starts = one.FailedToStartOn - one.Bans.Nodes - one.StartBans.Nodes - one.Pending(ActionKind.Start)
         let promotions = one.FailedToPromoteOn - one.RoleBans.Nodes - one.Promoted
         from node in ((starts | promotions) & state.Usable).Each()

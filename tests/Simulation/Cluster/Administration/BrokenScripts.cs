@@ -25,6 +25,8 @@ internal sealed class BrokenScripts(Script script)
 
     private readonly Site _site = new(script);
     private readonly Random _random = script.World.HazardRandom;
+    private readonly HashSet<string> _banned = [];
+    private bool _isDrained;
 
     private Commands Commands => field ??= new Commands(_site);
 
@@ -75,7 +77,9 @@ internal sealed class BrokenScripts(Script script)
 
         // Nothing can foresee that a start will fail which has always worked.
         var expected = broken.Contains(ResourceAction.Start) ? Healthy.Take(1) : Healthy.Append(Faulty);
-        var missing = string.Join(", ", expected.Except(Hosts.SelectMany(RunningOn)));
+        // The standby of the only host that a service may use stops it, with or without a fencing.
+        var stoppedByOperator = _isDrained && Hosts.Count() == 2 ? Healthy.Where(_banned.Contains) : [];
+        var missing = string.Join(", ", expected.Except(Hosts.SelectMany(RunningOn)).Except(stoppedByOperator));
         SafetyOracle.Check(missing == "", FencingGains, $"after that of {host.Name}, {missing} runs nowhere");
         _site.World.Judgments.Count(FencingGains);
     }
@@ -101,6 +105,11 @@ internal sealed class BrokenScripts(Script script)
                 $"Node {other.Name} = standby: true", $"Node {other.Name} = maintenance: true",
                 $"Location ban = resource: {banned}, node: {other.Name}, score: -INFINITY"));
         }
+
+        if (_site.Leader!.Snapshot.Find(Kind.Location, "ban") is not null)
+        {
+            _banned.UnionWith(banned == "db" ? Healthy : [banned]);
+        }
     }
 
     private ResourceAction[] Break()
@@ -117,7 +126,7 @@ internal sealed class BrokenScripts(Script script)
         () => _site.Services.End(copy),
         () => Call(new MoveRequest { Resource = Faulty }),
         () => Call(new RestartRequest { Resources = { Faulty } }),
-        () => Call(new SetStandbyRequest { Node = copy.Host.Name, Standby = true }),
+        () => _isDrained = Call(new SetStandbyRequest { Node = copy.Host.Name, Standby = true }),
         () => Call(new DeleteRequest { Objects = { new ObjectReference { Kind = "Resource", Name = Faulty } } }),
         () => Commands.Change(Kind.Resource, Faulty, found => found.Resource.TargetRole = TargetRole.Stopped),
         () => Commands.Change(Kind.Resource, Faulty, found => found.Resource.Parameters["id"] = "d"),
@@ -125,5 +134,5 @@ internal sealed class BrokenScripts(Script script)
 
     private void Apply(string objects) => Call(new ApplyRequest { Objects = { Stage.Read(objects) } });
 
-    private void Call(IMessage request) => Commands.Call(_site.Leader!, request);
+    private bool Call(IMessage request) => Commands.Call(_site.Leader!, request);
 }
