@@ -50,6 +50,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         0, await SimulateAsync("--hazards", "Administration,BrokenScripts", "--first", "7300012", "--seeds", "1"));
 
     [Fact]
+    public async Task Copy_ThatRunsBesideABlockedOneThatNeverRan_KeepsItsDependencies() =>
+        Assert.Equal(0, await SimulateAsync("--first", "7500014", "--seeds", "1"));
+
+    [Fact]
     public async Task Start_ThatWaitsForAPredecessorDuringARefresh_IsNoFaultOfThePlan() => Assert.Equal(0,
         await SimulateAsync(
             "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));

@@ -87,7 +87,8 @@ internal static class PinnedDependencies
         {
             var reason = new Reason(ReasonKind.RequiredByPinned, user.Name, Constraint: source);
             // What has never run does not keep a failed dependency from its restart.
-            var isIdle = (user.Pinned & user.RecordedOn).Each().Any(node => user.On(node).NeverRan);
+            var isIdle = user.Pinned.Any
+                && user.Pinned.Each().All(node => user.RecordedOn.Has(node) && user.On(node).NeverRan);
             used.Required = used.Required.With(isIdle ? nodes - used.FailedOn : nodes, reason);
             if (visited.Add((used, nodes, false)))
             {
