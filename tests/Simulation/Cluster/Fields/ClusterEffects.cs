@@ -51,9 +51,10 @@ internal static class ClusterEffects
             ("~", "a@n1"), ("true", "nothing")),
         new(
             "Cluster.startFailureIsFatal",
-            "Cluster cluster = startFailureIsFatal: $; Resource a; Location a = resource: a, node: n1, score: 500",
+            "Cluster cluster = startFailureIsFatal: $; Resource a; Location b = resource: a, node: n2, score: -500; "
+                + "Location c = resource: a, node: n3, score: -500",
             s => s.Wait(20).Places, ("~", "a@n1"),
-            ("true", "a@n2")) { Before = s => s.Fail(ResourceAction.Start, "a", "n1") },
+            ("true", "nothing")) { Before = s => s.Fail(ResourceAction.Start, "a", "n1") },
         new("Cluster.shutdownLock", "Cluster cluster = shutdownLock: $; Resource a", s =>
             s.Then("Node n1 = leave: true").Places, ("~", "a@n2"), ("true", "nothing")),
         new("Cluster.shutdownLockLimit", "Cluster cluster = shutdownLock: true, shutdownLockLimit: $; Resource a",
