@@ -39,6 +39,7 @@ internal static class AgentFacts
             .Where(pair => CloneInstanceLists.RoleOf(snapshot, pair.Key) is CloneRole.Promoted or CloneRole.Unpromoted)
             .ToLookup(pair => pair.Key.Resource);
         var stopsAll = snapshot.Find(Kind.Cluster, Defaults.ClusterName) is { Cluster.StopAllResources: true };
+        var notProbed = snapshot.NotProbedOn(self);
         return
             from declared in snapshot.Planned
             where declared.SpecCase == Kind.Resource
@@ -47,6 +48,7 @@ internal static class AgentFacts
             {
                 Name = snapshot.Renamed.InstanceNameOf(name),
                 Agent = declared.Resource.Agent,
+                ProbedHere = !notProbed.Contains(declared.Name()),
                 Parameters = { declared.Resource.Parameters },
                 Meta =
                 {

@@ -17,6 +17,9 @@ internal sealed class StartGuard(string folder, StartQuestions questions)
 {
     private const string Template = "microkernel-guard@";
 
+    /// <summary>The units that the cluster has started through this instance of the driver. Also a lock.</summary>
+    private readonly HashSet<string> _started = [];
+
     /// <summary>Whether a unit is one of those that ask.</summary>
     public static bool IsOwn(string unit) => unit.StartsWith(Template, StringComparison.Ordinal);
 
@@ -42,16 +45,27 @@ internal sealed class StartGuard(string folder, StartQuestions questions)
         }
     }
 
+    /// <summary>The same outside an operation, when the cluster may start the unit at any moment.</summary>
+    public bool WriteUnlessStarted(IReadOnlyList<UnitState> withParts)
+    {
+        lock (_started)
+        {
+            return withParts[0].IsAtRest && !_started.Contains(withParts[0].Name) && Write(withParts);
+        }
+    }
+
     /// <summary>Removes the guard of a unit and its parts; returns whether systemd still applies it.</summary>
     public bool Remove(IReadOnlyList<UnitState> withParts)
     {
         var name = withParts[0].Name;
-        foreach (var path in withParts.Select(unit => PathOf(unit, name)).Where(File.Exists))
+        lock (_started)
         {
-            File.Delete(path);
+            _started.Add(name);
         }
 
-        return withParts.Any(unit => HasRead(unit, name));
+        var written = withParts.Select(unit => PathOf(unit, name)).Where(File.Exists).ToList();
+        written.ForEach(File.Delete);
+        return written.Count > 0 || withParts.Any(unit => HasRead(unit, name));
     }
 
     /// <summary>systemd starts what a unit wants even if it skips the unit, such as postgresql.service.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
@@ -5,15 +6,33 @@ using Microkernel.Driver.V1;
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
-/// Decides whether systemd may start a unit on this node. It refuses only if the core confirms that the cluster is in
-/// charge of the unit. <see cref="FailureWatch"/> reports all other starts.
+/// Decides whether systemd may start a unit on this node. It refuses if the cluster is in charge of the unit, or if
+/// a core that should know does not answer. <see cref="FailureWatch"/> reports all other starts.
 /// </summary>
 internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFiles files)
 {
+    private const string WithoutCluster = "systemctl stop microkernel-driver-ocf";
+
+    /// <summary>How long one call may take, and for how long calls are repeated.</summary>
+    private static readonly TimeSpan CoreTimeout = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(250);
+
     /// <summary>Returns why a unit must not start here; null if it may.</summary>
     public async Task<string?> FindRefusalAsync(string unit, CancellationToken ct)
     {
+        var mayRestart = !(await bus.ReadAsync("microkerneld.service", ct)).IsAtRest;
         var facts = await AskCoreAsync(ct);
+        for (var waited = Stopwatch.StartNew(); mayRestart && facts.Hosts.Count == 0; facts = await AskCoreAsync(ct))
+        {
+            if (waited.Elapsed > CoreTimeout)
+            {
+                return Refusal(unit, "this node's core does not answer", WithoutCluster);
+            }
+
+            await Task.Delay(RetryInterval, ct);
+        }
+
         var resources = InCharge(facts, unit);
         // A node without a quorum cannot record that it has stopped its resources.
         if (resources.Count == 0 || (facts.Quorate && resources.Exists(RunsHere)))
@@ -31,14 +50,24 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
         var reason = !facts.Quorate ? "this node has no quorum"
             : others.Count > 0 ? $"the cluster runs it on {string.Join(", ", others)}"
             : "the cluster decides where it starts";
-        var remedy = facts.Quorate ? $"mkctl unmanage {resources[0].Name}" : "systemctl stop microkernel-driver-ocf";
-        return $"{unit} is not started here, because {reason}. To start it by hand, first run: {remedy}\n";
+        return Refusal(unit, reason, facts.Quorate ? $"mkctl unmanage {resources[0].Name}" : WithoutCluster);
+    }
+
+    /// <summary>Returns the units that the cluster is in charge of here, and whether this node is online.</summary>
+    public async Task<(List<string> Units, bool IsOnline)> ListAsync(CancellationToken ct)
+    {
+        var facts = await AskCoreAsync(ct);
+        var units = facts.Resources.Where(one => one.ProbedHere && !IsFree(facts, one)).Select(UnitOf).OfType<string>();
+        return ([.. units], facts.Quorate && facts.Hosts.Any(host => host.Name == session.Node && host.Online));
     }
 
     /// <summary>Whether the cluster runs a unit on another node, and not on this one.</summary>
     public async Task<bool> RunsElsewhereAsync(string unit, CancellationToken ct) =>
         InCharge(await AskCoreAsync(ct), unit)
             .Exists(one => !RunsHere(one) && one.States.Values.Contains(ResourceState.Started));
+
+    private static string Refusal(string unit, string reason, string remedy) =>
+        $"{unit} is not started here, because {reason}. To start it by hand, first run: {remedy}\n";
 
     private bool RunsHere(ResourceFacts resource) =>
         resource.States.GetValueOrDefault(session.Node) == ResourceState.Started;
@@ -51,20 +80,23 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
     /// <summary>Returns the resources of a unit; none if a person may start it, or if all nodes may run it.</summary>
     private List<ResourceFacts> InCharge(GetFactsResponse facts, string unit)
     {
-        var resources = facts.Resources.Where(resource => unit == resource.Agent.Split(':', 2) switch
-        {
-            ["systemd", var name] => files.FullName(name),
-            ["lsb" or "service", var script] => files.OfScript(script),
-            _ => null,
-        }).ToList();
-        var isMember = facts.Hosts.Any(host => host.Name == session.Node && !host.Maintenance);
-        return isMember && !facts.Maintenance && !resources.Exists(IsFree) ? resources : [];
-
-        bool IsFree(ResourceFacts resource) => resource.Meta.GetValueOrDefault("is-managed") != "true"
-            || (int.TryParse(resource.Meta.GetValueOrDefault("clone-max"), out var max) && max >= facts.Hosts.Count)
-            // An operator may move a service by hand from a node that is in maintenance.
-            || facts.Hosts.Any(host => host.Maintenance && resource.States.ContainsKey(host.Name));
+        var resources = facts.Resources.Where(resource => unit == UnitOf(resource)).ToList();
+        return resources.Exists(resource => IsFree(facts, resource)) ? [] : resources;
     }
+
+    private string? UnitOf(ResourceFacts resource) => resource.Agent.Split(':', 2) switch
+    {
+        ["systemd", var name] => files.FullName(name),
+        ["lsb" or "service", var script] => files.OfScript(script),
+        _ => null,
+    };
+
+    private bool IsFree(GetFactsResponse facts, ResourceFacts resource) =>
+        facts.Maintenance || !facts.Hosts.Any(host => host.Name == session.Node && !host.Maintenance)
+        || resource.Meta.GetValueOrDefault("is-managed") != "true"
+        || (int.TryParse(resource.Meta.GetValueOrDefault("clone-max"), out var max) && max >= facts.Hosts.Count)
+        // An operator may move a service by hand from a node that is in maintenance.
+        || facts.Hosts.Any(host => host.Maintenance && resource.States.ContainsKey(host.Name));
 
     /// <summary>Whether the start comes from a unit that the cluster has here, or from an agent's systemctl.</summary>
     private async Task<bool> IsAskedForByClusterAsync(string unit, CancellationToken ct)
@@ -90,7 +122,7 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
         {
             using var core = DriverSocketChannel.Open(session.CoreSocket);
             return await new FactsService.FactsServiceClient(core).GetFactsAsync(
-                new() { WithResources = true }, cancellationToken: ct);
+                new() { WithResources = true }, deadline: DateTime.UtcNow + CoreTimeout, cancellationToken: ct);
         }
         catch (RpcException)
         {

@@ -6,18 +6,24 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>Brings the questions of <see cref="StartGuard"/> to <see cref="StartPolicy"/>, and answers them.</summary>
 internal sealed class StartQuestions : IDisposable
 {
-    // The lock ends with the driver's program, so nothing waits for a driver that is stopped, idle or an older one.
+    // The lock ends with the driver's program, so one that is stopped, idle or older refuses nothing. One that is
+    // being restarted gets a moment to come back.
     private const string Script = """
         cd "${0%/*}" && rm -f "refused/$1" "asked/$1" || exit 0
-        flock --shared --nonblock answering true && exit 0
+        is_absent='flock --shared --nonblock answering true'
+        if $is_absent; then
+            systemctl is-active microkernel-driver-ocf 2>&1 | grep -qE '^(de)?activ' || exit 0
+            timeout 5 sh -c "while $is_absent; do sleep 0.1; done" || exit 0
+        fi
         true >"asked/$1"
-        timeout 5 sh -c 'while [ -e "$0" ]; do sleep 0.02; done' "asked/$1"
+        timeout 15 sh -c 'while [ -e "$0" ]; do sleep 0.02; done' "asked/$1" ||
+            printf '%s is not started here, because the ocf driver does not answer.\n' "$1" >"refused/$1"
         # The journal may not find out the unit of a child that has exited.
         [ ! -e "refused/$1" ] || printf '%s\n' "$(cat "refused/$1")"
 
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(14);
 
     private readonly Lock _lock = new();
     private readonly string _folder;

@@ -37,6 +37,10 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
         _triggers = new PausedTriggers(Path.Combine(state, "paused"), bus);
         _questions = new StartQuestions(Path.Combine(state, "starts"), session, _policy, _triggers);
         _guard = new StartGuard(folder, _questions);
+        if (Directory.Exists(folder))
+        {
+            session.Activated += new EarlyGuards(session, bus, _policy, _guard).Begin;
+        }
     }
 
     public string Name => "systemd";

@@ -128,6 +128,32 @@ public sealed partial class RealSystemdTests
     }
 
     [Fact]
+    public async Task Guard_WhileARunningCoreDoesNotAnswer_StillRefuses()
+    {
+        Write("microkerneld", "ExecStart=/bin/sleep 600");
+        await using var core = await GuardAsync("my-app_1", ResourceAction.Stop);
+        await Bus.RunJobAsync("StartUnit", "microkerneld.service", Cancel);
+
+        await core.StopAsync(Cancel);
+
+        Assert.False(await JobStartsAppAsync());
+    }
+
+    [Fact]
+    public async Task Guard_OnAHostThatHasNotJoinedSinceItsBoot_NeedsNoProbe()
+    {
+        await using var core = await StartCoreAsync("systemd:my-app_1");
+        _facts.Now.Quorate = false;
+        _facts.Now.Resources[0].ProbedHere = true;
+
+        await _driver!.ActivateAsync(2, Activation.Active);
+
+        await Eventually.TrueAsync(
+            async () => (await Bus.ReadAsync(App, Cancel)).Wanted.Any(StartGuard.IsOwn), "the unit is guarded");
+        Assert.False(await JobStartsAppAsync());
+    }
+
+    [Fact]
     public async Task Guard_WithoutAnActiveDriver_LetsTheUnitStart()
     {
         await using var core = await GuardAsync("my-app_1", ResourceAction.Stop);
