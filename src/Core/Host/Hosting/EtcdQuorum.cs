@@ -43,6 +43,8 @@ internal sealed class EtcdQuorum(LeaderElection election, EtcdHousekeeping house
     /// <summary>Cores do not talk to each other here: only heartbeats tell who lives.</summary>
     public TimeSpan? SinceAnswer(string node) => null;
 
+    public bool HearsCores => false;
+
     /// <summary>Has some other node lead: which one is for them to settle.</summary>
     public Task HandOverAsync(string node, CancellationToken ct) => election.ResignAsync(ct);
 }

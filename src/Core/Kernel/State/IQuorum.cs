@@ -25,6 +25,9 @@ internal interface IQuorum
 
     bool AnsweredWithin(string node, TimeSpan time) => SinceAnswer(node) < time;
 
+    /// <summary>Whether <see cref="SinceAnswer"/> is known of every core that runs.</summary>
+    bool HearsCores => true;
+
     bool LeadsIn(ulong term) => IsLeader && Term == term;
 
     /// <summary>Says that no heartbeat ring hears a node. If it leads, the next leader is elected sooner.</summary>

@@ -17,6 +17,11 @@ internal sealed class DepartedNodes(
     /// <summary>Such a host may be powered off at any moment, so a start does not depend on its answer.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
+    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+
+    /// <summary>When each node last let a probe time out, so that the next starts do not wait for it too.</summary>
+    private readonly Dictionary<string, long> _silentAt = [];
+
     /// <exception cref="RpcException">FAILED_PRECONDITION: it was found.</exception>
     public async Task ProbeBeforeAsync(ResourceOnNode start, ClusterSnapshot snapshot, CancellationToken ct)
     {
@@ -24,20 +29,30 @@ internal sealed class DepartedNodes(
         var places = (
             from member in snapshot.Members
             where GracefulLeave.IsWantedOf(snapshot, member.Key) && snapshot.Reports.ContainsKey(member.Key)
-                && (member.Key == self.Node || quorum.SinceAnswer(member.Key) < snapshot.Cluster.Tolerance)
+                && IsWorthAsking(member.Key, snapshot.Cluster.Tolerance)
             let at = start with { Node = member.Key }
             let record = snapshot.Resources.GetValueOrDefault(at)
             where member.Key != start.Node && Claims.IsLookedFor(snapshot, at) && !Claims.IsHeld(snapshot, at)
                 && (record?.Since is null || joined is null || record.Since < joined)
             select at).ToList();
 
-        await Task.WhenAll(places.Select(at => ProbeAsync(at, snapshot, ct))).WaitAsync(Timeout, time, ct).Ended();
+        var probes = places.ToDictionary(at => at.Node, at => ProbeAsync(at, snapshot, ct));
+        await Task.WhenAll(probes.Values).WaitAsync(Timeout, time, ct).Ended();
         ct.ThrowIfCancellationRequested();
+        foreach (var node in probes.Keys.Where(node => !probes[node].IsCompleted))
+        {
+            _silentAt[node] = time.GetTimestamp();
+        }
+
         if (places.FindAll(IsFound) is [var found, ..])
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition, $"it is active on {found.Node}"));
         }
     }
+
+    private bool IsWorthAsking(string node, TimeSpan tolerance) =>
+        node == self.Node || quorum.AnsweredWithin(node, tolerance)
+        || (!quorum.HearsCores && !(_silentAt.TryGetValue(node, out var at) && time.GetElapsedTime(at) < Pause));
 
     private bool IsFound(ResourceOnNode at) =>
         tracker.Current.Resources.GetValueOrDefault(at) is { State: RecordedState.Started } record
