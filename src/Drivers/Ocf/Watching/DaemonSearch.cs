@@ -23,6 +23,8 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
 
     private const string InstanceVariable = "OCF_RESOURCE_INSTANCE=";
 
+    private const string OfMonitor = "OCF_RESKEY_CRM_meta_name=monitor\0";
+
     private readonly Lazy<List<HostProcess>> _orphans = new(ListOrphans);
 
     /// <summary>Finds the daemons of a resource, the most likely first.</summary>
@@ -109,6 +111,8 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
                 .Where(process => ancestors.Contains(process.Parent) && !ancestors.Contains(process.Key.Id))
                 // The driver's own children are agents, unless it is the first process of a container.
                 .Where(process => process.Parent != Environment.ProcessId || process.Parent == 1)
+                // The end of what a monitor leaves behind would cause the next monitor, and so on for ever.
+                .Where(process => !process.HasInEnvironment(OfMonitor))
                 .OrderBy(process => process.Key.Start),
         ];
     }
