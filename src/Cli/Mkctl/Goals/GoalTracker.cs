@@ -170,6 +170,11 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
             is { Status.Quorate: true } outlook)
         {
             Remember(outlook.Status);
+            if (goal.HelpsAnyway(outlook.Status))
+            {
+                break;
+            }
+
             var obstacles = Outlooks.Few(goal.Obstacles(outlook));
             // Also one that is certain is looked at twice: an action may have ended between the plan and the status.
             if (obstacles.Count == 0 || (outlook.KnowsWhatRuns && !goal.IsDecided(outlook))

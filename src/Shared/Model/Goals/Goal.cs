@@ -29,6 +29,9 @@ public abstract class Goal(string doing)
     /// <summary>Gets what tells why the goal, once reached, is not safe to rely on; null when it is.</summary>
     public Func<GetStatusResponse, string?> Risk { get; init; } = _ => null;
 
+    /// <summary>Gets what tells whether the request is of use even though an obstacle stays.</summary>
+    public Func<GetStatusResponse, bool> HelpsAnyway { get; init; } = _ => false;
+
     /// <summary>Returns what is not so yet; null when all is.</summary>
     public abstract string? Missing(GetStatusResponse status);
 

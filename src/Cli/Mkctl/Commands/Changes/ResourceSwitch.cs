@@ -50,6 +50,9 @@ internal sealed record ResourceSwitch(
             || names.Contains(resource.Group))
         {
             Undo = $"mkctl enable {string.Join(' ', names)}",
+            // No node is fenced for the failed stop of a resource that is not wanted.
+            HelpsAnyway = status => status.Of(names).Any(resource => resource.State == RunState.Failed
+                && resource.Failures.Any(failure => failure.Operation == "stop")),
         });
 
     /// <summary>Gets <c>mkctl manage</c>.</summary>
