@@ -3,6 +3,7 @@ from contextlib import contextmanager
 from time import sleep
 
 from event import A_FAILOVER, event
+from host_events import OUR_DAEMONS, systemctl
 from installation import ADDRESSES, LEDGER_AGENT
 from waiting import until
 
@@ -102,6 +103,15 @@ def slow_stop_when_disabled(pair, host):
     with new_script(pair, host, "shop", stop="sleep 25"):
         pair.do(host, "mkctl enable report --wait; mkctl disable report")
         sleep(30)
+
+
+@event(on="ledger", planned=True, often=0)
+def restart_during_slow_start(pair, host):
+    """A driver finishes its action before it restarts, and the core must not wait for that."""
+    with new_script(pair, host, "ledger", start="touch /run/report.begun; sleep 15"):
+        until("the start", lambda: host.succeeds("rm /run/report.begun"))
+        systemctl(pair, host, f"restart {OUR_DAEMONS}")
+        pair.let_monitors_run()
 
 
 @event(on="site", interrupts={"site": 1}, planned=True, often=3)

@@ -116,10 +116,10 @@ internal static partial class Wording
             + $"Their state there is unknown.",
             $"Start that driver on {node}, or install it there.{(blocks ? " " + IfRemoved("NAME") : "")}");
 
-    public static Problem DriverUnreachable(string node, string driver, string reason) => driver == "jobs"
+    public static Problem DriverUnreachable(string node, string driver, string reason) => driver is "jobs" or "drill"
         ? (ProblemKind.DriverUnreachable with { Severity = Severity.Warning }).About("Node", node,
-            $"The jobs sidecar on {node} does not answer: {reason}",
-            $"Start it again there; the cluster starts no job until then. {IfRemoved(driver)}")
+            $"The {driver} sidecar on {node} does not answer: {reason}",
+            $"Start it again there; the cluster starts no {driver.TrimEnd('s')} until then. {IfRemoved(driver)}")
         : ProblemKind.DriverUnreachable.About("Node", node,
             $"Driver {driver} on {node} does not answer: {reason}",
             "Start it again there; what it manages keeps running, but is not monitored. "
