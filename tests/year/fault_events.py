@@ -58,7 +58,7 @@ def power_cut(pair, host):
 
 
 @event(on="site", interrupts=A_FAILOVER, power=True, often=0,
-       expected={"person": "the tutorial's pair has neither an arbiter nor a PDU"})
+       expected={"person": "this pair has neither an arbiter nor a PDU"})
 def power_cut_with_bmc(pair, host):
     try:
         with host.without_bmc():
@@ -69,8 +69,7 @@ def power_cut_with_bmc(pair, host):
         host.power("on")
 
 
-@event(on="site", interrupts=A_FAILOVER, seconds=15, often=0,
-       expected={"seconds pg": "a primary and its address stay on a link without a carrier"})
+@event(on="site", interrupts=A_FAILOVER, seconds=15, often=0)
 def service_cable(pair, host):
     with host.unplugged(SERVICE):
         sleep(20)

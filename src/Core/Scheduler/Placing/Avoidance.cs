@@ -38,8 +38,7 @@ internal sealed class Avoidance
     {
         var avoided = _state.Nodes[node].Seen.Avoided;
         var name = instance.Declared.Name;
-        if (_doubted.Has(node) && avoided.TryGetValue(NodeObservation.EvenIfRunning(name), out var why)
-            && _state.Usable.Meets(_state.Where(other => !other.Seen.Avoided.ContainsKey(name))))
+        if (WhyUseless(name, node) is { } why)
         {
             return why;
         }
@@ -64,6 +63,23 @@ internal sealed class Avoidance
         ? scores
         : [.. scores.Select((score, node) =>
             Why(instance, node) is null || score >= Scores.Infinity ? score : score + Penalty)];
+
+    /// <summary>An agent's preference for its primary does not count where its address is of no use.</summary>
+    public int[] LowerRole(Instance instance, int[] scores) => _doubted.IsEmpty
+        ? scores
+        : [.. Lower(instance, scores).Select((score, node) =>
+            score < 2 * Scores.Infinity && HasUselessFollower(instance, node) ? Math.Min(score, Penalty) : score)];
+
+    private bool HasUselessFollower(Instance instance, int node) => instance.Declared.Followers.Any(link =>
+        link is { IsTogether: true, LeaderIsRole: true, Follower.Disabled: null }
+        && WhyUseless(link.Follower.Name, node) is not null);
+
+    private string? WhyUseless(string resource, int node) =>
+        _doubted.Has(node)
+        && _state.Nodes[node].Seen.Avoided.TryGetValue(NodeObservation.EvenIfRunning(resource), out var why)
+        && _state.Usable.Meets(_state.Where(other => !other.Seen.Avoided.ContainsKey(resource)))
+            ? why
+            : null;
 
     private void Settle()
     {

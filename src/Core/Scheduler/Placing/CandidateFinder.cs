@@ -178,7 +178,7 @@ internal sealed class CandidateFinder(ClusterState state)
         }
 
         // The agent's scores say which copy has the newest data, so a role avoids a node only while it has another.
-        scores = promoted.Any ? _avoidance.Lower(instance, scores) : scores;
+        scores = promoted.Any ? _avoidance.LowerRole(instance, scores) : scores;
         return new CandidateNodes(((run.Allowed | instance.Pinned) & state.Usable) - bans.Nodes, bans, scores)
         {
             CannotRestartOn = cannotRestartOn,
