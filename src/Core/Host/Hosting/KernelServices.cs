@@ -52,6 +52,7 @@ internal static class KernelServices
         services.AddLeaderController<TableTrimmer>();
         services.AddLeaderController<FenceDeviceMonitor>();
         services.AddLeaderController<HeldNodeMonitor>();
+        services.AddLeaderController<PowerRestorer>();
         services.AddLeaderController<LeaderHousekeeping>();
         services.AddLeaderController<GroupMemberEvictor>();
         services.AddLeaderController<LeaderController>();

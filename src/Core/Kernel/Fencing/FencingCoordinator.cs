@@ -163,6 +163,7 @@ internal sealed class FencingCoordinator(
             if (level.FencingLevel.PowerOn || isBooting || IsOnlyToReboot(snapshot, request, level))
             {
                 await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);
+                await recorder.RecordPowerOnAsync(record, level, ct);
             }
 
             await recorder.RecordEndAsync(record, ct);

@@ -99,13 +99,30 @@ internal sealed partial class FencingRecorder(
         await RecordEndAsync(record, ct);
     }
 
-    public Task RecordEndAsync(FencingRecord record, CancellationToken ct)
+    /// <summary>Leaves the devices that have failed to switch a node on to <see cref="PowerRestorer"/>.</summary>
+    public async Task RecordPowerOnAsync(FencingRecord record, V1.Object level, CancellationToken ct)
     {
-        foreach (var shot in record.Shots.Where(shot => shot is { Action: "on", Succeeded: false }))
+        var node = record.Node;
+        var failed = record.Shots.Where(shot => shot is { Action: "on", Succeeded: false }).ToList();
+        failed.ForEach(shot => events.Record(MembershipEvents.PowerOnFailed(node, shot.Device, shot.Reason)));
+        var snapshot = tracker.Current;
+        if (failed.Count == 0 || snapshot.FenceResults.GetValueOrDefault(node) is not { Proof: not null } result)
         {
-            events.Record(MembershipEvents.PowerOnFailed(record.Node, shot.Device, shot.Reason));
+            return;
         }
 
+        var owed = new FenceResultRecord(result)
+        {
+            PowerOnLevel = level.Metadata.Name,
+            PowerOnDevices = { failed.Select(shot => shot.Device) },
+        };
+        await writer.CommitAndWaitAsync(
+            new Transaction().If(Tables.FenceResults.Unchanged(node, snapshot)).Put(Tables.FenceResults, node, owed),
+            ct);
+    }
+
+    public Task RecordEndAsync(FencingRecord record, CancellationToken ct)
+    {
         metrics.Ended(record);
         return WriteAsync(record, ct);
     }

@@ -69,6 +69,8 @@ internal static class FailureCounts
         record.Failures = 0;
         record.LastFailure = null;
         record.FencedForStop = null;
+        record.FailedStartRevision = 0;
+        record.ShortRuns = 0;
     }
 
     /// <summary>A record that has forgotten all failures but its last.</summary>

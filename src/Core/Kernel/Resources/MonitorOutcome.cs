@@ -9,9 +9,6 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Interprets the result of a recurring monitor. Pure.</summary>
 internal static class MonitorOutcome
 {
-    /// <summary>A script reports success as soon as it has forked. A daemon that ends so soon has not run.</summary>
-    private static readonly TimeSpan ShortestRun = TimeSpan.FromSeconds(3);
-
     /// <summary>
     /// The record after a monitor was answered, or was not: that says nothing of the resource, but nobody watches it.
     /// </summary>
@@ -45,6 +42,7 @@ internal static class MonitorOutcome
         next.Since = context.Now.ToTimestamp();
         next.Unconfirmed &= response.Outcome != Outcome.Ok;
         next.NeverRan &= response.Outcome != Outcome.Ok;
+        StartHistory.NoteRun(before, next, context);
         if (!context.IsManaged)
         {
             next.Kept = ClaimRules.Kept(before, next, context.BootId);
@@ -69,8 +67,10 @@ internal static class MonitorOutcome
         if (context.IsManaged)
         {
             FailureCounts.Add(next, failure, definition.FailureTimeout);
-            next.NeverRan |= response.Outcome == Outcome.NotRunning && !before.Found
-                && context.Now - before.Since?.ToDateTimeOffset() < ShortestRun;
+            if (response.Outcome == Outcome.NotRunning && StartHistory.HasJustStarted(before, context.Now))
+            {
+                StartHistory.NoteShortRun(next, context);
+            }
         }
         else
         {

@@ -59,6 +59,7 @@ internal static class ResourceOutcome
             next.MayHaveLeftFor = "";
         }
 
+        StartHistory.NoteRun(before, next, context);
         next.LookedRevision = context.Revision;
         next.Since = state == before.State ? before.Since : context.Now.ToTimestamp();
         next.UnmanagedFinding = isStopped && !context.IsManaged ? before.UnmanagedFinding : "";
@@ -102,6 +103,7 @@ internal static class ResourceOutcome
             : kind == Order.Start
                 && response is { Outcome: Outcome.FailedHere, ExitCode: UnansweredActionPolicy.NotInstalled };
         FailureCounts.Add(next, failure, definition.FailureTimeout);
+        next.FailedStartRevision = kind == Order.Start ? context.Revision : next.FailedStartRevision;
         return (next, failure);
     }
 
@@ -152,6 +154,8 @@ internal static class ResourceOutcome
             next.UnmanagedFinding = "";
             next.NeedsStop = false;
             next.NeverRan = false;
+            next.ShortRuns = 0;
+            next.RanRevision = record.State == RecordedState.Started ? record.LookedRevision : record.RanRevision;
             next.Kept = KeptClaim.Unspecified;
             if (isDeclared)
             {
@@ -176,7 +180,7 @@ internal static class ResourceOutcome
     /// <summary>Whether a cleanup changes a record.</summary>
     public static bool NeedsCleanup(ResourceRecord record) =>
         record.Failures > 0 || record.FencedForStop is not null || record.LeftAt is not null || HasStaleNeeds(record)
-        || record.NeedsStop;
+        || record.NeedsStop || record.FailedStartRevision > 0;
 
     /// <summary>The record after a cleanup. What had failed is probed again.</summary>
     public static ResourceRecord WithFailuresCleared(ResourceRecord before)

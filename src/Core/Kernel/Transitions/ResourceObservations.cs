@@ -36,7 +36,7 @@ internal static class ResourceObservations
         var isAwaited = record.Kept != KeptClaim.Unspecified && snapshot.HasOwnMaintenance(at.Node);
         var isGone = isAwaited && record.State == RecordedState.Stopped;
         var state = !isKnown ? ObservedState.Unknown : isGone ? ObservedState.Failed : StateOf(record);
-        return new ResourceObservation
+        var seen = new ResourceObservation
         {
             Resource = at.Resource,
             State = state,
@@ -59,6 +59,7 @@ internal static class ResourceObservations
             MayNotFence = FailedStops.MayNotFence(snapshot, at, record, now),
             FencesAsLastResort = StopLadder.Blocks(snapshot, at, record),
             NeverRan = StopLadder.Blocks(snapshot, at, record) && FailedStops.NeverRan(snapshot, at, record),
+            SinceFailedStart = StartHistory.Since(snapshot, at, record),
             Doubtful = isGone || (record.State == RecordedState.Failed
                 && record.LastFailure?.Operation == ResourceOutcome.Name(Order.Probe)),
             Utilization = record.Utilization.Count > 0
@@ -77,6 +78,9 @@ internal static class ResourceObservations
                 ? ActionKindMap.Of(record.Pending).Planned
                 : PendingAt(at, record, underWay),
         };
+        return StartHistory.IsCrashLoop(snapshot, at, record) && seen.LastFailure is { } crash
+            ? seen with { FailureCount = 1, LastFailure = crash with { Operation = Operation.Start } }
+            : seen;
 
         // What could not run as it was declared may run as it is declared now, and somewhere it may run already.
         bool IsOfOtherDefinition() => unfit is not null &&

@@ -77,6 +77,9 @@ public static class PlanInputReader
         MayNotFence = seen.MayNotFence,
         FencesAsLastResort = seen.FencesAsLastResort,
         NeverRan = seen.NeverRan,
+        SinceFailedStart = seen.SinceFailedStart.Length > 0
+            ? PlanEnumNames.Read<SinceFailedStart>(seen.SinceFailedStart)
+            : null,
         Claimed = seen.Claimed,
         Reloadable = seen.Reloadable,
         MustRestart = seen.MustRestart,

@@ -86,6 +86,7 @@ public static class PlanInputs
             MayNotFence = seen.MayNotFence,
             FencesAsLastResort = seen.FencesAsLastResort,
             NeverRan = seen.NeverRan,
+            SinceFailedStart = seen.SinceFailedStart is { } since ? PlanEnumNames.Write(since) : "",
             Claimed = seen.Claimed,
             Reloadable = seen.Reloadable,
             MustRestart = seen.MustRestart,

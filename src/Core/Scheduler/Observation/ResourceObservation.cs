@@ -91,6 +91,9 @@ public sealed record ResourceObservation
     /// <summary>Gets whether what failed to stop was never seen running there, so that no node is fenced.</summary>
     public bool NeverRan { get; init; }
 
+    /// <summary>Gets what has happened since its start failed there; null if nothing has, or none failed.</summary>
+    public SinceFailedStart? SinceFailedStart { get; init; }
+
     /// <summary>
     /// Gets whether its state is unknown, and it may have been active when it was last seen. It is probed there, or
     /// waits for that node, whatever is declared.

@@ -96,6 +96,11 @@ internal static class Failures
             Ban(new Reason(ReasonKind.Unfit) { Text = unfit });
         }
 
+        if (seen.SinceFailedStart == SinceFailedStart.Rebooted && !InstanceReader.IsChanged(instance, seen))
+        {
+            instance.FailedToStartOn |= NodeSet.Of(node.Index);
+        }
+
         if ((seen.FailureCount == 0 && seen.LastFailure is null) || !Counts(state, instance, seen))
         {
             return;
@@ -133,7 +138,8 @@ internal static class Failures
             instance.StopReason ??= node.Because(ReasonKind.FailureStops);
         }
 
-        if (failure.Operation == Operation.Start && seen.State is not (ObservedState.Started or ObservedState.Promoted))
+        if (failure.Operation == Operation.Start && seen.SinceFailedStart != SinceFailedStart.RanHere
+            && seen.State is not (ObservedState.Started or ObservedState.Promoted))
         {
             instance.FailedToStartOn |= NodeSet.Of(node.Index);
         }

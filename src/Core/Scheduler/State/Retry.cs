@@ -1,3 +1,4 @@
+using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
 
@@ -9,8 +10,9 @@ internal readonly record struct Retry(string Instance, int Node, bool IsPromotio
     /// <summary>A requested move makes no exception, because it stays pending when its attempt fails.</summary>
     public static IEnumerable<Retry> AllDue(ClusterState state) =>
         from one in state.Instances
-        where one.HasFailures
+        where (one.FailedToStartOn | one.FailedToPromoteOn).Any
         let starts = one.FailedToStartOn - one.Bans.Nodes - one.StartBans.Nodes - one.Pending(ActionKind.Start)
+            - FailoverTargets(one)
         let promotions = one.FailedToPromoteOn - one.RoleBans.Nodes - one.Promoted
         from node in ((starts | promotions) & state.Usable).Each()
         select new Retry(one.Name, node, promotions.Has(node));
@@ -28,5 +30,14 @@ internal readonly record struct Retry(string Instance, int Node, bool IsPromotio
         {
             one.StartBans = one.StartBans.With(Node, reason);
         }
+    }
+
+    /// <summary>What has run, and now cannot where it is, gets one try on each node whose failure is older.</summary>
+    private static NodeSet FailoverTargets(Instance one)
+    {
+        var older = one.FailedToStartOn.Each()
+            .Where(node => one.On(node).SinceFailedStart == SinceFailedStart.RanElsewhere)
+            .Aggregate(NodeSet.None, (nodes, node) => nodes | NodeSet.Of(node));
+        return !one.HealthyOn.Any && ((one.FailedToStartOn | one.Bans.Nodes) - older).Any ? older : NodeSet.None;
     }
 }

@@ -71,6 +71,20 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(2, Hazards.Administration)]
+    public static void Stop_FailsAndTheSwitchThenRefusesForAWhile_TheHostIsStillPoweredOn(Script script)
+    {
+        var site = WithUnstoppableReport(script);
+        script.World.Moods.RefusesPowerOn = true;
+        Expect(site.Call(new MoveRequest { Resource = "report", Node = "n2" }));
+        script.Within(90, () => site.Places == "x@n2 r@n2");
+
+        script.Throughout(40, () => !site.First.HasPower);
+        script.World.Moods.RefusesPowerOn = false;
+
+        script.Within(90, () => site.First.Boots == 2);
+    }
+
+    [Scenario(2, Hazards.Administration)]
     public static void Stop_IsCleanedUpWhileASlowBoardFencesForIt_TheHostIsStillPoweredOn(Script script)
     {
         var site = WithUnstoppableReport(script);

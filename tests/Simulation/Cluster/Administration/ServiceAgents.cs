@@ -19,6 +19,9 @@ internal sealed class ServiceAgents(ClusterWorld world)
     /// <summary>Actions that fail each time, on every host.</summary>
     public HashSet<(string Instance, ResourceAction Action)> Broken { get; } = [];
 
+    /// <summary>The daemons that end at once, although their starts succeed.</summary>
+    public Func<SimulatedHost, string, bool> EndsAtOnce { get; set; } = (_, _) => false;
+
     /// <summary>Whether an action has failed since this was reset.</summary>
     public bool HasFailed { get; set; }
 
@@ -112,6 +115,8 @@ internal sealed class ServiceAgents(ClusterWorld world)
             case ResourceAction.Start when id.Length == 0 && request.Parameters.ContainsKey("config"):
             case ResourceAction.Stop when id.Length == 0 && StopNeedsItsFile:
                 return false;
+            case ResourceAction.Start when EndsAtOnce(host, request.Resource):
+                return true;
             case ResourceAction.Start:
                 Services.Start(host, request.Resource, id);
                 return true;

@@ -16,6 +16,8 @@ internal sealed class Moods(ClusterWorld world)
 
     public PowerMood Power { get; set; }
 
+    public bool RefusesPowerOn { get; set; }
+
     /// <summary>Takes the place of the power switch, where a scenario sets it.</summary>
     public SimulatedBoards? Boards { get; set; }
 

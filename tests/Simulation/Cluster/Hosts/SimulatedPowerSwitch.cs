@@ -68,7 +68,7 @@ internal sealed class SimulatedPowerSwitch(ClusterWorld world, SimulatedDriver d
             return NotVerified("it did not answer in time");
         }
 
-        if (mood == PowerMood.Refuses)
+        if (mood == PowerMood.Refuses || (request.Action == FenceAction.On && world.Moods.RefusesPowerOn))
         {
             return new FenceResponse { Verdict = FenceVerdict.Refused, Reason = "it refuses" };
         }
