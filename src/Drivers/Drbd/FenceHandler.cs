@@ -6,12 +6,6 @@ namespace Microkernel.Drivers.Drbd;
 /// <summary>
 /// The handler <c>fence-peer</c>, by which DRBD has the cluster see to it that a peer is not promoted with old data.
 /// </summary>
-/// <remarks>
-/// A peer that the cluster has stopped needs no fencing: like one that was powered off, it starts as Consistent, and is
-/// not promoted until it has met this node. That is asked for a promotion, and about a peer without a disk, which
-/// cannot outdate itself. Any other peer that a running primary loses was not stopped, whatever the cluster has
-/// recorded: one that leaves a primary in order outdates itself, and no handler runs.
-/// </remarks>
 /// <param name="client">Path of mkctl.</param>
 /// <param name="folder">Folder of the files that the script looks for; gone at each boot.</param>
 internal sealed class FenceHandler(string client, string folder)
@@ -19,23 +13,18 @@ internal sealed class FenceHandler(string client, string folder)
     /// <summary>Path of mkctl.</summary>
     public string Client => client;
 
-    /// <summary>Returns the script of a node.</summary>
-    /// <remarks>
-    /// Exit code 7: the peer is surely off; 4: it is off or stopped; 1: nobody knows, and I/O waits on. No exit code of
-    /// mkctl's own gets to DRBD; its 2 is that of a version without --unless-stopped.
-    /// </remarks>
-    public string ScriptOf(DrbdResource resource) => $$"""
-        {{Choice([.. resource.Spec.PeersOf(resource.Node)])}}
-        fence() { {{client}} fence "$peer" --yes --reason 'DRBD on {{resource.Node}} has lost it' "$@"; }
-        if [ -e {{PathOf(resource)}} ]; then
-            fence --unless-stopped {{resource.Name}} && exit 4
-            [ $? = 2 ] || exit 1
-        elif [ -e {{DisklessMark(resource, "\"$peer\"")}} ]; then
-            fence --unless-stopped {{resource.Name}} && exit 4
-        fi
-        fence && exit 7
-        exit 1
-        """;
+    /// <summary>Returns <c>packaging/drbd-fence-peer</c>, with what the driver knows of a resource.</summary>
+    public string ScriptOf(DrbdResource resource)
+    {
+        using var script = new StreamReader(typeof(FenceHandler).Assembly.GetManifestResourceStream("fence-peer")!);
+        return $"""
+            {Choice([.. resource.Spec.PeersOf(resource.Node)])}
+            mkctl='{client}' marks='{Path.Combine(folder, resource.Spec.Name)}'
+            reason='DRBD on {resource.Node} has lost it'
+            set -- {resource.Name}
+            {script.ReadToEnd()}
+            """;
+    }
 
     /// <summary>Runs what promotes a resource, and lets the script know meanwhile.</summary>
     public async Task PromotingAsync(DrbdResource resource, Func<Task> promote)

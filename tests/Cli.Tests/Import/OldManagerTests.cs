@@ -40,15 +40,17 @@ public sealed partial class OldManagerTests : IDisposable
     [Theory]
     [InlineData("DRBD_PEERS=n2", "Primary", 0, 7, "")]
     [InlineData("DRBD_NODE_ID_1=n2 DRBD_PEER_NODE_ID=1", "Primary", 0, 7, "")]
-    [InlineData("DRBD_PEERS=n2", "Primary", 4, 1, "")]
+    [InlineData("DRBD_PEERS=n2", "Primary", 1, 1, "")]
+    [InlineData("DRBD_PEERS=n2 DISK=Diskless", "Primary", 0, 4, " --unless-stopped disk")]
     [InlineData("DRBD_PEERS=n2", "Secondary", 0, 4, " --unless-stopped disk")]
     [InlineData("DRBD_PEERS=n2", "Secondary", 4, 1, " --unless-stopped disk")]
-    public void Handler_InPlaceOfPacemakers_FencesThePeerUnlessAPromotionFindsItStopped(
+    public void Handler_InPlaceOfPacemakers_FencesThePeerUnlessItMayBeStopped(
         string variables, string role, int exitCode, int expected, string option)
     {
         var outcome = Import(("a.crm", Cluster), ("drbd.conf", Drbd)).Report
             .Single(e => e.Outcome.Contains("fence-peer \"", StringComparison.Ordinal)).Outcome;
         WriteTool("mkctl", $"echo \"$*\" >>{_folder}/called; exit {exitCode}");
+        WriteTool("dmesg", "echo \"drbd r0: conn( Connected -> TearDown ) pdsk( ${DISK:-UpToDate} -> DUnknown )\"");
         WriteTool("drbdsetup", $"echo exists resource name:$3 role:{role} suspended:no");
         var handler = Quoted().Match(outcome).Groups[1].Value
             .Replace("/usr/lib/microkernel", Path.Combine(Repository.Root, "packaging"), StringComparison.Ordinal)

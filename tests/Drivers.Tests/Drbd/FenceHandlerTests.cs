@@ -33,7 +33,7 @@ public sealed class FenceHandlerTests : IDisposable
 
     [Theory]
     [InlineData("exit 0", 7)]
-    [InlineData("exit 4", 1)]
+    [InlineData("exit 1", 1)]
     public async Task Primary_LosesItsPeer_FencesItWhateverIsRecorded(string mkctl, int answer)
     {
         var resource = Resource("n1", "n2");
@@ -58,6 +58,19 @@ public sealed class FenceHandlerTests : IDisposable
         Assert.Equal((answer, asked), (await RunAsync(resource, mkctl), Asked()));
     }
 
+    [Theory]
+    [InlineData("Connected", 1, Fence)]
+    [InlineData("Connecting", 7, Fence + "\n" + Fence)]
+    public async Task Request_ThatHasExpired_IsRepeatedOnlyIfTheLinkStaysDead(string link, int answer, string asked)
+    {
+        _folder.Script("sleep", "#!/bin/sh\n");
+        _folder.Script("drbdsetup", $"#!/bin/sh\necho exists connection name:r0 peer-node-id:1 connection:{link}\n");
+
+        var ended = await RunAsync(Resource("n1", "n2"), $"[ $(wc -l <{_folder.File("asked")}) = 2 ] || exit 4");
+
+        Assert.Equal((answer, asked), (ended, Asked()));
+    }
+
     [Fact]
     public async Task SeveralPeers_OneIsLost_ThatOneIsFenced()
     {
@@ -80,7 +93,8 @@ public sealed class FenceHandlerTests : IDisposable
     {
         _folder.Script("mkctl", $"#!/bin/sh\necho \"$*\" >> {_folder.File("asked")}\n{mkctl}\n");
         var handler = new HandlerScripts(_folder.Path, "r0").Write("fence-peer", _handler.ScriptOf(resource));
-        return (await Subprocess.RunAsync("env", $"DRBD_PEER_NODE_ID={peerId}", "/bin/sh", "-c", handler)).ExitCode;
+        var line = $"PATH={_folder.Path}:$PATH DRBD_PEER_NODE_ID={peerId} {handler}";
+        return (await Subprocess.RunAsync("/bin/sh", "-c", line)).ExitCode;
     }
 
     private string Asked() => File.ReadAllText(_folder.File("asked")).TrimEnd();

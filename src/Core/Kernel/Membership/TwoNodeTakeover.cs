@@ -23,7 +23,7 @@ internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, PeerTable peers, FencingRecorder fencings,
     ClusterTracker tracker, NodeObserver observer, FencingCoordinator fencing, ArbiterLease lease,
     ArbitratedTakeover arbitrated, PowerInquiry power, RivalProbe rival, PendingLeave leave, EventRecorder events,
-    TimeProvider time, ILogger<TwoNodeTakeover> logger) : Controller
+    StateWriter writer, TimeProvider time, ILogger<TwoNodeTakeover> logger) : Controller
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -61,6 +61,8 @@ internal sealed partial class TwoNodeTakeover(
     public bool ContinuesByItself =>
         Observe() is { MayOutlastWatchdog: true } input && TakeoverPolicy.Objection(input) is null;
 
+    private bool IsWholePair => raft.Status is { HasQuorum: true } status && TakeoverPolicy.Other(status) is not null;
+
     /// <summary>
     /// Whether the quorum is lost with a node, and this one could continue without it and lose nothing.
     /// </summary>
@@ -68,8 +70,32 @@ internal sealed partial class TwoNodeTakeover(
         Observe() is { Status.HasQuorum: false } input && input.Other == node && TakeoverPolicy.Obstacle(input) is null;
 
     /// <summary>Fences the other of two because it is asked for, unless there is a quorum that can do so.</summary>
-    /// <exception cref="RpcException">ABORTED: it was not verified off.</exception>
+    /// <remarks>A request that arrives while the two are apart expires when they meet again.</remarks>
+    /// <exception cref="RpcException">ABORTED: it was not verified off. FAILED_PRECONDITION: it expired.</exception>
     public async Task FenceAsync(string node, string reason, CancellationToken ct)
+    {
+        // A quorum outlasts its network by a moment. A request that is written then would strike after the outage.
+        var contact = IsWholePair ? writer.ReadBarrierAsync(ct) : Task.CompletedTask;
+        while (!contact.IsCompleted && IsWholePair)
+        {
+            await Task.WhenAny(contact, Task.Delay(PollInterval, time, ct));
+            ct.ThrowIfCancellationRequested();
+        }
+
+        if (!CanContinueWithout(node))
+        {
+            return;
+        }
+
+        await FenceAloneAsync(node, reason, ct);
+        if (IsWholePair)
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{node} answers again, so the request has expired. Repeat it if {node} is still to be fenced"));
+        }
+    }
+
+    private async Task FenceAloneAsync(string node, string reason, CancellationToken ct)
     {
         while (CanContinueWithout(node)
             && (fencing.IsBeingFenced(node) || lease is { Standing: TwoNodeState.NeedsLease, Refusal: "" }))
