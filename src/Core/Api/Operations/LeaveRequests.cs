@@ -63,6 +63,16 @@ internal sealed class LeaveRequests(
         }
     }
 
+    /// <summary>Refuses to put a host back into service while a patch runs its command there.</summary>
+    public static void RequireNoPatch(ClusterSnapshot snapshot, string node)
+    {
+        if (StoredJobs.PatchOf(snapshot, node) is { Phase: JobPhase.Patching } patch)
+        {
+            throw RiskErrors.Of($"job {patch.Id} is patching {patch.Node}, and brings it back afterwards. "
+                + $"Wait for it with 'mkctl job watch {patch.Id}'");
+        }
+    }
+
     public override void Watch(Triggers on)
     {
         on.Quorum();
@@ -95,11 +105,9 @@ internal sealed class LeaveRequests(
             return false;
         }
 
-        var patch = changed.Select(node => StoredJobs.PatchOf(snapshot, node.Name())).OfType<Job>().FirstOrDefault();
-        if (!leave && !force && patch is { Phase: JobPhase.Patching })
+        if (!leave && !force)
         {
-            throw RiskErrors.Of($"job {patch.Id} is patching {patch.Node}, and brings it back afterwards. "
-                + $"Wait for it with 'mkctl job watch {patch.Id}'");
+            changed.ForEach(node => RequireNoPatch(snapshot, node.Name()));
         }
 
         changed.ForEach(node => node.Node.Leave = leave);

@@ -66,6 +66,11 @@ internal sealed class OperationServiceImpl(
             return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
         }
 
+        if (request is { Standby: false, Force: false } && !node.Node.Leave)
+        {
+            LeaveRequests.RequireNoPatch(tracker.Current, request.Node);
+        }
+
         node.Node.Standby = request.Standby;
         var audit = trail.Begin(context, node.Title(), request.Standby ? "standby" : "unstandby");
         await objects.ApplyAsync(new() { Objects = { node }, Force = request.Force }, audit, context.CancellationToken);

@@ -20,7 +20,13 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
 
     private string Node => job.Node;
 
-    private Goal Emptied => NodeTarget.Down.GoalOf($"Emptying {Node}", name => name == Node, undo: "");
+    /// <summary>One of two hosts that has left has no vote, and could not take over if the other is lost.</summary>
+    private bool KeepsVote => job.Checkpoint.KeepsVote && job.Phase != JobPhase.Rebooting;
+
+    private Goal Emptied =>
+        (KeepsVote ? NodeTarget.Standby : NodeTarget.Down).GoalOf($"Emptying {Node}", name => name == Node, undo: "");
+
+    private string InStandby => $"{Node} is in standby; to have it back: mkctl unstandby {Node}. ";
 
     private string OutOfService => $"{Node} is out of service; to have it back: mkctl node up {Node}. ";
 
@@ -173,11 +179,19 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
                 return stuck with { Message = $"Emptying {Node} is not possible now.", Kind = JobFailureKind.Refused };
             }
 
-            if (HasGuests(outlook))
+            var isPair = outlook.Status is { Voters: 2, Nodes.Count: 2 };
+            if (HasGuests(outlook) || (isPair && !node.Node.Standby))
             {
                 job.Checkpoint.Standby |= !node.Node.Standby;
                 Describe($"If {Node} is in standby, 'mkctl unstandby {Node}' ends that. ", isPatched: false);
                 return new JobStep.Enter(JobPhase.Migrating);
+            }
+
+            if (isPair)
+            {
+                job.Checkpoint.KeepsVote = true;
+                Describe(InStandby, isPatched: false);
+                return new JobStep.Enter(JobPhase.Draining);
             }
 
             await calls.SetLeaveAsync(Node, leave: true);
@@ -221,14 +235,42 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     private Task EndOwnStandbyAsync() =>
         job.Checkpoint.Standby ? calls.SetStandbyAsync(Node, standby: false) : Task.CompletedTask;
 
+    private async Task<bool> IsOutAsync() =>
+        (await calls.GetAsync("Node", Node)).Node is var node && (KeepsVote ? node.Standby : node.Leave);
+
+    private async Task TakeBackAsync()
+    {
+        await calls.SetLeaveAsync(Node, leave: false);
+        await EndOwnStandbyAsync();
+    }
+
+    private string? LostPeer(GetStatusResponse status) => job.Checkpoint.KeepsVote
+        ? status.Nodes.FirstOrDefault(other => other.Name != Node && other.State == NodeState.Offline)?.Name
+        : null;
+
+    /// <summary>A host whose command has failed is left out of service, unless it is the last.</summary>
+    private async Task<JobStep> FailCommandAsync(string message)
+    {
+        var isLast = LostPeer(await calls.StatusAsync()) is not null;
+        if (KeepsVote && !isLast)
+        {
+            await calls.SetLeaveAsync(Node, leave: true);
+            await EndOwnStandbyAsync();
+        }
+
+        Describe(isLast ? InStandby : OutOfService, isPatched: false);
+        return new JobStep.Fail(message);
+    }
+
     private async Task<JobStep> DrainAsync()
     {
         var outlook = await calls.OutlookAsync();
-        var failure = NewFailure(job, outlook.Status.Resources);
-        if (failure is not null || !(await calls.GetAsync("Node", Node)).Node.Leave)
+        var failure = NewFailure(job, outlook.Status.Resources)
+            ?? (LostPeer(outlook.Status) is { } lost ? $"{lost} was lost" : null);
+        if (failure is not null || !await IsOutAsync())
         {
             // Nothing was changed on it, and the service may need it.
-            await calls.SetLeaveAsync(Node, leave: false);
+            await TakeBackAsync();
             Describe($"{Node} was taken back into service. ", isPatched: false);
             return new JobStep.Fail($"While {Node} was emptied, {failure ?? "it was asked to join again"}.");
         }
@@ -244,7 +286,8 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         }
 
         job.Checkpoint.BootId = (await calls.CommandAsync(Node, IdOf(JobPhase.Patching))).BootId;
-        Describe($"The command may still be running on {Node}: let it end first. {OutOfService}", isPatched: false);
+        var state = KeepsVote ? InStandby : OutOfService;
+        Describe($"The command may still be running on {Node}: let it end first. {state}", isPatched: false);
         return EnterCommand(JobPhase.Patching, $"runs {Patch.Command[0]}");
     }
 
@@ -253,8 +296,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         var command = await calls.CommandAsync(Node, IdOf(job.Phase));
         if (command.BootId != job.Checkpoint.BootId)
         {
-            Describe(OutOfService, isPatched: false);
-            return new JobStep.Fail($"{Node} booted while the command ran.");
+            return await FailCommandAsync($"{Node} booted while the command ran.");
         }
 
         if (!command.HasExitCode)
@@ -264,8 +306,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
 
         if (command.ExitCode != 0)
         {
-            Describe(OutOfService, isPatched: false);
-            return new JobStep.Fail($"The command exited with {command.ExitCode} on {Node}.");
+            return await FailCommandAsync($"The command exited with {command.ExitCode} on {Node}.");
         }
 
         Describe(OutOfService, isPatched: true);
@@ -300,15 +341,27 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         }
 
         var status = await calls.StatusAsync();
+        if (job.Phase == JobPhase.Rebooting && LostPeer(status) is { } lost)
+        {
+            await TakeBackAsync();
+            Describe($"{Node} is patched and back in service, but has not rebooted. ", isPatched: true);
+            return new JobStep.Fail($"{lost} was lost while {Node} was patched.");
+        }
+
         if (status.Maintenance || status.Nodes.Any(node => node.Name == Node && node.Maintenance))
         {
             return new JobStep.Wait($"{(status.Maintenance ? "the cluster" : Node)} is in maintenance");
         }
 
         // Since it was drained, the host may have joined again, or become necessary for the quorum.
-        if (!(await calls.GetAsync("Node", Node)).Node.Leave)
+        if (!await IsOutAsync())
         {
-            await calls.SetLeaveAsync(Node, leave: true);
+            await (KeepsVote ? calls.SetStandbyAsync(Node, standby: true) : calls.SetLeaveAsync(Node, leave: true));
+        }
+
+        if (job.Checkpoint.KeepsVote && job.Phase == JobPhase.Rebooting)
+        {
+            await EndOwnStandbyAsync();
         }
 
         if (Pursue(Emptied, await calls.OutlookAsync()) is { } unfinished)
@@ -322,7 +375,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
 
     private async Task<JobStep> JoinAsync()
     {
-        await calls.SetLeaveAsync(Node, leave: false);
+        await TakeBackAsync();
         Note($"{Node}: joins; waiting until everything is in sync …");
         Describe($"{Node} is patched and back in service. ", isPatched: true);
         return new JobStep.Enter(JobPhase.Drilling);

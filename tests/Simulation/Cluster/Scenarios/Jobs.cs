@@ -57,6 +57,33 @@ internal static class Jobs
         script.Settle();
     }
 
+    [Scenario(2)]
+    public static void Patch_OfAPairWhoseOtherHostIsLost_ThePatchedOneTakesOverWithoutAReboot(Script script)
+    {
+        var site = new JobSite(script);
+        var patched = script.World.Hosts[1];
+        site.Start(Patch("upgrade", patched.Name));
+        script.Within(90, () => site.Drills[patched].Started.Count > 0);
+
+        Break(script.World.Hosts[0]);
+
+        script.Within(90, () => RunsAll(patched));
+        Expect(site.Drills[patched].Started is ["upgrade"]);
+        script.Repair(script.World.Hosts[0]);
+    }
+
+    [Scenario(2)]
+    public static void Patch_OfAPairWhoseCommandFails_LeavesTheHostOutUntilNodeUp(Script script)
+    {
+        var site = new JobSite(script);
+
+        site.Start(Patch("false", "n1"));
+
+        Expect(site.AwaitEnd().Failure.Message == "The command exited with 1 on n1.");
+        Expect(script.Leader.Core!.Snapshot.Find(Kind.Node, "n1")!.Node is { Leave: true, Standby: false });
+        script.SetLeave(script.World.Hosts[0], leave: false);
+    }
+
     [Scenario(3, Hazards.SlowAgents)]
     public static void Patch_StartedDuringATransition_WaitsForItsEnd(Script script)
     {
@@ -261,7 +288,7 @@ internal static class Jobs
 
         script.Within(60, () => site.Last.State == JobState.Cancelled);
         script.Throughout(60, () => site.Drills[behind].Started is ["upgrade"]);
-        script.SetLeave(behind, leave: false);
+        script.Change(behind, Kind.Node, behind.Name, node => node.Node.Standby = false);
         script.Repair(ahead);
         script.Settle();
         Expect(site.Last.State == JobState.Cancelled && !IsListed(script));
