@@ -17,4 +17,13 @@ internal enum FaultKind
 
     /// <summary>Both hosts and their BMCs have no power.</summary>
     Blackout,
+
+    /// <summary>The processes of one host stand still, and its kernel answers.</summary>
+    Freeze,
+
+    /// <summary>One host has power and answers nothing. It reboots at the end, unless it was fenced.</summary>
+    Panic,
+
+    /// <summary>One host loses the carrier of its link to the client.</summary>
+    ServiceCable,
 }

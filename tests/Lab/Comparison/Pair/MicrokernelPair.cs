@@ -21,7 +21,7 @@ internal sealed class MicrokernelPair : IPairSystem
         await cluster.Admin.ShellAsync($"""
             for n in 1 2; do
                 echo {IpmiSimulator.Password} | mkctl create fence-device bmc$n fence_ipmilan --node n$n \
-                    ip=10.1.4.20$n lanplus=1 cipher=3 username={IpmiSimulator.User} --secret password
+                    ip=10.20.1.20$n lanplus=1 cipher=3 username={IpmiSimulator.User} --secret password
             done
             mkctl create resource site-ip ocf:heartbeat:IPaddr2 ip={PairSite.ServiceAddress} cidr_netmask=24 \
                 --group site

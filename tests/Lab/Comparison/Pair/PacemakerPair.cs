@@ -4,13 +4,14 @@ using Microkernel.EndToEnd.Hosts;
 
 namespace Microkernel.EndToEnd.Comparison.Pair;
 
-/// <summary>Pacemaker as "Clusters from Scratch" sets it up, except that it starts at boot.</summary>
+/// <summary>Pacemaker as "Clusters from Scratch" sets it up, but with a link monitor, and starting at boot.</summary>
 /// <remarks>The values in <c>assets/pair/cluster.xml</c> are from that book's "Configuration Recap".</remarks>
-internal sealed class PacemakerPair : IPairSystem
+/// <param name="delay">Seconds by which the fencing of the first node is delayed.</param>
+internal sealed class PacemakerPair(int delay) : IPairSystem
 {
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(10);
 
-    public string Name => "Pacemaker";
+    public string Name => $"Pacemaker, delay {delay} s";
 
     public string StatusScript => "timeout 10 crm_mon --one-shot --inactive --fence-history=3";
 
@@ -29,6 +30,7 @@ internal sealed class PacemakerPair : IPairSystem
         await RunAsync(
             hosts[0],
             $"cibadmin --modify --allow-create --scope configuration --xml-file {PairSite.Assets}/cluster.xml", ct);
+        await RunAsync(hosts[0], $"crm_resource -r bmc1 --set-parameter pcmk_delay_base -v {delay}s", ct);
 
         // In this order the service ends up on n1, which the delay protects.
         foreach (var (sender, target) in Enumerable.Reverse(hosts).Zip(hosts))

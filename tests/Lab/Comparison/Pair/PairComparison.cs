@@ -23,7 +23,8 @@ internal static class PairComparison
         }
 
         var faults = PairFault.Draw(count);
-        IPairSystem[] systems = [new MicrokernelPair(), new PacemakerPair()];
+        // The delay of Pacemaker's tutorial, and one that outlasts the slowest BMC by as much as our own wait does.
+        IPairSystem[] systems = [new MicrokernelPair(), new PacemakerPair(delay: 5), new PacemakerPair(delay: 23)];
         var results = new PairResults(systems);
         await Console.Error.WriteLineAsync("Setting up the clusters. The first results take a few minutes.");
         await Task.WhenAll(faults.GroupBy(fault => (fault.Number - 1) % LabsPerSystem).Select(async share =>

@@ -11,12 +11,12 @@ internal sealed record PairFault(
     int Number, FaultKind Kind, int Seconds, bool HitsServing, int ServingBmc, int StandbyBmc)
 {
     /// <summary>Chosen before the first run. Results with another seed cannot be compared with earlier ones.</summary>
-    private const int Seed = 1;
+    private const int Seed = 2;
 
     private static readonly FaultKind[] Cycle =
     [
         FaultKind.SwitchRestart, FaultKind.Unplugged, FaultKind.SlowBmcs, FaultKind.PowerCut,
-        FaultKind.SwitchRestart, FaultKind.Unplugged, FaultKind.SlowBmcs, FaultKind.Blackout,
+        FaultKind.Freeze, FaultKind.Panic, FaultKind.ServiceCable, FaultKind.Blackout,
     ];
 
     public string KindName => Kind switch
@@ -25,6 +25,9 @@ internal sealed record PairFault(
         FaultKind.Unplugged => "one host unplugged",
         FaultKind.SlowBmcs => "ring cut with slow BMCs",
         FaultKind.PowerCut => "power cut of one host",
+        FaultKind.Freeze => "frozen host",
+        FaultKind.Panic => "kernel panic",
+        FaultKind.ServiceCable => "service cable pulled",
         _ => "power cut of both hosts",
     };
 
@@ -39,8 +42,10 @@ internal sealed record PairFault(
 
     public override string ToString()
     {
-        var role = HitsServing ? " (serving)" : " (standby)";
-        return $"fault {Number}: {KindName}{(Kind is FaultKind.Unplugged or FaultKind.PowerCut ? role : "")} "
+        var role = Kind is FaultKind.SwitchRestart or FaultKind.SlowBmcs or FaultKind.Blackout ? ""
+            : HitsServing ? " (serving)"
+            : " (standby)";
+        return $"fault {Number}: {KindName}{role} "
             + $"for {Seconds} s; the BMCs take {ServingBmc} s (serving) and {StandbyBmc} s (standby)";
     }
 }

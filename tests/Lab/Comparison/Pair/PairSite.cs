@@ -29,8 +29,8 @@ internal sealed class PairSite
         [
             new("n1", 1, [LabTopology.FirstRing, LabTopology.Service]),
             new("n2", 2, [LabTopology.FirstRing, LabTopology.Service]),
-            new("bmc1", 201, [LabTopology.Service]),
-            new("bmc2", 202, [LabTopology.Service]),
+            new("bmc1", 201, [LabTopology.FirstRing]),
+            new("bmc2", 202, [LabTopology.FirstRing]),
             LabTopology.Demo.Host("client"),
         ]);
 

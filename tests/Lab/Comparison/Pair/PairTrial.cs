@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Probing;
+using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.Comparison.Pair;
 
@@ -10,7 +11,8 @@ internal sealed class PairTrial(PairSite site, IPairSystem system, HttpProbe cli
     /// <summary>Long enough for a fence agent that was still retrying to reach its BMC.</summary>
     private static readonly TimeSpan Stable = TimeSpan.FromSeconds(25);
 
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
+    /// <summary>With <see cref="Stable"/>, long enough for a link that has returned to count as steady.</summary>
+    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(20);
 
     private bool IsServing => client.Seen().TakeLast(4).Any(answer => answer.IsGood);
 
@@ -76,10 +78,19 @@ internal sealed class PairTrial(PairSite site, IPairSystem system, HttpProbe cli
             FaultKind.SwitchRestart => Task.WhenAll(site.Hosts.Select(host => links.IsolateAsync(host.Host.Name))),
             FaultKind.Unplugged => links.IsolateAsync(target.Host.Name),
             FaultKind.SlowBmcs => links.CutAsync("n1", "n2"),
+            FaultKind.Freeze => target.FreezeAsync(ct),
+            FaultKind.Panic => target.PanicAsync(ct),
+            FaultKind.ServiceCable => links.UnplugAsync(target.Host.Name, LabTopology.Service),
             _ => Task.WhenAll(unpowered.Select(host => host.CutSupplyAsync(ct))),
         });
         await site.WaitAsync(Task.Delay(TimeSpan.FromSeconds(fault.Seconds), ct), ct);
         await Task.WhenAll(unpowered.Select(host => host.RestoreSupplyAsync(ct)).Append(links.HealAsync()));
+        await target.ReviveAsync(ct);
+        if (fault.Kind == FaultKind.ServiceCable && target.IsRunning)
+        {
+            await links.PlugAsync(target.Host.Name, LabTopology.Service);
+        }
+
         site.HasFault = false;
         site.Log("the fault has ended");
     }

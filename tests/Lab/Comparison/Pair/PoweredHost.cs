@@ -14,6 +14,8 @@ internal sealed class PoweredHost(PairSite site, Host host, Host bmc)
     private Stopwatch? _booting;
     private Stopwatch? _accepted;
     private bool _wasInContact;
+    private bool _isFrozen;
+    private bool _hasPanicked;
     private int _requestsRead;
 
     public Host Host => host;
@@ -34,7 +36,7 @@ internal sealed class PoweredHost(PairSite site, Host host, Host bmc)
     /// <summary>Starts the BMC. It reports the host as on, which the setup of the cluster then boots.</summary>
     public async Task StartBmcAsync(CancellationToken ct)
     {
-        var address = IpmiSimulator.AddressOf(host.Spec, site.Lab.Topology);
+        var address = site.Lab.Topology.Network(bmc.Spec.Networks[0]).AddressOf(bmc.Spec);
         var configuration = IpmiSimulator.Configuration(host.Spec, address, $"sh {PairSite.Assets}/chassis");
         await File.WriteAllTextAsync(Path.Combine(bmc.Home, "lan.conf"), configuration, ct);
         await File.WriteAllTextAsync(Path.Combine(bmc.Home, "bmc.emu"), IpmiSimulator.Controller, ct);
@@ -78,6 +80,33 @@ internal sealed class PoweredHost(PairSite site, Host host, Host bmc)
         }
     }
 
+    public Task FreezeAsync(CancellationToken ct)
+    {
+        _isFrozen = true;
+        return SignalAllAsync("STOP", ct);
+    }
+
+    public Task PanicAsync(CancellationToken ct)
+    {
+        _hasPanicked = true;
+        return Task.WhenAll(site.Lab.Links.IsolateAsync(host.Name), FreezeAsync(ct));
+    }
+
+    /// <summary>Ends a freeze or a panic that no fencing has ended or is about to end.</summary>
+    public async Task ReviveAsync(CancellationToken ct)
+    {
+        if (_hasPanicked && !IsBeingFenced)
+        {
+            await TurnOffAsync(ct);
+            TurnOn();
+        }
+        else if (_isFrozen && !_hasPanicked)
+        {
+            _isFrozen = false;
+            await SignalAllAsync("CONT", ct);
+        }
+    }
+
     public async Task CutSupplyAsync(CancellationToken ct)
     {
         // The BMC goes first, or it could still report the host as off.
@@ -90,6 +119,9 @@ internal sealed class PoweredHost(PairSite site, Host host, Host bmc)
         TurnOn();
         return bmc.TurnOnAsync(ct);
     }
+
+    private async Task SignalAllAsync(string signal, CancellationToken ct) =>
+        (await host.ExecuteAsync(["sh", "-c", $"kill -{signal} -1"], null, ct)).EnsureSuccess();
 
     private void Accept(bool isOn)
     {
@@ -109,6 +141,13 @@ internal sealed class PoweredHost(PairSite site, Host host, Host bmc)
     {
         await host.Bmc.TurnOffAsync(host.Name, ct);
         File.Delete(PowerFile);
+        if (_hasPanicked)
+        {
+            await site.Lab.Links.HealAsync();
+        }
+
+        _hasPanicked = false;
+        _isFrozen = false;
         _accepted = null;
         _booting = null;
         site.Log($"{host.Name} is off");

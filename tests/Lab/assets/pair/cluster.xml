@@ -9,7 +9,7 @@
       <instance_attributes id="bmc1-parameters">
         <nvpair id="bmc1-pcmk_host_list" name="pcmk_host_list" value="n1"/>
         <nvpair id="bmc1-pcmk_delay_base" name="pcmk_delay_base" value="5s"/>
-        <nvpair id="bmc1-ip" name="ip" value="10.1.4.201"/>
+        <nvpair id="bmc1-ip" name="ip" value="10.20.1.201"/>
         <nvpair id="bmc1-lanplus" name="lanplus" value="1"/>
         <nvpair id="bmc1-cipher" name="cipher" value="3"/>
         <nvpair id="bmc1-username" name="username" value="admin"/>
@@ -21,7 +21,7 @@
       <instance_attributes id="bmc2-parameters">
         <nvpair id="bmc2-pcmk_host_list" name="pcmk_host_list" value="n2"/>
         <nvpair id="bmc2-pcmk_delay_base" name="pcmk_delay_base" value="0s"/>
-        <nvpair id="bmc2-ip" name="ip" value="10.1.4.202"/>
+        <nvpair id="bmc2-ip" name="ip" value="10.20.1.202"/>
         <nvpair id="bmc2-lanplus" name="lanplus" value="1"/>
         <nvpair id="bmc2-cipher" name="cipher" value="3"/>
         <nvpair id="bmc2-username" name="username" value="admin"/>
@@ -41,7 +41,25 @@
         <operations><op id="site-web-monitor" name="monitor" interval="60s"/></operations>
       </primitive>
     </group>
+    <clone id="links">
+      <primitive id="link" class="ocf" provider="heartbeat" type="ethmonitor">
+        <instance_attributes id="link-parameters">
+          <nvpair id="link-interface" name="interface" value="service"/>
+          <nvpair id="link-only" name="link_status_only" value="true"/>
+          <nvpair id="link-count" name="repeat_count" value="2"/>
+          <nvpair id="link-interval" name="repeat_interval" value="2"/>
+        </instance_attributes>
+        <operations><op id="link-monitor" name="monitor" interval="5s"/></operations>
+      </primitive>
+    </clone>
   </resources>
+  <constraints>
+    <rsc_location id="site-needs-link" rsc="site">
+      <rule id="site-needs-link-rule" score="-1000">
+        <expression id="site-needs-link-test" attribute="ethmonitor-service" operation="eq" value="0"/>
+      </rule>
+    </rsc_location>
+  </constraints>
   <rsc_defaults>
     <meta_attributes id="defaults">
       <nvpair id="defaults-stickiness" name="resource-stickiness" value="100"/>
