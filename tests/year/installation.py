@@ -1,4 +1,4 @@
-"""Installs the pair as docs/operator-guide/getting-started.md says, and its services. No setting is changed."""
+"""Installs the pair as docs/operator-guide/getting-started.md says up to its arbiter, and its services."""
 import re
 from pathlib import Path
 

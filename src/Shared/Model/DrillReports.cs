@@ -33,9 +33,7 @@ public static class DrillReports
             return report.Findings
                 .FirstOrDefault(one => one.Check is DrillCheck.Target or DrillCheck.Version) is { } doubt
                 ? $"{Headline(doubt)} ({warnings})"
-                : (report.Assurance == DrillAssurance.Proven
-                    ? "every resource is proven on its standby"
-                    : "no obstacle found for the loss of any host") + (count == 0 ? string.Empty : $" ({warnings})");
+                : Assurance(report) + (count == 0 ? string.Empty : $" ({warnings})");
         }
 
         var weight = verdict == DrillVerdict.Fails ? DrillWeight.Obstacle : DrillWeight.Unchecked;
@@ -57,6 +55,19 @@ public static class DrillReports
         DrillAssurance.WouldFail => "would fail",
         _ => "not known",
     };
+
+    private static string Assurance(DrillReport report)
+    {
+        var needsBmc = report.Losses.SelectMany(loss => loss.Waits)
+            .Any(one => one is { Fault: DrillFault.PowerCutWithBmc, Wait: null });
+        return (report.Assurance == DrillAssurance.Proven, needsBmc) switch
+        {
+            (true, false) => "every resource is proven on its standby",
+            (true, true) => "every resource is proven on its standby, but a power cut needs a person",
+            (false, false) => "no obstacle found for the loss of any host",
+            (false, true) => "no obstacle found, but a power cut needs a person",
+        };
+    }
 
     /// <summary>A message gives its details after a colon.</summary>
     private static string Headline(DrillFinding finding) => finding.Message.Split(": ")[0];

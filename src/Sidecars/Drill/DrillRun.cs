@@ -50,7 +50,14 @@ internal static class DrillRun
             report.Add(lost.Name, general.Concat(failover.Findings));
             report.End(lost.Name, failover.Moves, [.. Takeovers.Of(snapshot, lost.Name, failover, general)]);
         }
-        return new DrillReport(report.Build())
+
+        var built = report.Build();
+        foreach (var loss in built.Losses)
+        {
+            loss.Waits.Add(ServiceCable.WaitsOf(snapshot, loss));
+        }
+
+        return new DrillReport(built)
         {
             Time = began.ToTimestamp(),
             Took = time.GetElapsedTime(stamp).ToDuration(),

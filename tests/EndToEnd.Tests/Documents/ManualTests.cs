@@ -48,6 +48,12 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await First.TurnOnAsync(Cancellation);
         await _site.WaitForNodesAsync(2);
 
+        await page.RunAsync(First, "mkctl set fencinglevel");
+        await PrepareForArbiterAsync();
+        await page.RunAsync(First, "mkctl create fence-device tiebreaker");
+        await AwaitArbiterAsync();
+        Assert.DoesNotMatch("needs a person", await GuidePage.TypeAsync(First, "mkctl drill"));
+
         await GuidePage.TypeAsync(First, "mkctl cluster stop --wait");
         await OnBothAsync(host => page.RunAsync(host, "apt purge"));
         await OnBothAsync("test ! -e /etc/microkernel/pki; test ! -e /var/lib/microkernel; ! pidof apache2");
@@ -320,25 +326,26 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         Subprocess.Run("cc", "-shared", "-fPIC", "-o", $"{_site.Shared}/watchdog.so", LabPaths.Asset("watchdog.c"))
             .Succeeded();
         await OnBothAsync("""
-            apt-get install --yes microkernel-driver-arbiter
             unit=/run/systemd/system/microkerneld.service.d
             mkdir -p /dev/mapper $unit
             truncate --size 1M /srv/shared/arbiter
             ln -s /srv/shared/arbiter /dev/mapper/arbiter
-            touch /run/watchdog
-            echo 'watchdog: /run/watchdog' >>/etc/microkernel/microkerneld.yaml
+            test ! -e /dev/watchdog
+            touch /dev/watchdog
             printf '[Service]\nEnvironment=LD_PRELOAD=/srv/shared/watchdog.so\n' >$unit/watchdog.conf
             systemctl daemon-reload
-            systemctl restart microkerneld
             """);
+        await OnBothAsync(host => _site.Tutorial.RunAsync(host, "apt install microkernel-driver-arbiter"));
         await _site.WaitForNodesAsync(2);
     }
 
+    private async Task AwaitArbiterAsync() => await _site.WaitForAsync(
+        status => status.FenceDevices.Any(device => device.Name == "tiebreaker") && !Has(status, "MK-ARBITER"),
+        "both nodes relying on the arbiter");
+
     private async Task UseAndDeleteArbiterAsync()
     {
-        await _site.WaitForAsync(
-            status => status.FenceDevices.Any(device => device.Name == "tiebreaker") && !Has(status, "MK-ARBITER"),
-            "both nodes relying on the arbiter");
+        await AwaitArbiterAsync();
         await GuidePage.TypeAsync(First, "mkctl status");
         await GuidePage.TypeAsync(First, "mkctl delete FencingLevel vapp1-2 vapp2-2");
         await GuidePage.TypeAsync(First, "mkctl delete FenceDevice tiebreaker");

@@ -44,7 +44,7 @@ internal sealed class TutorialStack : ClusterStack
     public override async Task StartAsync()
     {
         Assert.Contains("MK-NO-FENCING", await Tutorial.RunAsync(First, "mkctl status"), StringComparison.Ordinal);
-        await Tutorial.RunAsync(First, "mkctl create fence-device", IpmiSimulator.Password);
+        await Tutorial.RunAsync(First, "mkctl create fence-device bmc1", IpmiSimulator.Password);
         await Tutorial.RunAsync(First, "apt install apache2");
         await Tutorial.RunAsync(Second, "apt install apache2");
         await Tutorial.RunAsync(First, "mkctl create resource");

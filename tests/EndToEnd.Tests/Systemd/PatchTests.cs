@@ -14,7 +14,7 @@ public sealed class PatchTests : LabTest
         var serving = await cluster.Stack.ServingAsync();
         var spare = cluster.Beside(serving);
         await cluster.WaitForAsync(
-            serving.Name, status => status.Drill?.Summary == "no obstacle found for the loss of any host",
+            serving.Name, status => status.Drill?.Summary == "no obstacle found, but a power cut needs a person",
             "a drill without findings");
 
         await spare.ShellAsync("mv /usr/local/bin/counter /root", Cancellation);

@@ -45,6 +45,7 @@ internal static class DrillView
         }
 
         page.WriteTable(table);
+        WriteWaits(page, report);
         WriteTakeovers(page, report);
         if (report.Findings.Count > 0)
         {
@@ -96,6 +97,34 @@ internal static class DrillView
 
         page.WriteTable(table);
     }
+
+    private static void WriteWaits(StatusPage page, DrillReport report)
+    {
+        var losses = report.Losses.Where(loss => loss.Waits.Count > 0).ToList();
+        if (losses.Count == 0)
+        {
+            return;
+        }
+
+        page.WriteTitle("Wait before a recovery, without the fence device's own time");
+        var table = new TextTable("HOST", "POWER CUT", "OF ITS BMC TOO", "FREEZE", "PANIC", "SERVICE CABLE");
+        foreach (var loss in losses)
+        {
+            table.Add(
+                loss.Node, WaitOf(loss, DrillFault.PowerCut), WaitOf(loss, DrillFault.PowerCutWithBmc),
+                WaitOf(loss, DrillFault.Freeze), WaitOf(loss, DrillFault.Panic), WaitOf(loss, DrillFault.ServiceCable));
+        }
+
+        page.WriteTable(table);
+    }
+
+    private static Cell WaitOf(DrillLoss loss, DrillFault fault) =>
+        loss.Waits.FirstOrDefault(one => one.Fault == fault) switch
+        {
+            null => string.Empty,
+            { Wait: { } wait } => $"{Math.Ceiling(wait.ToTimeSpan().TotalSeconds)} s",
+            _ => new Cell("needs a person", Tone.Warning),
+        };
 
     private static void WriteTakeovers(StatusPage page, DrillReport report)
     {

@@ -92,6 +92,11 @@ internal sealed class DrillRouter(
         var response = await ToOwnSidecarAsync((sidecar, options) => sidecar.RunDrillAsync(request, options), ct);
         var report = response.Report;
         report.Basis = basis;
+        foreach (var loss in report.Losses)
+        {
+            loss.Waits.Add(RecoveryWaits.Of(examined, loss, quorum));
+        }
+
         foreach (var obstacle in report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>())
         {
             obstacle.Definition = TakeoverObstacles.DefinitionOf(examined, obstacle.Resource) ?? 0;

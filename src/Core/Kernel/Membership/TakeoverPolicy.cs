@@ -149,26 +149,34 @@ internal static class TakeoverPolicy
             return declared;
         }
 
-        // Where ARP fails, the two change places: the idle node goes first, and the other after a loser's whole turn.
-        var goesFirst = (sign, reach) switch
-        {
-            _ when input.Evidence.IsHeard => false,
-            (RivalSign.Gone, DeviceReach.Steady) => FenceRace.IsIdleLoser(snapshot, self, other),
-            _ => sign == RivalSign.Frozen,
-        };
-        var goesLast = sign == RivalSign.Gone && FenceRace.IsIdleLoser(snapshot, other, self);
         var mayBeHit = input.HasStoodStill || IsAimedAt(snapshot, self);
-        if (goesFirst && !mayBeHit)
+        if (!input.Evidence.IsHeard && !mayBeHit && GoesFirst(snapshot, self, other, sign, reach))
         {
             return TimeSpan.Zero;
         }
 
-        var turn = goesLast || mayBeHit || input.BeginsLate
-            ? FenceRace.LateWait(snapshot, self, other)
-            : FenceRace.ExtraWait(snapshot, self, other);
+        var turn = Turn(snapshot, self, other, sign, isLate: mayBeHit || input.BeginsLate);
         var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(snapshot, self, other) : TimeSpan.Zero;
         return declared + turn + outage;
     }
+
+    /// <summary>The same for a survivor to which nothing else has happened.</summary>
+    public static TimeSpan UsualWait(ClusterSnapshot snapshot, string self, string other, RivalSign sign) =>
+        GoesFirst(snapshot, self, other, sign, DeviceReach.Steady)
+            ? TimeSpan.Zero
+            : PriorityFencing.Of(snapshot, self, other) + Turn(snapshot, self, other, sign, isLate: false);
+
+    /// <summary>Where ARP fails, the two change places: the idle node goes first, and the other last.</summary>
+    private static bool GoesFirst(
+        ClusterSnapshot snapshot, string self, string other, RivalSign sign, DeviceReach reach) =>
+        (sign, reach) is (RivalSign.Gone, DeviceReach.Steady)
+            ? FenceRace.IsIdleLoser(snapshot, self, other)
+            : sign == RivalSign.Frozen;
+
+    private static TimeSpan Turn(ClusterSnapshot snapshot, string self, string other, RivalSign sign, bool isLate) =>
+        isLate || (sign == RivalSign.Gone && FenceRace.IsIdleLoser(snapshot, other, self))
+            ? FenceRace.LateWait(snapshot, self, other)
+            : FenceRace.ExtraWait(snapshot, self, other);
 
     private static bool IsAimedAt(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
         || snapshot.InFlightFencings.ContainsKey(node)

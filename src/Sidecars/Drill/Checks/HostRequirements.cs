@@ -29,7 +29,7 @@ internal static partial class HostRequirements
     private static readonly string[] Transient =
         ["/run/", "/var/run/", "/tmp/", "/var/tmp/", "/var/log/", "/var/lock/", "/dev/shm/", "/proc/", "/sys/"];
 
-    private static readonly string[] AddressAgents = ["IPaddr", "IPaddr2", "IPv6addr"];
+    public static readonly string[] AddressAgents = ["IPaddr", "IPaddr2", "IPv6addr"];
 
     private static readonly string[] WithoutFiles =
         [.. AddressAgents, "IPsrcaddr", "Route", "SendArp", "portblock", "ping", "ethmonitor", "Dummy", "MailTo"];

@@ -1,4 +1,6 @@
+using Microkernel.Api.Drills;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Fields;
@@ -58,6 +60,25 @@ internal sealed class FirstDay
         pair.Unplug(pair._serving);
 
         pair.ExpectFencingWithin(10);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Drill_ForEitherHost_ForetellsTheWaitAfterAFreezeOrAPanic(Script script)
+    {
+        var pair = new FirstDay(script);
+        var lost = pair.Random.Pick(script.World.Hosts);
+        var fault = pair.Random.Pick<DrillFault>([DrillFault.Freeze, DrillFault.Panic]);
+        var wait = RecoveryWaits.Of(lost.Core!.Snapshot, new() { Node = lost.Name }, lost.Core.Get<IQuorum>())
+            .Single(one => one.Fault == fault).Wait;
+
+        lost.Pause(ForGoodMs);
+        if (fault == DrillFault.Panic)
+        {
+            pair.Unplug(lost);
+        }
+
+        script.Throughout((int)wait.Seconds - 1, () => pair._boards.LastAcceptedMs == 0);
+        script.Within(5, () => pair._boards.LastAcceptedMs > 0);
     }
 
     [Scenario(2, Hazards.Administration)]
@@ -145,6 +166,26 @@ internal sealed class FirstDay
         script.Heal();
 
         script.Throughout(30, () => pair._boards.LastAcceptedMs == 0 && pair.Serves(pair._serving));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Switch_RestartsAndBothHostsAskForAFencing_TheRequestsExpire(Script script)
+    {
+        var pair = new FirstDay(script);
+        pair.Unplug(pair._serving);
+        pair.Unplug(pair._idle);
+        script.Wait(pair.Random.Pick<int>([0, 12]));
+
+        foreach (var (host, other) in new[] { (pair._serving, pair._idle), (pair._idle, pair._serving) })
+        {
+            host.Core!.Process.Do(() => _ = host.Core.Operations.Fence(new() { Node = other.Name }, Call));
+        }
+
+        script.Wait(13);
+        pair._boards.Unplugged.Clear();
+        script.Heal();
+
+        script.Throughout(60, () => pair._boards.LastAcceptedMs == 0 && pair.Serves(pair._serving));
     }
 
     [Scenario(2, Hazards.Administration)]

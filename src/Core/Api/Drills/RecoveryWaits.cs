@@ -1,0 +1,95 @@
+using Google.Protobuf.WellKnownTypes;
+using Microkernel.Kernel.Arbitration;
+using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Microkernel.Node.V1;
+using Microkernel.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Api.Drills;
+
+/// <summary>Works out how long the cluster would wait after a host's loss, by the rules that fence it. Pure.</summary>
+/// <param name="snapshot">The store.</param>
+/// <param name="lost">The host.</param>
+/// <param name="survivor">The other of two voters; null where a quorum remains.</param>
+internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, string? survivor)
+{
+    private bool HasArbiter => survivor is not null && snapshot.Arbiter.Use == ArbiterUse.InUse;
+
+    private IEnumerable<FencingLevelSpec> Levels => FencingLevels.Of(snapshot, lost).Select(one => one.FencingLevel);
+
+    public static IEnumerable<DrillWait> Of(ClusterSnapshot snapshot, DrillLoss loss, IQuorum quorum)
+    {
+        if (!snapshot.Cluster.FencingEnabled || snapshot.Find(Kind.Node, loss.Node)?.Node.Role == NodeRole.Witness)
+        {
+            return [];
+        }
+
+        var survivor = quorum.IsNeeded(loss.Node)
+            ? snapshot.Members.Keys.Except([loss.Node]).FirstOrDefault(quorum.Votes)
+            : null;
+        var waits = new RecoveryWaits(snapshot, loss.Node, survivor);
+        DrillFault[] faults = [DrillFault.PowerCut, DrillFault.PowerCutWithBmc, DrillFault.Freeze, DrillFault.Panic];
+        return faults.Select(fault => new DrillWait
+        {
+            Fault = fault,
+            Wait = loss.Verdict == DrillVerdict.Fails ? null : waits.After(fault)?.ToDuration(),
+        });
+    }
+
+    private TimeSpan? After(DrillFault fault)
+    {
+        var level = Levels.FirstOrDefault(one => Proves(one, hasBmc: fault != DrillFault.PowerCutWithBmc));
+        if (level is null)
+        {
+            return ForWatchdog();
+        }
+
+        if (fault is DrillFault.PowerCut or DrillFault.PowerCutWithBmc && PowerDevices.AreAllOf(snapshot, level))
+        {
+            return fault == DrillFault.PowerCut ? snapshot.Cluster.HeartbeatTimeout : snapshot.Cluster.Tolerance;
+        }
+
+        return level.Devices.Select(step => FencingTimeouts.Of(snapshot, step)).Aggregate(
+            snapshot.Cluster.Tolerance + ForRival(fault), (sum, device) => sum + device.Delay + device.RandomDelay);
+    }
+
+    private TimeSpan ForRival(DrillFault fault)
+    {
+        var sign = fault == DrillFault.Freeze ? RivalSign.Frozen
+            : RivalProbe.UsesArp(snapshot) ? RivalSign.Gone
+            : RivalSign.None;
+        return survivor is null || HasArbiter
+            ? TimeSpan.Zero
+            : FenceRace.LastLook(snapshot) + TakeoverPolicy.UsualWait(snapshot, survivor, lost, sign);
+    }
+
+    private TimeSpan? ForWatchdog()
+    {
+        if (snapshot.Reports.GetValueOrDefault(lost)?.Watchdog is not { Timeout: not null } watchdog)
+        {
+            return null;
+        }
+
+        var reset = WatchdogTiming.ResetBound(watchdog);
+        if (survivor is not null)
+        {
+            return HasArbiter ? WatchdogTiming.SureAfter(ArbiterPolicy.Lease, reset) : null;
+        }
+
+        return FencingLevels.StepsOf(snapshot, lost).Any(step => WatchdogFence.IsDevice(snapshot, step.Device))
+            ? snapshot.Cluster.Tolerance + WatchdogTiming.SureAfter(watchdog.Grant.ToTimeSpan(), reset)
+            : null;
+    }
+
+    private bool Proves(FencingLevelSpec level, bool hasBmc)
+    {
+        var agents = level.Devices.Select(step => snapshot.Find(Kind.FenceDevice, step.Device)?.FenceDevice.Agent)
+            .OfType<string>().ToList();
+        var traits = agents.ConvertAll(agent => snapshot.Agents.OfFenceAgent(agent));
+        return !agents.Exists(BuiltInDevices.Has) && traits.Exists(one => !one.ProvesNothing)
+            && (hasBmc || !traits.Exists(one => one.FailsWithHost));
+    }
+}
