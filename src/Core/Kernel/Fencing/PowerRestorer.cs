@@ -7,7 +7,7 @@ namespace Microkernel.Kernel.Fencing;
 
 /// <summary>On the leader, repeats the power-on of a fenced node. A BMC may refuse it soon after an "off".</summary>
 internal sealed class PowerRestorer(
-    FenceDeviceDispatcher devices, StateWriter writer, EventRecorder events, LeaderToken leader, TimeProvider time)
+    FenceDeviceDispatcher devices, LeaderWriter writer, EventRecorder events, LeaderToken leader, TimeProvider time)
     : Controller(minInterval: Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(20);
