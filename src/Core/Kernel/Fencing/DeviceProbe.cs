@@ -70,7 +70,9 @@ internal sealed class DeviceProbe(
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
-            result = new() { Answer = devices.IsAvailable ? Answer.Failed : Answer.NoDriver, Reason = e.Status.Detail };
+            // A driver that is being restarted says nothing about the device.
+            var hasDriver = devices.IsAvailable && e.StatusCode != StatusCode.Unavailable;
+            result = new() { Answer = hasDriver ? Answer.Failed : Answer.NoDriver, Reason = e.Status.Detail };
         }
 
         ct.ThrowIfCancellationRequested();
