@@ -91,6 +91,20 @@ public sealed class IncidentTests
         Assert.Equal([0u, 0u], _night.Letters.Select(letter => letter.Notification.Escalations));
     }
 
+    [Theory]
+    [InlineData(8)]
+    [InlineData(28)]
+    public void Driver_ThatIsAwayTwiceForAMoment_IsNotReported(int secondsApart)
+    {
+        const string Away = "MK-DRIVER-UNREACHABLE";
+        _night.Status.Resources[0].State = RunState.Starting;
+        _night.Has(Away, Severity.Critical, "a").Pass(1).HasNo(Away).Pass(secondsApart);
+
+        _night.StartsWeb().Has(Away, Severity.Critical, "a").Pass(3).HasNo(Away).Pass(90);
+
+        Assert.Empty(_night.Subjects);
+    }
+
     [Fact]
     public void Transition_IsReportedOnlyIfItDoesNotEnd()
     {

@@ -206,9 +206,13 @@ internal sealed class IncidentTracker
         {
             Follow(incident);
         }
-        else if (IsRipe(incident))
+        else
         {
-            Report(incident);
+            NoteReturns(incident);
+            if (IsRipe(incident))
+            {
+                Report(incident);
+            }
         }
 
         if (incident.Topics.Count == 0 && incident.Phase != Phase.Open)
@@ -216,6 +220,22 @@ internal sealed class IncidentTracker
             _state.Incidents.Remove(incident);
         }
     }
+
+    /// <summary>A problem that goes and returns before it is reported has not lasted.</summary>
+    private void NoteReturns(Incident incident)
+    {
+        foreach (var topic in incident.Topics)
+        {
+            var isThere = _problems.Contains(topic.Name);
+            topic.Touched = isThere && topic.BetterSince is not null ? Now : topic.Touched;
+            topic.BetterSince = isThere ? null : topic.BetterSince ?? Now;
+        }
+    }
+
+    /// <summary>Whether only a problem that has just appeared, as in a driver's restart, would page somebody.</summary>
+    private bool HasJustTurnedCritical(Incident incident) => !incident.HasLoss && !Outages.IsAnyOpen(incident, _status)
+        && incident.Topics.Where(topic => Present(topic) == Severity.Critical)
+            .Max(topic => (TimeSpan?)Now.Since(topic.Touched)) < Lasting;
 
     private bool IsRipe(Incident incident)
     {
@@ -229,7 +249,7 @@ internal sealed class IncidentTracker
         }
 
         var wait = incident.HasEvent ? Quiet : Lasting;
-        return Now.Since(incident.DueSince) >= WaitMax
+        return Now.Since(incident.DueSince) >= (HasJustTurnedCritical(incident) ? 2 * WaitMax : WaitMax)
             || (!IsRecovering && incident.Topics.All(topic => Now.Since(topic.Touched) >= wait));
     }
 
