@@ -19,9 +19,10 @@ internal static partial class Wording
                 : $"If you know that it is off: mkctl fence confirm {node}. To try again: mkctl fence {node}.",
             isBeingFenced && failures == 0 ? [Advice.ConfirmOff] : [Advice.Fence, Advice.ConfirmOff]);
 
-    public static Problem NodeLeft(string node) =>
+    public static Problem NodeLeft(string node, bool wasFenced = false) =>
         ProblemKind.NodeLeft.About("Node", node,
-            $"{node} has left gracefully. What is started there by hand is unknown until it returns.",
+            $"{node} {(wasFenced ? "was fenced while it was leaving, and is out of service" : "has left gracefully")}. "
+            + $"What is started there by hand is unknown until it returns.",
             $"If it is off, power it on. Otherwise: mkctl node up {node}", Advice.Rejoin, Advice.PowerOn);
 
     public static Problem NodeLeftForPatch(string node, string job) =>

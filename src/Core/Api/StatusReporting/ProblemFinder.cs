@@ -160,7 +160,7 @@ internal static class ProblemFinder
         {
             problems.Add(StoredJobs.PatchOf(snapshot, node.Name) is { } patch
                 ? Wording.NodeLeftForPatch(node.Name, $"{patch.Id}")
-                : Wording.NodeLeft(node.Name));
+                : Wording.NodeLeft(node.Name, WasFencedInItsLeave(node.Name, snapshot)));
         }
         else if (node.State == NodeState.Offline && NewNode.Is(snapshot, node.Name))
         {
@@ -216,6 +216,10 @@ internal static class ProblemFinder
             problems.Add(Wording.DriverUnreachable(node.Name, driver.Name, driver.Reason));
         }
     }
+
+    private static bool WasFencedInItsLeave(string node, ClusterSnapshot snapshot) =>
+        snapshot.FenceResults.GetValueOrDefault(node) is { Proof.WasOff: false }
+        && snapshot.FenceResults.RevisionOf(node) > snapshot.Find(Object.SpecOneofCase.Node, node)?.Metadata.Revision;
 
     private static bool HasReportedAgain(string node, ClusterSnapshot snapshot) =>
         snapshot.Reports.GetValueOrDefault(node) is { Left: false } report

@@ -251,6 +251,8 @@ internal sealed partial class Mistakes
         script.World.Agents.Hanging = null;
 
         script.Within(90, () => site.Places == "x@n2" && site.First.Boots == 2);
+        script.Throughout(40, () =>
+            !Status(site.Second).Problems.Any(one => one.Message.Contains("gracefully", StringComparison.Ordinal)));
     }
 
     [Scenario(2, Hazards.Administration)]
