@@ -78,6 +78,12 @@ internal static class ResourceObservations
                 ? ActionKindMap.Of(record.Pending).Planned
                 : PendingAt(at, record, underWay),
         };
+        // The nodes hear of a cleanup one by one, and a group must not move to the one that was first.
+        if (record is { State: RecordedState.Stopped, FailedStartRevision: > 0 } && snapshot.Cleanups.ContainsKey(at))
+        {
+            return seen with { FailureCount = 0, LastFailure = null, SinceFailedStart = null };
+        }
+
         return StartHistory.IsCrashLoop(snapshot, at, record) && seen.LastFailure is { } crash
             ? seen with { FailureCount = 1, LastFailure = crash with { Operation = Operation.Start } }
             : seen;

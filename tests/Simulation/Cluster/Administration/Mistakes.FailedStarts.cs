@@ -26,6 +26,24 @@ internal sealed partial class Mistakes
         script.Within(60, () => site.StopsOf("db") == 2);
     }
 
+    [Scenario(3, Hazards.Administration)]
+    public static void Cleanup_ThatReachesTheOtherHostsFirst_StartsTheRepairedMemberInPlace(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Broken.Add(("report", ResourceAction.Start));
+        Expect(site.Apply($"{Report}; Group shop = members: [db, report]"));
+        script.Wait(20);
+        var db = site.Services.Copies.Single();
+        var stops = site.StopsOf("db");
+        site.Broken.Clear();
+
+        db.Host.Pause(300);
+        Expect(site.Call(new CleanupRequest { Resource = "report" }));
+
+        script.Within(20, () => site.Services.Copies.Count() == 2);
+        Expect(site.StopsOf("db") == stops);
+    }
+
     [Scenario(2, Hazards.Administration)]
     public static void Member_ThatHasRunSinceAFailedStart_FailsOverToThatHost(Script script)
     {
