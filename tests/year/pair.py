@@ -18,6 +18,7 @@ from waiting import keep_doing, until, within
 PATIENCE_SECONDS = 150
 # Longer than the five seconds after which an incident is reported.
 STEADY_SECONDS = 6
+STEADY_LINK_SECONDS = 45
 MONITOR_SECONDS = 10
 
 
@@ -56,14 +57,17 @@ class Pair:
         with open(self.folder / "diary", "a", encoding="utf-8") as diary:
             diary.write(f"{datetime.now():%T} {text}\n")
 
-    def do(self, host, command):
-        """Runs a command that has to succeed."""
+    def do(self, host, command, may_wait=True):
+        """Runs a command that has to succeed. One that is refused for a link that has just returned is repeated."""
         self.note(f"{host}# {command}")
         try:
             output = host.run(f"exec 2>&1; {command}")
         except Failure as failure:
             self.note(failure)
-            raise
+            if not (may_wait and "MK-LINK-UNSTEADY" in str(failure)):
+                raise
+            time.sleep(STEADY_LINK_SECONDS)
+            return self.do(host, command, may_wait=False)
         self.note(output or "done")
         return output
 
