@@ -97,7 +97,7 @@ public sealed class Chassis(HostSpec host, LabTopology topology, string director
 
     private async Task BootAsync(CancellationToken cancellationToken)
     {
-        _launcher?.Dispose();
+        using var previous = _launcher;
         _launcher = Process.Start(HostBoot.StartInfo(host, topology, directory))
             ?? throw new InvalidOperationException($"'{host.Name}' did not start.");
         // The script says that it has its namespaces, waits for its cables, and says that it is up.

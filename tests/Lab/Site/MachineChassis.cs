@@ -101,7 +101,7 @@ public sealed class MachineChassis(HostSpec host, LabTopology topology, string d
 
     private void Run(IReadOnlyList<string> line)
     {
-        _qemu?.Dispose();
+        using var previous = _qemu;
         _qemu = MachineHome.Run(line, _home, directory);
     }
 
