@@ -117,7 +117,7 @@ internal sealed partial class FencingRecorder(
             PowerOnDevices = { failed.Select(shot => shot.Device) },
         };
         await writer.CommitAndWaitAsync(
-            new Transaction().If(Tables.FenceResults.Unchanged(node, snapshot)).Put(Tables.FenceResults, node, owed),
+            new Transaction().IfUnchanged(Tables.FenceResults, node, snapshot).Put(Tables.FenceResults, node, owed),
             ct);
     }
 

@@ -51,7 +51,7 @@ internal sealed class PowerRestorer(
         var done = new FenceResultRecord(result) { PowerOnLevel = "" };
         done.PowerOnDevices.Clear();
         await writer.CommitAndWaitAsync(
-            new Transaction().If(Tables.FenceResults.Unchanged(node, snapshot)).Put(Tables.FenceResults, node, done),
+            new Transaction().IfUnchanged(Tables.FenceResults, node, snapshot).Put(Tables.FenceResults, node, done),
             ct);
     }
 }

@@ -12,7 +12,7 @@ internal readonly record struct Retry(string Instance, int Node, bool IsPromotio
         from one in state.Instances
         where (one.FailedToStartOn | one.FailedToPromoteOn).Any
         let starts = one.FailedToStartOn - one.Bans.Nodes - one.StartBans.Nodes - one.Pending(ActionKind.Start)
-            - FailoverTargets(one)
+            - FailoverTargets(state, one)
         let promotions = one.FailedToPromoteOn - one.RoleBans.Nodes - one.Promoted
         from node in ((starts | promotions) & state.Usable).Each()
         select new Retry(one.Name, node, promotions.Has(node));
@@ -33,11 +33,10 @@ internal readonly record struct Retry(string Instance, int Node, bool IsPromotio
     }
 
     /// <summary>What has run, and now cannot where it is, gets one try on each node whose failure is older.</summary>
-    private static NodeSet FailoverTargets(Instance one)
+    private static NodeSet FailoverTargets(ClusterState state, Instance one)
     {
-        var older = one.FailedToStartOn.Each()
-            .Where(node => one.On(node).SinceFailedStart == SinceFailedStart.RanElsewhere)
-            .Aggregate(NodeSet.None, (nodes, node) => nodes | NodeSet.Of(node));
+        var older = state.Where(node => one.FailedToStartOn.Has(node.Index)
+            && one.On(node.Index).SinceFailedStart == SinceFailedStart.RanElsewhere);
         return !one.HealthyOn.Any && ((one.FailedToStartOn | one.Bans.Nodes) - older).Any ? older : NodeSet.None;
     }
 }
