@@ -1,4 +1,5 @@
 using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
@@ -26,12 +27,15 @@ public sealed class LocalResourcesTests
     public async Task Record_OfWhatWasNotFound_HasAKeyOnlyWhileACoreOfAnEarlierVersionReports()
     {
         await using var state = await TestState.StartAsync();
-        state.Local.Set("db", new ResourceRecord { State = RecordedState.Stopped });
+
+        // A controller has one caller at a time, and that of the state is run already.
+        var local = new LocalResources(state.Tracker, state.Writer, state.Self);
+        local.Set("db", new ResourceRecord { State = RecordedState.Stopped });
 
         foreach (var isUpgraded in (bool[])[false, true, false])
         {
             await state.WriteAsync(Tables.Reports.Put("b", new NodeReport { ReadsNotRunning = isUpgraded }));
-            await state.Local.ReconcileAsync(state.Tracker.Current, TestContext.Current.CancellationToken);
+            await local.ReconcileAsync(state.Tracker.Current, TestContext.Current.CancellationToken);
 
             var stored = (await state.Writer.ReadBarrierAsync(TestContext.Current.CancellationToken)).Resources;
             Assert.Equal(RecordedState.Stopped, stored[new("a", "db")].State);
