@@ -19,12 +19,13 @@ internal static class QuorumLossPolicy
     /// </summary>
     public static TimeSpan TimeoutOf(ClusterSnapshot snapshot, string node, TwoNodeState state = TwoNodeState.None)
     {
-        // What it runs was to stop anyway, and anyone who switches the host off waits for it.
-        if (GracefulLeave.IsWantedOf(snapshot, node))
-        {
-            return TimeSpan.Zero;
-        }
+        // What a leaving node runs was to stop anyway, and a shutdown waits for that. It only lets an election pass.
+        var usual = UsualTimeout(snapshot, node, state);
+        return GracefulLeave.IsWantedOf(snapshot, node) && usual > Defaults.GracePeriod ? Defaults.GracePeriod : usual;
+    }
 
+    private static TimeSpan UsualTimeout(ClusterSnapshot snapshot, string node, TwoNodeState state)
+    {
         // Either it has the lease, or its watchdog resets it.
         if (state is TwoNodeState.HoldsLease or TwoNodeState.NeedsLease)
         {
