@@ -38,9 +38,9 @@ public sealed partial class OldManagerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("DRBD_PEERS=n2", "Primary", 0, 7, "")]
-    [InlineData("DRBD_NODE_ID_1=n2 DRBD_PEER_NODE_ID=1", "Primary", 0, 7, "")]
-    [InlineData("DRBD_PEERS=n2", "Primary", 1, 1, "")]
+    [InlineData("DRBD_PEERS=n2", "Primary", 0, 7, " --expires")]
+    [InlineData("DRBD_NODE_ID_1=n2 DRBD_PEER_NODE_ID=1", "Primary", 0, 7, " --expires")]
+    [InlineData("DRBD_PEERS=n2", "Primary", 1, 1, " --expires")]
     [InlineData("DRBD_PEERS=n2 DISK=Diskless", "Primary", 0, 4, " --unless-stopped disk")]
     [InlineData("DRBD_PEERS=n2", "Secondary", 0, 4, " --unless-stopped disk")]
     [InlineData("DRBD_PEERS=n2", "Secondary", 4, 1, " --unless-stopped disk")]

@@ -6,8 +6,9 @@ namespace Microkernel.Drivers.Drbd.Tests;
 /// <summary>The handler's script, with an mkctl that notes what it is asked.</summary>
 public sealed class FenceHandlerTests : IDisposable
 {
-    private const string Fence = "fence n2 --yes --reason DRBD on n1 has lost it";
-    private const string Spare = Fence + " --unless-stopped disk";
+    private const string Insist = "fence n2 --yes --reason DRBD on n1 has lost it";
+    private const string Fence = Insist + " --expires";
+    private const string Spare = Insist + " --unless-stopped disk";
 
     private readonly TestFolder _folder = new();
     private readonly FenceHandler _handler;
@@ -60,7 +61,7 @@ public sealed class FenceHandlerTests : IDisposable
 
     [Theory]
     [InlineData("Connected", 1, Fence)]
-    [InlineData("Connecting", 7, Fence + "\n" + Fence)]
+    [InlineData("Connecting", 7, Fence + "\n" + Insist)]
     public async Task Request_ThatHasExpired_IsRepeatedOnlyIfTheLinkStaysDead(string link, int answer, string asked)
     {
         _folder.Script("sleep", "#!/bin/sh\n");
@@ -70,6 +71,11 @@ public sealed class FenceHandlerTests : IDisposable
 
         Assert.Equal((answer, asked), (ended, Asked()));
     }
+
+    [Fact]
+    public async Task Request_ThroughAnEarlierMkctl_DoesWithoutTheExpiry() => Assert.Equal(
+        (7, Fence + "\n" + Insist),
+        (await RunAsync(Resource("n1", "n2"), "case $* in *--expires) exit 2;; esac"), Asked()));
 
     [Fact]
     public async Task SeveralPeers_OneIsLost_ThatOneIsFenced()

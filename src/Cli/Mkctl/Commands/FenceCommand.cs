@@ -31,6 +31,13 @@ internal sealed class FenceCommand : ClusterCommand
         HelpName = "RESOURCE",
     };
 
+    private readonly Option<bool> _expires = new("--expires")
+    {
+        Description =
+            "Do not fence a node that answers if its fence device is out of reach now. Meant for DRBD's fence-peer "
+            + "handler.",
+    };
+
     private readonly DryRunOption _dryRun = new();
 
     /// <summary>Creates the command.</summary>
@@ -41,6 +48,7 @@ internal sealed class FenceCommand : ClusterCommand
         Add(_yes);
         Add(_reason);
         Add(_unlessStopped);
+        Add(_expires);
         Add(_dryRun);
         AddForce();
         Add(new FenceConfirmCommand(environment));
@@ -67,6 +75,7 @@ internal sealed class FenceCommand : ClusterCommand
             Node = session.Value(_node),
             Reason = session.Value(_reason) ?? string.Empty,
             UnlessStopped = session.Value(_unlessStopped) ?? string.Empty,
+            Expires = session.Value(_expires),
             Force = session.IsForced,
         };
         if (session.Value(_dryRun))

@@ -32,7 +32,8 @@ internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
-    PowerRequests power, KernelContext kernel, GoalQueries goals, TwoNodeTakeover? takeover = null)
+    PowerRequests power, KernelContext kernel, GoalQueries goals, DeviceOutages outages,
+    TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -64,11 +65,6 @@ internal sealed class OperationServiceImpl(
         if (node.Node.Standby == request.Standby && !node.Metadata.ManifestHolds.Contains("standby"))
         {
             return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
-        }
-
-        if (request is { Standby: false, Force: false } && !node.Node.Leave)
-        {
-            LeaveRequests.RequireNoPatch(tracker.Current, request.Node);
         }
 
         node.Node.Standby = request.Standby;
@@ -114,6 +110,11 @@ internal sealed class OperationServiceImpl(
             Reason = request.Reason.Length > 0 ? request.Reason : "an operator asked for it",
             Time = time.GetUtcNow().ToTimestamp(),
         };
+        if (request.Expires)
+        {
+            await kernel.InvokeAsync(() => outages.RequireNoneAsync(request.Node, ct));
+        }
+
         if (takeover is not null)
         {
             await kernel.InvokeAsync(() => takeover.FenceAsync(request.Node, record.Reason, ct));

@@ -57,6 +57,7 @@ internal static class ApiServices
         services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>()
             .AddSingleton<AgentLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
             .AddSingleton<PowerRequests>()
+            .AddSingleton<DeviceOutages>()
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
         services.AddSingleton<PlanQuery>().AddSingleton<GoalQueries>();

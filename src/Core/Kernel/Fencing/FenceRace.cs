@@ -25,7 +25,11 @@ internal static class FenceRace
 
     /// <summary>A level that takes longer than this to answer was out of reach.</summary>
     public static TimeSpan LongestAnswer(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
-        TimeSpan.FromSeconds(10) + (3 * level.Devices.Max(step =>
+        TimeSpan.FromSeconds(7) + PromptAnswer(snapshot, level);
+
+    /// <summary>A level that answers within this time was in reach when it was asked.</summary>
+    public static TimeSpan PromptAnswer(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
+        TimeSpan.FromSeconds(3) + (3 * level.Devices.Max(step =>
             snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason: "", Took: { } took }
                 ? took.ToTimeSpan()
                 : TimeSpan.Zero));

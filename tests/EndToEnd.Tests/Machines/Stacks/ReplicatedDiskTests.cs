@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using Microkernel.EndToEnd.Clusters;
+using Microkernel.EndToEnd.Tests;
+using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Stacks;
 
@@ -53,5 +55,42 @@ public sealed class ReplicatedDiskTests : StackTest
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"fenced after {fencing.TotalSeconds:0.0} s, writes after {writer.Resumed.TotalSeconds:0.0} s");
         Assert.True(writer.Resumed.TotalSeconds < PingSeconds, "DRBD had to notice the loss by itself");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Link_OfAPairFails_FencesOnlyIfItDoesNotReturnWithTheBoards()
+    {
+        const string CutReplication = "nft add rule bridge lab links tcp dport 7789 drop";
+        var lab = await TestLab.StartAsync(Pair(new DiskSpec("DATA", 64)));
+        await using var cluster = await TestCluster.StartAsync(lab, new MachineStack(ClusterPrograms.DrbdDriver));
+        await cluster.Admin.ShellAsync("mkctl set cluster/cluster quorumLossTimeout=10m");
+        var primary = await cluster.ReplicateDiskAsync();
+        var secondary = lab[MachineStack.Other(primary)];
+        await NumberedBlocks.WriteAsync(lab[primary], "/dev/drbd0");
+
+        await RestartSwitchAsync(() => OnSwitchAsync(CutReplication));
+        await RestartSwitchAsync(() => lab.Links.CutAsync("n1", "n2"));
+
+        await OnSwitchAsync(CutReplication);
+        await EventuallyAsync(async () => !await secondary.IsOnAsync(Cancellation), "the fencing");
+        await WritesOnAsync(lab[primary]);
+
+        async Task RestartSwitchAsync(Func<Task> cut)
+        {
+            await OnSwitchAsync("for n in 1 2; do ip address delete 10.1.4.20$n/32 dev service; done");
+            await cut();
+            await UntilAsync("pgrep -f '[-]-expires'");
+            await UntilAsync("agent=$(pgrep -of '[f]ence_ipmilan') && while kill -0 $agent; do sleep 1; done");
+            await lab.Links.HealAsync();
+            await OnSwitchAsync("for n in 1 2; do ip address add 10.1.4.20$n/32 dev service; done");
+            await UntilAsync("! pgrep -f '[f]ence-peer'");
+            Assert.True(await secondary.IsOnAsync(Cancellation));
+            await UntilAsync("grep UpToDate/UpToDate /proc/drbd");
+            await WritesOnAsync(lab[primary]);
+        }
+
+        Task UntilAsync(string test) => cluster.RunAsync(primary, $"until {test}; do sleep 1; done");
+
+        async Task OnSwitchAsync(string line) => (await lab.ExecuteAsync(["sh", "-ec", line])).EnsureSuccess();
     }
 }

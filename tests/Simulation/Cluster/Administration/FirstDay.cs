@@ -1,6 +1,7 @@
 using Microkernel.Api.Drills;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
+using Microkernel.Store;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Fields;
@@ -186,6 +187,41 @@ internal sealed class FirstDay
         script.Heal();
 
         script.Throughout(60, () => pair._boards.LastAcceptedMs == 0 && pair.Serves(pair._serving));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Switch_OfTheBoardsRestartsWhileARingWorks_ARequestThatExpiresFencesOnlyIfRepeated(Script script)
+    {
+        var pair = new FirstDay(script);
+        var request = new Microkernel.V1.FenceRequest { Node = pair._idle.Name, Expires = true };
+        var core = pair._serving.Core!;
+        Task? answer = null;
+        pair._boards.Unplugged.UnionWith(script.World.Hosts);
+
+        core.Process.Do(() => answer = core.Operations.Fence(request, Call));
+        script.Throughout(pair.Random.Next(6, 100), () => answer is not { IsCompleted: true });
+        pair._boards.Unplugged.Clear();
+
+        script.Throughout(60, () => pair._boards.LastAcceptedMs == 0);
+        Expect(answer!.IsFaulted);
+        core.Process.Do(() => _ = core.Operations.Fence(request, Call));
+        script.Within(35, () => !pair._idle.HasPower);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Shutdown_ThatLosesItsQuorumForAMoment_GoesOnAsPlanned(Script script)
+    {
+        var pair = new FirstDay(script);
+        script.World.Agents!.Slow = "web";
+        script.SetLeave(pair._serving, leave: true);
+
+        pair._idle.Pause(3000);
+
+        script.Within(3, () => !Status(pair._serving).Quorate);
+        script.Within(60, () => pair.Serves(pair._idle));
+        var events = script.Ask(script.Leader, async core => await core.Get<IKeyValueStore>()
+            .RangeAsync(new() { Key = Tables.Events.Begin, RangeEnd = Tables.Events.End }, core.Process.Ended));
+        Expect(events.Kvs.All(row => Event.Parser.ParseFrom(row.Value).Code != "QuorumLost"));
     }
 
     [Scenario(2, Hazards.Administration)]
