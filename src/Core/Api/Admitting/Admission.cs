@@ -57,6 +57,7 @@ internal sealed class Admission(
     {
         Enforce(EmptyNodeRule.Check(before, after));
         Enforce(CutOverRule.Check(before, after));
+        Enforce(PatchRule.Check(before, after));
         Enforce(NewCheckRule.Check(before, after));
 
         // Where the planner fails already, a change may be a step of the repair.

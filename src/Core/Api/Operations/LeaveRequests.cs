@@ -63,16 +63,6 @@ internal sealed class LeaveRequests(
         }
     }
 
-    /// <summary>Refuses to put a host back into service while a patch runs its command there.</summary>
-    public static void RequireNoPatch(ClusterSnapshot snapshot, string node)
-    {
-        if (StoredJobs.PatchOf(snapshot, node) is { Phase: JobPhase.Patching } patch)
-        {
-            throw RiskErrors.Of($"job {patch.Id} is patching {patch.Node}, and brings it back afterwards. "
-                + $"Wait for it with 'mkctl job watch {patch.Id}'");
-        }
-    }
-
     public override void Watch(Triggers on)
     {
         on.Quorum();
@@ -97,20 +87,21 @@ internal sealed class LeaveRequests(
     {
         // After a boot this node may not have applied its own leaving yet.
         var snapshot = await writer.ReadBarrierAsync(ct);
+        bool EndsStandby(Object node) => !leave && StoredJobs.HasLeftInStandby(snapshot, node);
         var changed = snapshot.OfKind(Object.SpecOneofCase.Node)
-            .Where(node => names.Contains(node.Name()) && node.Node.Leave != leave).Select(node => node.Clone())
-            .ToList();
+            .Where(node => names.Contains(node.Name()) && (node.Node.Leave != leave || EndsStandby(node)))
+            .Select(node => node.Clone()).ToList();
         if (changed.Count == 0)
         {
             return false;
         }
 
-        if (!leave && !force)
+        foreach (var node in changed)
         {
-            changed.ForEach(node => RequireNoPatch(snapshot, node.Name()));
+            node.Node.Standby &= !EndsStandby(node);
+            node.Node.Leave = leave;
         }
 
-        changed.ForEach(node => node.Node.Leave = leave);
         await objects.ApplyAsync(new() { Objects = { changed }, Force = force }, audit, ct);
         foreach (var name in changed.Select(node => node.Name()))
         {

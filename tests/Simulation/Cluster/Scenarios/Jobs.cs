@@ -73,6 +73,27 @@ internal static class Jobs
     }
 
     [Scenario(2)]
+    public static void Patch_OfAPairWhileItsCommandRuns_KeepsItsStandbyAgainstAManifest(Script script)
+    {
+        var site = BeginPatchOfTheFirstHost(script);
+
+        Expect(IsRefused(() => script.Change(script.Leader, Kind.Node, "n1", found => found.Node.Standby = false)));
+
+        ExpectSuccess(site.AwaitEnd());
+    }
+
+    [Scenario(2)]
+    public static void Patch_OfAPairThatIsCancelled_LeavesTheHostOutUntilNodeUp(Script script)
+    {
+        BeginPatchOfTheFirstHost(script);
+        script.Ask(script.Leader, core => core.Create<JobServiceImpl>().CancelJob(new() { Id = 1 }, Call));
+
+        script.Ask(script.Leader, core => core.Operations.SetLeave(new() { Node = "n1", Force = false }, Call));
+
+        script.Settle();
+    }
+
+    [Scenario(2)]
     public static void Patch_OfAPairWhoseCommandFails_LeavesTheHostOutUntilNodeUp(Script script)
     {
         var site = new JobSite(script);
