@@ -17,10 +17,9 @@ internal static class PowerDevices
     /// <summary>The host names or IP addresses of the devices that fence a node.</summary>
     public static IEnumerable<string> AddressesOf(ClusterSnapshot snapshot, string node) =>
         from step in FencingLevels.StepsOf(snapshot, node)
-        let device = snapshot.Find(Kind.FenceDevice, step.Device)?.FenceDevice ?? new()
-        from parameter in FenceTarget.Parameters(device, step, node)
-        where parameter.Key is "ip" or "ipaddr"
-        select parameter.Value;
+        let host = DeviceAddress.Of(snapshot, node, step).Host
+        where host is not null
+        select host;
 
     private static bool SwitchesPower(ClusterSnapshot snapshot, string device) =>
         snapshot.Find(Kind.FenceDevice, device)?.FenceDevice.Agent is { } agent
