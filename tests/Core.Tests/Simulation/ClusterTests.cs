@@ -46,6 +46,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration,BrokenScripts", "--seeds", "100"));
 
     [Fact]
+    public async Task Fencing_ThatRegainsAServiceButNotItsBannedDependent_IsAGain() => Assert.Equal(
+        0, await SimulateAsync("--hazards", "Administration,BrokenScripts", "--first", "27642875", "--seeds", "1"));
+
+    [Fact]
     public async Task Move_ThatStaysPendingAfterFailedStarts_DoesNotRepeatItself() => Assert.Equal(
         0, await SimulateAsync("--hazards", "Administration,BrokenScripts", "--first", "7300012", "--seeds", "1"));
 

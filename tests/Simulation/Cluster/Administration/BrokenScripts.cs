@@ -35,6 +35,9 @@ internal sealed class BrokenScripts(Script script)
     /// <summary>A healthy service may follow the faulty one to each other host, and return.</summary>
     private int InterruptionsMax => Hosts.Count();
 
+    private bool WebStandsOnFaulty =>
+        _site.Leader!.Snapshot.Find(Kind.Group, "shop")?.Group.Members is [.., Faulty, "web"];
+
     public void Play()
     {
         script.Within(60, () => _site.IsSteady);
@@ -78,8 +81,10 @@ internal sealed class BrokenScripts(Script script)
         // Nothing can foresee that a start will fail which has always worked.
         var expected = broken.Contains(ResourceAction.Start) ? Healthy.Take(1) : Healthy.Append(Faulty);
         // The standby of the only host that a service may use stops it, with or without a fencing.
-        var stoppedByOperator = _isDrained && Hosts.Count() == 2 ? Healthy.Where(_banned.Contains) : [];
-        var missing = string.Join(", ", expected.Except(Hosts.SelectMany(RunningOn)).Except(stoppedByOperator));
+        // So does the block of what it stands on.
+        var downAnyway = Healthy.Where(service => Hosts.Count() == 2 && _banned.Contains(service)
+            && (_isDrained || (service == "web" && WebStandsOnFaulty)));
+        var missing = string.Join(", ", expected.Except(Hosts.SelectMany(RunningOn)).Except(downAnyway));
         SafetyOracle.Check(missing == "", FencingGains, $"after that of {host.Name}, {missing} runs nowhere");
         _site.World.Judgments.Count(FencingGains);
     }
