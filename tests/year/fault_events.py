@@ -51,15 +51,21 @@ def host_hang(pair, host):
         host.freeze()
 
 
+@event(on="site", interrupts=A_FAILOVER, power=True, often=0)
+def kernel_panic(pair, host):
+    with host.unplugged(SERVICE, ADMIN):
+        host_hang(pair, host)
+
+
 @event(on="pg", interrupts=A_FAILOVER, power=True)
 def power_cut(pair, host):
     """The BMC keeps its power, so the cluster can switch the host on again."""
     host.power("off")
 
 
-@event(on="site", interrupts=A_FAILOVER, power=True, often=0,
-       expected={"person": "this pair has neither an arbiter nor a PDU"})
+@event(on="site", interrupts=A_FAILOVER, power=True, person=True, often=0)
 def power_cut_with_bmc(pair, host):
+    """This pair has no arbiter. ManualTests pulls the plug of one that has."""
     try:
         with host.without_bmc():
             host.power("off")

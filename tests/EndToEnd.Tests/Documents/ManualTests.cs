@@ -54,6 +54,12 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await AwaitArbiterAsync();
         Assert.DoesNotMatch("needs a person", await GuidePage.TypeAsync(First, "mkctl drill"));
 
+        var board = $"{IpmiSimulator.AddressOf(Second.Spec, TutorialStack.Topology)}/32";
+        (await _site.Cluster.Lab.ExecuteAsync(["ip", "address", "flush", "to", board])).EnsureSuccess();
+        await _site.LoseAsync(Second);
+        await Second.TurnOnAsync(Cancellation);
+        await _site.WaitForNodesAsync(2);
+
         await GuidePage.TypeAsync(First, "mkctl cluster stop --wait");
         await OnBothAsync(host => page.RunAsync(host, "apt purge"));
         await OnBothAsync("test ! -e /etc/microkernel/pki; test ! -e /var/lib/microkernel; ! pidof apache2");
@@ -326,12 +332,12 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         Subprocess.Run("cc", "-shared", "-fPIC", "-o", $"{_site.Shared}/watchdog.so", LabPaths.Asset("watchdog.c"))
             .Succeeded();
         await OnBothAsync("""
-            unit=/run/systemd/system/microkerneld.service.d
-            mkdir -p /dev/mapper $unit
+            unit=/etc/systemd/system/microkerneld.service.d
+            mkdir -p $unit
             truncate --size 1M /srv/shared/arbiter
-            ln -s /srv/shared/arbiter /dev/mapper/arbiter
             test ! -e /dev/watchdog
-            touch /dev/watchdog
+            printf 'f /dev/watchdog\nL /dev/mapper/arbiter - - - - /srv/shared/arbiter\n' >/etc/tmpfiles.d/arbiter.conf
+            systemd-tmpfiles --create arbiter.conf
             printf '[Service]\nEnvironment=LD_PRELOAD=/srv/shared/watchdog.so\n' >$unit/watchdog.conf
             systemctl daemon-reload
             """);

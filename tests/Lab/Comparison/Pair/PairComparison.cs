@@ -1,6 +1,6 @@
 namespace Microkernel.EndToEnd.Comparison.Pair;
 
-/// <summary><c>lab compare --rows pair</c>: both systems on two hosts, through the same faults.</summary>
+/// <summary><c>lab compare --rows pair</c>: all systems on two hosts, through the same faults.</summary>
 internal static class PairComparison
 {
     /// <summary>Shares no factor with the cycle of eight faults, so that each lab gets every kind.</summary>
@@ -11,7 +11,7 @@ internal static class PairComparison
 
     private static readonly string[] Programs = [PairSite.FenceAgent, "/usr/bin/ipmitool", "/usr/bin/ipmi_sim"];
 
-    /// <summary>Returns the exit code, which is 0 if every fault was measured on both systems.</summary>
+    /// <summary>Returns the exit code, which is 0 if every fault was measured on all systems.</summary>
     public static async Task<int> RunAsync(int count, CancellationToken ct)
     {
         if (count < 1 || !Programs.All(File.Exists))
@@ -37,7 +37,7 @@ internal static class PairComparison
         results.PrintTable([.. faults.Where(results.IsMeasured)]);
         foreach (var fault in faults.Where(fault => !results.IsMeasured(fault)))
         {
-            Console.WriteLine($"\nNot measured on both systems, and missing from the table: {fault}");
+            Console.WriteLine($"\nNot measured on all systems, and missing from the table: {fault}");
         }
 
         return faults.All(results.IsMeasured) ? 0 : 1;
