@@ -1,4 +1,3 @@
-using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel.State;
 
 namespace Microkernel.Api.Admitting;

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Api.Audit;
-using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Model;

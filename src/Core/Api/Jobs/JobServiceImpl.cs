@@ -2,7 +2,6 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
-using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Model;

@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 
 namespace Microkernel.Api.Operations;
 
@@ -8,7 +9,8 @@ namespace Microkernel.Api.Operations;
 /// Keeps a request to fence a node that answers from being stored while its device is out of reach. It would strike
 /// when the network returns, which may also be the end of its reason.
 /// </summary>
-internal sealed class DeviceOutages(ClusterTracker tracker, PeerTable peers, PowerInquiry power, TimeProvider time)
+internal sealed class DeviceOutages(
+    ClusterTracker tracker, PeerTable peers, PowerInquiry power, KernelContext kernel, TimeProvider time)
 {
     /// <summary>A wrong password looks like an outage, and must not lock the account.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(35);
@@ -17,7 +19,9 @@ internal sealed class DeviceOutages(ClusterTracker tracker, PeerTable peers, Pow
 
     /// <summary>Returns as soon as the node is silent, since the rules for a lost node apply then.</summary>
     /// <exception cref="Grpc.Core.RpcException">FAILED_PRECONDITION: there was an outage.</exception>
-    public async Task RequireNoneAsync(string node, CancellationToken ct)
+    public Task RequireNoneAsync(string node, CancellationToken ct) => kernel.InvokeAsync(() => AskAsync(node, ct));
+
+    private async Task AskAsync(string node, CancellationToken ct)
     {
         var snapshot = tracker.Current;
         var began = time.GetTimestamp();

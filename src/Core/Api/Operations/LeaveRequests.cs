@@ -3,7 +3,6 @@ using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
-using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Membership;

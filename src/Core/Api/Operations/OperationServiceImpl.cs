@@ -112,7 +112,7 @@ internal sealed class OperationServiceImpl(
         };
         if (request.Expires)
         {
-            await kernel.InvokeAsync(() => outages.RequireNoneAsync(request.Node, ct));
+            await outages.RequireNoneAsync(request.Node, ct);
         }
 
         if (takeover is not null)

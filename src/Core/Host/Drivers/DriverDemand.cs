@@ -1,3 +1,4 @@
+using Microkernel.Api;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;

@@ -1,5 +1,5 @@
+using Microkernel.Api;
 using Microkernel.Api.Configuration;
-using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Runtime;

@@ -2,7 +2,7 @@ using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
-namespace Microkernel.Api.StatusReporting;
+namespace Microkernel.Api;
 
 /// <summary>The reports that describe the present: those of the nodes that are online.</summary>
 internal static class OnlineNodes

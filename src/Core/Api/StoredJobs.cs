@@ -3,7 +3,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Api.StatusReporting;
+namespace Microkernel.Api;
 
 /// <summary>The jobs in a snapshot, and the node that runs them. Pure.</summary>
 internal static class StoredJobs
