@@ -53,4 +53,19 @@ public sealed class LostDriverTests
         await Eventually.TrueAsync(() => bench.Host.LostAgentClasses.Contains("world"), "it is missed");
         return bench;
     }
+
+    /// <summary>A core and a driver restart together. The dangling link is a socket that goes after the scan.</summary>
+    [Fact]
+    public async Task Driver_WhosePredecessorEndedBeforeItWasGreeted_Acts()
+    {
+        await using var bench = await DriverBench.StartAsync();
+        Directory.CreateDirectory($"{bench.Folder}/world");
+        File.CreateSymbolicLink($"{bench.Folder}/world/old.sock", "gone");
+        await Eventually.TrueAsync(
+            () => bench.Find("old")?.Reason == "no process listens on its socket", "the first call to fail");
+
+        var successor = await bench.AddAsync("new");
+
+        Assert.Equal(V1.DriverState.Active, successor.State);
+    }
 }

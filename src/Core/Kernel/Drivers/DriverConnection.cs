@@ -12,6 +12,8 @@ internal sealed partial class DriverConnection(
     string socketPath, IDriverSockets sockets, CoreHandshake core, DriverRegistry registry, KernelContext context,
     Random random, TimeProvider time, ILogger logger)
 {
+    private const string NotGreeted = "not greeted yet";
+
     /// <summary>Versions of the protocol that this core speaks, the preferred first.</summary>
     private static readonly uint[] ProtocolVersions = [1];
 
@@ -39,7 +41,7 @@ internal sealed partial class DriverConnection(
 
     /// <summary>Its state at one moment; the properties below are its parts.</summary>
     public DriverConnectionState Current { get; private set; } =
-        new(DriverState.Unreachable, "not greeted yet", time.GetUtcNow(), 0, time.GetTimestamp());
+        new(DriverState.Unreachable, NotGreeted, time.GetUtcNow(), 0, time.GetTimestamp());
 
     public DriverState State => Current.State;
 
@@ -68,6 +70,9 @@ internal sealed partial class DriverConnection(
     public ArbiterService.ArbiterServiceClient Arbiter => field ??= new(Invoker);
 
     public FileService.FileServiceClient Files => field ??= new(Invoker);
+
+    /// <summary>Whether the first attempt to greet it has ended, in whichever way.</summary>
+    public bool WasDialled => Handshake is not null || Reason != NotGreeted;
 
     /// <summary>Nobody listens on the socket: the process that made it is gone.</summary>
     public bool IsAbandoned { get; private set; }

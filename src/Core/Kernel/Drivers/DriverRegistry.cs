@@ -258,7 +258,7 @@ internal sealed partial class DriverRegistry(
 
     /// <summary>
     /// Whether a greeted instance shall act. A restarted core finds several: the one that acts already continues, so
-    /// one that does not lets those that were not greeted yet go first.
+    /// one that does not lets those that were not dialled yet go first.
     /// </summary>
     private bool MayAct(DriverConnection driver)
     {
@@ -268,8 +268,7 @@ internal sealed partial class DriverRegistry(
             return false;
         }
 
-        return driver.Handshake!.Activation == Activation.Active ||
-            others.All(other => other.Handshake is not null || other.IsAbandoned);
+        return driver.Handshake!.Activation == Activation.Active || others.All(other => other.WasDialled);
     }
 
     private async Task PromoteSuccessorAsync(string name)
