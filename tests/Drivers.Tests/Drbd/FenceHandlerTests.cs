@@ -60,16 +60,27 @@ public sealed class FenceHandlerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Connected", 1, Fence)]
-    [InlineData("Connecting", 7, Fence + "\n" + Insist)]
-    public async Task Request_ThatHasExpired_IsRepeatedOnlyIfTheLinkStaysDead(string link, int answer, string asked)
+    [InlineData("fencing", 7, 6)]
+    [InlineData("no", 1, 3)]
+    public async Task Request_ThatHasExpired_IsRepeatedWhileWritesWait(string suspended, int answer, int requests)
     {
         _folder.Script("sleep", "#!/bin/sh\n");
-        _folder.Script("drbdsetup", $"#!/bin/sh\necho exists connection name:r0 peer-node-id:1 connection:{link}\n");
+        _folder.Script("drbdsetup", $"#!/bin/sh\necho exists resource name:r0 role:Primary suspended:{suspended}\n");
 
-        var ended = await RunAsync(Resource("n1", "n2"), $"[ $(wc -l <{_folder.File("asked")}) = 2 ] || exit 4");
+        var ended = await RunAsync(Resource("n1", "n2"), $"[ $(wc -l <{_folder.File("asked")}) = 6 ] || exit 4");
 
-        Assert.Equal((answer, asked), (ended, Asked()));
+        Assert.Equal((answer, string.Join('\n', Enumerable.Repeat(Fence, requests))), (ended, Asked()));
+    }
+
+    [Theory]
+    [InlineData("exit 4")]
+    [InlineData("exec tail -f /dev/null")]
+    public async Task Request_WhenDrbdReconnects_IsWithdrawn(string mkctl)
+    {
+        _folder.Script("sleep", $"#!/bin/sh\nwhile [ -e $0 -a ! -s {_folder.File("asked")} ]; do :; done\n");
+        _folder.Script("drbdsetup", "#!/bin/sh\necho exists connection name:r0 peer-node-id:1 connection:Connected\n");
+
+        Assert.Equal((1, Fence), (await RunAsync(Resource("n1", "n2"), mkctl), Asked()));
     }
 
     [Fact]

@@ -34,8 +34,8 @@ internal sealed class FenceCommand : ClusterCommand
     private readonly Option<bool> _expires = new("--expires")
     {
         Description =
-            "Do not fence a node that answers if its fence device is out of reach now. Meant for DRBD's fence-peer "
-            + "handler.",
+            "While the node answers, wait for its fence device and at least 12 s more; ending the command withdraws "
+            + "the request until then. Meant for DRBD's fence-peer handler.",
     };
 
     private readonly DryRunOption _dryRun = new();

@@ -112,7 +112,7 @@ internal sealed class OperationServiceImpl(
         };
         if (request.Expires)
         {
-            await outages.RequireNoneAsync(request.Node, ct);
+            await outages.OutlastAsync(request.Node, ct);
         }
 
         if (takeover is not null)

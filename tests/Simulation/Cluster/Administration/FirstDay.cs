@@ -190,22 +190,27 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
-    public static void Switch_OfTheBoardsRestartsWhileARingWorks_ARequestThatExpiresFencesOnlyIfRepeated(Script script)
+    public static void Switch_OfTheBoardsRestartsWhileARingWorks_ARequestThatExpiresCanBeWithdrawn(Script script)
     {
         var pair = new FirstDay(script);
         var request = new Microkernel.V1.FenceRequest { Node = pair._idle.Name, Expires = true };
         var core = pair._serving.Core!;
-        Task? answer = null;
-        pair._boards.Unplugged.UnionWith(script.World.Hosts);
+        foreach (var seconds in new[] { 0, pair.Random.Next(6, 100), 200 })
+        {
+            using var reconnected = new CancellationTokenSource();
+            var call = new Calls.CallContext("DRBD", reconnected.Token);
+            pair._boards.Unplugged.UnionWith(script.World.Hosts);
+            core.Process.Do(() => _ = core.Operations.Fence(request, call));
+            script.Wait(seconds);
+            pair._boards.Unplugged.Clear();
+            script.Wait(10);
 
-        core.Process.Do(() => answer = core.Operations.Fence(request, Call));
-        script.Throughout(pair.Random.Next(6, 100), () => answer is not { IsCompleted: true });
-        pair._boards.Unplugged.Clear();
+            core.Process.Do(reconnected.Cancel);
+            script.Throughout(90, () => pair._boards.LastAcceptedMs == 0);
+        }
 
-        script.Throughout(60, () => pair._boards.LastAcceptedMs == 0);
-        Expect(answer!.IsFaulted);
         core.Process.Do(() => _ = core.Operations.Fence(request, Call));
-        script.Within(35, () => !pair._idle.HasPower);
+        script.Within(47, () => !pair._idle.HasPower);
     }
 
     [Scenario(2, Hazards.Administration)]
