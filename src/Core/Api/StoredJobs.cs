@@ -57,7 +57,7 @@ internal static class StoredJobs
     /// <summary>Whether a node's standby is what a patch that has ended used in place of a leave.</summary>
     public static bool HasLeftInStandby(ClusterSnapshot snapshot, V1.Object node) => node.Node.Standby
         && Of(snapshot).FindLast(job => job.Node == node.Metadata.Name) is { State: not JobState.Running } patch
-        && patch.Checkpoint is { Standby: true } && node.Metadata.Revision < patch.Revision;
+        && patch.Checkpoint is { Standby: true, KeepsVote: true } && node.Metadata.Revision < patch.Revision;
 
     private static bool HasLeftItsHostOut(ClusterSnapshot snapshot, Job job) => job.State == JobState.Failed
         && snapshot.Find(V1.Object.SpecOneofCase.Node, job.Node) is { } node
