@@ -14,8 +14,8 @@ public sealed class LayeringTests
     [Fact]
     public void ApiFolder_UsesOnlyThoseBelowIt() => AssertLayers(
         "Api",
-        "Configuration", "Calls", "Probes", "History", "Audit", "Planning", "Admitting", "Security", "Objects",
-        "Problems", "Verdicts", "StatusReporting", "Members", "Operations",
+        "Configuration", "Calls", "Probes", "History", "Audit", "Planning", "Impacts", "Admitting", "Security",
+        "Objects", "Problems", "Verdicts", "StatusReporting", "Members", "Operations",
         "Drills", "Jobs", "Alerts", "Metrics", "WebConsole", "Services");
 
     private static void AssertLayers(string project, params List<string> fromBottom) => Assert.Empty(

@@ -7,7 +7,6 @@ from host_events import OUR_DAEMONS, systemctl
 from installation import ADDRESSES, LEDGER_AGENT
 from waiting import until
 
-UNCHECKED_CHANGE = "a change that leaves a service no place is not refused"
 
 
 def install_ledger(pair, port="8081"):
@@ -75,7 +74,7 @@ def typo_in_settings(pair, host):
     pair.do(host, "mkctl cleanup ledger-app")
 
 
-@event(on="site", often=0, expected={"interrupts site": UNCHECKED_CHANGE})
+@event(on="site", often=0)
 def typo_in_address(pair, host):
     if pair.attempt(host, "mkctl set site-ip ip=10.99.4.152"):
         sleep(8)
@@ -132,7 +131,7 @@ def forgotten_ban(pair, host):
     pair.pinned.add("ledger")
 
 
-@event(on="shop", interrupts={"shop": 1}, often=0, expected={"interrupts shop": UNCHECKED_CHANGE})
+@event(on="shop", interrupts={"shop": 1}, often=0)
 def second_ban(pair, host):
     pair.do(host, f"mkctl ban shop {host} --wait")
     pair.serves(30)

@@ -39,7 +39,7 @@ internal static class StoredJobs
         return hasSidecar == true ? leader : OnlineNodes.With(snapshot, Capability.Jobs).FirstOrDefault();
     }
 
-    /// <summary>The running jobs, and a failed patch for as long as its host stays out of service.</summary>
+    /// <summary>The running jobs, and an unfinished patch for as long as its host stays out of service.</summary>
     public static IEnumerable<PendingRequest> Pending(ClusterSnapshot snapshot) =>
         from job in Of(snapshot)
         let runs = job.State == JobState.Running
@@ -59,7 +59,8 @@ internal static class StoredJobs
         && Of(snapshot).FindLast(job => job.Node == node.Metadata.Name) is { State: not JobState.Running } patch
         && patch.Checkpoint is { Standby: true, KeepsVote: true } && node.Metadata.Revision < patch.Revision;
 
-    private static bool HasLeftItsHostOut(ClusterSnapshot snapshot, Job job) => job.State == JobState.Failed
+    private static bool HasLeftItsHostOut(ClusterSnapshot snapshot, Job job) =>
+        job.State is JobState.Failed or JobState.Cancelled && job.History == snapshot.History.Id
         && snapshot.Find(V1.Object.SpecOneofCase.Node, job.Node) is { } node
         && (node.Node.Leave || HasLeftInStandby(snapshot, node)) && node.Metadata.Revision < job.Revision;
 }

@@ -16,8 +16,8 @@ public sealed class NewCheckRuleTests
     {
         var before = Checked(_serving).Attribute("a", "health", "0").Attribute("b", "health", result);
 
-        Assert.Equal(isRefused, NewCheckRule.Check(before, Tied(before)) is not null);
-        Assert.Null(NewCheckRule.Check(Tied(before), Tied(before).Resources("other")));
+        Assert.Equal(isRefused, NewCheckRule.Check(before, Tied(before)).Any());
+        Assert.Empty(NewCheckRule.Check(Tied(before), Tied(before).Resources("other")));
     }
 
     [Fact]
@@ -25,8 +25,8 @@ public sealed class NewCheckRuleTests
     {
         var idle = Snapshots.Online("a").Resources("front");
 
-        Assert.NotNull(NewCheckRule.Check(_serving, Tied(Checked(_serving))));
-        Assert.Null(NewCheckRule.Check(idle, Tied(Checked(idle))));
+        Assert.NotEmpty(NewCheckRule.Check(_serving, Tied(Checked(_serving))));
+        Assert.Empty(NewCheckRule.Check(idle, Tied(Checked(idle))));
     }
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class NewCheckRuleTests
     {
         var deleted = _serving with { Objects = Snapshots.Online("a", "b").Objects };
 
-        Assert.Null(NewCheckRule.Check(deleted, Tied(Checked(deleted.Resources("front")))));
+        Assert.Empty(NewCheckRule.Check(deleted, Tied(Checked(deleted.Resources("front")))));
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class NewCheckRuleTests
     {
         var before = Tied(Checked(_serving)).Attribute("a", "health", "1");
 
-        Assert.NotNull(NewCheckRule.Check(before, Checked(before, "check:port")));
+        Assert.NotEmpty(NewCheckRule.Check(before, Checked(before, "check:port")));
     }
 
     private static ClusterSnapshot Checked(ClusterSnapshot snapshot, string agent = "check:url") =>

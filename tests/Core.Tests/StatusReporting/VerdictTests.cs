@@ -208,8 +208,10 @@ public sealed class VerdictTests
 
     private static Func<Stage, Stage> Then(string objects) => stage => stage.Then(objects);
 
-    private static Func<Stage, Stage> Ban(string resource, params string[] nodes) => Then(string.Join(
-        ';', nodes.Select(node => $"Location {node} = resource: {resource}, node: {node}, score: -INFINITY")));
+    private static Func<Stage, Stage> Ban(string resource, params string[] nodes) => stage => stage.Then(
+        string.Join(
+            ';', nodes.Select(node => $"Location {node} = resource: {resource}, node: {node}, score: -INFINITY")),
+        force: true);
 
     private static Func<Stage, Stage> Report(string attribute, string value, params string[] nodes) => stage =>
         stage.Do(() => stage.Bench.Attributes.AddRange(nodes.Select(node => (node, attribute, value)))).Wait(20).Rest();

@@ -153,9 +153,13 @@ internal sealed class CommandSession : IDisposable
     /// <param name="doing">What is done, as "Fencing vapp2".</param>
     /// <param name="call">Starts the call.</param>
     /// <param name="cancellation">Ends it early.</param>
-    public Task<T> CallAsync<T>(
-        string doing, Func<CallInvoker, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) =>
-        Progress.ShowAsync(this, doing, Cluster.CallAsync(call, cancellation));
+    public async Task<T> CallAsync<T>(
+        string doing, Func<CallInvoker, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation)
+    {
+        var answer = await Progress.ShowAsync(this, doing, Cluster.CallAsync(call, cancellation));
+        Assessments.Show(this, answer);
+        return answer;
+    }
 
     /// <summary>Reads from the cluster, likewise.</summary>
     /// <param name="doing">What is done.</param>

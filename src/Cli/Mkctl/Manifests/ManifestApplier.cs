@@ -48,9 +48,9 @@ internal static class ManifestApplier
     /// <summary>Applies all, or none.</summary>
     public static async Task<ApplyResponse> ApplyAsync(
         CommandSession session, IReadOnlyList<Manifest> manifests, bool dryRun, CancellationToken cancellation,
-        bool strict = false, IEnumerable<V1.Object>? pruned = null)
+        bool strict = false, IEnumerable<V1.Object>? pruned = null, bool force = false)
     {
-        var request = new ApplyRequest { DryRun = dryRun, Strict = strict, Force = session.IsForced };
+        var request = new ApplyRequest { DryRun = dryRun, Strict = strict, Force = force || session.IsForced };
         request.Objects.Add(manifests.Select(m => m.Object));
         request.Prune.Add(pruned?.Select(o => o.Reference()) ?? []);
         try

@@ -28,11 +28,18 @@ internal static class PlanView
     public static async Task<int> DryRunAsync(
         CommandSession session, GetPlanRequest request, CancellationToken cancellation)
     {
+        request.Force = session.IsForced;
         var plan = await AskAsync(session, request, cancellation);
         session.Print(plan, plan.Actions.Select(Title), () => Show(session, plan));
-        // A call that is checked says itself whether it is forced.
+        Assessments.Show(session, plan);
+        foreach (var obstacle in plan.Obstacles.Where(one => !plan.Notices.Any(notice => notice.Message.Contains(one))))
+        {
+            session.Remark($"not possible now: {obstacle}", Tone.Warning);
+        }
+
+        // An earlier core heeds only the force of a checked call.
         return (session.IsForced && request.CheckedCase == GetPlanRequest.CheckedOneofCase.None)
-            || plan.Notices.All(notice => notice.Code != "refused")
+            || (plan.Obstacles.Count == 0 && plan.Notices.All(notice => notice.Code != "refused"))
             ? ExitCodes.Ok
             : ExitCodes.Refused;
     }

@@ -1,6 +1,7 @@
 using Etcdserverpb;
 using Grpc.Core;
 using Microkernel.Api.Calls;
+using Microkernel.Api.Impacts;
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
@@ -17,9 +18,17 @@ internal sealed record Objection(string Reason, bool IsRisk = true);
 /// <summary>What the rules judge.</summary>
 /// <param name="Before">The store now.</param>
 /// <param name="After">The store as the change would leave it.</param>
+/// <param name="IsForced">Whether its risks are accepted, so that nobody is asked just to find them.</param>
 /// <param name="Answers">The cores that answer. They are asked once, and only if a rule needs them.</param>
 internal sealed record Change(
-    ClusterSnapshot Before, ClusterSnapshot After, Lazy<Task<Dictionary<string, CheckResponse>>> Answers);
+    ClusterSnapshot Before, ClusterSnapshot After, bool IsForced,
+    Lazy<Task<Dictionary<string, CheckResponse>>> Answers);
+
+/// <summary>A change that may be made.</summary>
+/// <param name="Writes">What makes it.</param>
+/// <param name="Plan">The plan for the changed state, which spares the caller one of its own.</param>
+/// <param name="Assessment">What it costs; null for nothing.</param>
+internal sealed record Admitted(List<RequestOp> Writes, Plan? Plan = null, V1.Assessment? Assessment = null);
 
 /// <summary>
 /// The one check that every change by the API passes, and its dry run too. It judges the state that the writes would
@@ -27,79 +36,57 @@ internal sealed record Change(
 /// </summary>
 internal sealed class Admission(
     PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer,
-    ClusterTracker tracker, IEnumerable<IObstacleSource> sources, TimeProvider time)
+    ClusterTracker tracker, ImpactSurvey impactSurvey, IHostChecks hosts)
 {
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
-    public async Task<List<RequestOp>> AdmitAsync(
-        ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct) =>
-        (await AdmitWithPlanAsync(before, writes, force, ct)).Writes;
-
-    /// <summary>The same, with the plan for the changed state, which spares the caller one of its own.</summary>
-    public async Task<(List<RequestOp> Writes, Plan? Plan)> AdmitWithPlanAsync(
+    public async Task<Admitted> AdmitAsync(
         ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct)
     {
         var after = before.With(writes);
-        var plan = await CheckAsync(before, after, force, ct);
+        var admitted = await CheckAsync(before, after, force, ct);
         var refreshes = Refreshes.Writes(Refreshes.CalledFor(before, after)).Where(one => !writes.Contains(one))
             .ToList();
-        List<RequestOp> all =
-        [
-            .. writes, .. refreshes, .. EarlierFiles.Keep(before, after),
-            .. EarlierDefinitions.Keep(after.With(refreshes)),
-        ];
-        return (all, plan);
+        return admitted with
+        {
+            Writes =
+            [
+                .. writes, .. refreshes, .. EarlierFiles.Keep(before, after),
+                .. EarlierDefinitions.Keep(after.With(refreshes)),
+            ],
+        };
     }
 
-    /// <summary>Checks a change by the state that it would leave, and returns the plan for that state.</summary>
+    /// <summary>Checks a change by the state that it would leave.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
-    public async Task<Plan?> CheckAsync(ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
+    public async Task<Admitted> CheckAsync(
+        ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
     {
-        Enforce(EmptyNodeRule.Check(before, after));
-        Enforce(CutOverRule.Check(before, after));
-        Enforce(PatchRule.Check(before, after));
-        Enforce(NewCheckRule.Check(before, after));
-
         // Where the planner fails already, a change may be a step of the repair.
         var earlierPlan = new Lazy<Plan?>(() => plans.TryPlan(before));
-        var plan = plans.TryPlan(StartFollowsRule.WithNewNodesLost(after))
-            ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
-        var change = new Change(before, after, new(() => survey.AskAsync(
+        var expected = PlanComparison.Expected(before, after);
+        var plan = plans.TryPlan(expected) ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
+        var change = new Change(before, after, force, new(() => survey.AskAsync(
             before, withAddresses: HostAddressRule.Added(before, after).Any(), ct)));
-        Enforce(await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)], force));
-        if (!force)
+        var impacts = plan is null ? [] : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
+        var risks = Enforce(await ObjectionsAsync(change, impacts, ct), force);
+
+        // The wait for a node that does not answer is long enough for it to be declared lost.
+        var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
+            && before.Members.GetValueOrDefault(now.Key)?.State == MemberState.Online).ToList();
+        if (!force && lost.Count > 0)
         {
-            Enforce(plan is null ? null : await StartFollowsRule.CheckAsync(change, plan, earlierPlan, plans));
-            Enforce(await HostAddressRule.CheckAsync(change));
-            Enforce(ServiceRule.Check(before, after));
-            Enforce(plan is null
-                ? null
-                : await new TakeoverRule(plan, earlierPlan).CheckAsync(after, sources, tracker, time, ct));
-
-            Enforce(plan is null ? null : await MissingAgentRule.CheckAsync(after, plan, earlierPlan, survey, ct));
-
-            // The wait for a node that does not answer is long enough for it to be declared lost.
-            var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
-                && before.Members.GetValueOrDefault(now.Key)?.State == MemberState.Online).ToList();
-            if (lost.Count > 0)
-            {
-                await CheckAsync(
-                    before with { Members = before.Members.SetItems(lost) },
-                    after with { Members = after.Members.SetItems(lost) }, force, ct);
-            }
+            return await CheckAsync(
+                before with { Members = before.Members.SetItems(lost) },
+                after with { Members = after.Members.SetItems(lost) }, force, ct);
         }
 
-        // Last, so that an operator who forces a restart has heard of every other risk.
-        Enforce(plan is null ? null : EditRule.Check(change, plan, earlierPlan, plans));
-        return plan;
-
-        void Enforce(Objection? objection)
+        return new Admitted([], plan, impacts.Count + risks.Count == 0 ? null : new V1.Assessment
         {
-            if (objection is not null && !(force && objection.IsRisk))
-            {
-                throw objection.IsRisk ? RiskErrors.Of(objection.Reason) : CallErrors.Precondition(objection.Reason);
-            }
-        }
+            Impacts = { impacts },
+            AcceptedRisks = { risks },
+            Warnings = { ImpactRule.Warnings(impacts) },
+        });
     }
 
     /// <summary>Checks a change and commits it; null where a condition does not hold.</summary>
@@ -107,5 +94,49 @@ internal sealed class Admission(
     public async Task<long?> CommitAsync(
         ClusterSnapshot before, IEnumerable<Compare> conditions, IReadOnlyList<RequestOp> writes, bool force,
         CancellationToken ct) => await writer.CommitAsync(
-            new Transaction(await AdmitAsync(before, writes, force, ct)).If(conditions), ct);
+            new Transaction((await AdmitAsync(before, writes, force, ct)).Writes).If(conditions), ct);
+
+    private async Task<List<V1.Impact>> ImpactsAsync(Change change, PlanComparison comparison, CancellationToken ct)
+    {
+        if (IsFencingForDrbd(change) || comparison.Interruptions.Count == 0)
+        {
+            return [];
+        }
+
+        return change.IsForced
+            ? new ImpactFinder(comparison, new Findings(change.Before)).Find()
+            : await impactSurvey.FindAsync(change, comparison, ct);
+    }
+
+    /// <summary>Its writes wait until then. The released handlers can be told only by the reason they give.</summary>
+    private static bool IsFencingForDrbd(Change change) => change.After.FenceRequests.Any(request =>
+        !change.Before.FenceRequests.ContainsKey(request.Key)
+        && request.Value.Reason.StartsWith("DRBD ", StringComparison.Ordinal));
+
+    private async Task<List<Objection>> ObjectionsAsync(Change change, List<V1.Impact> impacts, CancellationToken ct)
+    {
+        var (before, after) = (change.Before, change.After);
+        var majority = await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)]);
+        var addresses = await HostAddressRule.CheckAsync(change);
+        var patches = await PatchRule.CheckAsync(change, hosts, ct);
+        Objection?[] all =
+        [
+            .. EmptyNodeRule.Check(before, after), CutOverRule.Check(before, after), .. ResumeRule.Check(before, after),
+            .. NewCheckRule.Check(before, after), majority, .. addresses, .. ServiceRule.Check(before, after),
+            .. patches, .. ImpactRule.Check(impacts),
+        ];
+        return [.. all.OfType<Objection>().Distinct()];
+    }
+
+    /// <summary>Returns the risks that are accepted.</summary>
+    private static List<string> Enforce(List<Objection> objections, bool force)
+    {
+        if (objections.Find(one => !one.IsRisk) is { } certain)
+        {
+            throw CallErrors.Precondition(certain.Reason);
+        }
+
+        var risks = objections.ConvertAll(one => one.Reason);
+        return force || risks.Count == 0 ? risks : throw RiskErrors.Of(risks);
+    }
 }

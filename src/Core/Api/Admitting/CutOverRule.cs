@@ -16,9 +16,10 @@ internal static class CutOverRule
             return null;
         }
 
-        return Harms(before, after).Select(harm => new Objection(
-            $"Pacemaker may still manage the same services, and this would {harm}. "
-            + "Finish with 'mkctl migrate take-over'")).FirstOrDefault();
+        var harms = string.Join(", ", Harms(before, after));
+        return harms.Length == 0 ? null : new Objection(
+            $"Pacemaker may still manage the same services, and this would {harms}. "
+            + "Finish with 'mkctl migrate take-over'");
     }
 
     private static IEnumerable<string> Harms(ClusterSnapshot before, ClusterSnapshot after)

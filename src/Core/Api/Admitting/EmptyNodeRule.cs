@@ -1,3 +1,4 @@
+using Microkernel.Api.Impacts;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -14,16 +15,13 @@ internal static class EmptyNodeRule
 {
     private const int NamedMax = 5;
 
-    public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) =>
-        before.Members.Keys.Where(node => before.RunsResources(node) && !after.RunsResources(node))
-            .Select(node => Against(before, node)).OfType<Objection>().MinBy(objection => objection.IsRisk)
-        ?? before.Members.Keys.Where(node => !IsDrained(before, node) && IsDrained(after, node))
-            .Select(node => OrphanOn(after, node)).OfType<string>().Select(why => new Objection(why)).FirstOrDefault();
-
-    /// <summary>Whether an operator has asked for a node to be emptied.</summary>
-    public static bool IsDrained(ClusterSnapshot snapshot, string node) =>
-        snapshot.Find(Kind.Node, node)?.Node is { Standby: true } or { Leave: true }
-        || snapshot.Removals.ContainsKey(node);
+    public static IEnumerable<Objection> Check(ClusterSnapshot before, ClusterSnapshot after) =>
+    [
+        .. before.Members.Keys.Where(node => before.RunsResources(node) && !after.RunsResources(node))
+            .Select(node => Against(before, node)).OfType<Objection>(),
+        .. before.Members.Keys.Where(node => !before.IsDrained(node) && after.IsDrained(node))
+            .Select(node => OrphanOn(after, node)).OfType<string>().Select(why => new Objection(why)),
+    ];
 
     /// <summary>Why a deleted resource keeps a node from being emptied; null where none does.</summary>
     public static string? OrphanOn(ClusterSnapshot snapshot, string node) => (

@@ -14,29 +14,28 @@ internal static class HostAddressRule
     public static IEnumerable<(Object Resource, string Address)> Added(ClusterSnapshot before, ClusterSnapshot after) =>
         AddressesIn(after).ExceptBy(AddressesIn(before).Select(use => use.Address), use => use.Address);
 
-    public static async Task<Objection?> CheckAsync(Change change)
+    public static async Task<IEnumerable<Objection>> CheckAsync(Change change)
     {
-        var (before, after, answers) = change;
+        var (before, after, isForced, answers) = change;
         var added = Added(before, after).ToList();
         if (added.Count == 0)
         {
-            return null;
+            return [];
         }
 
         var declared = after.OfKind(Kind.Ring).SelectMany(ring => ring.Ring.Addresses)
             .Select(one => (one.Node, one.Address))
             .Concat(after.OfKind(Kind.Node).SelectMany(node => node.Node.Addresses.Select(one => (node.Name(), one))));
-        var found = (await answers.Value)
+        var found = (isForced ? [] : await answers.Value)
             .SelectMany(answer => answer.Value.HostAddresses.Select(one => (answer.Key, one))).ToList();
 
         // A service address can be the only one of its interface. Such a service is adopted while it is not managed.
-        return (
+        return
             from use in added
             from own in after.IsManaged(use.Resource) ? declared.Concat(found) : declared
             where IPAddress.TryParse(own.Item2, out var address) && $"{address}" == use.Address
             select new Objection(
-                $"{use.Resource.Title()}: {use.Address} is the address of the host {own.Item1}, which would lose it when the resource stops or moves. Choose a free address"))
-            .FirstOrDefault();
+                $"{use.Resource.Title()}: {use.Address} is the address of the host {own.Item1}, which would lose it when the resource stops or moves. Choose a free address");
     }
 
     private static IEnumerable<(Object Resource, string Address)> AddressesIn(ClusterSnapshot snapshot) =>

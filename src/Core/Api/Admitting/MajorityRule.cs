@@ -7,19 +7,21 @@ namespace Microkernel.Api.Admitting;
 /// <summary>The voters that answer stay a majority, also once the hosts that may be switched off are off.</summary>
 internal static class MajorityRule
 {
-    public static async Task<Objection?> CheckAsync(Change change, IQuorum quorum, List<string> nodes, bool force)
+    public static async Task<Objection?> CheckAsync(Change change, IQuorum quorum, List<string> nodes)
     {
-        var (before, after, answers) = change;
+        var (before, after, isForced, answers) = change;
         var removed = nodes.FindAll(node => (before.Reports.ContainsKey(node) && !after.Reports.ContainsKey(node))
             || (!before.Removals.ContainsKey(node) && after.Removals.ContainsKey(node)));
-        var going = force ? [] : nodes.FindAll(node => Stays(before, node) && !Stays(after, node));
+        var going = nodes.FindAll(node => Stays(before, node) && !Stays(after, node));
         var voters = nodes.Where(quorum.Votes).Except(removed).ToList();
         if (removed.Count + going.Count == 0 || voters.Count == 0 || !quorum.HasQuorum)
         {
             return null;
         }
 
-        var answering = (await answers.Value).Keys.ToHashSet();
+        var answering = isForced && removed.Count == 0
+            ? nodes.Where(node => NodeSurvey.MayAnswer(before, node)).ToHashSet()
+            : [.. (await answers.Value).Keys];
         var silent = voters.Except(answering).ToList();
         if (removed.Count > 0 && !IsMajority(voters.Count - silent.Count, voters))
         {

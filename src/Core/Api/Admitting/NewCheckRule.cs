@@ -1,3 +1,4 @@
+using Microkernel.Api.Impacts;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
@@ -11,13 +12,12 @@ namespace Microkernel.Api.Admitting;
 /// <summary>What runs is not made to depend on a check that may fail on every host. Pure.</summary>
 internal static class NewCheckRule
 {
-    public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) => (
+    public static IEnumerable<Objection> Check(ClusterSnapshot before, ClusterSnapshot after) =>
         from need in NeedsIn(after).Except(NeedsIn(before))
         where Runs(before, need.Resource) && !PassesSomewhere(before, need)
         select new Objection(
             $"{need.Resource} would stop if {need.Check} fails on every node, and this check has not passed on any. "
-            + "First declare a new check alone, and wait until 'mkctl status' shows it without a problem"))
-        .FirstOrDefault();
+            + "First declare a new check alone, and wait until 'mkctl status' shows it without a problem");
 
     private static IEnumerable<Need> NeedsIn(ClusterSnapshot snapshot) =>
         from location in snapshot.OfKind(Kind.Location)
@@ -43,7 +43,7 @@ internal static class NewCheckRule
 
     private static bool PassesSomewhere(ClusterSnapshot snapshot, Need need) =>
         snapshot.Find(Kind.Resource, need.Check)?.Resource.Agent == need.Agent
-        && snapshot.OfKind(Kind.Node).Any(node => !EmptyNodeRule.IsDrained(snapshot, node.Name())
+        && snapshot.OfKind(Kind.Node).Any(node => !snapshot.IsDrained(node.Name())
             && NodeAttributes.Of(snapshot, node).GetValueOrDefault(need.Check) == "1");
 
     private sealed record Need(string Resource, string Check, string Agent);

@@ -19,13 +19,16 @@ internal sealed class NodeSurvey(
     {
         var request = new CheckRequest { WithAddresses = withAddresses };
         var own = new CheckResponse { HostAddresses = { withAddresses ? HostAddresses.Read() : [] } };
-        var asked = members.All.Select(member => member.Name).Where(node => node != self.Node
-            && (snapshot.Members.GetValueOrDefault(node)?.State is null or MemberState.Online
-                || snapshot.Reports.GetValueOrDefault(node) is { Left: true })).ToList();
+        var asked = members.All.Select(member => member.Name)
+            .Where(node => node != self.Node && MayAnswer(snapshot, node)).ToList();
         var answers = await Task.WhenAll(asked.Select(node => AskAsync(node, request, ct)));
         return asked.Append(self.Node).Zip(answers.Append(own)).Where(one => one.Second is not null)
             .ToDictionary(one => one.First, one => one.Second!);
     }
+
+    public static bool MayAnswer(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node)?.State is null or MemberState.Online
+        || snapshot.Reports.GetValueOrDefault(node) is { Left: true };
 
     /// <summary>Whether a node answers that it does not have an agent.</summary>
     public async Task<bool> LacksAsync(string node, string agent, CancellationToken ct)

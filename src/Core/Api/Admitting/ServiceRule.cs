@@ -10,27 +10,28 @@ namespace Microkernel.Api.Admitting;
 /// <summary>Declarations that would do more to a service than they say. Pure.</summary>
 internal static class ServiceRule
 {
-    public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after) =>
-        AgainstSecondName(before, after) ?? AgainstDeletion(before, after);
+    public static IEnumerable<Objection> Check(ClusterSnapshot before, ClusterSnapshot after) =>
+        AgainstSecondName(before, after).Concat(AgainstDeletion(before, after));
 
     /// <summary>Two resources for one service both find it running, and each may then be moved.</summary>
-    private static Objection? AgainstSecondName(ClusterSnapshot before, ClusterSnapshot after)
+    private static IEnumerable<Objection> AgainstSecondName(ClusterSnapshot before, ClusterSnapshot after)
     {
         var known = before with { AgentTraits = after.AgentTraits };
-        return (
+        return
             from one in Aliases.Candidates(after)
             let earlier = Aliases.Of(known, EarlierName(one)).ToHashSet()
             from other in Aliases.Of(after, one)
             where !earlier.Contains(EarlierName(other))
             let service = ServiceIdentity.Of(after.DeclarationOf(one)!.Resource, after.Agents)
+            let names = string.Join(" and ", new[] { one, other }.Order())
             select new Objection(
-                $"{one} and {other} are the same service, {service}, which could then run on two nodes. "
-                + "Keep one of them ('mkctl rename' changes a name), or clone it")).FirstOrDefault();
+                $"{names} are the same service, {service}, which could then run on two nodes. "
+                + "Keep one of them ('mkctl rename' changes a name), or clone it");
 
         string EarlierName(string name) => before.Renamed.NameOf(after.Renamed.InstanceNameOf(name));
     }
 
-    private static Objection? AgainstDeletion(ClusterSnapshot before, ClusterSnapshot after) => (
+    private static IEnumerable<Objection> AgainstDeletion(ClusterSnapshot before, ClusterSnapshot after) =>
         from deleted in after.Deleted
         where deleted.Resource is not null && before.Find(Kind.Resource, deleted.Name()) is { } old
             && !before.IsManaged(old)
@@ -39,5 +40,5 @@ internal static class ServiceRule
             && copy.Value.State == RecordedState.Started && after.IsManagedOn(copy.Key.Resource, copy.Key.Node)
         select new Objection(
             $"{deleted.Name()} is not managed, but deleting it would stop it on {copy.Key.Node}. To leave it running, "
-            + "first run 'mkctl set cluster stopOrphans=false'. To stop it, manage it first")).FirstOrDefault();
+            + "first run 'mkctl set cluster stopOrphans=false'. To stop it, manage it first");
 }

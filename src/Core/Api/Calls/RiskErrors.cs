@@ -8,10 +8,15 @@ namespace Microkernel.Api.Calls;
 internal static class RiskErrors
 {
     private const string Hint = ", or use --force";
+    private const string More = " Read all of it with --dry-run --force";
 
-    public static RpcException Of(string reason)
+    public static RpcException Of(params IReadOnlyList<string> risks)
     {
-        var shortened = StatusMessage.Shorten(reason, ErrorTruncation.MessageMax - Hint.Length);
+        var all = risks is [var only]
+            ? only
+            : $"there are {risks.Count} risks: " + string.Join(". ", risks.Select((risk, at) => $"({at + 1}) {risk}"));
+        var shortened = StatusMessage.Shorten(all, ErrorTruncation.MessageMax - Hint.Length - More.Length);
+        shortened += shortened == all ? "" : More;
         return new Google.Rpc.Status
         {
             Code = (int)StatusCode.FailedPrecondition,

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Calls;
+using Microkernel.Api.Impacts;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
@@ -82,7 +83,7 @@ internal sealed class DrillRouter(
     /// <summary>A drill examines a node for the resources that it would take over.</summary>
     private static bool IsExamined(ClusterSnapshot snapshot, TakeoverObstacle obstacle, DrillReport report) =>
         snapshot.Find(V1.Object.SpecOneofCase.Node, obstacle.Node) is null
-        || (report.Losses.Any(loss => loss.Node == obstacle.Node) && !EmptyNodeRule.IsDrained(snapshot, obstacle.Node)
+        || (report.Losses.Any(loss => loss.Node == obstacle.Node) && !snapshot.IsDrained(obstacle.Node)
             && snapshot.IsManagedOn(obstacle.Resource, obstacle.Node));
 
     private async Task<RunDrillResponse> RunHereAsync(RunDrillRequest request, CancellationToken ct)

@@ -93,7 +93,8 @@ internal sealed class NodeRemoval(
         ClusterSnapshot snapshot, string node, IEnumerable<RequestOp> objects, string told, LeaderToken? term,
         CancellationToken ct)
     {
-        var changes = await admission.AdmitAsync(snapshot, [.. objects, .. Forget(snapshot, node)], force: true, ct);
+        var (changes, _, _) =
+            await admission.AdmitAsync(snapshot, [.. objects, .. Forget(snapshot, node)], force: true, ct);
         if (members.Find(node) is { } member)
         {
             CheckNotLast(node);

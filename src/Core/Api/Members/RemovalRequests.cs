@@ -1,4 +1,3 @@
-using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
@@ -26,7 +25,7 @@ internal sealed class RemovalRequests(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Checks a removal, and returns the writes that request it.</summary>
-    public Task<List<RequestOp>> AdmitAsync(ClusterSnapshot snapshot, RemoveNodeRequest request, CancellationToken ct)
+    public Task<Admitted> AdmitAsync(ClusterSnapshot snapshot, RemoveNodeRequest request, CancellationToken ct)
     {
         var node = request.Node;
         var record = new RemovalRecord
@@ -67,7 +66,7 @@ internal sealed class RemovalRequests(
     {
         var snapshot = tracker.Current;
         var node = request.Node;
-        var writes = await AdmitAsync(snapshot, request, ct);
+        var admitted = await AdmitAsync(snapshot, request, ct);
         if (node == self.Node)
         {
             await removal.HandOverAsync(node, ct);
@@ -77,13 +76,13 @@ internal sealed class RemovalRequests(
         if (earlier is not { Begun: true })
         {
             _ = await writer.CommitAndWaitAsync(
-                new Transaction(writes).If(Tables.Removals.AtRevision(node, revision)), ct)
+                new Transaction(admitted.Writes).If(Tables.Removals.AtRevision(node, revision)), ct)
                 ?? throw CallErrors.Unavailable($"the removal of {node} has just changed: try again");
             events.Record(EventFactory.About(
                 "Node", node, "RemovalRequested", Severity.Info, $"{node} is to be taken out of the cluster"));
         }
         await WaitAsync(node, RequestedNames.NodeOf(snapshot, node).Node.Id, ct);
-        return new RemoveNodeResponse();
+        return new RemoveNodeResponse { Assessment = admitted.Assessment };
     }
 
     /// <summary>

@@ -35,8 +35,8 @@ internal sealed class AgentChecker(
         var problems = new List<FieldProblem>();
         var warnings = new List<V1.FieldWarning>();
         var accepted = new List<(DriverConnection Driver, Object Resource)>();
-        // The resource, or the group that clones it, may be declared by this very change.
-        var withClones = With(snapshot, changed.Where(one => one.Resource is not null || one.Group is not null));
+        // The resource, its Secrets, or the group that clones it, may be declared by this very change.
+        var after = With(snapshot, changed);
         foreach (var resource in changed.Where(one => one.SpecCase == Object.SpecOneofCase.Resource
             && IsNew(snapshot, one)))
         {
@@ -46,14 +46,13 @@ internal sealed class AgentChecker(
                     $"no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked"));
                 continue;
             }
-            var found = await AskAsync(driver, resource, withClones, ct);
+            var found = await AskAsync(driver, resource, after, ct);
             Take(found);
             if (found.All(one => one.Warning))
             {
                 accepted.Add((driver, resource));
             }
         }
-        var after = With(snapshot, changed);
         // An agent would look for a file that this change has yet to bring.
         var coming = FileChanges.Rewritten(snapshot, after).ToHashSet(ReferenceEqualityComparer.Instance);
         accepted.RemoveAll(one => after.FilesOf(one.Resource.Name()).Any(coming.Contains));
@@ -68,7 +67,8 @@ internal sealed class AgentChecker(
                     {
                         problems.Add(Field(resource, objection));
                     }
-                    else if (objection.Everywhere && !force && WouldRestart(after, resource))
+                    else if (!force && WouldRestart(after, resource)
+                        && (objection.Everywhere || await IsCausedByEditAsync(snapshot, resource, changed, ct)))
                     {
                         var reason = $"{objection.Message.TrimEnd('.')}; it would be stopped and could not start "
                             + "again. If its agent is mistaken, use --force";
@@ -97,6 +97,13 @@ internal sealed class AgentChecker(
             problems.AddRange(found.Where(one => !one.Warning).Select(one => one.Problem));
         }
     }
+
+    /// <summary>Whether the earlier definition passes here, and no other resource may bring what is missing.</summary>
+    private async Task<bool> IsCausedByEditAsync(
+        ClusterSnapshot before, Object resource, IEnumerable<Object> changed, CancellationToken ct) =>
+        changed.Count(one => one.Resource is not null) == 1
+        && before.Find(resource.SpecCase, resource.Name()) is { } old
+        && drivers.ActiveFor(old.Resource.Agent) is { } driver && !(await RunAgentAsync(driver, old, before, ct)).Any();
 
     /// <summary>Whether an agent was not asked about these parameters before.</summary>
     public static bool IsNew(ClusterSnapshot snapshot, Object resource) =>
@@ -205,7 +212,7 @@ internal sealed class AgentChecker(
             request.SecretParameters[name] = value;
         }
 
-        // A secret that is declared in the same apply is not known here yet: any value stands for it.
+        // Any value stands for a secret that has none yet.
         foreach (var name in spec.SecretParameters.Keys)
         {
             request.SecretParameters.TryAdd(name, "?");

@@ -19,8 +19,9 @@ namespace Microkernel.Api.Objects;
 /// <summary>A valid change of objects.</summary>
 /// <param name="Writes">What makes it.</param>
 /// <param name="Objects">What the audit trail says of it.</param>
-/// <param name="Answer">Makes the response from the revision, 0 if nothing was written, and admission's plan.</param>
-internal sealed record ObjectChange<T>(List<RequestOp> Writes, List<AuditChange> Objects, Func<long, Plan?, T> Answer);
+/// <param name="Answer">Makes the response from the revision, which is 0 if nothing was written.</param>
+internal sealed record ObjectChange<T>(
+    List<RequestOp> Writes, List<AuditChange> Objects, Func<long, Admitted, T> Answer);
 
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
@@ -46,7 +47,7 @@ internal sealed class ObjectWriter(
     {
         RefuseTwice(request.Objects);
         var change = await PrepareAsync(snapshot, request, [], ct);
-        return (snapshot.With(change.Writes), change.Answer(0, null));
+        return (snapshot.With(change.Writes), change.Answer(0, new([])));
     }
 
     public Task<DeleteResponse> DeleteAsync(
@@ -63,17 +64,17 @@ internal sealed class ObjectWriter(
         {
             var snapshot = tracker.Current;
             var change = await prepare(snapshot);
-            var (writes, plan) = change.Writes.Count == 0
-                ? ([], null)
-                : await admission.AdmitWithPlanAsync(snapshot, change.Writes, force, ct);
-            planned?.Invoke(plan);
-            if (dryRun || writes.Count == 0)
+            var admitted = change.Writes.Count == 0
+                ? new([])
+                : await admission.AdmitAsync(snapshot, change.Writes, force, ct);
+            planned?.Invoke(admitted.Plan);
+            if (dryRun || admitted.Writes.Count == 0)
             {
-                return change.Answer(0, plan);
+                return change.Answer(0, admitted);
             }
-            if (await CommitAsync(snapshot, writes, audit, change.Objects, ct) is { } revision)
+            if (await CommitAsync(snapshot, admitted.Writes, audit, change.Objects, ct) is { } revision)
             {
-                return change.Answer(revision, plan);
+                return change.Answer(revision, admitted);
             }
         }
         throw CallErrors.Aborted("the objects are changed all the time: try again");
@@ -145,11 +146,12 @@ internal sealed class ObjectWriter(
             ? Warnings.ByField([.. after.Values], planned.Agents)
             : Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
         response.Warnings.Add(response.FieldWarnings.Select(FieldWarnings.Sentence));
-        return new(changes, AuditOf(snapshot, changed, gone), (revision, plan) => new ApplyResponse(response)
+        return new(changes, AuditOf(snapshot, changed, gone), (revision, admitted) => new ApplyResponse(response)
         {
             Revision = revision,
-            Obstacles = { AppliedObstacles.Find(request.Objects, planned, plan ?? plans.TryPlan(planned)) },
-            AllPlaced = plan?.Notices.All(notice => notice.Code != "no-node") == true,
+            Obstacles = { AppliedObstacles.Find(request.Objects, planned, admitted.Plan ?? plans.TryPlan(planned)) },
+            Assessment = admitted.Assessment,
+            AllPlaced = admitted.Plan?.Notices.All(notice => notice.Code != "no-node") == true,
         });
     }
 
@@ -181,7 +183,8 @@ internal sealed class ObjectWriter(
         var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
         return new(
             [.. Deleting(snapshot, gone, []), .. heirs.Select(Put)], AuditOf(snapshot, heirs, gone),
-            (revision, _) => new DeleteResponse { Warnings = { warnings }, Revision = revision });
+            (revision, admitted) =>
+                new DeleteResponse { Warnings = { warnings }, Revision = revision, Assessment = admitted.Assessment });
     }
 
     /// <summary>Commits admitted changes, and who made them; null when somebody else was quicker.</summary>

@@ -41,7 +41,8 @@ internal sealed class GoalQueries(
             .. request.StandbyNodes.Select(node => GoalOf(NodeTarget.Standby, node)),
             .. leaving.Select(node => GoalOf(NodeTarget.Down, node.Name())),
         ];
-        outlook.Plan.Obstacles.Add(goals.SelectMany(goal => goal.Obstacles(outlook)).Distinct());
+        outlook.Plan.Obstacles.Add(
+            goals.Where(goal => goal.IsDecided(outlook)).SelectMany(goal => goal.Obstacles(outlook)).Distinct());
         return outlook.Plan;
     }
 

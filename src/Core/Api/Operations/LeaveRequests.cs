@@ -25,7 +25,8 @@ internal sealed class LeaveRequests(
 {
     /// <summary>Has some nodes leave, or join, in one transaction.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
-    public async Task SetAsync(IReadOnlyList<Object> nodes, bool leave, bool force, ServerCallContext context)
+    public async Task<Assessment?> SetAsync(
+        IReadOnlyList<Object> nodes, bool leave, bool force, ServerCallContext context)
     {
         var isOwn = nodes is [var only] && only.Name() == self.Node;
         if (isOwn)
@@ -39,26 +40,30 @@ internal sealed class LeaveRequests(
         if (mayWait && !quorum.HasQuorum)
         {
             await KeepAsync(leave);
-            return;
+            return null;
         }
         if (!quorum.HasQuorum && nodes.All(node => node.Node.Leave == leave))
         {
-            return;
+            return null;
         }
 
         try
         {
             var audit = trail.Begin(
                 context, nodes is [var one] ? one.Title() : "all nodes", leave ? "leave" : "rejoin");
-            if (await WriteAsync(
-                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken))
+            var written = await WriteAsync(
+                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken);
+            if (written is not null)
             {
                 AuditInterceptor.MarkWritten(context);
             }
+
+            return written?.Assessment;
         }
         catch (RpcException e) when (mayWait && e.StatusCode == StatusCode.Unavailable)
         {
             await KeepAsync(leave);
+            return null;
         }
     }
 
@@ -80,8 +85,8 @@ internal sealed class LeaveRequests(
 
     private async Task KeepAsync(bool? leave) => await kernel.InvokeAsync(() => pendingLeave.Leaves = leave);
 
-    /// <summary>Answers whether anything was to be changed.</summary>
-    private async Task<bool> WriteAsync(
+    /// <summary>Returns null if nothing was to be changed.</summary>
+    private async Task<ApplyResponse?> WriteAsync(
         IReadOnlyList<string> names, bool leave, bool force, AuditRecord? audit, CancellationToken ct)
     {
         // After a boot this node may not have applied its own leaving yet.
@@ -92,7 +97,7 @@ internal sealed class LeaveRequests(
             .Select(node => node.Clone()).ToList();
         if (changed.Count == 0)
         {
-            return false;
+            return null;
         }
 
         foreach (var node in changed)
@@ -101,13 +106,13 @@ internal sealed class LeaveRequests(
             node.Node.Leave = leave;
         }
 
-        await objects.ApplyAsync(new() { Objects = { changed }, Force = force }, audit, ct);
+        var written = await objects.ApplyAsync(new() { Objects = { changed }, Force = force }, audit, ct);
         foreach (var name in changed.Select(node => node.Name()))
         {
             events.Record(EventFactory.About("Node", name, "LeaveChanged", Severity.Info,
                 leave ? $"{name} is to leave the cluster" : $"{name} is to join again"));
         }
 
-        return true;
+        return written;
     }
 }

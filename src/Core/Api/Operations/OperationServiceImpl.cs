@@ -69,25 +69,28 @@ internal sealed class OperationServiceImpl(
 
         node.Node.Standby = request.Standby;
         var audit = trail.Begin(context, node.Title(), request.Standby ? "standby" : "unstandby");
-        await objects.ApplyAsync(new() { Objects = { node }, Force = request.Force }, audit, context.CancellationToken);
+        var written = await objects.ApplyAsync(
+            new() { Objects = { node }, Force = request.Force }, audit, context.CancellationToken);
         AuditInterceptor.MarkWritten(context);
         events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
             request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
-        return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
+        var obstacles = await goals.ObstaclesAsync(target, request.Node);
+        return new SetStandbyResponse { Obstacles = { obstacles }, Assessment = written.Assessment };
     }
 
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
     {
         var snapshot = tracker.Current;
         // To stop everything is the purpose of a shutdown, and no risk of it.
-        var force = request is { AllNodes: true, Leave: true }
-            || (request.HasForce ? request.Force : request.Node == self.Node);
-        await leaves.SetAsync(
+        var isShutdown = request is { AllNodes: true, Leave: true };
+        var isOwnHost = request.Node == self.Node && Caller.Of(context).Origin == "local";
+        var force = isShutdown || (request.HasForce ? request.Force : isOwnHost);
+        var assessment = await leaves.SetAsync(
             request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
             request.Leave, force, context);
         var obstacles = await goals.ObstaclesAsync(
             request.Leave ? NodeTarget.Down : NodeTarget.Up, request.AllNodes ? null : request.Node);
-        return new SetLeaveResponse { Obstacles = { obstacles } };
+        return new SetLeaveResponse { Obstacles = { obstacles }, Assessment = isShutdown ? null : assessment };
     }
 
     public override Task<WaitResponse> Wait(WaitRequest request, ServerCallContext context) =>
@@ -133,28 +136,38 @@ internal sealed class OperationServiceImpl(
             record.BootId = snapshot.Reports.GetValueOrDefault(request.Node)?.BootId ?? "";
             var earlier = snapshot.FenceRequests.GetValueOrDefault(request.Node);
             record.Origin = earlier is null || earlier.Origin == self.Node ? self.Node : "";
-            var isSecond = MutualFencing.IsSecond(snapshot, self.Node, request.Node);
-            var written = isSecond ? null : await admission.CommitAsync(
-                snapshot,
-                [Tables.Members.Unchanged(request.Node, snapshot), Tables.FenceRequests.Unchanged(self.Node, snapshot)],
-                [Tables.FenceRequests.Put(request.Node, record)],
-                IsForced(request), ct);
-            if (written is { } revision)
+            if (!MutualFencing.IsSecond(snapshot, self.Node, request.Node))
             {
-                return await FencedAsync(request.Node, record.Id, revision, ct);
+                var admitted = await admission.AdmitAsync(
+                    snapshot, [Tables.FenceRequests.Put(request.Node, record)], IsForced(request), ct);
+                var write = new Transaction(admitted.Writes).IfUnchanged(Tables.Members, request.Node, snapshot)
+                    .IfUnchanged(Tables.FenceRequests, self.Node, snapshot);
+                if (await writer.CommitAsync(write, ct) is { } revision)
+                {
+                    var fenced = await FencedAsync(request.Node, record.Id, revision, ct);
+                    return new FenceResponse(fenced) { Assessment = admitted.Assessment };
+                }
             }
 
             snapshot = await tracker.WaitForAsync(snapshot.Revision + 1, ct);
         }
     }
 
-    private static void CheckCanFence(ClusterSnapshot snapshot, FenceRequest request)
+    private void CheckCanFence(ClusterSnapshot snapshot, FenceRequest request)
     {
         // Nobody would act on it: a witness runs nothing, so nothing waits for its end.
         if (NodeOf(snapshot, request.Node).Node.EffectiveRole() == NodeRole.Witness)
         {
             throw CallErrors.Precondition(
                 $"{request.Node} is a witness: it runs no resources, so it is never fenced; switch it off by hand");
+        }
+
+        var others = snapshot.Members.Where(member => member.Key != request.Node).ToList();
+        if (request.Node == self.Node && others.Count > 0
+            && others.TrueForAll(member => member.Value is { State: MemberState.Offline, Proof: not null }))
+        {
+            throw CallErrors.Precondition(
+                $"no other node is left to fence {request.Node}, so the first one to return would. Power one on first");
         }
 
         var atRisk = snapshot.Members.Keys
@@ -282,7 +295,7 @@ internal sealed class OperationServiceImpl(
         var plan = await goals.PlanAsync(request);
         try
         {
-            await DryRunAsync(tracker.Current, request, context.CancellationToken);
+            plan.Assessment = (await DryRunAsync(tracker.Current, request, context.CancellationToken))?.Assessment;
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
         {
@@ -293,27 +306,23 @@ internal sealed class OperationServiceImpl(
     }
 
     /// <summary>Requests have no dry run of their own: an earlier core would ignore the flag, and act.</summary>
-    private async Task DryRunAsync(ClusterSnapshot snapshot, GetPlanRequest request, CancellationToken ct)
+    private async Task<Admitted?> DryRunAsync(ClusterSnapshot snapshot, GetPlanRequest request, CancellationToken ct)
     {
-        if (request.CheckedRestart is { } restart)
+        switch (request)
         {
-            await resources.AdmitAsync(snapshot, restart, ct);
-        }
-        else if (request.CheckedRemoval is { } removal)
-        {
-            await removals.AdmitAsync(snapshot, removal, ct);
-        }
-        else if (request.CheckedFence is { } fence)
-        {
-            CheckCanFence(snapshot, fence);
-            await admission.AdmitAsync(
-                snapshot, [Tables.FenceRequests.Put(fence.Node, new FenceRequestRecord())],
-                IsForced(fence), ct);
-        }
-        else if (request.LostNodes.Count == 0 && (request.Objects.Any(found => found.Node is not null)
-            || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0))
-        {
-            await admission.CheckAsync(snapshot, plans.Suppose(snapshot, request), force: false, ct);
+            case { CheckedRestart: { } restart }:
+                return await resources.AdmitAsync(snapshot, restart, ct);
+            case { CheckedRemoval: { } removal }:
+                return await removals.AdmitAsync(snapshot, removal, ct);
+            case { CheckedFence: { } fence }:
+                CheckCanFence(snapshot, fence);
+                var write = Tables.FenceRequests.Put(fence.Node, new FenceRequestRecord { Reason = fence.Reason });
+                return await admission.AdmitAsync(snapshot, [write], IsForced(fence), ct);
+            case { LostNodes: [] } when request.Objects.Any(found => found.Node is not null)
+                || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0:
+                return await admission.CheckAsync(snapshot, plans.Suppose(snapshot, request), request.Force, ct);
+            default:
+                return null;
         }
     }
 }

@@ -47,14 +47,15 @@ internal sealed class ResourceRequests(
             throw CallErrors.Precondition(obstacle);
         }
 
-        await WriteAllAsync(
-            await admission.AdmitAsync(snapshot, [Tables.Moves.Put(name, move)], request.Force, ct));
+        var admitted = await admission.AdmitAsync(snapshot, [Tables.Moves.Put(name, move)], request.Force, ct);
+        await WriteAllAsync(admitted);
         events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
             request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
         return new MoveResponse
         {
             Node = request.Node.Length > 0 || outlook is null ? request.Node : DestinationOf(outlook, name),
             Obstacles = { obstacle is null ? Array.Empty<string>() : [obstacle] },
+            Assessment = admitted.Assessment,
         };
     }
 
@@ -73,18 +74,19 @@ internal sealed class ResourceRequests(
                 new Status(StatusCode.Unimplemented, $"{snapshot.Leader!.Node} leads, and is of an earlier version"));
         }
 
-        var written = await WriteAllAsync(await AdmitAsync(snapshot, request, ct));
+        var admitted = await AdmitAsync(snapshot, request, ct);
+        var written = await WriteAllAsync(admitted);
         foreach (var name in request.Resources.Distinct())
         {
             events.Record(
                 EventFactory.About("Resource", name, "RestartRequested", Severity.Info, $"{name} is to be restarted"));
         }
 
-        return new RestartResponse { Revision = written.Revision };
+        return new RestartResponse { Revision = written.Revision, Assessment = admitted.Assessment };
     }
 
     /// <summary>Checks a restart, and returns its writes.</summary>
-    public async Task<List<RequestOp>> AdmitAsync(
+    public async Task<Admitted> AdmitAsync(
         ClusterSnapshot snapshot, RestartRequest request, CancellationToken ct)
     {
         var restarts = request.Resources.Distinct().ToDictionary(
@@ -229,9 +231,9 @@ internal sealed class ResourceRequests(
         new(await status.BuildAsync(), plans.Read(supposed));
 
     /// <summary>Writes in as many transactions as it takes, and to the end also when the caller is gone.</summary>
-    private async Task<ClusterSnapshot> WriteAllAsync(List<RequestOp> admitted)
+    private async Task<ClusterSnapshot> WriteAllAsync(Admitted admitted)
     {
-        foreach (var batch in admitted.Chunk(Transaction.BatchMax))
+        foreach (var batch in admitted.Writes.Chunk(Transaction.BatchMax))
         {
             await writer.CommitAndWaitAsync(new Transaction(batch), CancellationToken.None);
         }

@@ -42,12 +42,12 @@ internal static class ApiServices
         services.AddLeaderController<SecurityHousekeeping>();
         services.AddLeaderController<TraitsRecorder>();
 
-        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>();
+        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<ImpactSurvey>();
         services.AddSingleton<AlertReceivers>();
         services.AddAlias<IFencingAudit, AuditTrail>();
         services.AddSingleton<NodeForwarder>();
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>()
-            .AddAlias<IObstacleSource, DrillRouter>();
+            .AddAlias<IObstacleSource, DrillRouter>().AddSingleton<IHostChecks, HostChecks>();
         services.AddSingleton<HistoryMetrics>().AddSingleton<HistorySources>().AddAlias<IHistory, HistoryRecorder>();
         services.AddSingleton<JobsSidecar>();
         services.AddSingleton<JoinHandler>().AddSingleton<RejoinHandler>().AddSingleton<NodeRemoval>()

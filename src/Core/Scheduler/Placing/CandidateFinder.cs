@@ -75,6 +75,7 @@ internal sealed class CandidateFinder(ClusterState state)
         var scores = declared.Clone is null ? _avoidance.Lower(instance, located.Scores) : located.Scores;
         return new CandidateNodes(state.Usable - bans.Nodes, bans, scores)
         {
+            LocationBans = located.Bans,
             CannotRestartOn = cannotRestartOn,
         };
 
@@ -181,6 +182,7 @@ internal sealed class CandidateFinder(ClusterState state)
         scores = promoted.Any ? _avoidance.LowerRole(instance, scores) : scores;
         return new CandidateNodes(((run.Allowed | instance.Pinned) & state.Usable) - bans.Nodes, bans, scores)
         {
+            LocationBans = LocatedOf(instance.Resource).RoleBans,
             CannotRestartOn = cannotRestartOn,
             Reported = reported,
             RoleStickiness = RoleStickiness(declared),

@@ -10,6 +10,9 @@ namespace Microkernel.Scheduling.Placing;
 /// <param name="Scores">The score of each node, without stickiness.</param>
 internal sealed record CandidateNodes(NodeSet Allowed, NodeReasons Bans, int[] Scores)
 {
+    /// <summary>Gets what its locations rule out. In <see cref="Bans"/>, a failure may hide that.</summary>
+    public NodeReasons LocationBans { get; init; } = NodeReasons.None;
+
     /// <summary>Gets the nodes where it may keep running, but could not start again.</summary>
     public NodeSet CannotRestartOn { get; init; }
 

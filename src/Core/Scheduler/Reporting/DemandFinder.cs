@@ -11,19 +11,35 @@ namespace Microkernel.Scheduling.Reporting;
 /// </summary>
 internal sealed class DemandFinder(TargetPlacement target)
 {
-    private readonly HashSet<(DeclaredResource Resource, bool IsRole)> _unwanted = Unwanted(target.State);
+    private readonly Dictionary<(DeclaredResource Resource, bool IsRole), Shortfall> _unwanted = Unwanted(target.State);
+    private readonly ShortfallFinder _shortfalls = new(target);
 
     public static Dictionary<string, Demand> Find(TargetPlacement target)
     {
         var finder = new DemandFinder(target);
         return target.State.Resources.Where(resource => !resource.IsOrphan
                 && (resource.Declared.Clone is not null || target.NodesOf(resource.Instances[0], false).IsEmpty))
-            .ToDictionary(resource => resource.Name, finder.DemandFor);
+            .ToDictionary(resource => resource.Name, finder.WithShortfall);
     }
+
+    private Demand WithShortfall(Resource resource)
+    {
+        var unplaced = ShortfallOf(resource, isRole: false);
+        return DemandFor(resource) with
+        {
+            IsPlaced = unplaced is null,
+            Shortfall = unplaced ?? (resource.Declared.IsPromotable ? ShortfallOf(resource, isRole: true) : null),
+        };
+    }
+
+    private Shortfall? ShortfallOf(Resource resource, bool isRole) =>
+        Array.Exists(resource.Instances, one => target.NodesOf(one, isRole).Any)
+            ? null
+            : _unwanted.GetValueOrDefault((resource.Declared, isRole)) ?? _shortfalls.Of(resource, isRole);
 
     private Demand DemandFor(Resource resource)
     {
-        if (_unwanted.Contains((resource.Declared, false)))
+        if (_unwanted.ContainsKey((resource.Declared, false)))
         {
             return new Demand(0, 0, resource.Max == 0
                 ? "its clone allows no instance"
@@ -31,7 +47,7 @@ internal sealed class DemandFinder(TargetPlacement target)
         }
 
         var (instances, obstacle) = Count(resource, isRole: false, NodeSet.All);
-        if (resource.PromotedMax == 0 || _unwanted.Contains((resource.Declared, true)))
+        if (resource.PromotedMax == 0 || _unwanted.ContainsKey((resource.Declared, true)))
         {
             return new Demand(instances, 0, $"{obstacle}");
         }
@@ -72,24 +88,24 @@ internal sealed class DemandFinder(TargetPlacement target)
             && node.Seen is { Witness: false, Standby: false, Leaving: false, Maintenance: false }
             && !IsDeclared(target.Model.CandidatesOf(instance, isRole).Bans.At(node)));
 
-    private static bool IsDeclared(Reason? reason) => reason?.Kind
+    public static bool IsDeclared(Reason? reason) => reason?.Kind
         is ReasonKind.ClusterInMaintenance or ReasonKind.Unmanaged or ReasonKind.PinnedFollower
         or ReasonKind.Location or ReasonKind.BelowZero or ReasonKind.NotOptedIn or ReasonKind.NotDiscovered
         or ReasonKind.Apart or ReasonKind.LeaderElsewhere or ReasonKind.FirstNotThere or ReasonKind.AnotherInstance;
 
     /// <summary>The resources and promoted roles that are switched off, and all that cannot be without them.</summary>
-    private static HashSet<(DeclaredResource, bool)> Unwanted(ClusterState state)
+    private static Dictionary<(DeclaredResource, bool), Shortfall> Unwanted(ClusterState state)
     {
-        var found = new HashSet<(DeclaredResource, bool)>();
-        var open = new Queue<(DeclaredResource Resource, bool IsRole)>(
+        var found = new Dictionary<(DeclaredResource, bool), Shortfall>();
+        var open = new Queue<(DeclaredResource Resource, bool IsRole, Shortfall Why)>(
             from resource in state.Resources
             let isOff = state.Cluster.StopAllResources || resource.Declared.Disabled is not null || resource.Max == 0
             where isOff || resource.Declared.StaysUnpromoted
                 || resource is { Declared.IsPromotable: true, PromotedMax: 0 }
-            select (resource.Declared, !isOff));
+            select (resource.Declared, !isOff, new Shortfall(resource.Name, ShortfallCause.Disabled)));
         while (open.TryDequeue(out var next))
         {
-            if (!found.Add(next))
+            if (!found.TryAdd((next.Resource, next.IsRole), next.Why))
             {
                 continue;
             }
@@ -97,11 +113,11 @@ internal sealed class DemandFinder(TargetPlacement target)
             var followers = next.Resource.Followers.Where(link => link.IsTogether && link.LeaderIsRole == next.IsRole)
                 .Select(link => (link.Follower, link.FollowerIsRole));
             var successors = next.Resource.Successors
-                .Where(order => order.IsNeed && order.Firsts.All(first => found.Contains((first, order.FirstIsRole))))
+                .Where(order => order.IsNeed && order.Firsts.All(one => found.ContainsKey((one, order.FirstIsRole))))
                 .Select(order => (order.Then, order.ThenIsRole));
-            foreach (var dependent in followers.Concat(successors).Append((next.Resource, true)))
+            foreach (var (dependent, isRole) in followers.Concat(successors).Append((next.Resource, true)))
             {
-                open.Enqueue(dependent);
+                open.Enqueue((dependent, isRole, next.Why));
             }
         }
 

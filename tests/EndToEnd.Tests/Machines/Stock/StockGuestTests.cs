@@ -33,7 +33,7 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
         await WaitForAsync(status => status.Resources.Any(one => one.Obstacles.Count > 0), "the bridge is missed");
         await RefusedAsync($"move plain {Cluster.Beside(host).Name}", "no bridge br1");
         Assert.Contains("no bridge br1", $"{await Cluster.Workstation.DrillAsync(N1)}", StringComparison.Ordinal);
-        await RefusedAsync("set plain next.memory=1T", "could run nowhere");
+        await RefusedAsync("set plain next.memory=1T", "make room first");
         await MkctlAsync("set plain next.bridges=br9");
         await WaitForAsync(status => status.Resources.Any(one => one.Obstacles.Count > 1), "no host has br9");
         await RefusedAsync("restart plain", "no bridge br9");

@@ -32,9 +32,12 @@ internal sealed partial class Mistakes
     [Scenario(2, Hazards.Administration)]
     public static void Obstacle_OfTheOnlyOtherCopy_KeepsThePrimaryFromStandby(Script script)
     {
+        script.World.Agents!.OutOfSync = script.World.Hosts[1];
         var site = new Mistakes(script, "parameters: { id: x }, clone: { promotable: {} }");
-        Expect(site.Apply("Location no-role = resource: db, node: n2, role: Promoted, score: -INFINITY"));
         ReportObstacle(script);
+        var preview = script.Ask(
+            site.First, core => core.Operations.GetPlan(new() { StandbyNodes = { "n1" }, Force = true }, Script.Call));
+        Expect(preview.Assessment.Impacts is [{ Cause: ImpactCause.TakeoverObstacle }]);
 
         Expect(!site.Call(new SetStandbyRequest { Node = "n1", Standby = true }));
         Expect(site.Apply("Resource db = parameters: { id: x }, clone: { promotable: {} }, targetRole: Stopped"));

@@ -88,10 +88,10 @@ internal sealed class Stage
         .Select(manifest => manifest.Object)];
 
     /// <exception cref="Grpc.Core.RpcException">It is refused.</exception>
-    public Stage Apply(string objects)
+    public Stage Apply(string objects, bool force = false)
     {
         Script.Ask(Script.Leader, core => core.Get<ObjectWriter>()
-            .ApplyAsync(new() { Objects = { Read(objects) } }, audit: null, core.Process.Ended), objects);
+            .ApplyAsync(new() { Objects = { Read(objects) }, Force = force }, null, core.Process.Ended), objects);
         return this;
     }
 
@@ -122,7 +122,7 @@ internal sealed class Stage
     public Stage Mark() => Do(() => _sinceMs = Script.World.NowMs);
 
     /// <summary>Applies objects, waits, and leaves only what that led to in <see cref="Actions"/>.</summary>
-    public Stage Then(string objects) => Mark().Apply(objects).Rest();
+    public Stage Then(string objects, bool force = false) => Mark().Apply(objects, force).Rest();
 
     public Stage Wait(int seconds) => Do(() => Script.Wait(seconds));
 

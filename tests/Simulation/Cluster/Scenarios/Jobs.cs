@@ -83,12 +83,17 @@ internal static class Jobs
     }
 
     [Scenario(2)]
-    public static void Patch_OfAPairThatIsCancelled_LeavesTheHostOutUntilNodeUp(Script script)
+    public static void Patch_OfAPairThatIsCancelled_KeepsTheHostOutUntilItsCommandHasEnded(Script script)
     {
         BeginPatchOfTheFirstHost(script);
         script.Ask(script.Leader, core => core.Create<JobServiceImpl>().CancelJob(new() { Id = 1 }, Call));
 
-        script.Ask(script.Leader, core => core.Operations.SetLeave(new() { Node = "n1", Force = false }, Call));
+        void Up() =>
+            script.Ask(script.Leader, core => core.Operations.SetLeave(new() { Node = "n1", Force = false }, Call));
+
+        Expect(IsListed(script) && IsRefused(Up));
+        script.Wait(60);
+        Up();
 
         script.Settle();
     }

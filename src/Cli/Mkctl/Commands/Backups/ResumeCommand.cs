@@ -91,7 +91,9 @@ internal sealed class ResumeCommand : ClusterCommand
             throw new CommandFailure(ExitCodes.Refused, "The cluster stays in maintenance.");
         }
 
-        await ChangeCommand.ApplyAsync(session, () => ReleasedAsync(session, cancellation), cancellation);
+        await ChangeCommand.ApplyAsync(
+            session, () => ReleasedAsync(session, cancellation), cancellation,
+            force: files.Count + Lost(session).Length > 0);
         session.Remark("The cluster manages its resources again. Follow it with 'mkctl status --watch'.");
         return ExitCodes.Ok;
     }

@@ -1,0 +1,139 @@
+using Grpc.Core;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Scenarios;
+using static Simulation.Cluster.Scenarios.Script;
+
+namespace Simulation.Cluster.Administration;
+
+/// <summary>A service that runs, is still wanted, and has no place after a change needs force.</summary>
+internal sealed partial class Mistakes
+{
+    private const string OffFirst = "Location one = resource: db, node: n1, score: -INFINITY";
+    private const string OffSecond = "Location two = resource: db, node: n2, score: -INFINITY";
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfConstraintsThatLeaveNoNode_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        Expect(site.Apply($"{OffSecond}; Resource off = targetRole: Stopped; Resource other = parameters: {{ id: y }}; "
+            + "Location there = resource: other, node: n1, score: -INFINITY"));
+
+        Expect(!site.Apply(OffFirst));
+        Expect(!site.Apply("Order after = first: off, then: db"));
+        Expect(!site.Apply("Colocation with = resource: db, with: other, score: INFINITY"));
+
+        Expect(site.Services.Stopped.Count == 0);
+        Expect(site.Apply(OffFirst, force: true) && site.Places == "y@n2");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfADrainAfterAnOldFailure_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script, "parameters: { id: x }, migrationThreshold: 1");
+        script.Wait(15);
+        site.Services.End(site.Services.Copies.Single());
+        script.Within(60, () => site.Places == "x@n2");
+        site._site.Settle();
+
+        Expect(site.WouldRefuse(new() { StandbyNodes = { "n2" } }) && !site.Apply("Node n2 = leave: true"));
+        Expect(!site.Call(new FenceRequest { Node = "n2" }) && site.Places == "x@n2");
+
+        Expect(site.Standby("n2", force: true).Impacts is [{ Resource: "db", Cause: ImpactCause.FailedThere }]);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfDrainingAPinnedService_IsAcceptedAndNamedWithItsDependents(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply($"{OffSecond}; Resource web = parameters: {{ id: y }}; Order after = first: db, then: web");
+
+        var assessment = site.Standby("n1", force: false);
+
+        Expect(assessment is { AcceptedRisks: [], Warnings.Count: 2 });
+        Expect(assessment.Impacts is [{ Cause: ImpactCause.Pinned }, { Cause: ImpactCause.Pinned }]);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfADrainWhileACheckFailsOnTheOtherHost_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.SetAttribute("n1", "online", "1");
+        Expect(site.Apply("Location checked = resource: db, rules: [{ score: -INFINITY, "
+            + "when: { terms: [{ attribute: { attribute: online, comparison: NotDefined } }] } }]"));
+
+        Expect(!site.Apply("Node n1 = standby: true") && site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfFencingTheLastUsableHost_NeedsForceUnlessDrbdAsks(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n2 = standby: true");
+
+        Expect(!site.Call(new FenceRequest { Node = "n1" }) && site.IsNobodyFenced);
+        Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Reason = "DRBD has lost it" } }));
+        Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n2" } }));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OnTwoServices_IsNamedInTheRefusalAndInTheForcedAnswer(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource web = parameters: { id: y }; Location here = resource: web, node: n1, score: 10");
+        site.SetAttribute("n2", "obstacle:db", "MK-TEST it lacks a file");
+        site.SetAttribute("n2", "obstacle:web", "MK-TEST it lacks a program");
+        var refusal = "";
+        try
+        {
+            site.Standby("n1", force: false);
+        }
+        catch (RpcException e)
+        {
+            refusal = e.Status.Detail;
+        }
+
+        var accepted = site.Standby("n1", force: true).AcceptedRisks;
+
+        Expect(accepted.Count == 2 && accepted.All(refusal.Contains), refusal);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfABanThatComesWithAnEdit_StillMeetsTheKnownObstacle(Script script)
+    {
+        var site = new Mistakes(script);
+        var definition = TakeoverObstacles.DefinitionOf(site.First.Core!.Snapshot, "db")!.Value;
+        var obstacle = new TakeoverObstacle { Resource = "db", Node = "n2", Definition = definition };
+        var write = new Transaction().Put(Tables.Obstacles, "test", new() { Obstacles = { obstacle } });
+        script.Ask(script.Leader, core => core.Get<StateWriter>().CommitAndWaitAsync(write, default));
+
+        Expect(!site.Apply($"{OffFirst}; Resource db = parameters: {{ id: y }}") && site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfEverydayCommandsWhileAHostIsOff_NeedsNoForce(Script script)
+    {
+        var site = new Mistakes(script);
+        Break(site.Second);
+        script.Wait(90);
+
+        Expect(site.Call(new RestartRequest { Resources = { "db" } }) && site.Apply(OffSecond));
+        Expect(site.Apply("Resource db = parameters: { id: z }") && site.Apply("Node n2 = standby: true"));
+        Expect(site.Apply("Resource web = parameters: { id: y }; Order after = first: db, then: web"));
+        Expect(site.Apply("Resource db = parameters: { id: z }, targetRole: Stopped") && site.Places == "");
+        Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Force = true } }));
+    }
+
+    private Assessment Standby(string node, bool force) => _site.Script.Ask(
+        First, core => core.Operations.SetStandby(new() { Node = node, Standby = true, Force = force }, Script.Call))
+        .Assessment;
+
+    private void SetAttribute(string node, string attribute, string value)
+    {
+        var write = new Transaction()
+            .Put(Tables.Attributes, new(node, attribute), new() { Value = value, Lasting = true });
+        _site.Script.Ask(First, core => core.Get<StateWriter>().CommitAndWaitAsync(write, default));
+    }
+}
