@@ -17,7 +17,7 @@ public class VolumeCommandTests
     [InlineData("create vm mail --memory 1G --disk fast:8M --image /image", "at least 24M")]
     [InlineData("create vm mail --memory 1G --disk fast:8M --user-data /bin/sh", "unpack a compressed file")]
     [InlineData("create volume new fast:8M --nfs c --address 10.0.0.9", "--directory")]
-    [InlineData("create volume new fast:8M --nfs c --directory /srv", "the address for clients")]
+    [InlineData("create volume new fast:8M --nfs c --directory /srv", "--address: expected an address")]
     [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither a directory")]
     [InlineData("create volume new fast:8M --iscsi c --address 10.0.0.9", "no iscsi driver")]
     [InlineData("create volume snapshots fast:8M", "LVM's 'snapshot'")]

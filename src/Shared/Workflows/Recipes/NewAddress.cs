@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using Microkernel.Model;
 using Microkernel.Model.Agents;
 using Microkernel.V1;
@@ -52,29 +49,11 @@ public static class NewAddress
 
     internal static ResourceSpec ReadAddress(string text)
     {
-        var parts = text.Split('/', 2);
-        // .NET also takes 10.1.4 for an address, and reads 010 as octal.
-        if (!IPAddress.TryParse(parts[0], out var ip)
-            || (ip.AddressFamily == AddressFamily.InterNetwork && ip.ToString() != parts[0]))
-        {
-            throw Mistakes.Invalid("address", text, "an address, such as 10.1.4.150/24");
-        }
-
+        var (ip, prefix) = RecipeAddresses.OfService(text);
         var spec = new ResourceSpec { Agent = "ocf:heartbeat:IPaddr2", Parameters = { ["ip"] = ip.ToString() } };
-        if (parts is [_, var prefix])
+        if (prefix is not null)
         {
-            var bits = ip.GetAddressBytes().Length * 8;
-            if (!byte.TryParse(prefix, CultureInfo.InvariantCulture, out var length) || length == 0 || length > bits)
-            {
-                throw Mistakes.Invalid("address", text, $"a prefix length from 1 to {bits}");
-            }
-
-            if (length < bits - 1 && new IPNetwork(ip, length).BaseAddress.Equals(ip))
-            {
-                throw Mistakes.Invalid("address", text, "the address of a host, not that of its network");
-            }
-
-            spec.Parameters["cidr_netmask"] = length.ToString(CultureInfo.InvariantCulture);
+            spec.Parameters["cidr_netmask"] = prefix;
         }
 
         return spec;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using Microkernel.V1;
 
 namespace Microkernel.Workflows.Recipes;
@@ -19,15 +18,10 @@ internal static class NewAppliance
             throw Mistakes.Invalid("name", recipe.Name, $"at most {NameLengthMax} characters");
         }
 
-        var address = recipe.Address.Split('/', 2);
-        if (!IPAddress.TryParse(address[0], out _) || (address is [_, var length] && !byte.TryParse(length, out _)))
-        {
-            throw Mistakes.Invalid("address", recipe.Address, "an address, such as 10.1.4.150/24");
-        }
-
+        var (address, prefix) = RecipeAddresses.OfService(recipe.Address);
         var directory = DirectoryOf(recipe);
         var objects = new StorageAppliance(
-            recipe.Name, RecipeHosts.Check(recipe.Hosts, all, DisksMax), address[0], address.ElementAtOrDefault(1),
+            recipe.Name, RecipeHosts.Check(recipe.Hosts, all, DisksMax), $"{address}", prefix,
             recipe.Clients, directory, FreeFileSystemId(all), password).Objects();
         NewNames.Require(all, objects.Reverse());
         return objects;

@@ -87,7 +87,5 @@ internal static class NewPostgres
 
     private static List<string> ClientsOf(PostgresRecipe recipe) => recipe.Clients.Count == 0
         ? ["samenet"]
-        : [.. recipe.Clients.Select(text => IPNetwork.TryParse(text, out var network)
-            ? $"{network}"
-            : throw Mistakes.Invalid("clients", text, "a network, such as 10.1.4.0/24"))];
+        : [.. recipe.Clients.Select(text => RecipeAddresses.OfNetwork("clients", text).ToString())];
 }

@@ -44,9 +44,7 @@ internal static class RecipeHosts
     {
         if (host.HasAddress)
         {
-            return IPAddress.TryParse(host.Address, out _)
-                ? host.Address
-                : throw Mistakes.Invalid(field, host.Address, "an IP address, such as 10.30.1.1");
+            return $"{RecipeAddresses.OfHost(field, host.Address)}";
         }
 
         var onRings = all.Where(o => o.Ring is not null).OrderBy(o => o.Name(), StringComparer.Ordinal)

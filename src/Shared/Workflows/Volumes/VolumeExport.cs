@@ -12,10 +12,8 @@ public sealed record VolumeExport(string Volume, IPAddress Address, string? Pref
     /// <exception cref="MistakeException">The address is missing or malformed.</exception>
     public static VolumeExport At(string volume, string? address)
     {
-        var parts = (address ?? "").Split('/', 2);
-        return IPAddress.TryParse(parts[0], out var parsed) && (parts.Length == 1 || byte.TryParse(parts[1], out _))
-            ? new(volume, parsed, parts.ElementAtOrDefault(1))
-            : throw Mistakes.Invalid("address", address, "the address for clients, such as 10.1.4.150/24");
+        var (parsed, prefix) = RecipeAddresses.OfService(address);
+        return new(volume, parsed, prefix);
     }
 
     /// <summary>The address comes last, so that no client reaches a server that is not ready.</summary>

@@ -5,8 +5,9 @@ using System.Net.Sockets;
 namespace Microkernel.Model.Validation.Rules;
 
 /// <summary>Reads IP addresses as operators mean them.</summary>
-internal static class Addresses
+public static class Addresses
 {
+    /// <summary>What a refusal says was expected.</summary>
     public const string Expected = "an IPv4 or IPv6 address without a port, such as 10.20.1.1 or fd00::1";
 
     /// <summary>
