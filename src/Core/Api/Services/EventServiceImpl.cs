@@ -19,7 +19,7 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
     {
         var ct = context.CancellationToken;
         var kept = await store.RangeAsync(new RangeRequest { Key = Begin, RangeEnd = End, Serializable = true }, ct);
-        var matching = kept.Kvs.OrderBy(pair => pair.ModRevision).Select(Read).Where(Wanted).ToList();
+        var matching = EventSequences.Read(kept.Kvs).Where(Wanted).ToList();
         foreach (var happened in request.Limit == 0 ? matching : matching.TakeLast((int)request.Limit))
         {
             await responseStream.SendAsync(new ListEventsResponse { Event = happened }, ct);
@@ -36,7 +36,7 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
             await foreach (var response in store.WatchAsync(watch, ct))
             {
                 var added = response.Events.Where(change => change.Type == Mvccpb.Event.Types.EventType.Put);
-                foreach (var happened in added.Select(change => Read(change.Kv)).Where(Wanted))
+                foreach (var happened in EventSequences.Read(added.Select(change => change.Kv)).Where(Wanted))
                 {
                     await responseStream.SendAsync(new ListEventsResponse { Event = happened }, ct);
                 }
@@ -47,15 +47,8 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
             // The caller ended the stream.
         }
 
-        bool Wanted(Event happened) => happened.Sequence > request.After &&
+        bool Wanted(Event happened) => happened.Sequence > EventSequences.OfCursor(request.After) &&
             (request.About is null || (request.About.Name == happened.About?.Name &&
                 string.Equals(request.About.Kind, happened.About.Kind, StringComparison.OrdinalIgnoreCase)));
-    }
-
-    private static Event Read(Mvccpb.KeyValue pair)
-    {
-        var happened = Event.Parser.ParseFrom(pair.Value);
-        happened.Sequence = pair.ModRevision;
-        return happened;
     }
 }
