@@ -82,7 +82,8 @@ internal sealed class GoalQueries(
             var outlook = await ReadAsync(new());
             var outage = Outages.Among(ran, outlook).Select(one => Outages.Describe(one, outlook)).FirstOrDefault();
             var unreached = goal.Missing(outlook.Status) ?? goal.Risk(outlook.Status)
-                ?? (request.Replicated ? outlook.Status.MissingCopy(needed) : null);
+                ?? (request.Replicated ? outlook.Status.MissingCopy(needed) : null)
+                ?? NextAction(request, goal, outlook);
             if ((unreached ?? outage) is not { } missing)
             {
                 return outlook.Status.Quorate || request.GoalCase == GoalCase.Offline
@@ -110,6 +111,14 @@ internal sealed class GoalQueries(
 
     private static Goal GoalOf(NodeTarget target, string? node) =>
         target.GoalOf(doing: "", name => node is null || name == node, undo: "");
+
+    /// <summary>A resource that runs may have yet to restart with its new definition.</summary>
+    private static string? NextAction(WaitRequest request, Goal goal, Outlook outlook)
+    {
+        var affected = request.HasStarted ? goal.Affected(outlook).ToHashSet() : [];
+        return outlook.Plan.Actions.Where(action => affected.Contains(action.Resource))
+            .Select(action => $"{action.Operation} of {action.Resource} on {action.Node} is due").FirstOrDefault();
+    }
 
     /// <summary>The plan has no start for what needs a volume until that volume has been filled.</summary>
     private static bool AwaitsVolume(List<string> needed, GetStatusResponse now) =>
