@@ -59,6 +59,10 @@ public static class Holds
         return kept;
     }
 
+    /// <summary>Tells whether an object is stored as disabled although its manifest does not say so.</summary>
+    public static bool StaysDisabled(V1.Object manifest, V1.Object stored) =>
+        On(stored).Except(On(manifest)).Contains("targetRole");
+
     /// <summary>Has an edit take over a hold that a manifest has set, so that no later manifest ends it.</summary>
     public static void TakeOver(V1.Object edited, string hold) =>
         edited.Metadata.Holds.Add(edited.Metadata.ManifestHolds.Intersect([hold]));

@@ -73,8 +73,19 @@ internal sealed class ApplyCommand : ClusterCommand
         if (waits)
         {
             await tracker.FinishAsync(cancellation);
+            RequireEnabled(answer);
         }
 
         return ExitCodes.Ok;
+    }
+
+    private static void RequireEnabled(V1.ApplyResponse answer)
+    {
+        if (answer.Results.Where(one => one.StaysDisabled).Select(one => one.Object.Name).ToList() is [_, ..] names)
+        {
+            throw new CommandFailure(
+                ExitCodes.Failed, $"The manifests are applied, but a command has disabled {string.Join(", ", names)}.",
+                $"Run 'mkctl enable {string.Join(' ', names)}', or give targetRole a value in the manifest.");
+        }
     }
 }

@@ -30,12 +30,17 @@ internal static class ManifestDiff
         session.Print(
             new AuditRecord { Changes = { changes } }, changes.Select(change => (change.New ?? change.Old).Title()),
             () => changes.ForEach(change => Show(session, change, resealed)));
-        if (changes.Count == 0 && session.IsForPeople)
+        var disabled = manifests.Select(m => m.Object)
+            .Where(one => Holds.StaysDisabled(one, AsApplied(one, declared.GetValueOrDefault(one.Title())).New))
+            .ToList();
+        disabled.ForEach(one => session.Remark(
+            $"{one.Title()} stays disabled by a command, although its manifest does not say so.", Tone.Warning));
+        if (changes.Count + disabled.Count == 0 && session.IsForPeople)
         {
             session.Remark("The cluster's configuration matches the manifests.");
         }
 
-        return changes.Count > 0;
+        return changes.Count + disabled.Count > 0;
     }
 
     // What the cluster keeps where a manifest does not say it.

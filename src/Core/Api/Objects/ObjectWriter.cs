@@ -94,7 +94,12 @@ internal sealed class ObjectWriter(
         foreach (var wanted in request.Objects)
         {
             var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted, response.FieldWarnings);
-            response.Results.Add(new ApplyResult { Object = wanted.Reference(), Change = change });
+            response.Results.Add(new ApplyResult
+            {
+                Object = wanted.Reference(),
+                Change = change,
+                StaysDisabled = Holds.StaysDisabled(wanted, next),
+            });
             if (change == ApplyResult.Types.Change.Unchanged)
             {
                 continue;
