@@ -83,7 +83,9 @@ groups:
           description: 'Decisions do not depend on clocks, but times in logs and events do, and certificates.'
           runbook_url: docs/operator-guide/runbooks.md#mk-clock-skew
       - alert: MicrokernelScrapeFailed
-        expr: up == 0 and on (job, instance) last_over_time(microkernel_build_info[1d])
+        expr: >-
+          up == 0 and on (job, instance) (last_over_time(microkernel_build_info[1d])
+          unless on (job, node) microkernel_node_state{state="left"})
         for: 1m
         labels: { severity: critical, code: MK-SCRAPE-FAILED }
         annotations:

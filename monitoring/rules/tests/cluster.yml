@@ -110,6 +110,9 @@ tests:
       - { series: 'up{job="mk",instance="a"}', values: '1x3 0x20' }
       - { series: 'microkernel_build_info{job="mk",instance="a",cluster="c",node="a",version="1"}', values: '1x3 stale' }
       - { series: 'up{job="other",instance="x"}', values: '0x20' }
+      - { series: 'up{job="mk",instance="b"}', values: '1x3 0x20' }
+      - { series: 'microkernel_build_info{job="mk",instance="b",cluster="c",node="b",version="1"}', values: '1x3 stale' }
+      - { series: 'microkernel_node_state{job="mk",instance="c",node="b",state="left"}', values: '1x24' }
     alert_rule_test:
       - { eval_time: 1m, alertname: MicrokernelScrapeFailed }
       - eval_time: 3m
