@@ -14,6 +14,7 @@ using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.SelfFencing;

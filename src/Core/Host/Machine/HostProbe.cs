@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
 
 namespace Microkernel.Core.Machine;
 
@@ -18,6 +18,9 @@ internal sealed class HostProbe(TimeProvider time) : IHostProbe
         using var arp = OpenArp(addresses);
         return arp is not null;
     }
+
+    public bool HasCarrier(IPAddress own) => SubnetsWith([own])
+        .Any(one => one.Link.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown);
 
     public async Task<bool> AnswersArpAsync(IPAddress address, TimeSpan timeout, CancellationToken ct)
     {

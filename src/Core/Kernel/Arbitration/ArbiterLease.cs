@@ -1,7 +1,9 @@
+using System.Net;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
@@ -16,7 +18,7 @@ namespace Microkernel.Kernel.Arbitration;
 /// </summary>
 internal sealed partial class ArbiterLease(
     ArbiterClient arbiter, IQuorum quorum, ClusterTracker tracker, PeerTable peers, GrantRenewer grants,
-    NodeIdentity self, TimeProvider time, ILogger<ArbiterLease> logger) : Controller, ILeaseHolder
+    IHostProbe host, NodeIdentity self, TimeProvider time, ILogger<ArbiterLease> logger) : Controller, ILeaseHolder
 {
     private static readonly TimeSpan RenewInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
@@ -149,12 +151,24 @@ internal sealed partial class ArbiterLease(
         }
 
         var delay = ArbiterPolicy.ClaimDelay(
-            snapshot.Arbiter, await arbiter.ReachesGatewayAsync(pair, ct),
+            snapshot.Arbiter, await arbiter.ReachesGatewayAsync(pair, ct) && !IsUnplugged(snapshot),
             PriorityFencing.Yields(snapshot, self.Node, pair.Other));
         if (delay - time.GetElapsedTime(since) is { Ticks: > 0 } left)
         {
             await Task.Delay(left, time, ct);
         }
+    }
+
+    /// <summary>A declared gateway knows better: both ends of a direct cable lose their carrier.</summary>
+    private bool IsUnplugged(ClusterSnapshot snapshot)
+    {
+        var carriers =
+            from ring in snapshot.OfKind(V1.Object.SpecOneofCase.Ring)
+            from member in ring.Ring.Addresses
+            where member.Node == self.Node
+            select !IPAddress.TryParse(member.Address, out var own) || host.HasCarrier(own);
+        return ArbiterPolicy.DeviceOf(snapshot)?.FenceDevice.Parameters.ContainsKey("gateway") == false
+            && !carriers.DefaultIfEmpty(true).Contains(true);
     }
 
     /// <summary>

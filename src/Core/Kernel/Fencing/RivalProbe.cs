@@ -1,4 +1,5 @@
 using System.Net;
+using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;

@@ -17,6 +17,8 @@ internal sealed class SharedArbiter
     /// <summary>Hosts that do not reach the gateway.</summary>
     public HashSet<SimulatedHost> WithoutGateway { get; } = [];
 
+    public HashSet<SimulatedHost> WithoutCarrier { get; } = [];
+
     /// <summary>How long a request, and again its answer, is under way at most.</summary>
     public int DelayMsMax { get; set; } = 20;
 }

@@ -1,5 +1,5 @@
 using System.Net;
-using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.Heartbeat;
 
 namespace Simulation.Cluster.Hosts;
 
@@ -7,6 +7,8 @@ namespace Simulation.Cluster.Hosts;
 internal sealed class SimulatedHostProbe(ClusterWorld world, SimulatedHost self, TimeProvider time) : IHostProbe
 {
     public bool CanAskArp(IReadOnlyList<IPAddress> addresses) => addresses.All(IPNetwork.Parse("10.0.0.0/24").Contains);
+
+    public bool HasCarrier(IPAddress own) => !world.Arbiter.WithoutCarrier.Contains(self);
 
     public Task<bool> AnswersArpAsync(IPAddress address, TimeSpan timeout, CancellationToken ct) => Task.FromResult(
         HostAt(address) is { HasPower: true } host && (Reaches(host) || world.Moods.Boards is { CutsPassArp: true }));

@@ -78,6 +78,18 @@ internal static class Arbiters
     }
 
     [Scenario(2, Hazards.Watchdog)]
+    public static void Cables_OfTheBusyHostArePulled_TheOtherSurvives(Script script)
+    {
+        var (busy, other) = ByWeight(script);
+        script.World.Arbiter.WithoutCarrier.Add(busy);
+
+        script.Isolate(busy);
+
+        script.Within(TakeoverSeconds, () => RunsAll(other));
+        Expect(other.Boots == 1);
+    }
+
+    [Scenario(2, Hazards.Watchdog)]
     public static void Host_IsLostAndTheIdleOtherHasNoGateway_ItTakesOverAllTheSame(Script script)
     {
         var (busy, other) = ByWeight(script);
